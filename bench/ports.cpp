@@ -3,6 +3,7 @@
 // shapes.  Prices follow one rule: per gas, no port may take a node more than three times as long
 // as the instruction of the machine.  The measurement includes what the call leaves behind: a new
 // state with its hashes, and the JSON of events.  The exit code is 1 if a port breaks the rule.
+// Arguments name the ports to measure; by default, it measures all.
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
@@ -111,7 +112,7 @@ std::vector<Case> small_cases() {
     for (const Port port : {ADD, SUB, MUL, DIV, MOD, LT, EQ, AND, OR, XOR, SHL, SHR})
         add(port, {{7, X}, {5, Y}}, always({{Y, port}}));
     for (const Port port : {X, Y, PTR}) add(port, {}, always({{R, port}}));
-    for (const Port port : {R, ARGS, CALLER, HEIGHT, TIME, NEW, LIST})
+    for (const Port port : {R, ARGS, CALLER, ORGANISATION, HEIGHT, TIME, NEW, LIST})
         add(port, {}, always({{port, Y}}));
     add(MEM, {{2, PTR}}, always({{MEM, X}}));
     add(STK, {}, always({{R, STK}, {STK, X}}));
@@ -120,6 +121,14 @@ std::vector<Case> small_cases() {
     add(MKBOOL, {{5, Y}}, always({{Y, MKBOOL}}));
     add(INT, {{5, MKINT}, {R, Y}}, always({{Y, INT}}));
     add(BOOL, {{5, MKBOOL}, {R, Y}}, always({{Y, BOOL}}));
+    add(DATE, {{"2028-12-31", Y}}, always({{Y, DATE}}));
+    add(MKDATE, {{21'549, Y}}, always({{Y, MKDATE}}));
+    add(DECIMAL, {{17, Y}, {"-9.99999999999999999", PTR}}, always({{PTR, DECIMAL}}));
+    add(MKDECIMAL, {{17, Y}, {std::int64_t{-999'999'999'999'999'999}, PTR}},
+        always({{PTR, MKDECIMAL}}));
+    add(SCALE, {{kMax, X}, {kMax - 2, Y}, {kMax - 1, PTR}}, always({{PTR, SCALE}}));
+    add(KEY, {{Json{Json::Array(1, "\x7F")}, Y}},
+        always({{Y, KEY}}));  // the smallest that is hashed
     add(ROLE, {{Json{std::string(64, 'r')}, Y}}, always({{Y, ROLE}}));
     add(WALLET, {{Json{kWallet}, Y}}, always({{Y, WALLET}}));
     add(HAS, {{"things", X}}, [](int i) { return Moves{{Json{key(i)}, HAS}}; });
@@ -140,7 +149,7 @@ std::vector<Case> sized_cases(std::size_t size) {
         auto value = shape.make(size);
         if (port == PUT && text_length(value) > sample_call(kGas).record_bytes_max) return;
         const bool makes_value = port == GET || port == TEXT || port == PUSH || port == SET ||
-                                 port == CAT || port == SLICE || port == SHA256;
+                                 port == CAT || port == SLICE || port == SHA256 || port == UNSET;
         if (makes_value) {
             const auto made = std::max(size_of(value), port == TEXT ? text_length(value) : 0) + 200;
             times = std::clamp(static_cast<int>(kMadePerCall / made) - 2, 1, times);
@@ -160,12 +169,16 @@ std::vector<Case> sized_cases(std::size_t size) {
         add(EMIT, shape, kBigToY + Moves{{"t", X}}, always({{Y, EMIT}}), 60);
         add(PUSH, shape, kBigToY + Moves{{LIST, X}}, always({{Y, PUSH}}));
         add(SET, shape, kBigToPtr + Moves{{NEW, X}, {"m", Y}}, always({{PTR, SET}}));
+        add(UNSET, shape, kBigToPtr + Moves{{NEW, X}, {"m", Y}, {PTR, SET}, {R, X}, {"a", Y}},
+            always({{Y, UNSET}}));
+        add(KEY, shape, kBigToY + Moves{{LIST, X}, {Y, PUSH}, {R, Y}}, always({{Y, KEY}}), 100);
     }
     for (const Shape& shape : {kNumbers, kArrays, kNested, kObjects}) {
         add(PUSH, shape, kBigToX + Moves{{"v", Y}}, always({{Y, PUSH}}));
         add(ITEM, shape, kBigToX, [](int i) { return Moves{{i, ITEM}}; });
     }
     add(SET, kMembers, kBigToX + Moves{{"m", Y}, {"v", PTR}}, always({{PTR, SET}}));
+    add(UNSET, kMembers, kBigToX + Moves{{"m100000", Y}}, always({{Y, UNSET}}));
     add(FIELD, kMembers, kBigToX, [size](int i) {
         const auto member = static_cast<std::size_t>(i) * 7919 % (size / kMemberSize + 1);
         return Moves{{Json{"m" + std::to_string(100'000 + member)}, FIELD}};
@@ -239,7 +252,7 @@ double measure_instruction() {
 
 }  // namespace
 
-int main() {
+int main(int argc, char** argv) {
     RecordDiff diff;
     for (int i = 0; i < kRecords; ++i) diff[{"things", "k" + std::to_string(i)}] = "1";
     diff[{"wallets", kWallet}] = wallet_record();
@@ -258,9 +271,13 @@ int main() {
             ++failed;
         }
 
+    const std::set<std::string_view> chosen{argv + 1, argv + argc};
+    std::erase_if(cases, [&](const Case& c) {
+        return !chosen.empty() && !chosen.contains(latest_port_list().find(c.port)->name);
+    });
     const double instruction = measure_instruction();
     std::printf("one instruction of the machine: %.2f ns, 1 gas\n\n", instruction);
-    std::puts("port    value          bytes        gas           ns   ns/gas    ratio");
+    std::puts("port      value          bytes        gas           ns   ns/gas    ratio");
     for (const auto& c : cases) {
         auto [ns, gas] = measure(c, records);
         // Another process may have disturbed the measurement, so a port fails only after four.
@@ -268,7 +285,7 @@ int main() {
             ns = std::min(ns, measure(c, records).ns);
         const double ratio = ns / gas / instruction;
         const auto padding = std::string(12 - base::code_points(c.shape), ' ');
-        std::printf("%-7s %s%s%8zu %10.0f %12.0f %8.2f %8.2f%s\n",
+        std::printf("%-9s %s%s%8zu %10.0f %12.0f %8.2f %8.2f%s\n",
                     latest_port_list().find(c.port)->name.data(), c.shape, padding.c_str(), c.size,
                     gas, ns, ns / gas, ratio, ratio > kMaxRatio ? "  too cheap" : "");
         failed += ratio > kMaxRatio ? 1 : 0;

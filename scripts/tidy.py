@@ -5,6 +5,7 @@ tidy.py ROOT          prints every violation; exit status 1 if there is one
 tidy.py --self-test   creates violations in a temporary directory and must find each
 tidy.py --longest     prints the longest files and functions, which may need another structure
 """
+import json
 import pathlib
 import re
 import sys
@@ -37,6 +38,15 @@ MEANINGLESS = {"util", "utils", "common", "misc", "helpers"}
 COLUMNS = 100
 STATE = re.compile(r"^\s*(thread_local|static(?!_assert)(?!\s+(const|constexpr|consteval|"
                    r"constinit const|inline const)\b)(?![^=;{]*\())")
+# Only these folders and files may name the collections, members and actions of a template (docs/TEMPLATES.md).
+TEMPLATE_FOLDERS = ("src/certificates/", "src/sim/", "programs/sim/", "programs/jotchain/demo/",
+                    "programs/jotchain/commands/records/site.", "programs/jotchain/commands/access/browser_login.")
+# Names in templates that also have a general meaning.
+GENERAL_NAMES = set(
+    "after amount block by certificate changed_by choice closed count credential day description due email file "
+    "from height id joined key kid kind left left_out location manufacturer member members metadata name new_id "
+    "no number owner parts pins proposal proposals proven published record remarks replaces serial sha256 start "
+    "state subject time to unit url vote votes wallet whole withdraw year yes".split())
 MODULE = re.compile(r"^jot_module\(([^)]*)\)", re.M)
 KEYWORDS = {"PURE", "HOT", "TESTING", "USES", "LINKS", "TESTS_USE"}
 
@@ -114,6 +124,16 @@ def check_folders(root):
             yield f"{folder.relative_to(root)}/: {len(topics)} topics; the limit is {TOPICS_MAX}. Add subfolders."
 
 
+def template_names(root: pathlib.Path) -> set[str]:
+    names = set()
+    for path in root.glob("contracts/**/*.jot"):
+        source = re.sub(r'//.*|"(\\.|[^"])*"', "", path.read_text().partition("\ntest ")[0])
+        names.update(re.findall(r"\b(?:collection|action) (\w+)", source), re.findall(r"(\w+)\??:", source))
+    for path in root.glob("contracts/*/template.json"):
+        names.update(json.loads(path.read_text()).get("words", {}))
+    return names - GENERAL_NAMES
+
+
 def sources(root):
     for folder in ("src", "programs"):
         if (root / folder).is_dir():
@@ -122,7 +142,7 @@ def sources(root):
 
 def check(root):
     out, used = list(check_folders(root)), set()
-    modules = read_modules(root, out)
+    modules, reserved = read_modules(root, out), template_names(root)
     for path in sources(root):
         name = str(path.relative_to(root))
         module = name.split("/")[1] if name.startswith("src/") else "programs"
@@ -145,6 +165,10 @@ def check(root):
             may_print = test or module == "programs" or is_in(name, module, MAY_PRINT)
             if not may_print and PRINTS.search(re.sub(r'"(\\.|[^"])*"|//.*', "", line)):
                 out.append(f"{name}:{number}: a module cannot print. Return the text, or use the module log.")
+            if not test and not name.startswith(TEMPLATE_FOLDERS):
+                out += [f"{name}:{number}: only a template may know {word}. Read it from a description or from "
+                        "template.json. If the word has a general meaning here, add it to GENERAL_NAMES."
+                        for word in re.findall(r'(?<!\\)"(\w+)"', line.partition("// ")[0]) if word in reserved]
             if pure and not test and STATE.match(line):
                 out.append(f"{name}:{number}: {module} is pure and cannot keep state: {line.strip()}")
     for module, (_, uses, _) in modules.items():
@@ -199,6 +223,7 @@ def self_test():
         "src/node/o.cpp": ['#include "programs/jotchain/cli/io.hpp"', "does not declare that it uses programs"],
         "src/node/files/p.cpp": ['#include "node/loop.hpp"', "files is below loop"],
         "programs/jotchain/cli/q.cpp": ['#include "programs/jotchain/demo/demo.hpp"', "cli is below demo"],
+        "src/node/r.cpp": ['if (member == "isbn") return;', "only a template may know isbn"],
         "src/CMakeLists.txt": ["jot_module(base PURE)\njot_module(rules PURE USES base)\n"
                                "jot_module(node USES base)\n", "node declares that it uses base"],
     }
@@ -207,6 +232,8 @@ def self_test():
         for name, (text, _) in planted.items():
             (root / name).parent.mkdir(parents=True, exist_ok=True)
             (root / name).write_text(text + "\n")
+        (root / "contracts").mkdir()
+        (root / "contracts/library.jot").write_text("collection books: { isbn?: string; };")
         for number in range(TOPICS_MAX):
             (root / f"src/base/topic{number}.cpp").touch()
         planted["src/base/:"] = ["", "topics; the limit"]

@@ -7,6 +7,7 @@ jot_module(text      PURE     USES base                              LINKS PkgCo
 jot_module(csv       PURE                                            TESTS_USE base)
 jot_module(sheets    PURE     USES base text csv                     LINKS PkgConfig::libzip PkgConfig::expat)
 jot_module(disk      PURE     USES base)
+jot_module(templates PURE     USES base)
 jot_module(contract  PURE HOT USES base oisc)
 jot_module(ledger    PURE HOT USES base jose contract                TESTS_USE chain testnet)
 jot_module(chain     PURE HOT USES base jose ledger                  TESTS_USE contract testnet)
@@ -14,12 +15,12 @@ jot_module(chain_store PURE HOT USES base jose contract ledger chain disk
                          TESTS_USE testnet)
 jot_module(testnet   PURE TESTING USES base jose ledger chain)
 jot_module(lang      PURE     USES base oisc contract)
-jot_module(workbench PURE     USES contract lang)
+jot_module(workbench PURE     USES base contract lang)
 jot_module(private_data PURE  USES base jose contract ledger chain wire
                          TESTS_USE testnet lang)
 jot_module(engine    PURE HOT USES base contract ledger chain wire private_data
                          TESTS_USE testnet disk chain_store)
-jot_module(api       PURE     USES base contract ledger chain private_data engine lang
+jot_module(api       PURE     USES base contract ledger chain private_data engine lang templates
                          TESTS_USE testnet)
 jot_module(sim       PURE TESTING USES base jose ledger chain testnet wire disk chain_store engine)
 jot_module(store              USES base disk)
@@ -35,11 +36,16 @@ jot_module(http               USES base jose api store log           LINKS OpenS
 jot_module(node               USES base jose ledger chain wire private_data engine api read_model store swarm miner wallet
                               contract disk chain_store log http
                          TESTS_USE testnet LINKS Threads::Threads PkgConfig::prometheus jot_allocator jot_built_in)
-jot_module(client             USES base jose oisc wire text contract ledger chain lang workbench api store wallet log http node)
-jot_module(tables             USES base jose text csv sheets contract ledger api store read_model wallet log http node client)
+jot_module(client             USES base jose oisc wire text contract ledger chain lang workbench api store wallet log http node
+                              templates)
+jot_module(tables             USES base jose text csv sheets contract ledger api store read_model wallet log http node client
+                              templates
+                         TESTS_USE lang)
+jot_module(design             USES base text sheets contract ledger lang api http node client tables
+                         TESTS_USE workbench)
 jot_module(backup             USES base chain chain_store store wallet log node client)
 jot_module(certificates       USES base jose text api store wallet client LINKS jot_built_in)
-jot_module(setup              USES base jose ledger chain chain_store api store miner wallet http node client)
+jot_module(setup              USES base jose ledger chain chain_store api store miner wallet http node client lang templates)
 
 # The mining kernels need unrolled loops and variables in registers, so every build type optimises them.
 set_source_files_properties(miner/kernels.cpp PROPERTIES COMPILE_OPTIONS "-O3;-fno-sanitize=all" SKIP_PRECOMPILE_HEADERS ON)
@@ -65,6 +71,19 @@ set_source_files_properties(certificates/check_page.cpp PROPERTIES COMPILE_OPTIO
 file(GLOB openapi CONFIGURE_DEPENDS api/openapi/*.json)
 set_source_files_properties(api/embedded_files.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${PROJECT_SOURCE_DIR}"
     OBJECT_DEPENDS "${openapi};${PROJECT_SOURCE_DIR}/docs/ERRORS.md" SKIP_PRECOMPILE_HEADERS ON)
+# And for the templates: the assembler gets a line for each of their files.
+set(contracts ${PROJECT_SOURCE_DIR}/contracts)
+file(GLOB_RECURSE template_files CONFIGURE_DEPENDS ${contracts}/*.jot ${contracts}/*.json ${contracts}/*.csv)
+set(template_lines "")
+foreach(file ${template_files})
+    file(RELATIVE_PATH path ${contracts} ${file})
+    string(APPEND template_lines "jot_template_file \"${path}\"\n")
+endforeach()
+set(template_list ${CMAKE_CURRENT_BINARY_DIR}/template_files.s)
+file(CONFIGURE OUTPUT ${template_list} CONTENT "${template_lines}")
+set_source_files_properties(templates/files.cpp PROPERTIES
+    COMPILE_OPTIONS "-Wa,-I${PROJECT_SOURCE_DIR};-Wa,-I${CMAKE_CURRENT_BINARY_DIR}"
+    OBJECT_DEPENDS "${template_files};${template_list}" SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
 if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=")
     # Boost frees the frames of its coroutines with the operator delete that belongs to their new.  With
     # a sanitizer's calls between them, g++ 12 no longer sees the pair.

@@ -20,7 +20,9 @@ jot_check(document_links ${python} -B ${root}/tests/modules/document_links.py)
 jot_test(torrent_libtorrent_test unit SOURCES modules/torrent_libtorrent_test.cpp USES base LINKS PkgConfig::libtorrent)
 jot_test(oisc_programs_test unit SOURCES oisc/programs_test.cpp USES lang oisc)
 jot_test(swarm_contract_test unit SOURCES modules/swarm_contract_test.cpp USES swarm wire)
+jot_test(register_versions_test unit SOURCES modules/register_versions_test.cpp USES api workbench LINKS fmt::fmt)
 jot_test(json_schema_suite_test unit SOURCES modules/json_schema_suite_test.cpp USES contract)
+jot_test(released_sources_test unit SOURCES modules/released_sources_test.cpp USES workbench)
 
 # Test vectors: the committed files are what the program computes, and a second client agrees with them.
 file(GLOB vector_sources CONFIGURE_DEPENDS vectors/generator/*.cpp)
@@ -37,6 +39,9 @@ jot_check(difficulty_oracle ${python} ${root}/tests/vectors/difficulty_oracle.py
 # The gas that the tests of the built-in contracts use; `jotchain contract gas FILE --write` accepts a change.
 foreach(contract campus certificates nfts proposals)
     jot_check(contract_gas_${contract} jotchain contract gas ${root}/contracts/${contract}.jot --check)
+endforeach()
+foreach(name calibration membership)
+    jot_check(template_${name} jotchain contract test ${root}/contracts/${name}/${name}.jot --fuzz 2000)
 endforeach()
 
 # Simulated networks, a fixed list of seeds: 20, or 600 with `scripts/test --long`.  The second half has protocol

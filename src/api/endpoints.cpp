@@ -142,7 +142,7 @@ Outcome ask_worker(const NodeRequest&) {
 }
 
 Outcome check_import(const NodeRequest& request) { return TableRequest{request.path.at("action")}; }
-Outcome write_workbook(const NodeRequest&) { return TableRequest{}; }
+Outcome ask_table_service(const NodeRequest&) { return TableRequest{}; }
 
 Outcome get_health(const NodeRequest& request) { return health_response(request.info); }
 
@@ -342,7 +342,13 @@ constexpr std::array kEndpoints{
     Endpoint{"POST", "/v1/import/{action}", check_import, signed_in,
              "Reads a spreadsheet, and says what its rows would change.",
              "application/octet-stream"},
-    Endpoint{"POST", "/v1/workbook", write_workbook, signed_in, "Returns rows as an .xlsx file.",
+    Endpoint{"POST", "/v1/workbook", ask_table_service, signed_in, "Returns rows as an .xlsx file.",
+             "application/json"},
+    Endpoint{"POST", "/v1/design/proposal", ask_table_service, signed_in,
+             "Reads a spreadsheet, and proposes the source of a register for it.",
+             "application/octet-stream"},
+    Endpoint{"POST", "/v1/design/compile", ask_table_service, signed_in,
+             "Edits and compiles a source, and says what registering it would change.",
              "application/json"},
     Endpoint{"GET", "/v1/attention", ask_worker<WorkerRequest::attention>, anyone,
              "Lists waiting and refused transactions, open changes and requests to join."},

@@ -8,16 +8,19 @@
 #include <set>
 #include <span>
 
+#include "api/request.hpp"
 #include "base/nearest.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
 #include "contract/contract.hpp"
 #include "contract/disclosure.hpp"
+#include "templates/catalog.hpp"
 
 namespace client {
 
 using base::Json;
+using FormatKind = contract::Format::Kind;
 
 namespace {
 
@@ -73,6 +76,23 @@ std::string describe_number_limits(const Json& schema) {
            std::to_string(high);
 }
 
+std::string describe_text_schema(const Json& schema) {
+    auto text = "text" + describe_size_limits(schema, "minLength", "maxLength", "character");
+    const auto format = contract::Format::of_schema(schema);
+    if (!format) return text;
+    switch (format->kind) {
+        case FormatKind::text: return text + ", which may have several lines";
+        case FormatKind::date: return "a date as YYYY-MM-DD";
+        case FormatKind::decimal:
+            return "a number with at most " + std::to_string(format->decimals) +
+                   (format->decimals == 1 ? " digit" : " digits") + " after the point, and " +
+                   std::to_string(contract::kDecimalDigitsMax - format->decimals) + " before it";
+        case FormatKind::key: return text + " on one line";
+        case FormatKind::ref: return "the key of a record in " + format->collection;
+    }
+    std::unreachable();
+}
+
 std::string describe_schema(const Json& schema) {
     if (const Json* constant = schema.find("const")) return base::write_json(*constant);
     if (const Json* allowed = schema.find("enum")) {
@@ -87,7 +107,7 @@ std::string describe_schema(const Json& schema) {
     if (type == "object") return "a JSON object";
     if (type == "array")
         return "a JSON list" + describe_size_limits(schema, "minItems", "maxItems", "item");
-    return "text" + describe_size_limits(schema, "minLength", "maxLength", "character");
+    return describe_text_schema(schema);
 }
 
 std::string describe_unknown_field(const std::string& path, const std::vector<std::string>& known) {
@@ -143,7 +163,52 @@ std::optional<std::string> find_value_mistake(const Json& schema, const Json& va
     } else if (contract::Schema::parse(schema)->check(value)) {
         return std::nullopt;
     }
-    return path + " must be " + describe_schema(schema) + '.';
+    const bool lacks_quotes = schema.find("format") && !value.string();
+    return path + " must be " + describe_schema(schema) + (lacks_quotes ? ", in quotes." : ".");
+}
+
+/// Makes 1.500 of 1.5 and of 1.5000.  Returns a number that would need rounding as it is.
+std::string pad_decimal(const std::string& text, int decimals) {
+    const auto point = std::min(text.find('.'), text.size());
+    auto fraction = text.substr(std::min(point + 1, text.size()));
+    fraction.erase(fraction.find_last_not_of('0') + 1);
+    if (std::ssize(fraction) > decimals) return text;
+    const auto whole =
+        fraction.empty() && text.substr(0, point) == "-0" ? "0" : text.substr(0, point);
+    fraction.resize(static_cast<std::size_t>(decimals), '0');
+    const auto padded = whole + '.' + fraction;
+    return contract::parse_decimal(padded, decimals) ? padded : text;
+}
+
+Json pad_decimals(const Json& schema, Json value) {
+    if (const auto plain = checked_plain_schema(schema))
+        return pad_decimals(*plain, std::move(value));
+    if (const auto format = contract::Format::of_schema(schema);
+        format && format->kind == FormatKind::decimal && (value.string() || value.integer()))
+        return pad_decimal(value.string() ? *value.string() : base::write_json(value),
+                           format->decimals);
+    if (const Json* items = schema.find("items"); items && value.array())
+        for (Json& item : *value.array()) item = pad_decimals(*items, std::move(item));
+    for (const auto& [name, property] : schema_properties(schema))
+        if (const Json* member = value.find(name)) value.set(name, pad_decimals(property, *member));
+    return value;
+}
+
+/// Returns the text itself unless it names exactly one choice, by its label or in another case.
+std::string_view find_meant_choice(const ArgumentField& field, std::string_view text) {
+    const Json* allowed = field.schema.find("enum");
+    if (allowed == nullptr || std::ranges::count(*allowed->array(), Json{text}) > 0) return text;
+    const auto is_meant = [text](std::string_view name) {
+        const auto lower = [](unsigned char c) { return std::tolower(c); };
+        return std::ranges::equal(name, text, {}, lower, lower);
+    };
+    std::set<std::string_view> meant;
+    for (const auto& [label, value] : field.about.choice_labels)
+        if (is_meant(label)) meant.insert(value);
+    for (const Json& value : *allowed->array())
+        if (field.about.is_generated && value.string() && is_meant(*value.string()))
+            meant.insert(*value.string());
+    return meant.size() == 1 ? *meant.begin() : text;
 }
 
 /// Returns the text itself if it is not a value of this type.
@@ -219,7 +284,17 @@ std::string quote_shell_word(const std::string& text) {
 
 }  // namespace
 
+std::string ArgumentField::short_path() const {
+    return about.is_generated && steps.size() > 1 ? path.substr(steps.front().size() + 1) : path;
+}
+
+bool ArgumentField::has_format(FormatKind kind) const {
+    const auto format = contract::Format::of_schema(schema);
+    return format && format->kind == kind;
+}
+
 bool ArgumentField::is_date() const {
+    if (about.is_generated || schema.find("format")) return has_format(FormatKind::date);
     if (text_of(schema, "type") != "string") return false;
     for (const char* name : {"description", "title"}) {
         const auto hint = schema.find(name) ? text_of(schema, name) : "";
@@ -228,7 +303,8 @@ bool ArgumentField::is_date() const {
     const auto& name = steps.back();
     return schema_limit(schema, "minLength", 0) == 10 &&
            schema_limit(schema, "maxLength", 0) == 10 &&
-           (name == "born" || name == "day" || name == "date" || name.ends_with("_date"));
+           (templates::find_word(name).is_birth_date || name == "day" || name == "date" ||
+            name.ends_with("_date"));
 }
 
 std::string ArgumentField::describe() const {
@@ -245,14 +321,21 @@ std::expected<Json, std::string> ArgumentField::parse(std::string_view text) con
         return std::unexpected{path +
                                " is a day that does not exist. Check the month and the day."};
     const auto type = text_of(schema, "type");
-    auto value = convert_field_text(text, type);
+    auto value = convert_field_text(find_meant_choice(*this, text), type);
     try {
         if (type == "array" && text.starts_with('[')) value = parse_user_json(text, path);
     } catch (const RefusedError& why) {
         return std::unexpected{std::string{why.what()} + '.'};
     }
+    value = pad_decimals(schema, std::move(value));
     if (auto mistake = find_value_mistake(schema, value, path))
         return std::unexpected{std::move(*mistake)};
+    return value;
+}
+
+const Json* ArgumentField::find_in(const Json& action) const {
+    const Json* value = &action;
+    for (const auto& step : steps) value = value ? value->find(step) : nullptr;
     return value;
 }
 
@@ -260,12 +343,15 @@ void ArgumentField::set_in(Json& action, Json value) const {
     set_field_value(action, steps, std::move(value));
 }
 
-ArgumentFields::ArgumentFields(std::string action, const Json& params)
-    : action_{std::move(action)} {
+ArgumentFields::ArgumentFields(std::string action, const Json& params,
+                               api::ActionDescription description)
+    : action_{std::move(action)}, description_{std::move(description)} {
     auto schema = contract::Schema::parse(params);
     if (!schema) throw RefusedError{schema.error()};
     schema_ = std::move(*schema);
     add_fields({{}, {}, params, true, false});
+    std::ranges::stable_sort(fields_, {},
+                             [](const ArgumentField& field) { return field.about.position; });
 }
 
 ArgumentFields ArgumentFields::request(const std::string& url, const std::string& action) {
@@ -277,7 +363,9 @@ ArgumentFields ArgumentFields::request(const std::string& url, const std::string
             base::Refusal{base::Fault::unknown_action,
                           action + " was retired in block " + base::write_json(*retired)}};
     const auto function = get(url, path + '@' + std::to_string(number_of(*current, "version")));
-    return {action, member_of(function, "params")};
+    if (!current->find("contract")) return {action, member_of(function, "params")};
+    auto contract = get(url, "/v1/contracts/" + api::percent_encode(text_of(*current, "contract")));
+    return {action, member_of(function, "params"), {std::move(contract), action}};
 }
 
 void ArgumentFields::add_fields(const ArgumentField& parent) {
@@ -289,6 +377,7 @@ void ArgumentFields::add_fields(const ArgumentField& parent) {
                             parent.is_required && schema_requires(parent.schema, name),
                             parent.is_private || plain.has_value()};
         field.steps.push_back(name);
+        field.about = description_.describe_field(field.path);
         if (text_of(field.schema, "type") == "object")
             add_fields(field);
         else
@@ -297,7 +386,9 @@ void ArgumentFields::add_fields(const ArgumentField& parent) {
 }
 
 const ArgumentField* ArgumentFields::find(std::string_view path) const {
-    const auto found = std::ranges::find(fields_, path, &ArgumentField::path);
+    auto found = std::ranges::find(fields_, path, &ArgumentField::path);
+    if (found == fields_.end() && description_.takes_record())
+        found = std::ranges::find(fields_, path, &ArgumentField::short_path);
     return found == fields_.end() ? nullptr : &*found;
 }
 
@@ -308,7 +399,7 @@ std::expected<Json, std::string> ArgumentFields::make_action(const Texts& texts)
         const auto* field = find(path);
         if (field == nullptr) {
             std::vector<std::string> known;
-            for (const auto& other : fields_) known.push_back(other.path);
+            for (const auto& other : fields_) known.push_back(other.short_path());
             return std::unexpected{describe_unknown_field(path, known)};
         }
         if (!given.insert(field).second) return std::unexpected{path + " is given twice."};
@@ -331,11 +422,10 @@ std::optional<std::string> ArgumentFields::find_mistake(Json action) const {
 std::string ArgumentFields::write_for_shell(const Json& arguments) const {
     auto text = quote_shell_word(action_);
     for (const auto& field : fields_) {
-        const Json* value = &arguments;
-        for (const auto& step : field.steps) value = value ? value->find(step) : nullptr;
+        const Json* value = field.find_in(arguments);
         // A field that begins with a dash would be an option of the command.
-        if (value == nullptr || field.path.starts_with('-')) continue;
-        text += ' ' + quote_shell_word(field.path) + '=' +
+        if (value == nullptr || field.short_path().starts_with('-')) continue;
+        text += ' ' + quote_shell_word(field.short_path()) + '=' +
                 quote_shell_word(value->string() ? *value->string() : base::write_json(*value));
     }
     return text;

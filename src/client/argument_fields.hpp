@@ -9,6 +9,8 @@
 #include <utility>
 #include <vector>
 
+#include "api/functions/action_description.hpp"
+#include "contract/formats.hpp"
 #include "contract/schema.hpp"
 
 namespace client {
@@ -20,13 +22,20 @@ struct ArgumentField {
     base::Json schema;               // of the plain value
     bool is_required = false;
     bool is_private = false;
+    api::FieldDescription about = {};
 
+    /// Returns the path without `record.`, if the action is generated.  Users can write both.
+    [[nodiscard]] std::string short_path() const;
+    [[nodiscard]] bool has_format(contract::Format::Kind kind) const;
     /// Whether the field takes a day without a time, as YYYY-MM-DD.
     [[nodiscard]] bool is_date() const;
     /// Returns, for example, "text of 1 to 32 characters".
     [[nodiscard]] std::string describe() const;
-    /// Converts the text to the type of the field, and checks its limits.  A list is JSON.
+    /// Converts the text to the type of the field, and checks its limits.  A list is JSON.  A
+    /// decimal gets its missing zeros, and the label of a choice becomes its value.
     [[nodiscard]] std::expected<base::Json, std::string> parse(std::string_view text) const;
+    /// Returns null if the action lacks the field.
+    [[nodiscard]] const base::Json* find_in(const base::Json& action) const;
     /// Sets the field in an action, without checking the value.
     void set_in(base::Json& action, base::Json value) const;
 };
@@ -37,14 +46,17 @@ class ArgumentFields {
     using Texts = std::vector<std::pair<std::string, std::string>>;  // path and text
 
     /// Throws RefusedError if `params` is not a valid schema.
-    ArgumentFields(std::string action, const base::Json& params);
+    ArgumentFields(std::string action, const base::Json& params,
+                   api::ActionDescription description = {});
     /// Requests the current version.  Throws RefusedError if the function is unknown or retired.
     static ArgumentFields request(const std::string& url, const std::string& action);
 
     [[nodiscard]] const std::string& action() const { return action_; }
     [[nodiscard]] const contract::Schema& schema() const { return schema_; }
+    [[nodiscard]] const api::ActionDescription& description() const { return description_; }
+    /// They have the order of the source, if the function belongs to a contract.
     [[nodiscard]] const std::vector<ArgumentField>& fields() const { return fields_; }
-    /// Returns null if there is no field with this path.
+    /// Returns null if there is no field with this path or short path.
     [[nodiscard]] const ArgumentField* find(std::string_view path) const;
 
     /// Returns a checked action, with its member `action` and with private values in plain.
@@ -58,6 +70,7 @@ class ArgumentFields {
     void add_fields(const ArgumentField& parent);
 
     std::string action_;
+    api::ActionDescription description_;
     contract::Schema schema_;
     std::vector<ArgumentField> fields_;
 };

@@ -26,8 +26,7 @@ std::string describe_failure(const Source& source, const workbench::TestResult& 
     if (test.calls.empty()) return text;
     const auto& last = test.calls.back();
     text += "  Statements of the last call, " + base::write_json(last.action) + ':';
-    for (const auto& line : trace_call(source, last.action, last.caller, last.before))
-        text += "\n  " + line;
+    for (const auto& line : trace_call(source, last)) text += "\n  " + line;
     return text + '\n';
 }
 
@@ -62,12 +61,10 @@ const lang::CompiledAction& find_action(const Source& source, const std::string&
                                     : " Did you mean " + meant + '?')};
 }
 
-std::vector<std::string> trace_call(const Source& source, const base::Json& action,
-                                    const workbench::Caller& caller,
-                                    const workbench::Records& before) {
-    const auto& compiled = find_action(source, *action.find("action")->string());
-    return workbench::trace(compiled, source.text, workbench::make_function(compiled), action,
-                            caller, {}, before, workbench::Detail::statements)
+std::vector<std::string> trace_call(const Source& source, const workbench::MadeCall& call) {
+    const auto& compiled = find_action(source, *call.action.find("action")->string());
+    return workbench::trace(compiled, source.text, workbench::make_function(compiled), call.action,
+                            call.caller, call.block, call.before, workbench::Detail::statements)
         .lines;
 }
 

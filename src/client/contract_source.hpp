@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "lang/compiler.hpp"
-#include "workbench/calls.hpp"
+#include "workbench/session.hpp"
 
 namespace client {
 
@@ -30,9 +30,7 @@ struct TestReport {
 TestReport run_tests(const Source& source);
 
 /// Executes a call again and returns a line for each statement.
-std::vector<std::string> trace_call(const Source& source, const base::Json& action,
-                                    const workbench::Caller& caller,
-                                    const workbench::Records& before);
+std::vector<std::string> trace_call(const Source& source, const workbench::MadeCall& call);
 
 /// Compiles the source in the payload of a function token.  Returns why the program of the function
 /// differs from it, or an empty text if it does not.

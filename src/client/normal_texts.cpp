@@ -19,10 +19,12 @@ constexpr std::int64_t kUnstatedCharactersMax = 10'000;
 bool takes_text(const ArgumentField& field) { return text_of(field.schema, "type") == "string"; }
 
 bool may_be_stored_key(const ArgumentField& field) {
-    return takes_text(field) && !field.is_private;
+    return takes_text(field) && !field.is_private &&
+           !field.has_format(contract::Format::Kind::decimal);
 }
 
 bool is_prose(const ArgumentField& field, std::string_view text, std::string_view trimmed) {
+    if (field.schema.find("format")) return field.has_format(contract::Format::Kind::text);
     const auto& name = field.steps.back();
     if (!takes_text(field) || field.is_date() || is_id_field(field) || name.ends_with("_id"))
         return false;
@@ -72,12 +74,15 @@ Json visit_field_texts(const ArgumentField& field, std::size_t step, Json value,
 }  // namespace
 
 bool is_id_field(const ArgumentField& field) {
+    if (field.about.is_generated) return field.about.is_key;
     const auto& name = field.steps.back();
     return name == "id" || name == "key" || name == "new_id";
 }
 
 std::string normal_text(const ArgumentField& field, std::string_view text) {
     auto normal = text::clean(text);
+    if (field.has_format(contract::Format::Kind::decimal))
+        if (const auto number = field.parse(normal)) return *number->string();
     if (normal == text || !base::is_utf8(text)) return std::string{text};
     if (is_prose(field, text, normal)) normal = text::to_nfc(text);
     const bool fits_only_as_given = !normal.empty() && !field.parse(normal) && field.parse(text);

@@ -13,12 +13,13 @@
 
 namespace client {
 
-/// Whether the name of the field says that it has the key of the action's own record.
+/// Whether the field is declared or named as (a part of) the key of the action's own record.
 bool is_id_field(const ArgumentField& field);
 
 /// Returns the text in NFC, without spaces and invisible characters at its ends.  Prose keeps its
 /// ends: a text of several lines, or one in a field for long texts.  A text that fits its field
 /// only as it is, such as a padded code, does not change.  Neither does invalid UTF-8.
+/// A decimal gets all its digits.
 std::string normal_text(const ArgumentField& field, std::string_view text);
 
 /// Calls `visit` for each text in the arguments, also in lists, and replaces it by the result.

@@ -2,8 +2,10 @@
 #include "client/records.hpp"
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 
+#include "api/records/record_filters.hpp"
 #include "api/request.hpp"
 #include "base/hash.hpp"
 #include "base/nearest.hpp"
@@ -12,6 +14,8 @@
 #include "client/private_values.hpp"
 #include "client/sign_in.hpp"
 #include "contract/contract.hpp"
+#include "ledger/contracts/ownership.hpp"
+#include "ledger/contracts/registration.hpp"
 
 namespace client {
 
@@ -28,6 +32,9 @@ std::string write_selection(const RecordSelection& selection) {
     std::string query;
     for (const auto& [member, value] : selection.where)
         query += "&where." + percent_encode(member) + '=' + percent_encode(value);
+    for (const auto& [op, member, value] : selection.conditions)
+        query += '&' + op + '.' + percent_encode(member) + '=' + percent_encode(value);
+    if (!selection.view.empty()) query += "&view=" + percent_encode(selection.view);
     if (!selection.search.empty()) query += "&q=" + percent_encode(selection.search);
     if (!selection.sort.empty()) query += "&sort=" + percent_encode(selection.sort);
     if (selection.at) query += "&at=" + std::to_string(*selection.at);
@@ -55,6 +62,40 @@ std::string suggest_listed_name(const std::string& typed, const std::vector<std:
     std::string text;
     for (const auto& name : known) text += (text.empty() ? " Use one of these: " : ", ") + name;
     return text.empty() ? text : text + '.';
+}
+
+/// Turns `a, b` into `["a","b"]`.  A list in JSON stays as it is.
+std::string write_where_list(const std::string& text) {
+    if (text.starts_with('[')) return text;
+    Json::Array items;
+    for (const auto part : std::views::split(text, ',')) {
+        const std::string item{part.begin(), part.end()};
+        items.emplace_back(item.substr(std::min(item.find_first_not_of(' '), item.size())));
+    }
+    return base::write_json(items);
+}
+
+RecordSelection::Condition parse_where_option(const std::string& option) {
+    const auto member = option.substr(0, option.find_first_of("=!<> "));
+    const auto start = std::min(option.find_first_not_of(' ', member.size()), option.size());
+    const auto rest = option.substr(start);
+    if (!member.empty() && (rest == "is empty" || rest == "is not empty"))
+        return {"empty", member, rest == "is empty" ? "true" : "false"};
+    const std::pair<std::string_view, std::string_view> signs[] = {
+        {"=", "where"}, {"!=", "ne"}, {"<=", "le"},  {"<", "lt"},
+        {">=", "ge"},   {">", "gt"},  {"in ", "in"}, {"refers to ", "refers"}};
+    for (const auto& [sign, op] : signs) {
+        if (member.empty() || !rest.starts_with(sign)) continue;
+        auto value = rest.substr(sign.size());
+        if (start > member.size()) value.erase(0, value.find_first_not_of(' '));
+        return {std::string{op}, member, op == "in" ? write_where_list(value) : value};
+    }
+    throw UsageError{std::string{"--where needs "} + kWhereForms +
+                     ". Quote it for the shell: --where 'valid_until<=2027-01-25'."};
+}
+
+std::optional<Json> find_state_record(const std::string& url, const ledger::RecordKey& key) {
+    return find(url, "/v1/state/" + key.collection + '/' + percent_encode(key.key));
 }
 
 /// Notices that a node repeats itself, so that its list would never end.
@@ -127,15 +168,26 @@ ListedCollection request_collection(const std::string& url, const std::string& n
                        suggest_listed_name(name, known)};
 }
 
-RecordSelection::Filters parse_where_options(const std::vector<std::string>& options) {
-    RecordSelection::Filters filters;
-    for (const auto& option : options) {
-        const auto equals = option.find('=');
-        if (equals == 0 || equals == std::string::npos)
-            throw UsageError{"--where needs MEMBER=VALUE, for example --where department=Physics."};
-        filters.emplace_back(option.substr(0, equals), option.substr(equals + 1));
-    }
-    return filters;
+std::vector<RecordSelection::Condition> parse_where_options(
+    const std::vector<std::string>& options) {
+    std::vector<RecordSelection::Condition> conditions;
+    std::ranges::transform(options, std::back_inserter(conditions), parse_where_option);
+    return conditions;
+}
+
+Json request_collection_entry(const std::string& url, const std::string& name) {
+    const auto owner = find_state_record(url, ledger::collection_owner_key(name));
+    if (!owner || !owner->find("contract")) return {};
+    const auto contract = find_state_record(url, ledger::contract_key(text_of(*owner, "contract")));
+    return api::find_collection_entry(contract.value_or(Json{}), name);
+}
+
+ListedView request_view(const std::string& url, const std::string& collection,
+                        const std::string& name) {
+    const auto answer = get(url, "/v1/contracts");
+    const auto view = api::ContractView::find(list_of(answer, "contracts"), collection, name);
+    if (!view) throw UsageError{view.error()};
+    return {view->sort(), view->needs_caller()};
 }
 
 void for_each_page(const std::function<Json(const std::string&)>& request) {
@@ -175,7 +227,8 @@ RecordReader::Page RecordReader::request(const std::string& private_path,
                                          const std::string& public_path) {
     if (!collection_.has_private() || !can_read_private()) {
         // A record without members can be a private value itself.
-        auto answer = get(node_url(common_), public_path);
+        auto answer = needs_caller_ ? get_signed_in(common_, public_path, wallet_)
+                                    : get(node_url(common_), public_path);
         if (!has_digests(answer) || !can_read_private()) return {std::move(answer)};
     }
     Page page{get_signed_in(common_, private_path, wallet_)};
@@ -205,15 +258,23 @@ void RecordReader::check_member(const std::string& name) {
 void RecordReader::read(const RecordSelection& selection,
                         const std::function<void(ListedRecord)>& visit) {
     for (const auto& filter : selection.where) check_member(filter.first);
+    for (const auto& [op, member, value] : selection.conditions)
+        check_member(op == "refers" ? member.substr(0, member.find('.')) : member);
     const auto sort = selection.sort.substr(selection.sort.starts_with('-') ? 1 : 0);
     if (!sort.empty() && sort != "key") check_member(sort);
+    const auto view = selection.view.empty()
+                          ? ListedView{}
+                          : request_view(node_url(common_), collection_.name, selection.view);
+    needs_caller_ = view.needs_caller;
+    const bool can_move = !sort.empty() || (!view.sort.empty() && !selection.at);
     const auto limit = selection.limit.value_or(INT64_MAX);
     std::set<std::string> seen;
     auto by_key = selection;
     by_key.sort.clear();
     for (const auto& keys : write_key_queries(selection.keys))
-        if (!read_pages(write_selection(selection) + keys, limit, seen, visit) && !sort.empty())
-            read_pages(write_selection(by_key) + keys, limit, seen, visit);  // keys never move
+        if (!read_pages(write_selection(selection) + keys, limit, seen, visit) && can_move)
+            read_pages(write_selection(by_key) + "&sort=" + keys, limit, seen,
+                       visit);  // keys never move
 }
 
 bool RecordReader::read_pages(const std::string& query, std::int64_t limit,

@@ -39,6 +39,11 @@ ListedCollection request_collection(const std::string& url, const std::string& n
 /// A record must meet all conditions.
 struct RecordSelection {
     using Filters = std::vector<std::pair<std::string, std::string>>;  // member and value
+    struct Condition {
+        std::string op;  // the prefix of its parameter in the API, such as `le`
+        std::string member;
+        std::string value;
+    };
 
     std::vector<std::string> keys = {};  // any number, but not with `sort`; empty: all keys
     Filters where = {};
@@ -46,10 +51,27 @@ struct RecordSelection {
     std::string sort = {};                   // MEMBER, -MEMBER, or - for the keys in reverse
     std::optional<std::int64_t> at = {};     // a height; not with `search` and `sort`
     std::optional<std::int64_t> limit = {};  // for all pages together
+    std::vector<Condition> conditions = {};
+    std::string view = {};
 };
 
-/// Splits the values of `--where MEMBER=VALUE`.  Throws UsageError.
-RecordSelection::Filters parse_where_options(const std::vector<std::string>& options);
+inline constexpr const char* kWhereForms =
+    "MEMBER=VALUE, or with !=, <, <=, > or >=; 'MEMBER in A,B' or with a list in JSON; 'MEMBER is "
+    "empty'; 'MEMBER is not empty'; 'MEMBER refers to KEY'";
+/// Reads the values of `--where`, which have one of kWhereForms.  Throws UsageError.
+std::vector<RecordSelection::Condition> parse_where_options(
+    const std::vector<std::string>& options);
+
+/// Returns what the contract of a collection says about it, for api::CollectionDescription, or
+/// null.
+base::Json request_collection_entry(const std::string& url, const std::string& name);
+struct ListedView {
+    std::string sort;
+    bool needs_caller = false;
+};
+/// Throws UsageError, with a similar name, if the collection has no such view.
+ListedView request_view(const std::string& url, const std::string& collection,
+                        const std::string& name);
 
 struct ListedRecord {
     std::string key;
@@ -99,6 +121,7 @@ class RecordReader {
     ListedCollection collection_;
     jose::Signer* wallet_;
     bool skips_private_ = false;
+    bool needs_caller_ = false;       // for the view that is being read
     std::optional<bool> has_access_;  // to private values; nullopt until the node was asked
     std::string note_;
 };

@@ -6,7 +6,6 @@
 #include "client/argument_fields.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
-#include "lang/compiler.hpp"
 #include "ledger/actions.hpp"
 #include "wallet/random.hpp"
 
@@ -69,15 +68,6 @@ std::set<std::string> find_reader_roles(const lang::File& contract) {
     std::set<std::string> roles;
     for (const auto& collection : contract.collections)
         if (collection.type.has_private) roles.insert("reads_" + collection.name);
-    return roles;
-}
-
-std::set<std::string> find_bundled_reader_roles(const std::vector<std::string>& payloads) {
-    std::set<std::string> sources;
-    for (const auto& payload : payloads)
-        sources.insert(text_of(*base::parse_json(payload), "source"));
-    std::set<std::string> roles;
-    for (const auto& source : sources) roles.merge(find_reader_roles(lang::compile(source)->file));
     return roles;
 }
 

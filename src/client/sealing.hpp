@@ -23,9 +23,6 @@ void seal_actions(const std::string& url, std::vector<base::Json>& actions,
 /// Returns the role `reads_COLLECTION` for each collection with private values.  Requires: the
 /// contract compiles.
 std::set<std::string> find_reader_roles(const lang::File& contract);
-/// Does the same for the contracts that every new network has, given the payloads of their function
-/// tokens.
-std::set<std::string> find_bundled_reader_roles(const std::vector<std::string>& payloads);
 
 /// Returns an action `set_roles` that gives these roles to the wallet with this id.
 base::Json give_roles_action(const std::string& wallet, const std::set<std::string>& roles);

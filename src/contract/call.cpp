@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "contract/origins.hpp"
 #include "contract/port_handler.hpp"
 
 namespace contract {
@@ -22,6 +23,13 @@ std::string trap_text(const Function& function, const std::string& reason, std::
     const PortRow* row = function.ports->find(where);
     return (reason.empty() ? "address outside memory" : reason) + " (" +
            (row == nullptr ? "" : std::string{row->name} + ", ") + std::to_string(where) + ")";
+}
+
+std::string name_subject(const Function& function, const Call& call, const RecordView& records,
+                         const CallResult& trapped) {
+    auto memory = load(function);
+    PortHandler ports{function, call, records, memory};
+    return explain_trap(memory, function.image.entry, trapped.gas, ports, trapped.pc);
 }
 
 template <class Machine>
@@ -55,7 +63,9 @@ CallResult run(const Function& function, const Call& call, const RecordView& rec
             break;
         case oisc::Halt::trapped:
             result.status = Status::trapped;
-            result.trap = trap_text(function, ports.trap_reason, run.where);
+            if (ports.trap_subject) result.trap = name_subject(function, call, records, result);
+            if (result.trap.empty())
+                result.trap = trap_text(function, ports.trap_reason, run.where);
             break;
     }
     return result;

@@ -34,6 +34,13 @@ struct Move {
 };
 using Moves = std::vector<Move>;
 
+struct PortCase {
+    std::string name;
+    Moves moves;
+    std::string expected;  // result_text(); if the last move traps, a part of the reason
+};
+using PortCases = std::vector<PortCase>;
+
 /// The ports that the moves use, also those that do not exist.
 inline std::vector<std::int64_t> used_ports(const Moves& moves) {
     std::vector<std::int64_t> ports;

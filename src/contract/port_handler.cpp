@@ -76,6 +76,10 @@ PortAnswer PortHandler::trap(std::string reason) {
     trap_reason = std::move(reason);
     return PortAnswer::trapped;
 }
+PortAnswer PortHandler::trap_on(Word handle, const char* complaint, const char* noun) {
+    trap_subject = {handle, complaint};
+    return trap(std::string{noun} + complaint);
+}
 PortAnswer PortHandler::set_result(Word word) {
     r_ = word;
     return PortAnswer::ok;
@@ -140,6 +144,13 @@ PortAnswer PortHandler::run_port(const PortRow& row, Word v, std::int64_t& gas) 
         case Port::MKBOOL: return set_result_value(Json{v > 0});
         case Port::SAME: return compare(v);
         case Port::SET: return set_member(v);
+        case Port::UNSET: return remove_member(v);
+        case Port::DATE:
+        case Port::DECIMAL: return read_quantity(row.port, v);
+        case Port::MKDATE:
+        case Port::MKDECIMAL: return make_quantity(row.port, v);
+        case Port::SCALE: return scale(v);
+        case Port::KEY: return make_key(v);
         case Port::PUSH: return append_item(v);
         case Port::CAT: return concatenate(v);
         case Port::SLICE: return slice(v);
@@ -173,6 +184,11 @@ PortAnswer PortHandler::divide(Port port, Word v) {
     if (v == 0) return trap("division by zero");
     if (v == -1 && x_ == std::numeric_limits<Word>::min()) return trap(kOverflow);
     return set_result(port == Port::DIV ? x_ / v : x_ % v);
+}
+
+PortAnswer PortHandler::scale(Word v) {
+    if (const auto result = scale_rounded(x_, y_, v)) return set_result(*result);
+    return trap(v == 0 ? "division by zero" : kOverflow);
 }
 
 PortAnswer PortHandler::shift(Port port, Word v) {

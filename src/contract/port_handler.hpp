@@ -5,9 +5,11 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "contract/contract.hpp"
+#include "contract/formats.hpp"
 #include "contract/ports.hpp"
 #include "contract/values.hpp"
 #include "oisc/machine.hpp"
@@ -18,7 +20,6 @@ using Word = std::int64_t;
 
 inline constexpr std::size_t kStackMax = 1'024;  // words
 inline constexpr std::size_t kEventsMax = 64;
-inline constexpr std::size_t kKeyBytesMax = 128;
 inline constexpr std::size_t kMessageBytesMax = 256;
 /// Limit for values that a program builds, stores or emits.  Receipts, proofs and API responses
 /// contain such values and must stay within base::kJsonDepthMax, because our parser refuses more.
@@ -83,6 +84,8 @@ class PortHandler {
 
     std::string message;      // the reason, if the program refused the call
     std::string trap_reason;  // empty unless a port trapped
+    /// The handle of the value that has caused the trap, and a text such as "is not a string".
+    std::optional<std::pair<Word, const char*>> trap_subject;
     std::vector<Event> events;
     RecordDiff diff;
     bool has_read_block = false;  // the program has read HEIGHT or TIME
@@ -98,6 +101,7 @@ class PortHandler {
         return pointer_ >= first && static_cast<std::size_t>(pointer_) < memory_.cells.size();
     }
     oisc::PortAnswer trap(std::string reason);
+    oisc::PortAnswer trap_on(Word handle, const char* complaint, const char* noun = "the value ");
     oisc::PortAnswer read(std::int64_t port, Word& value, std::int64_t& gas);
     oisc::PortAnswer write(std::int64_t port, Word v, std::int64_t& gas);
     oisc::PortAnswer run_port(const PortRow& row, Word v, std::int64_t& gas);
@@ -111,6 +115,7 @@ class PortHandler {
     oisc::PortAnswer set_result_container(base::Json value);
 
     oisc::PortAnswer divide(Port port, Word v);
+    oisc::PortAnswer scale(Word v);
     oisc::PortAnswer shift(Port port, Word v);
 
     // The effects of ports on values.  `v` is the word that the program wrote to the port.
@@ -125,6 +130,10 @@ class PortHandler {
     oisc::PortAnswer make_integer(Word v);
     oisc::PortAnswer compare(Word v);
     oisc::PortAnswer set_member(Word v);
+    oisc::PortAnswer remove_member(Word v);
+    oisc::PortAnswer read_quantity(Port port, Word v);
+    oisc::PortAnswer make_quantity(Port port, Word v);
+    oisc::PortAnswer make_key(Word v);
     oisc::PortAnswer append_item(Word v);
     oisc::PortAnswer concatenate(Word v);
     oisc::PortAnswer slice(Word count);

@@ -14,14 +14,6 @@ using oisc::PortAnswer;
 
 namespace {
 
-/// 1 to 128 bytes of UTF-8 without control characters.  Nearly all keys are printable ASCII, which
-/// is faster to check.
-bool is_key(std::string_view key) {
-    const auto printable = [](char c) { return c >= 0x20 && c < 0x7F; };
-    return !key.empty() && key.size() <= kKeyBytesMax &&
-           (std::ranges::all_of(key, printable) || (base::is_utf8(key) && !base::has_control(key)));
-}
-
 /// RFC 9901, section 7.1, refuses a token with the same digest twice.  So no proof of such a record
 /// could disclose a value.
 bool has_digest_twice(std::string_view record) {
@@ -36,8 +28,9 @@ PortAnswer PortHandler::access_record(const PortRow& row, Word v, std::int64_t& 
     const auto* collection = values_.find_string(x_);
     const auto* key = values_.find_string(row.port == Port::PUT ? y_ : v);
     if (collection == nullptr) return trap("the name of the collection is not a string");
-    if (key == nullptr) return trap("the record key is not a string");
-    if (!is_key(*key))
+    if (key == nullptr)
+        return trap_on(row.port == Port::PUT ? y_ : v, "is not a string", "the record key ");
+    if (!is_record_key(*key))
         return trap("the record key does not have 1 to 128 bytes, or has control characters");
     if (!std::ranges::binary_search(function_.collections, *collection))
         return trap("the function does not declare this collection");

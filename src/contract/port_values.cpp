@@ -14,7 +14,6 @@ using oisc::PortAnswer;
 
 namespace {
 
-constexpr const char* kNoValue = "the value does not exist";
 constexpr const char* kTooDeep = "the value is nested deeper than 24 levels";
 
 bool is_ascii(std::string_view text) {
@@ -49,28 +48,28 @@ std::optional<std::size_t> byte_index(std::string_view text, std::uint64_t count
 
 const Json* PortHandler::find_value(Word v) {
     const Json* const value = values_.find(v);
-    if (value == nullptr) trap(kNoValue);
+    if (value == nullptr) trap_on(v, "does not exist");
     return value;
 }
 
 const std::string* PortHandler::find_string(Word v) {
     const Json* const value = find_value(v);
     if (value == nullptr) return nullptr;
-    if (value->string() == nullptr) trap("the value is not a string");
+    if (value->string() == nullptr) trap_on(v, "is not a string");
     return value->string();
 }
 
 PortAnswer PortHandler::get_integer(Word v) {
     const Json* const value = find_value(v);
     if (value == nullptr) return PortAnswer::trapped;
-    return value->integer() == nullptr ? trap("the value is not an integer")
+    return value->integer() == nullptr ? trap_on(v, "is not an integer")
                                        : set_result(*value->integer());
 }
 
 PortAnswer PortHandler::get_boolean(Word v) {
     const Json* const value = find_value(v);
     if (value == nullptr) return PortAnswer::trapped;
-    return value->boolean() == nullptr ? trap("the value is not a boolean")
+    return value->boolean() == nullptr ? trap_on(v, "is not a boolean")
                                        : set_result(*value->boolean() ? 1 : 0);
 }
 
@@ -123,7 +122,7 @@ PortAnswer PortHandler::get_item(Word v) {
     const Json* const array = find_value(x_);
     if (array == nullptr) return PortAnswer::trapped;
     const auto* items = array->array();
-    if (items == nullptr) return trap("the value is not an array");
+    if (items == nullptr) return trap_on(x_, "is not an array");
     const auto index = static_cast<std::uint64_t>(v);
     return index < items->size() ? set_result_handle(values_.add_reference((*items)[index]))
                                  : set_result(0);
@@ -133,7 +132,7 @@ PortAnswer PortHandler::get_member(Word v) {
     const Json* const object = find_value(x_);
     const auto* name = find_string(v);
     if (object == nullptr || name == nullptr) return PortAnswer::trapped;
-    if (object->members() == nullptr) return trap("the value is not an object");
+    if (object->members() == nullptr) return trap_on(x_, "is not an object");
     const Json* const member = object->find(*name);
     return member == nullptr ? set_result(0) : set_result_handle(values_.add_reference(*member));
 }
@@ -170,7 +169,7 @@ PortAnswer PortHandler::append_item(Word v) {
     const Json* const array = find_value(x_);
     const Json* const value = find_value(v);
     if (array == nullptr || value == nullptr) return PortAnswer::trapped;
-    if (array->array() == nullptr) return trap("the value is not an array");
+    if (array->array() == nullptr) return trap_on(x_, "is not an array");
     Json::Array items;
     items.reserve(array->array()->size() + 1);
     items = *array->array();
@@ -183,9 +182,19 @@ PortAnswer PortHandler::set_member(Word v) {
     const Json* const value = find_value(v);
     const auto* name = find_string(y_);
     if (object == nullptr || value == nullptr || name == nullptr) return PortAnswer::trapped;
-    if (object->members() == nullptr) return trap("the value is not an object");
+    if (object->members() == nullptr) return trap_on(x_, "is not an object");
     if (!is_ascii(*name)) return trap("the name of the member is not ASCII");
     return set_result_container(with_member(*object->members(), *name, *value));
+}
+
+PortAnswer PortHandler::remove_member(Word v) {
+    const Json* const object = find_value(x_);
+    const auto* name = find_string(v);
+    if (object == nullptr || name == nullptr) return PortAnswer::trapped;
+    if (object->members() == nullptr) return trap_on(x_, "is not an object");
+    auto changed = *object;
+    changed.erase(*name);
+    return set_result_value(std::move(changed));
 }
 
 PortAnswer PortHandler::set_result_container(Json value) {

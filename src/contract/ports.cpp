@@ -28,6 +28,11 @@ constexpr Price gas(std::int64_t fixed, std::int64_t per_8_bytes = 0, ChargedByt
     return {fixed, per_8_bytes, charged};
 }
 
+constexpr PortRow from_list_2(PortRow row) {
+    row.first_list = 2;
+    return row;
+}
+
 /// The row of a port, or an empty row for an address that is not in `Port`.  The switch has no
 /// `default`, so that a port without a row does not compile.  If a later list changes a port, this
 /// function also needs the number of the list.
@@ -126,12 +131,29 @@ constexpr PortRow describe(Port port) {
             return {port, "WALLET", write, gas(300),
                     "R = 1 if v is the id of a registered wallet that is not revoked, otherwise 0"};
         case ORGANISATION:
-            return {port,
-                    "ORGANISATION",
-                    read,
-                    gas(0),
-                    "id of the caller's organisation, or the empty string",
-                    2};
+            return from_list_2({port, "ORGANISATION", read, gas(0),
+                                "id of the caller's organisation, or the empty string"});
+        case DATE:
+            return from_list_2(
+                {port, "DATE", write, gas(20), "R = days from 1970-01-01 to the date v"});
+        case MKDATE:
+            return from_list_2(
+                {port, "MKDATE", write, gas(80), "R = the date v days after 1970-01-01"});
+        case DECIMAL:
+            return from_list_2({port, "DECIMAL", write, gas(20),
+                                "R = 10^Y times the decimal v, which has Y decimals"});
+        case MKDECIMAL:
+            return from_list_2(
+                {port, "MKDECIMAL", write, gas(80), "R = the decimal v / 10^Y, with Y decimals"});
+        case SCALE:
+            return from_list_2({port, "SCALE", write, gas(20),
+                                "R = X * Y / v, with halves rounded away from 0; traps like DIV"});
+        case UNSET:
+            return from_list_2(
+                {port, "UNSET", write, gas(40, 6, size_xv), "R = object X without member v"});
+        case KEY:
+            return from_list_2({port, "KEY", write, gas(200, 20, written_v),
+                                "R = the record key for the array v"});
     }
     return {};
 }

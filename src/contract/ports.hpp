@@ -58,6 +58,13 @@ enum class Port : std::int64_t {
     SLICE = -51,
     WALLET = -52,
     ORGANISATION = -53,
+    DATE = -54,
+    MKDATE = -55,
+    DECIMAL = -56,
+    MKDECIMAL = -57,
+    SCALE = -58,
+    UNSET = -59,
+    KEY = -60,
 };
 
 /// How a program can use a port: it reads operand A and writes operand B.

@@ -4,16 +4,10 @@
 #include <string>
 #include <vector>
 
+#include "contract/format_ports_fixture.hpp"
 #include "contract/moves_fixture.hpp"
 
 namespace contract {
-
-struct PortCase {
-    std::string name;
-    Moves moves;
-    std::string expected;  // result_text(); if the last move traps, a part of the reason
-};
-using PortCases = std::vector<PortCase>;
 
 inline const Json kObject = Json::object({{"b", 1}});
 inline const Json kList{Json::Array{1, Json{}, Json::Array{Json{"x"}}}};
@@ -90,6 +84,11 @@ inline PortCases value_port_cases() {
          R"({"b":"v"})"},
         {"setting a member does not change the original object",
          Moves{{kObject, X}, {"b", Y}, {"v", SET}, {"t", X}, {1, EMIT}}, R"({"b":1})"},
+        {"a member is removed", Moves{{ARGS, X}, {"id", UNSET}} + kEmitResult, R"({"action":"f"})"},
+        {"a missing member is removed", Moves{{kObject, X}, {"ë", UNSET}} + kEmitResult,
+         R"({"b":1})"},
+        {"removing a member does not change the original object",
+         Moves{{kObject, X}, {"b", UNSET}, {"t", X}, {1, EMIT}}, R"({"b":1})"},
         {"equal values", Moves{{kObject, X}, {kObject, SAME}} + kEmitNumber, "1"},
         {"different values", Moves{{kObject, X}, {"b", SAME}} + kEmitNumber, "0"},
         {"two strings are concatenated", Moves{{"Zoë ", X}, {"学生", CAT}} + kEmitResult,
@@ -206,6 +205,9 @@ inline PortCases value_port_traps() {
         {"a member name that is a number", {{ARGS, X}, {Json{1}, FIELD}}, "not a string"},
         {"a new member name that is not ASCII", {{ARGS, X}, {"ë", Y}, {"v", SET}}, "not ASCII"},
         {"setting a member without a name", {{ARGS, X}, {"v", SET}}, "does not exist"},
+        {"removing a member of an array", {{kList, X}, {"b", UNSET}}, "not an object"},
+        {"removing a member of no value", {{"b", UNSET}}, "does not exist"},
+        {"removing a member whose name is a number", {{ARGS, X}, {Json{1}, UNSET}}, "not a string"},
         {"the integer in a string", {{"5", INT}}, "not an integer"},
         {"a number of 54 bits", {{base::kJsonIntegerMax + 1, MKINT}}, "at most 53 bits"},
         {"a negative number of 54 bits", {{-base::kJsonIntegerMax - 1, MKINT}}, "at most 53 bits"},
@@ -260,7 +262,9 @@ inline PortCases record_port_traps() {
 /// The cases that end without a trap.
 inline PortCases all_port_cases() {
     PortCases all = context_port_cases(std::string(43, 'A'));
-    for (const auto& cases : {number_port_cases(), value_port_cases(), record_port_cases()})
+    for (const auto& cases :
+         {number_port_cases(), value_port_cases(), record_port_cases(), date_port_cases(),
+          decimal_port_cases(), scale_port_cases(), key_port_cases()})
         all.insert(all.end(), cases.begin(), cases.end());
     return all;
 }

@@ -41,10 +41,11 @@ struct Keyword {
     std::string_view name;
     std::string_view type;  // the only type that can have the keyword; if empty, all can
 };
-constexpr std::array<Keyword, 14> kKeywords{{{"additionalProperties", "object"},
+constexpr std::array<Keyword, 15> kKeywords{{{"additionalProperties", "object"},
                                              {"const", ""},
                                              {"description", ""},
                                              {"enum", ""},
+                                             {"format", "string"},
                                              {"items", "array"},
                                              {"maxItems", "array"},
                                              {"maxLength", "string"},
@@ -64,9 +65,10 @@ Refusal bad(const std::string& at, std::string_view reason) {
     return {Fault::bad_schema, (at.empty() ? "/" : at) + ": " + std::string{reason}};
 }
 
-base::RuleResult<void> check_schema(const Json& schema, const std::string& at);
+base::RuleResult<void> check_schema(const Json& schema, const std::string& at, bool allows_formats);
 
-base::RuleResult<void> check_object_schema(const Json& schema, const std::string& at) {
+base::RuleResult<void> check_object_schema(const Json& schema, const std::string& at,
+                                           bool allows_formats) {
     const Json* additional = schema.find("additionalProperties");
     if (additional == nullptr || additional->boolean() == nullptr || *additional->boolean())
         return bad(at, "additionalProperties must be false");
@@ -75,7 +77,8 @@ base::RuleResult<void> check_object_schema(const Json& schema, const std::string
         return bad(at, "properties must be an object");
     if (properties != nullptr)
         for (const auto& [name, property] : *properties->members())
-            if (auto result = check_schema(property, json_pointer_step(at + "/properties", name));
+            if (auto result = check_schema(property, json_pointer_step(at + "/properties", name),
+                                           allows_formats);
                 !result)
                 return result;
     const Json* required = schema.find("required");
@@ -89,7 +92,8 @@ base::RuleResult<void> check_object_schema(const Json& schema, const std::string
     return {};
 }
 
-base::RuleResult<void> check_schema(const Json& schema, const std::string& at) {
+base::RuleResult<void> check_schema(const Json& schema, const std::string& at,
+                                    bool allows_formats) {
     if (schema.members() == nullptr) return bad(at, "a schema must be an object");
     const Json* type = schema.find("type");
     if (type == nullptr || type->string() == nullptr ||
@@ -98,7 +102,7 @@ base::RuleResult<void> check_schema(const Json& schema, const std::string& at) {
     for (const auto& member : *schema.members()) {
         if (member.name == "type") continue;
         const auto keyword = std::ranges::find(kKeywords, member.name, &Keyword::name);
-        if (keyword == kKeywords.end())
+        if (keyword == kKeywords.end() || (member.name == "format" && !allows_formats))
             return bad(at, "keyword " + member.name + " is not supported");
         if (!keyword->type.empty() && keyword->type != *type->string())
             return bad(at,
@@ -118,11 +122,14 @@ base::RuleResult<void> check_schema(const Json& schema, const std::string& at) {
         n != nullptr &&
         (n->array() == nullptr || n->array()->empty() || n->array()->size() > kEnumMax))
         return bad(at, "enum must be an array of 1 to 64 values");
-    if (*type->string() == "object") return check_object_schema(schema, at);
+    if (schema.find("format") != nullptr && !Format::of_schema(schema))
+        return bad(at, "format must be date, decimal:N, key, ref:COLLECTION or text");
+    if (*type->string() == "object") return check_object_schema(schema, at, allows_formats);
     if (*type->string() != "array") return {};
     const Json* items = schema.find("items");
     // Without a schema for its items, an array could contain any value.
-    return items == nullptr ? bad(at, "items is missing") : check_schema(*items, at + "/items");
+    return items == nullptr ? bad(at, "items is missing")
+                            : check_schema(*items, at + "/items", allows_formats);
 }
 
 constexpr std::array<const char*, 3> kMinimums{"minItems", "minLength", "minimum"};
@@ -130,8 +137,9 @@ constexpr std::array<const char*, 3> kMaximums{"maxItems", "maxLength", "maximum
 
 }  // namespace
 
-base::RuleResult<Schema> Schema::parse(const Json& document) {
-    if (const auto result = check_schema(document, ""); !result) return result.error();
+base::RuleResult<Schema> Schema::parse(const Json& document, bool allows_formats) {
+    if (const auto result = check_schema(document, "", allows_formats); !result)
+        return result.error();
     Schema schema;
     schema.document_ = document;
     schema.root_ = compile(document);
@@ -146,6 +154,7 @@ Schema::Subschema Schema::compile(const Json& document) {
     for (const char* name : kMaximums)
         if (const Json* limit = document.find(name)) node.maximum = *limit->integer();
     if (const Json* constant = document.find("const")) node.constant = *constant;
+    node.format = Format::of_schema(document);
     if (const Json* allowed = document.find("enum")) node.allowed = *allowed->array();
     if (const Json* items = document.find("items")) node.items.push_back(compile(*items));
     const Json* properties = document.find("properties");

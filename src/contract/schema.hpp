@@ -9,6 +9,7 @@
 
 #include "base/json.hpp"
 #include "base/result.hpp"
+#include "contract/formats.hpp"
 
 namespace contract {
 
@@ -17,7 +18,8 @@ class Schema {
   public:
     Schema() = default;
     /// Refuses other schemas with `bad_schema` and a JSON pointer to the part that is wrong.
-    static base::RuleResult<Schema> parse(const base::Json& document);
+    /// Protocol version 1 has no formats.
+    static base::RuleResult<Schema> parse(const base::Json& document, bool allows_formats = true);
     /// Refuses a value that does not match with `bad_arguments`, a JSON pointer to the first part
     /// that is wrong, and the reason.  Ignores the member `ignored` of the outermost object.
     [[nodiscard]] base::RuleResult<void> check(const base::Json& value,
@@ -33,6 +35,7 @@ class Schema {
         std::int64_t minimum = std::numeric_limits<std::int64_t>::min();
         std::int64_t maximum = std::numeric_limits<std::int64_t>::max();
         std::optional<base::Json> constant;
+        std::optional<Format> format;
         base::Json::Array allowed;         // if empty, all values are allowed
         std::vector<Subschema> items;      // has one element if the type is `array`
         std::vector<Property> properties;  // sorted by name

@@ -95,6 +95,9 @@ base::RuleResult<void> check_value(const Subschema& node, const Json& value,
         return wrong(location, "is not the value that the schema requires");
     if (!node.allowed.empty() && std::ranges::find(node.allowed, value) == node.allowed.end())
         return wrong(location, "is not one of the allowed values");
+    if (node.format)
+        if (const auto error = node.format->find_error(*value.string()); !error.empty())
+            return wrong(location, error);
     if (const auto* text = value.string())
         return check_limits(node, static_cast<std::int64_t>(base::code_points(*text)), location);
     if (const auto* number = value.integer()) return check_limits(node, *number, location);

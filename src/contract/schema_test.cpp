@@ -26,7 +26,9 @@ TEST(Schema, is_refused_with_a_pointer_to_the_unsupported_part) {
              Case{R"({"type":"number"})", "/: type must be"},
              Case{R"({"type":["string","integer"]})", "/: type must be"},
              Case{R"({"type":"string","pattern":"a*"})", "/: keyword pattern"},
-             Case{R"({"type":"string","format":"date"})", "/: keyword format"},
+             Case{R"({"type":"string","format":"email"})", "/: format must be"},
+             Case{R"({"type":"string","format":"decimal:10"})", "/: format must be"},
+             Case{R"({"type":"integer","format":"date"})", "/: keyword format cannot be used"},
              Case{R"({"type":"string","minLength":-1})", "/: minLength"},
              Case{R"({"type":"string","maxLength":"5"})", "/: maxLength"},
              Case{R"({"type":"array","minItems":true,"items":{"type":"string"}})", "/: minItems"},
@@ -57,6 +59,37 @@ TEST(Schema, is_refused_with_a_pointer_to_the_unsupported_part) {
         ASSERT_FALSE(schema.has_value()) << text;
         EXPECT_EQ(schema.fault(), base::Fault::bad_schema) << text;
         EXPECT_TRUE(schema.error().detail.starts_with(error)) << schema.error().detail;
+    }
+}
+
+TEST(Schema, has_no_formats_in_protocol_version_1) {
+    const auto document = json(R"({"type":"array","items":{"type":"string","format":"date"}})");
+    EXPECT_TRUE(Schema::parse(document).has_value());
+    EXPECT_EQ(Schema::parse(document, false).error().detail,
+              "/items: keyword format is not supported");
+}
+
+TEST(Schema, says_what_a_value_of_a_format_must_be) {
+    struct Case {
+        const char* format;
+        const char* valid;
+        const char* invalid;
+        const char* error;
+    };
+    for (const auto& [format, valid, invalid, error] : {
+             Case{"date", "2028-02-29", "2027-02-29", "/: must be a date such as 2027-03-01"},
+             Case{"decimal:3", "-0.500", "-0.5", "/: must be a number such as 12.500"},
+             Case{"key", "Zoë/1", "", "/: must have 1 to 128 bytes"},
+             Case{"ref:books", "B1", "a\nb", "/: must have 1 to 128 bytes"},
+             Case{"text", "a\nb", "eleven\nchar", "/: maxLength is 10"},
+         }) {
+        const auto schema = Schema::parse(
+            base::Json::object({{"format", format}, {"maxLength", 10}, {"type", "string"}}));
+        ASSERT_TRUE(schema.has_value()) << format;
+        EXPECT_TRUE(schema->check(valid).has_value()) << format;
+        const auto result = schema->check(invalid);
+        ASSERT_FALSE(result.has_value()) << format;
+        EXPECT_TRUE(result.error().detail.starts_with(error)) << result.error().detail;
     }
 }
 

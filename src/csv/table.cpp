@@ -16,7 +16,7 @@ bool begins_formula(std::string_view cell, std::size_t at) {
 }
 
 std::string escape_formulas(const std::string& cell) {
-    if (cell.starts_with('-') && cell.find_first_not_of("0123456789", 1) == std::string::npos)
+    if (cell.starts_with('-') && cell.find_first_not_of("0123456789.", 1) == std::string::npos)
         return cell;
     std::string escaped;
     for (std::size_t at = 0; at < cell.size(); ++at) {

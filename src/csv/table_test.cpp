@@ -23,6 +23,8 @@ TEST(Csv, writes_no_cell_that_is_a_formula) {
                   *example.find("text")->string() + '\n');
 }
 
+TEST(Csv, writes_a_negative_decimal_as_a_number) { EXPECT_EQ(write_row({"-9.50"}), "-9.50\n"); }
+
 TEST(Csv, knows_the_cells_that_spreadsheet_programs_change) {
     for (const auto* cell : {"007", "1E5", "202412345678", "1.3", "1/2", "3-4", "12:30", "-01"})
         EXPECT_TRUE(is_changed_by_spreadsheets(cell)) << cell;

@@ -9,6 +9,9 @@
 #include "lang/builtins.hpp"
 #include "lang/expressions.hpp"
 #include "lang/ownership.hpp"
+#include "lang/registers/declarations.hpp"
+#include "lang/registers/literals.hpp"
+#include "lang/registers/quantities.hpp"
 
 namespace lang {
 
@@ -16,13 +19,38 @@ namespace {
 
 using enum Type::Kind;
 
+bool assigns_to(const std::vector<Statement>& body, const std::string& name) {
+    return std::ranges::any_of(body, [&](const Statement& statement) {
+        const bool is_assignment = statement.kind == Statement::Kind::assign &&
+                                   statement.parts[0].kind == Expr::Kind::name;
+        return (is_assignment && statement.parts[0].text == name) ||
+               assigns_to(statement.body, name) || assigns_to(statement.else_body, name);
+    });
+}
+
+/// A record fits a type with fewer members, but a collection must not store the others.
+std::optional<Diagnostic> find_surplus_member(const Type& from, const Type& to, Position position) {
+    if (from.is(list) && to.is(list)) return find_surplus_member(*from.item, *to.item, position);
+    if (!from.is(record) || !to.is(record) || from.fields == to.fields) return std::nullopt;
+    for (const Field& field : *from.fields) {
+        const Field* declared = find_field(to, field.name);
+        if (declared == nullptr)
+            return Diagnostic{position,
+                              "this stores the member " + quoted(field.name) + ", which " +
+                                  to.name + " does not have",
+                              suggest_name(field.name, list_field_names(to))};
+        if (auto surplus = find_surplus_member(field.type, declared->type, position))
+            return surplus;
+    }
+    return std::nullopt;
+}
+
 class Checker {
   public:
     Checker(File& file, TypeTable& types, std::vector<Diagnostic>& diagnostics)
-        : file_{file}, types_{types}, diagnostics_{diagnostics}, expressions_{diagnostics} {}
+        : file_{file}, types_{types}, diagnostics_{diagnostics}, expressions_{file, diagnostics} {}
 
-    void run() {
-        expressions_.knows_organisation = !file_.name.empty();
+    std::vector<Diagnostic> run() {
         declare_collections();
         declare_constants();
         declare_functions();
@@ -31,6 +59,7 @@ class Checker {
         check_ownership(file_, diagnostics_);
         for (auto& test : file_.tests)
             for (auto& step : test.steps) check_step(step);
+        return std::move(expressions_.warnings);
     }
 
   private:
@@ -58,9 +87,7 @@ class Checker {
                 report(collection.position,
                        "the protocol uses the collection " + quoted(collection.name) + " itself",
                        "choose another name");
-            collection.type = types_.resolve(collection.type_expr);
-            if (collection.is_owned) collection.type = with_owner(collection.type);
-            expressions_.collections[collection.name] = collection.type;
+            expressions_.collections[collection.name] = &collection;
         }
     }
 
@@ -75,7 +102,8 @@ class Checker {
             expressions_.check(constant.value);
             const auto kind = constant.value.kind;
             if (kind != Expr::Kind::integer && kind != Expr::Kind::text &&
-                kind != Expr::Kind::boolean) {
+                kind != Expr::Kind::boolean && kind != Expr::Kind::date &&
+                kind != Expr::Kind::decimal) {
                 report(constant.value.position,
                        "a constant must be a number, a string, `true` or `false`");
                 // Each use copies the value.  In `const B = A + A; const C = B + B; …`, each line
@@ -134,8 +162,7 @@ class Checker {
         loops_ = 0;
         expressions_.begin_function(function);
         for (std::size_t i = 0; i < function.parameters.size(); ++i)
-            expressions_.declare_variable(function.parameters[i].name, static_cast<int>(i),
-                                          function.parameters[i].position);
+            declare_variable(static_cast<int>(i), function.parameters[i].position);
         check_body(function.body);
         if (!function.result_type.is(none) && !always_returns(function.body))
             report(function.position,
@@ -165,11 +192,7 @@ class Checker {
         switch (statement.kind) {
             case let: return check_let(statement);
             case assign: return check_assign(statement);
-            case delete_statement:
-                if (!parts[0].collection)
-                    report(statement.position, "`delete` needs a record of a collection",
-                           "write `delete students[id];`");
-                return;
+            case delete_statement: return check_delete(statement);
             case if_statement:
                 expressions_.expect_type(parts[0], basic_type(boolean), "the condition");
                 check_body(statement.body);
@@ -211,7 +234,42 @@ class Checker {
     void add_variable(Statement& statement, const Type& type) {
         statement.variable = static_cast<int>(function_->variables.size());
         function_->variables.push_back({statement.name, type});
-        expressions_.declare_variable(statement.name, statement.variable, statement.position);
+        declare_variable(statement.variable, statement.position);
+    }
+    /// A variable that gets other values does not keep the limits of its first one.
+    void declare_variable(int number, Position position) {
+        auto& [name, type] = function_->variables.at(static_cast<std::size_t>(number));
+        if (type.limits && assigns_to(function_->body, name)) type.limits = nullptr;
+        expressions_.declare_variable(name, number, position);
+    }
+
+    /// Returns the collection of a record, or null if the function does not apply its rules.
+    const Collection* find_guarded_collection(const Expr& record) const {
+        const auto& name = record.parts[0].text;
+        return expressions_.writes_directly(name) ? nullptr : expressions_.collections.at(name);
+    }
+
+    /// `delete r.member;` becomes an assignment to `r`.
+    void check_delete(Statement& statement) {
+        const Expr target = statement.parts[0];
+        if (target.collection) {
+            if (const auto* collection = find_guarded_collection(target))
+                statement.writer = collection->deleter;
+            return;
+        }
+        if (target.kind != Expr::Kind::member || file_.name.empty())
+            return report(statement.position, "`delete` needs a record of a collection",
+                          "write `delete students[id];`");
+        const Expr& base = target.parts[0];
+        const Field* field = base.type.is(record) ? find_field(base.type, target.text) : nullptr;
+        if (field != nullptr && !field->optional)
+            return report(target.position, "only an optional member can be deleted");
+        Expr name;
+        name.kind = Expr::Kind::text;
+        name.text = target.text;
+        statement.kind = Statement::Kind::assign;
+        statement.parts = {base, make_port_call(contract::Port::UNSET, {base, name}, base.type)};
+        check_assign(statement);
     }
 
     void check_assign(Statement& statement) {
@@ -226,6 +284,11 @@ class Checker {
                           item ? "items of a list cannot be changed: make a new list" : "");
         }
         expressions_.expect_type(statement.parts[1], target.type, "the assigned value");
+        if (!root->collection) return;
+        expressions_.report_type_fault(
+            find_surplus_member(statement.parts[1].type, target.type, statement.parts[1].position));
+        if (const auto* collection = find_guarded_collection(*root))
+            statement.writer = collection->writer;
     }
 
     void check_for(Statement& statement) {
@@ -288,10 +351,23 @@ class Checker {
         for (const auto& function : file_.functions) visit(visit, function);
     }
 
+    void check_given(const Step& step) {
+        const auto found = expressions_.collections.find(step.parts[0].parts[0].text);
+        if (found == expressions_.collections.end()) return;  // the test reports it
+        const Collection& collection = *found->second;
+        const auto type =
+            collection.declared ? type_of_any_version(collection, file_) : collection.type;
+        expressions_.report_type_fault(
+            find_misfit(resolve_constant(step.parts[1], file_), type, true));
+    }
+
     void check_step(const Step& step) {
+        for (const auto& inner : step.body) check_step(inner);
         if (step.kind == Step::Kind::given && step.parts[0].kind != Expr::Kind::index)
             report(step.position, "`given` needs a record of a collection",
                    "write `given students[\"S1\"] = { … };`");
+        else if (step.kind == Step::Kind::given)
+            check_given(step);
         if (step.kind != Step::Kind::call) return;
         const Expr& call = step.parts[0];
         if (call.kind != Expr::Kind::call)
@@ -325,8 +401,8 @@ bool always_returns(const std::vector<Statement>& body) {
     });
 }
 
-void check(File& file, TypeTable& types, std::vector<Diagnostic>& diagnostics) {
-    Checker{file, types, diagnostics}.run();
+std::vector<Diagnostic> check(File& file, TypeTable& types, std::vector<Diagnostic>& diagnostics) {
+    return Checker{file, types, diagnostics}.run();
 }
 
 }  // namespace lang

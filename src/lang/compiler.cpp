@@ -2,6 +2,7 @@
 #include "lang/compiler.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <tuple>
 
 #include "base/base64url.hpp"
@@ -13,6 +14,7 @@
 #include "lang/generator.hpp"
 #include "lang/lexer.hpp"
 #include "lang/parser.hpp"
+#include "lang/registers/expansion.hpp"
 
 namespace lang {
 
@@ -27,6 +29,10 @@ std::vector<Diagnostic> sorted(std::vector<Diagnostic> diagnostics) {
     std::ranges::sort(diagnostics, {}, [](const Diagnostic& d) {
         return std::tuple{d.position.line, d.position.column, d.message};
     });
+    // Generated code can repeat a fault of its declaration.
+    const auto repeated = std::ranges::unique(
+        diagnostics, {}, [](const Diagnostic& d) { return std::tie(d.position, d.message); });
+    diagnostics.erase(repeated.begin(), repeated.end());
     if (diagnostics.size() > kDiagnosticsMax) diagnostics.resize(kDiagnosticsMax);
     return diagnostics;
 }
@@ -164,11 +170,18 @@ std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source
     // After a syntax error the tree is incomplete, and the checker would report unknown names.
     if (!diagnostics.empty()) return std::unexpected{sorted(std::move(diagnostics))};
     TypeTable types{contract.file, diagnostics};
-    check(contract.file, types, diagnostics);
+    contract.expansion = expand(contract.file, types, diagnostics);
+    // The checker would miss the generated actions.
+    if (!contract.file.name.empty() && !diagnostics.empty())
+        return std::unexpected{sorted(std::move(diagnostics))};
+    contract.warnings = check(contract.file, types, diagnostics);
     if (!diagnostics.empty()) return std::unexpected{sorted(std::move(diagnostics))};
     compile_actions(contract, types, only, diagnostics);
-    if (!contract.file.name.empty() && only.empty())
+    if (!contract.file.name.empty() && only.empty() && diagnostics.empty()) {
         contract.collections = describe_collections(contract.file, source, types, diagnostics);
+        contract.description =
+            describe_contract(contract.file, contract.collections, types, diagnostics);
+    }
     if (!diagnostics.empty()) return std::unexpected{sorted(std::move(diagnostics))};
     if (contract.actions.empty())
         return std::unexpected{std::vector<Diagnostic>(
@@ -186,7 +199,10 @@ int line_at(const std::vector<int>& lines, std::int64_t pc) {
 
 std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source) {
     auto contract = compile(source, {});
-    if (contract) contract->warnings = find_uncleared_members(contract->file);
+    if (!contract) return contract;
+    auto& warnings = contract->warnings;
+    std::ranges::move(find_uncleared_members(contract->file), std::back_inserter(warnings));
+    warnings = sorted(std::move(warnings));
     return contract;
 }
 
@@ -225,6 +241,7 @@ Json payload(const CompiledAction& action, std::string_view source) {
 Json contract_payload(const Contract& contract, std::string_view source,
                       const std::vector<std::string>& function_ids) {
     return Json::object({{"collections", contract.collections},
+                         {"description", contract.description},
                          {"functions", Json::Array(function_ids.begin(), function_ids.end())},
                          {"name", contract.file.name},
                          {"source", base::hex(base::sha256(source))},

@@ -41,6 +41,8 @@ struct Contract {
     File file;
     std::vector<Diagnostic> warnings;
     base::Json collections = {};  // the member of the contract token; null if `file` has no name
+    base::Json description = {};  // the same
+    std::string expansion = {};   // the source that the declarations have generated
 };
 
 /// Compiles a source (docs/CONTRACTS.md).  Returns the errors if it has any, sorted by position.

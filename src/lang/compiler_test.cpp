@@ -72,7 +72,7 @@ TEST(Compiler, reports_syntax_errors_with_their_position) {
              {"action a(x) { }", "1:11", "`:` is missing", "string(1..20)"},
              {"action a(x: int(5..1)) { }", "1:17", "greater than the upper limit", ""},
              {"action a(x: int(1-5)) { }", "1:18", "`..` is missing", "1..20"},
-             {"collection c;", "1:13", "`:` is missing", "collection students"},
+             {"collection c;", "1:13", "`:` is missing", "collection books"},
              {in_action("require(true);"), "1:21", "`require` takes 2 arguments, not 1", "message"},
              {"test \"t\" { a(); } action a() {}", "1:15", "`by` is missing", "alice"}})
         expect_first_error(mistake);

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 
+#include "base/json.hpp"
 #include "lang/parser.hpp"
 
 namespace lang {
@@ -28,6 +29,21 @@ std::string describe(const Token& token) {
 
 bool is_keyword(std::string_view name) {
     return std::ranges::find(kKeywords, name) != kKeywords.end();
+}
+
+bool are_adjacent(const Token& first, const Token& second) {
+    return second.position ==
+           Position{first.position.line, first.position.column + static_cast<int>(first.size)};
+}
+
+std::string spell(std::span<const Token> tokens) {
+    std::string text;
+    for (const Token* previous = nullptr; const Token& token : tokens) {
+        if (previous != nullptr && !are_adjacent(*previous, token)) text += ' ';
+        text += token.kind == Token::Kind::text ? base::quote_json(token.text) : token.text;
+        previous = &token;
+    }
+    return text;
 }
 
 void Cursor::fail(Position position, std::string message, std::string hint) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -18,8 +19,16 @@ struct ParseFailure {};
 /// ParseFailure if the next token is another one.
 class Cursor {
   public:
-    Cursor(std::vector<Token> tokens, std::vector<Diagnostic>& diagnostics)
-        : tokens_{std::move(tokens)}, diagnostics_{diagnostics} {}
+    Cursor(std::vector<Token> tokens, std::vector<Diagnostic>& diagnostics, bool is_contract)
+        : tokens_{std::move(tokens)}, diagnostics_{diagnostics}, is_contract_{is_contract} {}
+
+    /// Only a source that declares a `contract` has dates, decimals and declared collections.
+    [[nodiscard]] bool is_contract() const { return is_contract_; }
+    [[nodiscard]] std::size_t consumed() const { return at_; }
+    /// The tokens that were consumed after the first `count`.
+    [[nodiscard]] std::span<const Token> consumed_since(std::size_t count) const {
+        return std::span{tokens_}.subspan(count, at_ - count);
+    }
 
     /// Returns the next token, or one behind it, without consuming it.
     [[nodiscard]] const Token& peek(std::size_t ahead = 0) const {
@@ -80,17 +89,47 @@ class Cursor {
         Cursor& cursor_;
     };
 
+    bool is_in_test = false;  // or in an invariant
+
   private:
     std::vector<Token> tokens_;
     std::vector<Diagnostic>& diagnostics_;
+    bool is_contract_;
     std::size_t at_ = 0;
     int depth_ = 0;
 };
 
 bool is_keyword(std::string_view name);
 
+/// Returns true if no space is between the tokens.
+bool are_adjacent(const Token& first, const Token& second);
+/// Returns the tokens as source text on one line.
+std::string spell(std::span<const Token> tokens);
+
+// In parser.cpp.  These parse `by ROLE, …` and `for any owner`, which can be absent.
+std::vector<std::string> parse_roles(Cursor& cursor);
+bool parse_any_owner(Cursor& cursor);
+
+// In parse_type.cpp:
+inline constexpr const char* kPrivateHint =
+    "write `private` before the type, as in `name: private string`";
+TypeExpr parse_type(Cursor& cursor);
+/// Parses `name: T` or `name?: T`.
+TypeExpr::Member parse_member(Cursor& cursor);
+std::vector<TypeExpr::Member> parse_members(Cursor& cursor);
+
+// In parse_steps.cpp:
+/// Parses a test or an invariant.
+Test parse_test(Cursor& cursor);
+/// Parses `count(x in c where …)` or `sum(x.n for x in c where …)`, if one is next.
+std::optional<Expr> parse_aggregate(Cursor& cursor);
+
 // In parse_expression.cpp:
 Expr parse_expression(Cursor& cursor);
+/// Parses an expression without comparisons, `&&` and `||`.
+Expr parse_sum(Cursor& cursor);
+/// Parses a date or a decimal, if one is next.
+std::optional<Expr> parse_quantity(Cursor& cursor);
 /// Parses `{ name: value, … }`.  `base` is the expression before `with`, or empty for a new object.
 Expr parse_object(Cursor& cursor, std::vector<Expr> base);
 

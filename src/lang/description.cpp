@@ -2,12 +2,16 @@
 #include "lang/description.hpp"
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <utility>
 
 #include "contract/values.hpp"
+#include "lang/cursor.hpp"
 #include "lang/documentation.hpp"
 #include "lang/ownership.hpp"
+#include "lang/registers/declarations.hpp"
+#include "lang/registers/presentation.hpp"
 
 namespace lang {
 
@@ -20,8 +24,35 @@ constexpr std::size_t kDescriptionBytesMax = 28 * 1024;
 constexpr std::size_t kDescribedCollectionsMax = 64;
 constexpr int kDescribedDepthMax = 24;
 
-std::optional<Json> describe_collection(const Collection& collection, std::string_view source,
-                                        const TypeTable& types) {
+void describe_rules(const Collection& collection, const File& file, std::string_view source,
+                    Json& entry) {
+    const auto& declared = *collection.declared;
+    std::map<std::string, Json::Array> lists;
+    auto former = Json::object();
+    auto hints = Json::object();
+    int line = collection.position.line;
+    for (const auto& member : declared.members) {
+        if (member.is_key) lists["key"].emplace_back(member.name);
+        if (member.is_unique) lists["unique"].emplace_back(member.name);
+        if (member.is_initial) lists["initial"].emplace_back(member.name);
+        if (const auto& names = member.former_names; !names.empty())
+            former.set(member.name, Json::Array(names.begin(), names.end()));
+        const bool begins_line = std::exchange(line, member.position.line) != member.position.line;
+        if (auto hint = begins_line ? comment_above(source, line) : ""; !hint.empty())
+            hints.set(member.name, std::move(hint));
+    }
+    for (const auto& name : declared.removed) lists["removed"].emplace_back(name.text);
+    for (const auto& check : declared.checks) lists["checks"].emplace_back(spell(check.tokens));
+    for (auto& [name, list] : lists) entry.set(name, std::move(list));
+    if (!former.members()->empty()) entry.set("was", std::move(former));
+    if (!hints.members()->empty()) entry.set("hints", std::move(hints));
+    if (!declared.title.empty()) entry.set("title", declared.title);
+    entry.set("singular", declared.singular);
+    entry.set("defaults", list_defaults(collection, file));
+}
+
+std::optional<Json> describe_collection(const Collection& collection, const File& file,
+                                        std::string_view source, const TypeTable& types) {
     auto type = collection.type_expr;
     auto members = types.members_of(type);
     if (collection.is_owned &&
@@ -36,6 +67,13 @@ std::optional<Json> describe_collection(const Collection& collection, std::strin
     Json::Array order;
     for (const auto& member : members) order.emplace_back(member.name);
     auto entry = Json::object({{"members", std::move(order)}, {"schema", std::move(*schema)}});
+    if (collection.is_hidden) {
+        entry.set("hidden", true);
+        return entry;
+    }
+    if (auto paths = list_member_paths(members, types); paths.size() > members.size())
+        entry.set("order", std::move(paths));
+    if (collection.declared) describe_rules(collection, file, source, entry);
     if (auto text = comment_above(source, collection.position.line); !text.empty())
         entry.set("description", std::move(text));
     if (collection.type.has_private)
@@ -52,7 +90,7 @@ Json describe_collections(const File& file, std::string_view source, const TypeT
     auto all = Json::object();
     for (const auto& collection : file.collections) {
         if (collection.is_foreign) continue;
-        auto entry = describe_collection(collection, source, types);
+        auto entry = describe_collection(collection, file, source, types);
         if (entry) all.set(collection.name, *entry);
         if (entry && base::write_json(all).size() <= kDescriptionBytesMax &&
             all.members()->size() <= kDescribedCollectionsMax &&
@@ -65,6 +103,18 @@ Json describe_collections(const File& file, std::string_view source, const TypeT
         break;
     }
     return all;
+}
+
+Json describe_contract(const File& file, const Json& collections, const TypeTable& types,
+                       std::vector<Diagnostic>& diagnostics) {
+    auto description = describe_presentation(file, types, diagnostics);
+    if (diagnostics.empty() &&
+        base::write_json(collections).size() + base::write_json(description).size() >
+            kDescriptionBytesMax)
+        diagnostics.push_back({{},
+                               "the description of this contract is too large",
+                               "its collections, parameters, views and labels can have 28 KiB"});
+    return description;
 }
 
 }  // namespace lang

@@ -14,5 +14,8 @@ namespace lang {
 /// could contain.  Requires: the checker has accepted the file.
 base::Json describe_collections(const File& file, std::string_view source, const TypeTable& types,
                                 std::vector<Diagnostic>& diagnostics);
+/// Does the same for the member `description`.
+base::Json describe_contract(const File& file, const base::Json& collections,
+                             const TypeTable& types, std::vector<Diagnostic>& diagnostics);
 
 }  // namespace lang

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "base/nearest.hpp"
+
 namespace lang {
 
 namespace {
@@ -28,6 +30,11 @@ std::string quoted(std::string_view name) {
     std::size_t end = kQuotedBytesMax;
     while (end > 0 && is_continuation(name[end])) --end;
     return '`' + std::string{name.substr(0, end)} + "…`";
+}
+
+std::string suggest_name(std::string_view typed, const std::vector<std::string>& names) {
+    const auto similar = base::closest_match(typed, names);
+    return similar.empty() ? "" : "did you mean " + quoted(similar) + '?';
 }
 
 std::string wrong_argument_count(std::string_view name, std::size_t expected, std::size_t given) {

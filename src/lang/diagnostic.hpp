@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace lang {
 
@@ -32,6 +33,9 @@ std::string format_diagnostic(const Diagnostic& diagnostic, std::string_view sou
 
 /// A name or string of the source in backquotes, for messages.  Long ones are shortened.
 std::string quoted(std::string_view name);
+
+/// Returns "did you mean …?" if one of the names is similar, otherwise an empty string.
+std::string suggest_name(std::string_view typed, const std::vector<std::string>& names);
 
 /// For a call with a wrong number of arguments: "`f` takes 2 arguments, not 1".
 std::string wrong_argument_count(std::string_view name, std::size_t expected, std::size_t given);

@@ -5,6 +5,8 @@
 #include <map>
 
 #include "lang/parser.hpp"
+#include "lang/registers/expansion.hpp"
+#include "lang/registers/literals.hpp"
 
 namespace lang {
 
@@ -43,49 +45,72 @@ std::string join_comment(const CommentLines& comments, int line) {
     return text;
 }
 
-std::optional<Json> read_literal(const Expr& expr);
+std::optional<Json> read_literal(const Expr& expr, const Type& type, const File& file);
 
 std::optional<Json> read_literal_members(const std::vector<std::string>& names,
-                                         const std::vector<Expr>& parts) {
+                                         const std::vector<Expr>& parts, const Type& type,
+                                         const File& file) {
     if (names.size() != parts.size()) return std::nullopt;
     auto object = Json::object();
     for (std::size_t i = 0; i < names.size(); ++i) {
-        auto value = read_literal(parts[i]);
+        const Field* field = type.is(Type::Kind::record) ? find_field(type, names[i]) : nullptr;
+        auto value = read_literal(parts[i], field == nullptr ? Type{} : field->type, file);
         if (!value) return std::nullopt;
         object.set(names[i], std::move(*value));
     }
     return object;
 }
 
-std::optional<Json> read_literal(const Expr& expr) {
+std::optional<Json> read_literal(const Expr& expr, const Type& type, const File& file) {
     using Kind = Expr::Kind;
+    if (type.is(Type::Kind::sealed)) return read_literal(expr, *type.item, file);
+    if (type.is_quantity()) return read_typed_literal(expr, type, file);
     const bool fits = expr.number >= -base::kJsonIntegerMax && expr.number <= base::kJsonIntegerMax;
     if (expr.kind == Kind::integer && fits) return Json{expr.number};
     if (expr.kind == Kind::text) return Json{expr.text};
     if (expr.kind == Kind::boolean) return Json{expr.number != 0};
-    if (expr.kind == Kind::object) return read_literal_members(expr.names, expr.parts);
+    if (expr.kind == Kind::object) return read_literal_members(expr.names, expr.parts, type, file);
     if (expr.kind != Kind::list) return std::nullopt;
     Json::Array items;
     for (const Expr& part : expr.parts) {
-        auto item = read_literal(part);
+        auto item = read_literal(part, type.item ? *type.item : Type{}, file);
         if (!item) return std::nullopt;
         items.push_back(std::move(*item));
     }
     return Json{std::move(items)};
 }
 
-Json::Array find_tested_calls(const File& file, const Function& action) {
+Json::Array find_tested_calls(const File& file, const Function& action, TypeTable& types) {
     std::vector<std::string> names;
-    for (const auto& parameter : action.parameters) names.push_back(parameter.name);
+    std::vector<Field> fields;
+    for (const auto& parameter : action.parameters) {
+        names.push_back(parameter.name);
+        fields.push_back({parameter.name, types.resolve(parameter.type_expr)});
+    }
+    const auto type = make_record_type(std::move(fields), "the arguments");
     Json::Array calls;
     for (const auto& test : file.tests)
         for (const auto& step : test.steps) {
             if (step.kind != Step::Kind::call || step.refusal) continue;
             if (const Expr& call = step.parts.at(0); call.text == action.name)
-                if (auto arguments = read_literal_members(names, call.parts))
+                if (auto arguments = read_literal_members(names, call.parts, type, file))
                     calls.push_back(std::move(*arguments));
         }
     return calls;
+}
+
+/// A generated action has the comment above its right, or else that of its collection.
+std::string find_comment(const CommentLines& comments, const File& file, const Function& action) {
+    auto own = join_comment(comments, action.position.line - 1);
+    const auto collection =
+        std::ranges::find(file.collections, action.generated_for, &Collection::name);
+    if (collection == file.collections.end()) return own;
+    // An `erase` that the source does not name has the position of another right.
+    const bool is_named =
+        !action.name.starts_with("erase_") ||
+        std::ranges::find(file.functions, action.position, &Function::position)->name ==
+            action.name;
+    return is_named && !own.empty() ? own : join_comment(comments, collection->position.line - 1);
 }
 
 }  // namespace
@@ -96,12 +121,15 @@ std::string comment_above(std::string_view source, int line) {
 
 Documentation read_documentation(std::string_view source, std::string_view action) {
     std::vector<Diagnostic> diagnostics;
-    const auto file = parse(source, diagnostics);
+    auto file = parse(source, diagnostics);
+    if (!diagnostics.empty()) return {};
+    TypeTable types{file, diagnostics};
+    expand(file, types, diagnostics);
     const auto found = std::ranges::find(file.functions, action, &Function::name);
-    if (!diagnostics.empty() || found == file.functions.end()) return {};
+    if (found == file.functions.end()) return {};
     const auto comments = find_comment_lines(source);
-    return {join_comment(comments, 1), join_comment(comments, found->position.line - 1),
-            find_tested_calls(file, *found)};
+    return {join_comment(comments, 1), find_comment(comments, file, *found),
+            find_tested_calls(file, *found, types)};
 }
 
 }  // namespace lang

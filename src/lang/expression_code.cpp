@@ -26,6 +26,8 @@ std::optional<Json> constant_value(const Expr& expr) {
             if (expr.number > base::kJsonIntegerMax || expr.number < -base::kJsonIntegerMax)
                 return std::nullopt;  // no JSON value: the call traps when it computes it
             return Json{expr.number};
+        case Expr::Kind::date:
+        case Expr::Kind::decimal:
         case Expr::Kind::text: return Json{expr.text};
         case Expr::Kind::boolean: return Json{expr.number != 0};
         case Expr::Kind::list: {
@@ -46,6 +48,7 @@ std::optional<Json> constant_value(const Expr& expr) {
             }
             return *Json::object_of(std::move(members));  // the parser refuses duplicates
         }
+        case Expr::Kind::port:
         case Expr::Kind::name:
         case Expr::Kind::member:
         case Expr::Kind::index:
@@ -68,6 +71,8 @@ bool overwrites_result(const Expr& expr, bool boxed) {
 
 void ExpressionCode::begin_function(const Function& function) {
     entry(function);
+    // The caller of a generated function has checked the owner.
+    checks_owners_ = function.is_action || !function.writes_directly;
     variables_ = parameters_.at(function.name);
     while (variables_.size() < function.variables.size()) variables_.push_back(builder_.new_cell());
     temporaries_.clear();
@@ -110,10 +115,15 @@ Operand ExpressionCode::call_port(Port port, const Operand& x, const Operand& y,
     return call_port(port, x, last);
 }
 
-Operand ExpressionCode::unboxed_result(const Type& type) {
-    if (type.is(Type::Kind::integer)) return call_port(Port::INT, kResult);
-    if (type.is(Type::Kind::boolean)) return call_port(Port::BOOL, kResult);
-    return kResult;
+Operand ExpressionCode::unboxed_result(const Type& type) { return unboxed(type, kResult); }
+
+Operand ExpressionCode::unboxed(const Type& type, const Operand& handle) {
+    if (type.is(Type::Kind::integer)) return call_port(Port::INT, handle);
+    if (type.is(Type::Kind::boolean)) return call_port(Port::BOOL, handle);
+    if (type.is(Type::Kind::date)) return call_port(Port::DATE, handle);
+    if (!type.is(Type::Kind::decimal)) return handle;
+    write_port(builder_.number(type.decimals), Port::Y);
+    return call_port(Port::DECIMAL, handle);
 }
 
 Operand ExpressionCode::boxed_value(const Expr& expr) {
@@ -121,7 +131,10 @@ Operand ExpressionCode::boxed_value(const Expr& expr) {
     const auto word = value(expr);
     if (expr.type.is(Type::Kind::integer)) return call_port(Port::MKINT, word);
     if (expr.type.is(Type::Kind::boolean)) return call_port(Port::MKBOOL, word);
-    return word;
+    if (expr.type.is(Type::Kind::date)) return call_port(Port::MKDATE, word);
+    if (!expr.type.is(Type::Kind::decimal)) return word;
+    write_port(builder_.number(expr.type.decimals), Port::Y);
+    return call_port(Port::MKDECIMAL, word);
 }
 
 std::vector<Operand> ExpressionCode::operands_of(const std::vector<Part>& parts) {
@@ -139,7 +152,10 @@ std::vector<Operand> ExpressionCode::operands_of(const std::vector<Part>& parts)
 Operand ExpressionCode::value(const Expr& expr) {
     switch (expr.kind) {
         case Expr::Kind::integer:
+        case Expr::Kind::date:
+        case Expr::Kind::decimal:
         case Expr::Kind::boolean: return builder_.number(expr.number);
+        case Expr::Kind::port: return port(expr);
         case Expr::Kind::text: return builder_.handle(Json{expr.text});
         case Expr::Kind::name: return name(expr);
         case Expr::Kind::member:
@@ -157,6 +173,17 @@ Operand ExpressionCode::value(const Expr& expr) {
         case Expr::Kind::binary: break;
     }
     return binary(expr);
+}
+
+Operand ExpressionCode::port(const Expr& expr) {
+    std::vector<Part> parts;
+    parts.reserve(expr.parts.size());
+    for (const Expr& part : expr.parts) parts.push_back({&part, false});
+    const auto operands = operands_of(parts);
+    const auto port = static_cast<Port>(expr.number);
+    if (operands.size() == 1) return call_port(port, operands[0]);
+    if (operands.size() == 2) return call_port(port, operands[0], operands[1]);
+    return call_port(port, operands[0], operands[1], operands[2]);
 }
 
 Operand ExpressionCode::name(const Expr& expr) {
@@ -180,6 +207,11 @@ Operand ExpressionCode::index(const Expr& expr) {
     if (expr.collection) {
         const auto key = record_key(expr);
         call_port(Port::GET, collection(expr), key);
+        if (!expr.reader.empty()) {
+            const auto stored = save(kResult);
+            call_port(Port::LEN, stored);  // a missing record traps in this line
+            return call_function(find_function(expr.reader), {stored});
+        }
     } else {
         const auto operands = operands_of({{&expr.parts[0], false}, {&expr.parts[1], false}});
         call_port(Port::ITEM, operands[0], operands[1]);
@@ -207,6 +239,8 @@ Operand ExpressionCode::builtin(const Expr& expr) {
         case BuiltinId::has_role: return call_port(Port::ROLE, value(parts[0]));
         case BuiltinId::is_wallet: return call_port(Port::WALLET, value(parts[0]));
         case BuiltinId::text:
+            if (parts[0].type.is_quantity()) return boxed_value(parts[0]);
+            [[fallthrough]];
         case BuiltinId::json: return call_port(Port::TEXT, boxed_value(parts[0]));
         case BuiltinId::to_int: return call_port(Port::INT, boxed_value(parts[0]));
         case BuiltinId::to_bool: return call_port(Port::BOOL, boxed_value(parts[0]));
@@ -225,14 +259,23 @@ Operand ExpressionCode::builtin(const Expr& expr) {
     std::unreachable();
 }
 
+const Function& ExpressionCode::find_function(const std::string& name) const {
+    return *std::ranges::find(file_.functions, name, &Function::name);
+}
+
 Operand ExpressionCode::call(const Expr& expr) {
-    const Function& function = *std::ranges::find(file_.functions, expr.text, &Function::name);
-    const auto label = entry(function);
+    const Function& function = find_function(expr.text);
+    entry(function);  // the cells of its parameters come before those that the arguments need
     std::vector<Part> parts;
     parts.reserve(expr.parts.size());
     for (std::size_t i = 0; i < expr.parts.size(); ++i)
         parts.push_back({&expr.parts[i], !function.variables.at(i).type.is_word()});
-    const auto operands = operands_of(parts);
+    return call_function(function, operands_of(parts));
+}
+
+Operand ExpressionCode::call_function(const Function& function,
+                                      const std::vector<Operand>& operands) {
+    const auto label = entry(function);
     const auto& cells = parameters_.at(function.name);
     for (std::size_t i = 0; i < operands.size(); ++i) builder_.store(cells[i], operands[i]);
     const auto back = builder_.new_label();
@@ -360,7 +403,7 @@ void ExpressionCode::branch(const Expr& condition, const Operand& label, bool wh
     builder_.place(next);
 }
 
-void ExpressionCode::assign(const Expr& target, const Expr& expr) {
+void ExpressionCode::assign(const Expr& target, const Expr& expr, const std::string& writer) {
     if (target.kind == Expr::Kind::name) {
         const auto result = value_for(target.type, expr);
         return builder_.store(variable(target.variable), result);
@@ -372,23 +415,32 @@ void ExpressionCode::assign(const Expr& target, const Expr& expr) {
         result = save(result);
         // The record is read and then written.  Its key must be computed only once.
         keys_[root] = save(value(root->parts[1]));
-        if (is_owned(*root)) owners_.check(collection(*root), keys_[root]);
-    } else if (root->collection && is_owned(target)) {
+        if (const auto* owned = find_owned(*root)) owners_.check(*owned, keys_[root]);
+    } else if (const auto* owned = root->collection ? find_owned(target) : nullptr) {
         result = save(result);
         keys_[root] = save(value(root->parts[1]));
-        result = owners_.set_owner(collection(target), keys_[root], result);
+        result = owners_.set_owner(*owned, keys_[root], result);
     }
-    put_into(target, result);
+    put_into(target, result, writer);
 }
 
-bool ExpressionCode::is_owned(const Expr& record) const {
-    return std::ranges::find(file_.collections, record.parts[0].text, &Collection::name)->is_owned;
+const Collection* ExpressionCode::find_owned(const Expr& record) {
+    const auto& found =
+        *std::ranges::find(file_.collections, record.parts[0].text, &Collection::name);
+    if (!found.is_owned || !checks_owners_) return nullptr;
+    collections.insert(found.name);
+    return &found;
 }
 
 /// A member is assigned by storing a changed copy of its record, and so on up to the variable or
 /// the record of a collection.
-void ExpressionCode::put_into(const Expr& target, Operand result) {
+void ExpressionCode::put_into(const Expr& target, Operand result, const std::string& writer) {
     if (target.kind == Expr::Kind::name) return builder_.store(variable(target.variable), result);
+    if (target.collection && !writer.empty()) {
+        result = save(unboxed(target.type, result));
+        call_function(find_function(writer), {record_key(target), result});
+        return;
+    }
     if (target.collection) {
         if (!keys_.contains(&target) && overwrites_result(target.parts[1], false))
             result = save(result);
@@ -400,16 +452,19 @@ void ExpressionCode::put_into(const Expr& target, Operand result) {
     if (overwrites_result(base, false)) result = save(result);
     const auto changed =
         call_port(Port::SET, value(base), builder_.handle(Json{target.text}), result);
-    put_into(base, changed);
+    put_into(base, changed, writer);
 }
 
-void ExpressionCode::delete_record(const Expr& record) {
+void ExpressionCode::delete_record(const Expr& record, const std::string& deleter) {
     auto key = record_key(record);
-    if (is_owned(record)) {
+    if (const auto* owned = find_owned(record)) {
         key = save(key);
-        owners_.check(collection(record), key);
+        owners_.check(*owned, key);
     }
-    call_port(Port::DEL, collection(record), key);
+    if (deleter.empty())
+        call_port(Port::DEL, collection(record), key);
+    else
+        call_function(find_function(deleter), {key});
 }
 
 void ExpressionCode::emit(const Expr& text, const Expr& data) {

@@ -37,12 +37,12 @@ class ExpressionCode {
     Operand value_for(const Type& type, const Expr& expr) {
         return type.is_word() ? value(expr) : boxed_value(expr);
     }
-    /// Converts the handle in R to a word if the type is int or bool.  Returns R.
+    /// Converts the handle in R to a word if the type is held as one.  Returns R.
     Operand unboxed_result(const Type& type);
     /// Jumps to the label if the condition is equal to `when`.
     void branch(const Expr& condition, const Operand& label, bool when);
-    void assign(const Expr& target, const Expr& expr);
-    void delete_record(const Expr& record);
+    void assign(const Expr& target, const Expr& expr, const std::string& writer);
+    void delete_record(const Expr& record, const std::string& deleter);
     void emit(const Expr& text, const Expr& data);
 
     std::set<std::string> collections;              // used so far
@@ -69,6 +69,10 @@ class ExpressionCode {
     Operand call_port(contract::Port port, const Operand& x, const Operand& last);
     Operand call_port(contract::Port port, const Operand& x, const Operand& y, const Operand& last);
 
+    Operand unboxed(const Type& type, const Operand& handle);
+    [[nodiscard]] const Function& find_function(const std::string& name) const;
+    Operand call_function(const Function& function, const std::vector<Operand>& operands);
+    Operand port(const Expr& expr);
     Operand name(const Expr& expr);
     Operand index(const Expr& expr);
     Operand record_key(const Expr& record);
@@ -80,8 +84,9 @@ class ExpressionCode {
     Operand list(const Expr& expr);
     Operand binary(const Expr& expr);
     Operand compare(const Expr& expr, bool& inverted);
-    void put_into(const Expr& target, Operand value);
-    [[nodiscard]] bool is_owned(const Expr& record) const;
+    void put_into(const Expr& target, Operand value, const std::string& writer);
+    /// Returns the collection of a record if the current function must check its owner.
+    const Collection* find_owned(const Expr& record);
 
     const File& file_;
     Builder& builder_;
@@ -90,6 +95,7 @@ class ExpressionCode {
     std::map<std::string, std::vector<Operand>> parameters_;  // by name of the function
     std::vector<Operand> variables_;                          // of the current function
     std::vector<Operand> temporaries_;
+    bool checks_owners_ = true;
     std::size_t used_ = 0;                 // number of temporaries in use
     std::map<const Expr*, Operand> keys_;  // of records that the statement reads and writes
 };

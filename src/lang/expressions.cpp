@@ -2,10 +2,12 @@
 #include "lang/expressions.hpp"
 
 #include <algorithm>
+#include <iterator>
 
-#include "base/nearest.hpp"
 #include "lang/builtins.hpp"
 #include "lang/ownership.hpp"
+#include "lang/registers/literals.hpp"
+#include "lang/registers/quantities.hpp"
 
 namespace lang {
 
@@ -28,6 +30,7 @@ void add_callees(const Expr& expr, std::set<std::string>& names) {
 }
 void add_callees(const std::vector<Statement>& body, std::set<std::string>& names) {
     for (const auto& statement : body) {
+        if (!statement.writer.empty()) names.insert(statement.writer);
         for (const Expr& part : statement.parts) add_callees(part, names);
         add_callees(statement.body, names);
         add_callees(statement.else_body, names);
@@ -41,6 +44,11 @@ std::string mismatch_hint(const Type& from, const Type& to) {
     if (to.is(sealed) && !from.is(sealed))
         return "all nodes know this value already; use a private parameter, or `none` to clear";
     if (from.is(integer) && to.is(text)) return "text(n) converts a number to a string";
+    if (from.is_quantity() && to.is(text))
+        return "text(x) converts a date or a decimal to a string";
+    if (from.is(decimal) && (to.is(decimal) || to.is(integer)))
+        return "write round(x, " + std::to_string(to.decimals) + ")";
+    if (to.is_quantity()) return to.is(date) ? "write a date as 2027-03-01" : "";
     if (from.is(value) && (to.is_word() || to.is(text)))
         return to.name + "(x) converts a `value` to " + to.name;
     if (!from.is(record) || !to.is(record)) return {};
@@ -71,8 +79,7 @@ std::set<std::string> callees(const Function& function) {
 std::string ExpressionChecker::suggest(const std::string& typed,
                                        const std::vector<std::string>& names) const {
     if (diagnostics_.size() >= kDiagnosticsMax) return {};
-    const auto similar = base::closest_match(typed, names);
-    return similar.empty() ? "" : "did you mean `" + similar + "`?";
+    return suggest_name(typed, names);
 }
 
 void ExpressionChecker::report(Position position, std::string message, std::string hint) {
@@ -86,8 +93,9 @@ const int* ExpressionChecker::find_variable(const std::string& name) const {
 }
 
 void ExpressionChecker::declare_variable(const std::string& name, int variable, Position position) {
-    if (find_variable(name) != nullptr || constants.contains(name) || collections.contains(name) ||
-        is_block_value(name) || (name == "organisation" && knows_organisation))
+    const bool is_global = constants.contains(name) || collections.contains(name) ||
+                           is_block_value(name) || (name == "organisation" && is_contract());
+    if (find_variable(name) != nullptr || (is_global && !is_generated()))
         report(position, "the name " + quoted(name) + " is already in use", "choose another name");
     scopes_.back()[name] = variable;
 }
@@ -97,7 +105,11 @@ std::vector<std::string> ExpressionChecker::known_names() const {
     for (const auto& variables : scopes_)
         for (const auto& [name, variable] : variables) names.push_back(name);
     for (const auto& [name, constant] : constants) names.push_back(name);
-    for (const auto& [name, type] : collections) names.push_back(name);
+    for (const auto& [name, collection] : collections) names.push_back(name);
+    if (is_contract()) names.insert(names.end(), {"organisation", "today"});
+    if (is_generated())  // conditions name members
+        if (const Type& type = collections.at(function_->generated_for)->type; type.is(record))
+            std::ranges::copy(list_field_names(type), std::back_inserter(names));
     return names;
 }
 
@@ -110,13 +122,26 @@ bool ExpressionChecker::refuse_private(const Expr& expr) {
     return true;
 }
 
-void ExpressionChecker::expect_type(const Expr& expr, const Type& type, const std::string& what) {
-    if (is_assignable(expr.type, type) || (!type.has_private && refuse_private(expr))) return;
+void ExpressionChecker::report_type_fault(std::optional<Diagnostic> fault) {
+    if (!fault) return;
+    fault->is_warning = !is_contract();
+    (is_contract() ? diagnostics_ : warnings).push_back(std::move(*fault));
+}
+
+Type ExpressionChecker::accept(std::expected<Type, Diagnostic> type) {
+    if (!type) diagnostics_.push_back(type.error());
+    return type.value_or(basic_type(unknown));
+}
+
+void ExpressionChecker::expect_type(Expr& expr, const Type& type, const std::string& what) {
+    if (is_contract()) convert(expr, type);
+    if (is_assignable(expr.type, type)) return report_type_fault(find_misfit(expr, type, false));
+    if (!type.has_private && refuse_private(expr)) return;
     report(expr.position, what + " must be " + type.name + ", not " + expr.type.name,
            mismatch_hint(expr.type, type));
 }
 
-void ExpressionChecker::check(Expr& expr) {
+void ExpressionChecker::check(Expr& expr, bool may_mix) {
     for (std::size_t i = 0; i < expr.parts.size(); ++i) {
         Expr& part = expr.parts[i];
         if (expr.kind == Expr::Kind::index && i == 0 && part.kind == Expr::Kind::name) {
@@ -126,7 +151,7 @@ void ExpressionChecker::check(Expr& expr) {
                                                 part.text.substr(0, 64) + ": TYPE;`");
             continue;
         }
-        check(part);
+        check(part, may_mix || (expr.kind == Expr::Kind::call && expr.text == "json"));
         if (!part.type.is(none)) continue;
         report(part.position, "this function does not return a value");
         part.type = basic_type(unknown);
@@ -135,13 +160,16 @@ void ExpressionChecker::check(Expr& expr) {
         case Expr::Kind::integer: expr.type = basic_type(integer); break;
         case Expr::Kind::text: expr.type = basic_type(text); break;
         case Expr::Kind::boolean: expr.type = basic_type(boolean); break;
+        case Expr::Kind::date: expr.type = basic_type(date); break;
+        case Expr::Kind::decimal: expr.type = make_decimal_type(count_decimals(expr)); break;
+        case Expr::Kind::port: break;
         case Expr::Kind::name: expr.type = name_type(expr, {}); break;
         case Expr::Kind::member: expr.type = member_type(expr); break;
         case Expr::Kind::index: expr.type = index_type(expr); break;
         case Expr::Kind::call: expr.type = call_type(expr); break;
         case Expr::Kind::object:
         case Expr::Kind::with: expr.type = object_type(expr); break;
-        case Expr::Kind::list: expr.type = list_type(expr); break;
+        case Expr::Kind::list: expr.type = list_type(expr, may_mix); break;
         case Expr::Kind::unary: expr.type = unary_type(expr); break;
         case Expr::Kind::binary: expr.type = binary_type(expr); break;
     }
@@ -172,7 +200,8 @@ Type ExpressionChecker::name_type(Expr& expr, const std::string& hint) {
         expr.position = position;
         return expr.type;
     }
-    if (expr.text == "organisation" && knows_organisation) return basic_type(text);
+    if (expr.text == "organisation" && is_contract()) return basic_type(text);
+    if (expr.text == "today" && is_contract()) return rewrite_today(expr);
     if (expr.text == "none") {
         expr.kind = Expr::Kind::list;
         return make_private_type(basic_type(unknown));
@@ -200,10 +229,8 @@ Type ExpressionChecker::member_type(const Expr& expr) {
         return basic_type(unknown);
     }
     if (const Field* field = find_field(base, expr.text)) return field->type;
-    std::vector<std::string> names;
-    for (const Field& field : *base.fields) names.push_back(field.name);
     report(expr.position, base.name + " has no member " + quoted(expr.text),
-           suggest(expr.text, names));
+           suggest(expr.text, list_field_names(base)));
     return basic_type(unknown);
 }
 
@@ -213,7 +240,12 @@ Type ExpressionChecker::index_type(Expr& expr) {
     if (found != collections.end()) {
         expr.collection = true;
         expect_type(expr.parts[1], basic_type(text), "the key of a record");
-        return found->second;
+        if (found->second->is_hidden && !is_generated())
+            report(expr.position,
+                   quoted(found->first) +
+                       " has the counts of `unique` and `ref`, and only they use it");
+        expr.reader = found->second->reader;
+        return found->second->type;
     }
     const Type& base = expr.parts[0].type;
     if (refuse_private(expr.parts[0])) return basic_type(unknown);
@@ -235,10 +267,15 @@ Type ExpressionChecker::item_type(const Type& type) const {
     return is_untyped ? basic_type(value) : *type.item;
 }
 
-Type ExpressionChecker::call_type(const Expr& expr) {
+Type ExpressionChecker::call_type(Expr& expr) {
     if (find_builtin(expr.text) != nullptr) return builtin_type(expr);
     const auto found = functions.find(expr.text);
-    if (found == functions.end()) {
+    if (found == functions.end() && is_contract()) {
+        if (expr.text == "round") return accept(check_round(expr));
+        if (expr.text == "key") return key_type(expr);
+    }
+    if (found == functions.end() ||
+        (found->second->writes_directly && !found->second->is_action && !is_generated())) {
         std::vector<std::string> names;
         names.reserve(functions.size() + builtins().size());
         for (const auto& [name, function] : functions) names.push_back(name);
@@ -262,7 +299,20 @@ Type ExpressionChecker::call_type(const Expr& expr) {
     return function.result_type;
 }
 
-Type ExpressionChecker::builtin_type(const Expr& expr) {
+Type ExpressionChecker::key_type(Expr& expr) {
+    const auto is_part = [](const Expr& part) {
+        return part.type.is(text) || part.type.is(integer) || part.type.is(date) ||
+               part.type.is(unknown);
+    };
+    if (expr.parts.size() < 2 || !std::ranges::all_of(expr.parts, is_part))
+        report(expr.position, "a key of several parts needs two or more strings, ints or dates");
+    expr.kind = Expr::Kind::list;
+    expr.type = make_list_type(basic_type(value));
+    expr = make_port_call(contract::Port::KEY, {expr}, basic_type(text));
+    return expr.type;
+}
+
+Type ExpressionChecker::builtin_type(Expr& expr) {
     const Builtin& builtin = *find_builtin(expr.text);
     const std::string usage{builtin.usage};
     if (expr.parts.size() != builtin.parameter_count()) {
@@ -294,6 +344,8 @@ Type ExpressionChecker::builtin_type(const Expr& expr) {
             break;
         case BuiltinId::push: return push_type(expr, usage);
         case BuiltinId::text:
+            if (expr.parts[0].type.is_quantity()) break;
+            [[fallthrough]];
         case BuiltinId::json:
         case BuiltinId::slice:
         case BuiltinId::sha256:
@@ -310,7 +362,7 @@ Type ExpressionChecker::builtin_type(const Expr& expr) {
     return basic_type(builtin.result);
 }
 
-Type ExpressionChecker::push_type(const Expr& expr, const std::string& usage) {
+Type ExpressionChecker::push_type(Expr& expr, const std::string& usage) {
     const Type& base = expr.parts[0].type;
     if (!base.is(list)) {
         if (!base.is(unknown) && !refuse_private(expr.parts[0]))
@@ -322,7 +374,7 @@ Type ExpressionChecker::push_type(const Expr& expr, const std::string& usage) {
     return base;
 }
 
-Type ExpressionChecker::object_type(const Expr& expr) {
+Type ExpressionChecker::object_type(Expr& expr) {
     const bool extends = expr.kind == Expr::Kind::with;
     if (expr.names.size() > kTypeSizeMax) {
         report(expr.position, "this object has too many members",
@@ -341,31 +393,48 @@ Type ExpressionChecker::object_type(const Expr& expr) {
         fields = *base.fields;
     }
     for (std::size_t i = 0; i < expr.names.size(); ++i) {
-        const Expr& part = expr.parts[i + (extends ? 1 : 0)];
+        Expr& part = expr.parts[i + (extends ? 1 : 0)];
+        if (extends && is_contract())
+            if (const Field* replaced = find_field(expr.parts[0].type, expr.names[i]))
+                convert(part, replaced->type);
         std::erase_if(fields, [&](const Field& field) { return field.name == expr.names[i]; });
         fields.push_back({expr.names[i], part.type, false});
     }
     return make_record_type(std::move(fields), "a record");
 }
 
-Type ExpressionChecker::list_type(const Expr& expr) {
+Type ExpressionChecker::list_type(Expr& expr, bool may_mix) {
     if (expr.parts.empty()) return make_list_type(basic_type(unknown));
+    if (is_contract() && !may_mix)  // [1, 2.5] has decimals
+        for (std::size_t i = 1; i < 2 * expr.parts.size(); ++i) {
+            Expr& item = expr.parts[i % expr.parts.size()];
+            convert(expr.parts[0], Type{item.type});
+            convert(item, Type{expr.parts[0].type});
+        }
     const auto& first = expr.parts[0].type;
     const bool same = std::ranges::all_of(expr.parts, [&](const Expr& part) {
         return is_assignable(part.type, first) && is_assignable(first, part.type);
     });
+    if (!same && !may_mix)
+        report_type_fault(Diagnostic{expr.position, "the items of this list have different types",
+                                     "use a record for values of different types"});
     return make_list_type(same ? first : basic_type(value));
 }
 
-Type ExpressionChecker::unary_type(const Expr& expr) {
+Type ExpressionChecker::unary_type(Expr& expr) {
+    if (expr.text == "-" && expr.parts[0].type.is(decimal)) return expr.parts[0].type;
     const Type type = basic_type(expr.text == "-" ? integer : boolean);
     expect_type(expr.parts[0], type, "the operand of `" + expr.text + "`");
     return type;
 }
 
-Type ExpressionChecker::binary_type(const Expr& expr) {
-    const Expr& left = expr.parts[0];
-    const Expr& right = expr.parts[1];
+Type ExpressionChecker::binary_type(Expr& expr) {
+    Expr& left = expr.parts[0];
+    Expr& right = expr.parts[1];
+    if (left.type.is_quantity() || right.type.is_quantity()) {
+        if (refuse_private(left) || refuse_private(right)) return basic_type(unknown);
+        return accept(check_quantity_operator(expr));
+    }
     const std::string& symbol = expr.text;
     const auto expect_operands = [&](Type::Kind operands, Type::Kind result) {
         expect_type(left, basic_type(operands), "the left side of `" + symbol + "`");
@@ -382,6 +451,12 @@ Type ExpressionChecker::binary_type(const Expr& expr) {
     if ((left.type.has_private || right.type.has_private) && !is_none(left) && !is_none(right)) {
         report(expr.position, "a contract cannot compare private values", kOnlyDigestHint);
         return basic_type(boolean);
+    }
+    for (const auto& [literal, other] : {std::pair{&left, &right}, std::pair{&right, &left}}) {
+        if (is_contract()) convert(*literal, other->type);
+        if (literal->kind == Expr::Kind::text && other->type.limits &&
+            !other->type.limits->choices.empty())
+            report_type_fault(find_misfit(*literal, other->type, false));
     }
     // The machine has one port to compare words and another one for all other values.
     const bool words = left.type.is_word() || right.type.is_word();

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <expected>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -13,13 +15,14 @@ namespace lang {
 /// Finds the types of expressions, and what the names in them refer to.
 class ExpressionChecker {
   public:
-    explicit ExpressionChecker(std::vector<Diagnostic>& diagnostics) : diagnostics_{diagnostics} {}
+    ExpressionChecker(const File& file, std::vector<Diagnostic>& diagnostics)
+        : file_{file}, diagnostics_{diagnostics} {}
 
     // The declarations of the file.  The caller fills them before it checks function bodies.
-    std::map<std::string, Type> collections;
+    std::map<std::string, const Collection*> collections;
     std::map<std::string, const Expr*> constants;
     std::map<std::string, Function*> functions;
-    bool knows_organisation = false;  // older sources may use this name for anything
+    std::vector<Diagnostic> warnings;
 
     void begin_function(Function& function) {
         function_ = &function;
@@ -36,10 +39,19 @@ class ExpressionChecker {
 
     /// Sets the members of the expression and its parts that belong to the checker.  Replaces names
     /// of constants by their values.
-    void check(Expr& expr);
+    /// With `may_mix`, a list can have items of different types.
+    void check(Expr& expr, bool may_mix = false);
     /// Reports an error if the expression has another type.  `what` is the subject of the message,
     /// such as "the condition".
-    void expect_type(const Expr& expr, const Type& type, const std::string& what);
+    void expect_type(Expr& expr, const Type& type, const std::string& what);
+    /// Reports an error in a `contract`, and a warning in an older source, which must still
+    /// compile.
+    void report_type_fault(std::optional<Diagnostic> fault);
+    /// Returns true if the current function may change the collection without its rules.
+    [[nodiscard]] bool writes_directly(const std::string& collection) const {
+        return function_ != nullptr && function_->writes_directly &&
+               function_->generated_for == collection;
+    }
     /// Reports an error and returns true if the expression is a private value.
     bool refuse_private(const Expr& expr);
     /// Returns the type of an item that is read from a list of this type.  The items of `[]` have
@@ -53,17 +65,24 @@ class ExpressionChecker {
                                       const std::vector<std::string>& names) const;
     [[nodiscard]] std::vector<std::string> known_names() const;
     [[nodiscard]] const int* find_variable(const std::string& name) const;
+    [[nodiscard]] bool is_contract() const { return !file_.name.empty(); }
+    [[nodiscard]] bool is_generated() const {
+        return function_ != nullptr && !function_->generated_for.empty();
+    }
+    Type accept(std::expected<Type, Diagnostic> type);
+    Type key_type(Expr& expr);
     Type name_type(Expr& expr, const std::string& hint);
     Type member_type(const Expr& expr);
     Type index_type(Expr& expr);
-    Type call_type(const Expr& expr);
-    Type builtin_type(const Expr& expr);
-    Type push_type(const Expr& expr, const std::string& usage);
-    Type object_type(const Expr& expr);
-    Type list_type(const Expr& expr);
-    Type unary_type(const Expr& expr);
-    Type binary_type(const Expr& expr);
+    Type call_type(Expr& expr);
+    Type builtin_type(Expr& expr);
+    Type push_type(Expr& expr, const std::string& usage);
+    Type object_type(Expr& expr);
+    Type list_type(Expr& expr, bool may_mix);
+    Type unary_type(Expr& expr);
+    Type binary_type(Expr& expr);
 
+    const File& file_;
     std::vector<Diagnostic>& diagnostics_;
     std::size_t constant_bytes_ = 0;
     Function* function_ = nullptr;

@@ -77,7 +77,8 @@ class Generator {
         for (std::size_t i = 0; i < function.variables.size(); ++i)
             variables_.push_back({function.name, function.variables[i].name,
                                   code_.variable(static_cast<int>(i)).value,
-                                  function.variables[i].type.kind});
+                                  function.variables[i].type.kind,
+                                  function.variables[i].type.decimals});
     }
 
     void load_arguments(const Function& action) {
@@ -106,8 +107,9 @@ class Generator {
         switch (statement.kind) {
             case Statement::Kind::let:
                 return builder_.store(code_.variable(statement.variable), code_.value(parts[0]));
-            case Statement::Kind::assign: return code_.assign(parts[0], parts[1]);
-            case Statement::Kind::delete_statement: return code_.delete_record(parts[0]);
+            case Statement::Kind::assign: return code_.assign(parts[0], parts[1], statement.writer);
+            case Statement::Kind::delete_statement:
+                return code_.delete_record(parts[0], statement.writer);
             case Statement::Kind::if_statement: return generate_if(statement);
             case Statement::Kind::while_statement: return generate_while(statement);
             case Statement::Kind::for_statement: return generate_for(statement);

@@ -16,6 +16,7 @@ struct VariableAddress {
     std::string name;
     std::int64_t address = 0;
     Type::Kind kind = Type::Kind::none;
+    int decimals = 0;
 };
 
 struct GeneratedCode {

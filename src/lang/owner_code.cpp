@@ -19,7 +19,7 @@ void OwnerCode::call_or_jump(Port port, const Operand& x, const Operand& v, cons
     builder_.append(Builder::port(Port::R), cell(result_), label);
 }
 
-void OwnerCode::fail(const char* message) {
+void OwnerCode::fail(const std::string& message) {
     builder_.append(builder_.handle(message), Builder::port(Port::FAIL));
 }
 
@@ -30,27 +30,28 @@ void OwnerCode::require_staff() {
     builder_.place(is_staff);
 }
 
-void OwnerCode::check(const Operand& collection, const Operand& key) {
+void OwnerCode::check(const Collection& collection, const Operand& key) {
     if (for_any_owner_) return;
     const auto is_foreign = builder_.new_label();
     const auto is_allowed = builder_.new_label();
     require_staff();
-    call_or_jump(Port::GET, collection, key, is_allowed);
+    call_or_jump(Port::GET, builder_.handle(collection.name), key, is_allowed);
     call_or_jump(Port::FIELD, cell(result_), builder_.handle(kOwnerMember), is_foreign);
     call_or_jump(Port::SAME, cell(result_), Builder::port(Port::ORGANISATION), is_foreign);
     builder_.jump(is_allowed);
     builder_.place(is_foreign);
-    fail("this record belongs to another organisation");
+    fail("this " + name_record(collection) + " belongs to another organisation");
     builder_.place(is_allowed);
 }
 
-Operand OwnerCode::set_owner(const Operand& collection, const Operand& key, const Operand& value) {
+Operand OwnerCode::set_owner(const Collection& collection, const Operand& key,
+                             const Operand& value) {
     auto owner = Builder::port(Port::ORGANISATION);
     check(collection, key);
     if (for_any_owner_) {
         const auto is_new = builder_.new_label();
         const auto has_owner = builder_.new_label();
-        call_or_jump(Port::GET, collection, key, is_new);
+        call_or_jump(Port::GET, builder_.handle(collection.name), key, is_new);
         call_or_jump(Port::FIELD, cell(result_), builder_.handle(kOwnerMember), is_new);
         builder_.store(cell(owner_), Builder::port(Port::R));
         builder_.jump(has_owner);

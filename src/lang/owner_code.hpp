@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <optional>
+#include <string>
 
 #include "lang/builder.hpp"
+#include "lang/syntax.hpp"
 
 namespace lang {
 
@@ -17,16 +19,16 @@ class OwnerCode {
     /// Refuses the call unless the caller belongs to an organisation.
     void require_staff();
     /// Refuses the call if the record exists and belongs to another organisation, or to none.
-    void check(const Operand& collection, const Operand& key);
+    void check(const Collection& collection, const Operand& key);
     /// Does the same, and returns R, which has `value` with the owner of the record.  That of a new
     /// record is the caller's organisation.
-    Operand set_owner(const Operand& collection, const Operand& key, const Operand& value);
+    Operand set_owner(const Collection& collection, const Operand& key, const Operand& value);
 
   private:
     /// Uses a port with two operands, and jumps if its result is 0.
     void call_or_jump(contract::Port port, const Operand& x, const Operand& v,
                       const Operand& label);
-    void fail(const char* message);
+    void fail(const std::string& message);
     /// The two cells are made only when needed, so other programs keep their addresses.
     Operand cell(std::optional<Operand>& made);
 

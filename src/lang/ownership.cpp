@@ -93,6 +93,12 @@ Type with_owner(const Type& type) {
     return make_record_type(std::move(fields), type.name);
 }
 
+std::string name_record(const Collection& collection) {
+    auto noun = collection.declared ? collection.declared->singular : "record";
+    std::ranges::replace(noun, '_', ' ');
+    return noun;
+}
+
 void check_ownership(const File& file, std::vector<Diagnostic>& diagnostics) {
     OwnershipChecker checker{file, diagnostics};
     for (const auto& collection : file.collections) checker.check_collection(collection);

@@ -2,6 +2,7 @@
 // Checks what a contract says about owners: of its collections, of their records, and of private
 // values.
 #pragma once
+#include <string>
 #include <vector>
 
 #include "lang/syntax.hpp"
@@ -15,6 +16,9 @@ inline constexpr const char* kOwnerMember = "owner";
 /// Adds the member `owner` to a record type that lacks it.  It is optional, so that an action need
 /// not set it.
 Type with_owner(const Type& type);
+
+/// What messages call one record of the collection.
+std::string name_record(const Collection& collection);
 
 /// Requires: the checker has set the types of the file.
 void check_ownership(const File& file, std::vector<Diagnostic>& diagnostics);

@@ -5,6 +5,7 @@
 #include <array>
 #include <span>
 
+#include "contract/formats.hpp"
 #include "lang/builtins.hpp"
 #include "lang/cursor.hpp"
 
@@ -16,6 +17,7 @@ constexpr std::array<std::array<std::string_view, 4>, 6> kPrecedence{
     {{"||"}, {"&&"}, {"==", "!="}, {"<", "<=", ">", ">="}, {"+", "-"}, {"*", "/", "%"}}};
 constexpr std::size_t kEquality = 2;  // index in kPrecedence
 constexpr std::size_t kOrder = 3;
+constexpr std::size_t kSum = 4;
 
 /// Limits the depth of the tree, because the checker and the generator recurse.  A long chain such
 /// as `1 + 1 + 1 …` makes a deep tree without any parentheses.
@@ -56,7 +58,33 @@ std::vector<Expr> parse_list(Cursor& cursor, std::string_view end) {
     return parts;
 }
 
+/// Returns the next tokens as one text if they are numbers with this symbol and no space between
+/// them.
+std::string peek_joined(const Cursor& cursor, std::size_t numbers, std::string_view symbol) {
+    std::string text;
+    for (std::size_t i = 0; i < (2 * numbers) - 1; ++i) {
+        const bool fits =
+            i % 2 == 0 ? cursor.peek(i).kind == Token::Kind::integer : cursor.peek_is(symbol, i);
+        if (!fits || (i > 0 && !are_adjacent(cursor.peek(i - 1), cursor.peek(i)))) return {};
+        text += cursor.peek(i).text;
+    }
+    return text;
+}
+
+/// `c[a, b]` means `c[key(a, b)]`.
+Expr parse_index(Cursor& cursor) {
+    Token token = cursor.peek();
+    auto parts = one(parse_expression(cursor));
+    while (cursor.is_contract() && cursor.accept(",")) parts.push_back(parse_expression(cursor));
+    if (parts.size() == 1) return std::move(parts.front());
+    token.text = "key";
+    return make(cursor, Expr::Kind::call, token, std::move(parts));
+}
+
 Expr parse_primary(Cursor& cursor) {
+    if (cursor.is_contract())
+        if (auto quantity = parse_quantity(cursor)) return std::move(*quantity);
+    if (auto aggregate = parse_aggregate(cursor)) return std::move(*aggregate);
     const Token token = cursor.peek();
     switch (token.kind) {
         case Token::Kind::integer: return make(cursor, Expr::Kind::integer, cursor.next());
@@ -102,13 +130,14 @@ Expr parse_suffixes(Cursor& cursor) {
             expr = std::move(member);
         } else if (cursor.accept("[")) {
             auto parts = one(std::move(expr));
-            parts.push_back(parse_expression(cursor));
+            parts.push_back(parse_index(cursor));
             cursor.expect("]");
             expr = make(cursor, Expr::Kind::index, token, std::move(parts));
             expr.position = expr.parts[0].position;
         } else if (cursor.accept("with")) {
             expr = parse_object(cursor, one(std::move(expr)));
         } else {
+            if (!cursor.accept("days")) cursor.accept("day");  // only for the reader
             return expr;
         }
     }
@@ -122,6 +151,11 @@ Expr parse_unary(Cursor& cursor) {
     if (token.text == "-" && operand.kind == Expr::Kind::integer) {
         operand.number = -operand.number;
         operand.position = token.position;
+        return operand;
+    }
+    if (token.text == "-" && operand.kind == Expr::Kind::decimal && operand.number > 0) {
+        operand.number = -operand.number;
+        operand.text.insert(0, "-");
         return operand;
     }
     return make(cursor, Expr::Kind::unary, token, one(std::move(operand)));
@@ -177,6 +211,27 @@ Expr parse_object(Cursor& cursor, std::vector<Expr> base) {
     set_depth(cursor, object);
     return object;
 }
+
+std::optional<Expr> parse_quantity(Cursor& cursor) {
+    Token literal = cursor.peek();
+    const auto date = peek_joined(cursor, 3, "-");
+    const bool is_date = !date.empty() && literal.text.size() == 4;
+    literal.text = is_date ? date : peek_joined(cursor, 2, ".");
+    if (literal.text.empty()) return std::nullopt;
+    const auto word = is_date
+                          ? contract::parse_date(literal.text)
+                          : contract::parse_decimal(literal.text, std::ssize(cursor.peek(2).text));
+    if (!word)
+        cursor.fail(literal.position,
+                    quoted(literal.text) + (is_date ? " is not a date" : " is not a decimal"),
+                    is_date ? "write a day that exists as YYYY-MM-DD"
+                            : "a decimal has at most 18 digits, and no leading zeros");
+    literal.number = *word;
+    for (int i = 0; i < (is_date ? 5 : 3); ++i) cursor.next();
+    return make(cursor, is_date ? Expr::Kind::date : Expr::Kind::decimal, literal);
+}
+
+Expr parse_sum(Cursor& cursor) { return parse_binary(cursor, kSum); }
 
 Expr parse_expression(Cursor& cursor) {
     const Cursor::NestingLevel level{cursor};

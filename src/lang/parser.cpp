@@ -6,13 +6,26 @@
 #include "base/json.hpp"
 #include "contract/contract.hpp"
 #include "lang/cursor.hpp"
+#include "lang/registers/parse_register.hpp"
 
 namespace lang {
 
 namespace {
 
-constexpr const char* kPrivateHint =
-    "write `private` before the type, as in `name: private string`";
+/// Declarations can have any order, so the parser must know this before it begins.
+bool declares_contract(const std::vector<Token>& tokens) {
+    int depth = 0;
+    bool begins_declaration = true;
+    for (const Token& token : tokens) {
+        if (begins_declaration && token.kind == Token::Kind::name && token.text == "contract")
+            return true;
+        const std::string_view symbol =
+            token.kind == Token::Kind::symbol ? std::string_view{token.text} : "";
+        if (symbol == "{" || symbol == "}") depth += symbol == "{" ? 1 : -1;
+        begins_declaration = depth == 0 && (symbol == ";" || symbol == "}");
+    }
+    return false;
+}
 
 class Parser {
   public:
@@ -36,17 +49,20 @@ class Parser {
         if (token.kind == Token::Kind::name) {
             if (token.text == "action" || token.text == "function") return parse_function();
             if (token.text == "type") return parse_type_declaration();
-            if (token.text == "collection") return parse_collection();
+            if (token.text == "collection") return parse_collection(cursor_, file_);
             if (token.text == "const") return parse_constant();
-            if (token.text == "test") return parse_test();
+            if (token.text == "test") return file_.tests.push_back(parse_test(cursor_));
+            if (token.text == "invariant") return file_.invariants.push_back(parse_test(cursor_));
             if (token.text == "version") return parse_version();
             if (token.text == "contract") return parse_contract();
+            if (token.text == "view") return parse_view(cursor_, file_);
+            if (token.text == "labels") return parse_labels(cursor_, file_);
         }
         cursor_.fail(token.position, "a declaration must begin here",
                      token.text == "module"
                          ? "begin the file with `contract NAME version 1;`"
                          : "declarations are `contract`, `version`, `type`, `collection`, `const`, "
-                           "`function`, `action` and `test`");
+                           "`function`, `action`, `view`, `labels`, `invariant` and `test`");
     }
 
     void parse_contract() {
@@ -78,88 +94,8 @@ class Parser {
             type.base = cursor_.expect_name("the type to extend").text;
             cursor_.expect("with", "write `type NAME = BASE with { … }`");
         }
-        type.members = parse_members();
+        type.members = parse_members(cursor_);
         file_.types.push_back(std::move(type));
-    }
-
-    std::vector<TypeExpr::Member> parse_members() {
-        std::vector<TypeExpr::Member> members;
-        cursor_.expect("{");
-        while (!cursor_.peek_is("}")) {
-            const Token name = cursor_.expect_member_name();
-            const bool optional = cursor_.accept("?");
-            cursor_.expect(":", name.text == "private" ? kPrivateHint : "");
-            members.push_back({name.position, name.text, parse_type(), optional});
-            if (!cursor_.accept(";") && !cursor_.accept(",")) break;
-        }
-        cursor_.expect("}");
-        return members;
-    }
-
-    TypeExpr parse_type() {
-        const Cursor::NestingLevel level{cursor_};
-        TypeExpr type;
-        type.position = cursor_.peek().position;
-        if (cursor_.accept("private")) {
-            type.name = "private";
-            type.is_for_owner = cursor_.accept("(");
-            if (type.is_for_owner)
-                for (const char* word : {"owner", ")"})
-                    cursor_.expect(word, "write `private(owner)` before the type");
-            type.item.push_back(parse_type());
-            return type;
-        }
-        if (cursor_.accept("[")) {
-            type.name = "[]";
-            type.item.push_back(parse_type());
-            cursor_.expect("]");
-        } else if (cursor_.peek_is("{")) {
-            type.name = "{}";
-            type.members = parse_members();
-        } else {
-            if (cursor_.peek().kind != Token::Kind::name)
-                cursor_.fail_missing("a type",
-                                     "types are int, bool, string, value, declared types, [T] and "
-                                     "{ name: T; }");
-            type.name = cursor_.next().text;
-        }
-        if (cursor_.accept("(")) parse_limits(type);
-        return type;
-    }
-
-    void parse_limits(TypeExpr& type) {
-        if (cursor_.peek().kind == Token::Kind::text) {
-            do type.choices.push_back(cursor_.expect_string("an allowed value"));
-            while (cursor_.accept(","));
-        } else {
-            const Position position = cursor_.peek().position;
-            type.min = cursor_.expect_integer("the lower limit");
-            cursor_.expect("..", "write limits as 1..20");
-            type.max = cursor_.expect_integer("the upper limit");
-            if (*type.min > *type.max)
-                cursor_.fail(position, "the lower limit is greater than the upper limit");
-        }
-        cursor_.expect(")");
-    }
-
-    void parse_collection() {
-        cursor_.next();
-        const Token name = cursor_.expect_name("a collection");
-        Collection collection{name.position, name.text, {}};
-        do {
-            if (cursor_.accept("owned"))
-                collection.is_owned = true;
-            else if (cursor_.accept("shared"))
-                collection.is_shared = true;
-            else if (cursor_.accept("foreign"))
-                collection.is_foreign = true;
-            else
-                break;
-        } while (cursor_.accept(","));
-        cursor_.expect(":", "add the type of its records, as in `collection students: Student;`");
-        collection.type_expr = parse_type();
-        file_.collections.push_back(std::move(collection));
-        cursor_.expect(";");
     }
 
     void parse_constant() {
@@ -183,18 +119,14 @@ class Parser {
             cursor_.expect(":", parameter.text == "private"
                                     ? kPrivateHint
                                     : "add the type of the parameter, as in `id: string(1..20)`");
-            function.parameters.push_back({parameter.position, parameter.text, parse_type()});
+            function.parameters.push_back(
+                {parameter.position, parameter.text, parse_type(cursor_)});
             if (!cursor_.accept(",")) break;
         }
         cursor_.expect(")");
-        if (cursor_.accept(":")) function.result = parse_type();
-        if (cursor_.accept("by")) {
-            do function.roles.push_back(cursor_.expect_name("a role").text);
-            while (cursor_.accept(","));
-        }
-        function.for_any_owner = cursor_.accept("for");
-        if (function.for_any_owner)
-            for (const char* word : {"any", "owner"}) cursor_.expect(word, "write `for any owner`");
+        if (cursor_.accept(":")) function.result = parse_type(cursor_);
+        function.roles = parse_roles(cursor_);
+        function.for_any_owner = parse_any_owner(cursor_);
         if (cursor_.accept("gas")) function.gas = cursor_.expect_integer("the gas limit");
         function.body = parse_block();
         file_.functions.push_back(std::move(function));
@@ -326,58 +258,25 @@ class Parser {
         return condition;
     }
 
-    void parse_test() {
-        const Position position = cursor_.next().position;
-        Test test{position, cursor_.expect_string("the name of a test"), {}};
-        cursor_.expect("{");
-        while (!cursor_.peek_is("}") && !cursor_.at_end() && !cursor_.at_declaration()) {
-            try {
-                test.steps.push_back(parse_step());
-            } catch (const ParseFailure&) {
-                cursor_.recover();
-            }
-        }
-        cursor_.expect("}");
-        file_.tests.push_back(std::move(test));
-    }
-
-    Step parse_step() {
-        Step step;
-        step.position = cursor_.peek().position;
-        if (cursor_.accept("given")) {
-            step.kind = Step::Kind::given;
-            step.parts.push_back(parse_expression(cursor_));
-            cursor_.expect("=");
-            step.parts.push_back(parse_expression(cursor_));
-        } else if (cursor_.accept("expect")) {
-            const bool event =
-                cursor_.peek_is("event") && cursor_.peek(1).kind == Token::Kind::text;
-            step.kind = event ? Step::Kind::event : Step::Kind::expect;
-            if (event) cursor_.next();
-            step.parts.push_back(parse_expression(cursor_));
-            if (event && cursor_.accept(",")) step.parts.push_back(parse_expression(cursor_));
-        } else {
-            step.kind = Step::Kind::call;
-            step.parts.push_back(parse_expression(cursor_));
-            cursor_.expect("by", "add the wallet that calls, as in `vote(\"P1\") by \"alice\";`");
-            step.caller = cursor_.expect_string("the name of the calling wallet");
-            if (cursor_.accept("of"))
-                step.organisation = cursor_.expect_string("the id of an organisation");
-            if (cursor_.accept("as")) {
-                do step.roles.push_back(cursor_.expect_name("a role").text);
-                while (cursor_.accept(","));
-            }
-            if (cursor_.accept("fails")) step.refusal = cursor_.expect_string("the error message");
-        }
-        cursor_.expect(";");
-        return step;
-    }
-
     Cursor cursor_;
     File file_;
 };
 
 }  // namespace
+
+std::vector<std::string> parse_roles(Cursor& cursor) {
+    std::vector<std::string> roles;
+    if (!cursor.accept("by")) return roles;
+    do roles.push_back(cursor.expect_name("a role").text);
+    while (cursor.accept(","));
+    return roles;
+}
+
+bool parse_any_owner(Cursor& cursor) {
+    if (!cursor.accept("for")) return false;
+    for (const char* word : {"any", "owner"}) cursor.expect(word, "write `for any owner`");
+    return true;
+}
 
 File parse(std::string_view source, std::vector<Diagnostic>& diagnostics) {
     if (source.size() > kSourceBytesMax) {
@@ -388,7 +287,13 @@ File parse(std::string_view source, std::vector<Diagnostic>& diagnostics) {
         return {};
     }
     auto tokens = lex(source, diagnostics);
-    return Parser{Cursor{std::move(tokens), diagnostics}}.run();
+    const bool is_contract = declares_contract(tokens);
+    return Parser{Cursor{std::move(tokens), diagnostics, is_contract}}.run();
+}
+
+std::vector<Function> parse_functions(std::vector<Token> tokens,
+                                      std::vector<Diagnostic>& diagnostics) {
+    return Parser{Cursor{std::move(tokens), diagnostics, true}}.run().functions;
 }
 
 }  // namespace lang

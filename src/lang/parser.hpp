@@ -15,4 +15,8 @@ inline constexpr int kNestingMax = 64;  // of expressions, statements and types
 /// incomplete.
 File parse(std::string_view source, std::vector<Diagnostic>& diagnostics);
 
+/// Parses generated functions and actions of a contract.
+std::vector<Function> parse_functions(std::vector<Token> tokens,
+                                      std::vector<Diagnostic>& diagnostics);
+
 }  // namespace lang

@@ -11,20 +11,31 @@
 #include <vector>
 
 #include "lang/diagnostic.hpp"
+#include "lang/lexer.hpp"
 
 namespace lang {
 
 struct Field;
 
-/// The type of a value.  The machine holds integers and booleans as words, and all other values as
-/// handles.
+/// What the source of a type says beyond its kind.
+struct TypeLimits {
+    std::optional<std::int64_t> min;  // of an int, or of the length of a string or list
+    std::optional<std::int64_t> max;
+    std::vector<std::string> choices;
+    std::string target;  // the collection of a `ref`
+};
+
+/// The type of a value.  The machine holds integers, booleans, dates (as days since 1970) and
+/// decimals (as units of the last digit) as words, and all other values as handles.
 struct Type {
     enum class Kind {
         none,     // the result of a function that returns nothing
         integer,  // int
         boolean,  // bool
-        text,     // string
-        value,    // any JSON value
+        date,
+        decimal,
+        text,   // string, text, key, ref
+        value,  // any JSON value
         record,
         list,
         sealed,   // private T
@@ -40,9 +51,14 @@ struct Type {
     bool has_private = false;  // the type is private, or has private members or items
     bool has_common = false;   // one of these is not `private(owner)`
     bool has_own = false;      // one of these is
+    int decimals = 0;
+    std::shared_ptr<const TypeLimits> limits = {};  // may be null
 
     [[nodiscard]] bool is(Kind other) const { return kind == other; }
-    [[nodiscard]] bool is_word() const { return is(Kind::integer) || is(Kind::boolean); }
+    [[nodiscard]] bool is_quantity() const { return is(Kind::date) || is(Kind::decimal); }
+    [[nodiscard]] bool is_word() const {
+        return is(Kind::integer) || is(Kind::boolean) || is_quantity();
+    }
 };
 
 struct Field {
@@ -54,8 +70,8 @@ struct Field {
 /// A type as it is written in the source, with the limits for arguments, such as `int(0..100)`.
 struct TypeExpr {
     Position position;
-    /// `int`, `bool`, `string`, `value`, `private` or a declared type; "[]" for a list, "{}" for a
-    /// record.
+    /// A built-in type such as `int`, `ref` or `private`, or a declared type; "[]" for a list, "{}"
+    /// for a record.
     std::string name;
     std::optional<std::int64_t> min;
     std::optional<std::int64_t> max;
@@ -64,6 +80,8 @@ struct TypeExpr {
     struct Member;
     std::vector<Member> members;  // of "{}"
     bool is_for_owner = false;    // `private(owner)`
+    int decimals = 0;             // of `decimal`
+    std::string target = {};      // of `ref`
 };
 struct TypeExpr::Member {
     Position position;
@@ -77,15 +95,18 @@ struct Expr {
         integer,
         text,
         boolean,
-        name,    // text
-        member,  // parts[0] . text
-        index,   // parts[0] [ parts[1] ]
-        call,    // text ( parts… )
-        object,  // { names[i]: parts[i], … }
-        with,    // parts[0] with { names[i]: parts[i + 1], … }
-        list,    // [ parts… ]; the checker also turns `none` into an empty list
-        unary,   // text parts[0]
-        binary,  // parts[0] text parts[1]
+        date,     // text, and its word in `number`
+        decimal,  // the same
+        port,     // made by the checker: the result of the port `number` for the operands parts…
+        name,     // text
+        member,   // parts[0] . text
+        index,    // parts[0] [ parts[1] ]
+        call,     // text ( parts… )
+        object,   // { names[i]: parts[i], … }
+        with,     // parts[0] with { names[i]: parts[i + 1], … }
+        list,     // [ parts… ]; the checker also turns `none` into an empty list
+        unary,    // text parts[0]
+        binary,   // parts[0] text parts[1]
     };
     Kind kind = Kind::name;
     Position position;
@@ -98,6 +119,7 @@ struct Expr {
     Type type;
     int variable = -1;        // index in Function::variables, if this is the name of a variable
     bool collection = false;  // true if this is COLLECTION[KEY], a record
+    std::string reader = {};  // of a record: the generated function that reads it, if it needs one
 };
 
 struct Statement {
@@ -123,6 +145,9 @@ struct Statement {
     std::vector<Statement> body;
     std::vector<Statement> else_body;
     int variable = -1;  // of let and for: index in Function::variables, set by the checker
+    /// Set by the checker: the generated function that writes or deletes the record, if it needs
+    /// one.
+    std::string writer = {};
 };
 
 struct Variable {
@@ -148,6 +173,9 @@ struct Function {
     std::optional<std::int64_t> gas;  // of an action
     bool for_any_owner = false;       // the action may change the records of all organisations
     std::vector<Statement> body;
+    /// Of generated code: the collection for which it was made.
+    std::string generated_for = {};
+    bool writes_directly = false;  // to this collection, without its generated functions
     // Set by the checker:
     std::vector<Variable> variables;  // the parameters first
     Type result_type;
@@ -167,6 +195,43 @@ struct TypeDeclaration {
     std::vector<TypeExpr::Member> members;
 };
 
+/// An expression in which the name of a member means that member of a record.
+struct Condition {
+    std::vector<Token> tokens;
+    std::string message;  // may be empty
+};
+
+/// The rules for a member of a declared collection.  Its type is in File::types.
+struct MemberRules {
+    Position position;
+    std::string name;
+    bool is_key = false;
+    bool is_unique = false;
+    bool is_initial = false;                     // `create` and `update` do not take it
+    std::vector<std::string> former_names = {};  // the newest first
+    std::optional<Expr> value = {};              // of `default` or `initial`, unless it is `none`
+    std::string value_source = {};
+};
+
+/// Who may call a generated action.
+struct Right {
+    Position position;
+    std::string verb;  // create, update, delete or erase
+    std::vector<std::string> roles = {};
+    bool for_any_owner = false;
+    std::optional<Condition> condition = {};
+};
+
+/// The body of `collection NAME { … }`.
+struct Declaration {
+    std::string singular;
+    std::string title;
+    std::vector<MemberRules> members;
+    std::vector<Token> removed;
+    std::vector<Condition> checks;
+    std::vector<Right> rights;
+};
+
 struct Collection {
     Position position;
     std::string name;
@@ -175,6 +240,33 @@ struct Collection {
     bool is_owned = false;    // each record belongs to an organisation
     bool is_shared = false;   // other contracts may read it
     bool is_foreign = false;  // it is not part of this contract, which only reads it
+    bool is_hidden = false;   // the index behind `unique` and `ref`
+    std::optional<Declaration> declared = {};
+    // The generated functions through which all other code uses the records.  Each may be empty.
+    std::string reader = {};
+    std::string writer = {};
+    std::string deleter = {};
+};
+
+struct View {
+    struct Filter {
+        Token member;
+        std::string relation;  // eq, ne, lt, le, gt, ge, in or empty
+        Expr value;
+    };
+    Position position;
+    std::string name;
+    Token collection;
+    std::vector<Filter> filters = {};
+    std::optional<Token> sort = {};
+    bool is_descending = false;
+};
+
+/// What people call a collection, member, choice, action, parameter or view.
+struct Label {
+    std::string language;  // empty for all
+    std::vector<Token> path;
+    std::string text;
 };
 
 struct Constant {
@@ -183,13 +275,17 @@ struct Constant {
     Expr value;
 };
 
-/// One statement of a test.
+/// One statement of a test or an invariant.  In these, `names… in parts[0] where parts[1]` is a
+/// call of `for`, `count` or `sum`.  `sum` adds parts[2].
 struct Step {
     enum class Kind {
         given,   // given parts[0] = parts[1];
         call,    // parts[0] by "caller" of "organisation" as roles fails "refusal";
         expect,  // expect parts[0];
         event,   // expect event parts[0] [, parts[1]];
+        at,      // at parts[0];
+        let,     // let name = parts[0];
+        each,    // for (parts[0]) { body }
     };
     Kind kind = Kind::expect;
     Position position;
@@ -198,6 +294,8 @@ struct Step {
     std::string organisation;  // of the caller; may be empty
     std::vector<std::string> roles;
     std::optional<std::string> refusal;  // the message with which the call must fail
+    std::string name = {};
+    std::vector<Step> body = {};
 };
 
 struct Test {
@@ -214,6 +312,9 @@ struct File {
     std::vector<Constant> constants;
     std::vector<Function> functions;
     std::vector<Test> tests;
+    std::vector<Test> invariants;
+    std::vector<View> views;
+    std::vector<Label> labels;
 };
 
 }  // namespace lang

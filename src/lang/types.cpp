@@ -4,8 +4,9 @@
 #include <algorithm>
 
 #include "base/assert.hpp"
-#include "base/nearest.hpp"
 #include "contract/disclosure.hpp"
+#include "contract/formats.hpp"
+#include "lang/ownership.hpp"
 #include "lang/parser.hpp"
 
 namespace lang {
@@ -25,6 +26,8 @@ const char* name_of(Type::Kind kind) {
         case none: return "nothing";
         case integer: return "int";
         case boolean: return "bool";
+        case date: return "date";
+        case decimal: return "decimal";
         case text: return "string";
         case value: return "value";
         case record: return "a record";
@@ -40,6 +43,23 @@ std::string size_hint() {
            " members, including the members of nested types";
 }
 
+bool names_format(const std::string& name) {
+    return name == "date" || name == "decimal" || name == "text" || name == "key" || name == "ref";
+}
+
+Json format_schema(const TypeExpr& type_expr) {
+    const auto& name = type_expr.name;
+    auto schema = Json::object({{"format", name}, {"type", "string"}});
+    if (name == "decimal") schema.set("format", "decimal:" + std::to_string(type_expr.decimals));
+    if (name == "ref") schema.set("format", "ref:" + type_expr.target);
+    if (name == "date" || name == "decimal") return schema;
+    const bool is_key = name != "text";
+    constexpr auto kKeyMax = static_cast<std::int64_t>(contract::kKeyBytesMax);
+    schema.set("minLength", type_expr.min.value_or(is_key ? 1 : 0));
+    schema.set("maxLength", type_expr.max.value_or(is_key ? kKeyMax : kTextMax));
+    return schema;
+}
+
 /// Subtracts `count`, but stops at 0.  Returns whether something is left.
 bool take(std::size_t& bytes, std::size_t count) {
     bytes -= std::min(bytes, count);
@@ -49,6 +69,13 @@ bool take(std::size_t& bytes, std::size_t count) {
 }  // namespace
 
 Type basic_type(Type::Kind kind) { return {kind, name_of(kind), nullptr, nullptr}; }
+
+Type make_decimal_type(int decimals) {
+    Type type = basic_type(decimal);
+    type.name += '(' + std::to_string(decimals) + ')';
+    type.decimals = decimals;
+    return type;
+}
 
 Type make_record_type(std::vector<Field> fields, std::string name) {
     std::size_t size = 1;
@@ -92,6 +119,12 @@ const Field* find_field(const Type& type, std::string_view name) {
     return at == type.fields->end() || at->name != name ? nullptr : &*at;
 }
 
+std::vector<std::string> list_field_names(const Type& type) {
+    std::vector<std::string> names;
+    for (const Field& field : *type.fields) names.push_back(field.name);
+    return names;
+}
+
 bool contains_value(const Type& type) {
     if (type.is(list)) return contains_value(*type.item);
     if (!type.is(record)) return type.is(value);
@@ -99,10 +132,20 @@ bool contains_value(const Type& type) {
                                [](const Field& field) { return contains_value(field.type); });
 }
 
+bool is_ref(const Type& type) { return type.limits && !type.limits->target.empty(); }
+
+bool has_part(const Type& type, bool (*is_wanted)(const Type&)) {
+    if (is_wanted(type)) return true;
+    if (type.is(list)) return has_part(*type.item, is_wanted);
+    return type.is(record) && std::ranges::any_of(*type.fields, [&](const Field& field) {
+               return has_part(field.type, is_wanted);
+           });
+}
+
 bool is_assignable(const Type& from, const Type& to) {
     if (from.is(unknown) || to.is(unknown)) return true;
     if (to.is(value)) return !from.is(none) && !from.has_private;
-    if (from.kind != to.kind) return false;
+    if (from.kind != to.kind || from.decimals != to.decimals) return false;
     if (to.is(sealed) && ((from.has_own && to.has_common) || (from.has_common && to.has_own)))
         return false;
     if (to.is(list) || to.is(sealed))
@@ -118,7 +161,7 @@ bool is_assignable(const Type& from, const Type& to) {
 }
 
 TypeTable::TypeTable(const File& file, std::vector<Diagnostic>& diagnostics)
-    : diagnostics_{diagnostics} {
+    : file_{file}, diagnostics_{diagnostics} {
     for (const auto& type : file.types) {
         if (entries_.contains(type.name))
             report(type.position, "type " + quoted(type.name) + " is declared twice");
@@ -133,6 +176,7 @@ void TypeTable::report(Position position, std::string message, std::string hint)
 
 std::vector<std::string> TypeTable::names() const {
     std::vector<std::string> names{"bool", "int", "string", "value"};
+    if (!file_.name.empty()) names.insert(names.end(), {"date", "decimal", "ref", "text"});
     for (const auto& [name, entry] : entries_) names.push_back(name);
     return names;
 }
@@ -144,6 +188,9 @@ Type TypeTable::resolve(const TypeExpr& type_expr) {
         return basic_type(unknown);
     }
     check_limits(type_expr, type);
+    if (type_expr.min || !type_expr.choices.empty() || !type_expr.target.empty())
+        type.limits = std::make_shared<const TypeLimits>(
+            TypeLimits{type_expr.min, type_expr.max, type_expr.choices, type_expr.target});
     return type;
 }
 
@@ -157,11 +204,34 @@ Type TypeTable::resolve_name(const TypeExpr& type_expr) {
         if (type_expr.name == name_of(kind)) return basic_type(kind);
     const auto entry = entries_.find(type_expr.name);
     if (entry != entries_.end()) return resolve_declaration(entry->second);
-    const auto similar =
-        diagnostics_.size() < kDiagnosticsMax ? base::closest_match(type_expr.name, names()) : "";
+    if (const auto alias = aliases_.find(type_expr.name); alias != aliases_.end())
+        return alias->second;
+    if (names_format(type_expr.name)) return resolve_format(type_expr);
     report(type_expr.position, "unknown type " + quoted(type_expr.name),
-           similar.empty() ? "" : "did you mean `" + similar + "`?");
+           diagnostics_.size() < kDiagnosticsMax ? suggest_name(type_expr.name, names()) : "");
     return basic_type(unknown);
+}
+
+Type TypeTable::resolve_format(const TypeExpr& type_expr) {
+    const auto& name = type_expr.name;
+    if (file_.name.empty()) {
+        report(type_expr.position, "only a contract knows the type " + quoted(name), kContractHint);
+        return basic_type(unknown);
+    }
+    if (name == "decimal") return make_decimal_type(type_expr.decimals);
+    if (name == "date") return basic_type(date);
+    if (!type_expr.choices.empty())
+        report(type_expr.position, "only string can have a list of allowed values");
+    std::vector<std::string> targets;
+    for (const auto& collection : file_.collections)
+        if (!collection.is_foreign) targets.push_back(collection.name);
+    if (name == "ref" && std::ranges::find(targets, type_expr.target) == targets.end()) {
+        const auto hint =
+            diagnostics_.size() < kDiagnosticsMax ? suggest_name(type_expr.target, targets) : "";
+        report(type_expr.position, "this contract has no collection " + quoted(type_expr.target),
+               hint.empty() ? "a `ref` stays within one contract" : hint);
+    }
+    return basic_type(text);
 }
 
 Type TypeTable::resolve_private(const TypeExpr& plain, bool is_for_owner) {
@@ -172,6 +242,9 @@ Type TypeTable::resolve_private(const TypeExpr& plain, bool is_for_owner) {
     if (contains_value(type))
         report(plain.position, "a private value cannot contain a `value`",
                "declare a type: nodes check a private value before they store it");
+    if (has_part(type, is_ref))
+        report(plain.position, "a `ref` cannot be private",
+               "a contract cannot read a private value, so it could not find the record");
     return make_private_type(std::move(type), is_for_owner);
 }
 
@@ -285,7 +358,8 @@ Json TypeTable::object_schema(const std::vector<TypeExpr::Member>& members,
 }
 
 Json TypeTable::schema(const TypeExpr& type_expr, std::size_t& bytes) const {
-    const auto& [position, name, min, max, choices, item, members, is_for_owner] = type_expr;
+    const auto& [position, name, min, max, choices, item, members, is_for_owner, decimals, target] =
+        type_expr;
     std::size_t length = std::string_view{R"({"type":"boolean"})"}.size();  // the shortest schema
     for (const auto& choice : choices) length += choice.size() + 3;
     if (!take(bytes, length)) return {};
@@ -310,7 +384,10 @@ Json TypeTable::schema(const TypeExpr& type_expr, std::size_t& bytes) const {
     if (name == "private") return contract::private_schema(schema(item.at(0), bytes));
     if (name == "{}") return object_schema(members, bytes);
     const auto entry = entries_.find(name);
-    JOT_ASSERT(entry != entries_.end());
+    if (entry == entries_.end()) {
+        JOT_ASSERT(names_format(name));
+        return format_schema(type_expr);
+    }
     return object_schema(all_members(*entry->second.declaration), bytes);
 }
 

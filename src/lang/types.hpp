@@ -3,6 +3,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "base/json.hpp"
@@ -12,11 +13,13 @@ namespace lang {
 
 /// A type without members or items.
 Type basic_type(Type::Kind kind);
+Type make_decimal_type(int decimals);
 Type make_record_type(std::vector<Field> fields, std::string name);
 Type make_list_type(Type item);
 Type make_private_type(Type plain, bool is_for_owner = false);
 /// Returns a member of a record type, or null if it has no such member.
 const Field* find_field(const Type& type, std::string_view name);
+std::vector<std::string> list_field_names(const Type& type);
 
 /// Limit of Type::size.  Without it, a few lines could declare a type with billions of members,
 /// because each declaration can double the previous one.
@@ -29,6 +32,10 @@ inline constexpr std::size_t kSchemaBytesMax = 64 * 1024;
 /// Whether the type is `value`, or has members or items of this type.
 bool contains_value(const Type& type);
 
+bool is_ref(const Type& type);
+/// Returns whether the type, or a public part of it, `is_wanted`.
+bool has_part(const Type& type, bool (*is_wanted)(const Type&));
+
 /// Whether a value of type `from` can be used where `to` is expected.  A record may have more
 /// members than `to`.  Every value without private parts can be used as `value`.
 bool is_assignable(const Type& from, const Type& to);
@@ -39,6 +46,8 @@ class TypeTable {
     /// Reports types that are declared twice or contain themselves.
     TypeTable(const File& file, std::vector<Diagnostic>& diagnostics);
 
+    /// Gives a type another name, for generated code.
+    void add_alias(const std::string& name, Type type) { aliases_[name] = std::move(type); }
     /// Returns the type.  Reports unknown names and invalid limits.
     Type resolve(const TypeExpr& type_expr);
     /// Returns the JSON Schema for arguments of this type, in the subset that functions may use
@@ -55,6 +64,7 @@ class TypeTable {
         Type type;
     };
     Type resolve_name(const TypeExpr& type_expr);
+    Type resolve_format(const TypeExpr& type_expr);
     Type resolve_private(const TypeExpr& plain, bool is_for_owner);
     Type resolve_declaration(Entry& entry);
     void check_limits(const TypeExpr& type_expr, const Type& type);
@@ -68,7 +78,9 @@ class TypeTable {
                                            std::size_t& bytes) const;
     void report(Position position, std::string message, std::string hint = {});
 
+    const File& file_;
     std::map<std::string, Entry> entries_;
+    std::map<std::string, Type> aliases_;
     int resolving_ = 0;  // number of declarations that are being resolved
     std::vector<Diagnostic>& diagnostics_;
 };

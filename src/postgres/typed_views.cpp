@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "postgres/typed_views.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "api/functions/functions.hpp"
+#include "contract/formats.hpp"
 #include "lang/parser.hpp"
 #include "lang/types.hpp"
 #include "postgres/quoting.hpp"
@@ -14,7 +16,38 @@ namespace postgres {
 
 namespace {
 
+using api::CollectionDescription;
+using api::ValueKind;
 using TypeKind = lang::Type::Kind;
+
+/// Matches only days that exist, because one failed cast would make the whole query fail.
+constexpr const char* kDatePattern =
+    "^(?!0000)([0-9]{4}-((0[1-9]|1[0-2])-(0[1-9]|1[0-9]|2[0-8])|(0[13-9]|1[0-2])-(29|30)|"
+    "(0[13578]|1[02])-31)|([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)"
+    "-02-29)$";
+
+api::MemberType describe_source_type(const lang::Type& type) {
+    const bool is_private = type.is(TypeKind::sealed);
+    const std::map<TypeKind, ValueKind> kinds{{TypeKind::integer, ValueKind::integer},
+                                              {TypeKind::boolean, ValueKind::boolean},
+                                              {TypeKind::text, ValueKind::text},
+                                              {TypeKind::record, ValueKind::object},
+                                              {TypeKind::list, ValueKind::list}};
+    const auto found = kinds.find(is_private ? type.item->kind : type.kind);
+    return {.kind = found == kinds.end() ? ValueKind::other : found->second,
+            .is_private = is_private};
+}
+
+CollectionDescription describe_source_collection(const lang::Type& type) {
+    CollectionDescription description{.has_private = type.has_private,
+                                      .has_objects = type.is(TypeKind::record)};
+    for (const auto& field :
+         description.has_objects ? *type.fields : std::vector<lang::Field>{{"value", type}}) {
+        description.members.push_back(field.name);
+        description.types[field.name] = describe_source_type(field.type);
+    }
+    return description;
+}
 
 /// Returns the records functions/NAME@VERSION, the newest first.
 std::vector<base::Json> registered_functions(const ledger::State& state) {
@@ -45,31 +78,52 @@ CollectionTypes declared_types(const chain::ValidBlock& tip, const base::Json& f
     lang::TypeTable table{file, diagnostics};
     CollectionTypes types;
     for (const auto& collection : file.collections)
-        types.emplace(collection.name, table.resolve(collection.type_expr));
+        types.emplace(collection.name,
+                      describe_source_collection(table.resolve(collection.type_expr)));
     return diagnostics.empty() ? types : CollectionTypes{};
 }
 
 /// Returns an expression for `json`, which is of the type jsonb, as a value of this type.
-std::string typed_sql(const std::string& json, const lang::Type& type) {
+std::string typed_sql(const std::string& json, api::MemberType type) {
+    if (std::exchange(type.is_private, false))
+        return fmt::format("(SELECT {} FROM jotchain_private.record_values AS p WHERE "
+                           "p.collection = r.collection AND p.key = r.key AND "
+                           "p.digest = {} -> 0 ->> '...')",
+                           typed_sql("p.value::jsonb", type), json);
     const auto if_type = [&](const char* name, const std::string& value) {
         return fmt::format("CASE WHEN jsonb_typeof({}) = '{}' THEN {} END", json, name, value);
     };
+    const auto if_match = [&](const std::string& pattern, const std::string& column_type) {
+        return fmt::format("(CASE WHEN {0} #>> '{{}}' ~ {1} THEN {0} #>> '{{}}' END)::{2}", json,
+                           quote_literal(pattern), column_type);
+    };
     switch (type.kind) {
-        case TypeKind::integer: return if_type("number", '(' + json + ")::bigint");
-        case TypeKind::boolean: return if_type("boolean", '(' + json + ")::boolean");
-        case TypeKind::text: return if_type("string", json + " #>> '{}'");
-        case TypeKind::record: return if_type("object", json);
-        case TypeKind::list: return if_type("array", json);
-        case TypeKind::sealed:
-            return fmt::format("(SELECT {} FROM jotchain_private.record_values AS p WHERE "
-                               "p.collection = r.collection AND p.key = r.key AND "
-                               "p.digest = {} -> 0 ->> '...')",
-                               typed_sql("p.value::jsonb", *type.item), json);
-        case TypeKind::none:
-        case TypeKind::value:
-        case TypeKind::unknown: break;
+        case ValueKind::integer: return if_type("number", '(' + json + ")::bigint");
+        case ValueKind::boolean: return if_type("boolean", '(' + json + ")::boolean");
+        case ValueKind::text: return if_type("string", json + " #>> '{}'");
+        case ValueKind::object: return if_type("object", json);
+        case ValueKind::list: return if_type("array", json);
+        case ValueKind::date: return if_match(kDatePattern, "date");
+        case ValueKind::decimal:
+            return if_match(
+                fmt::format("^-?[0-9]{{1,{}}}[.][0-9]{{{}}}$",
+                            contract::kDecimalDigitsMax - type.decimals, type.decimals),
+                fmt::format("numeric({}, {})", contract::kDecimalDigitsMax, type.decimals));
+        case ValueKind::other: break;
     }
     return json;
+}
+
+/// Returns an expression for a member of the record in its current form.
+std::string member_sql(const CollectionDescription& description, const std::string& member) {
+    if (!description.has_objects) return "parsed.document";
+    std::vector<std::string> sources;
+    for (const auto& name : description.stored_names(member))
+        sources.push_back("parsed.document -> " + quote_literal(name));
+    if (description.defaults.contains(member))
+        sources.push_back(quote_literal(base::write_json(description.defaults.at(member))) +
+                          "::jsonb");
+    return sources.size() == 1 ? sources[0] : fmt::format("coalesce({})", fmt::join(sources, ", "));
 }
 
 struct ViewColumn {
@@ -77,18 +131,15 @@ struct ViewColumn {
     std::string sql;
 };
 
-std::vector<ViewColumn> view_columns(const lang::Type& type, ViewKind kind) {
+std::vector<ViewColumn> view_columns(const CollectionDescription& description, ViewKind kind) {
     std::vector<ViewColumn> columns{{"key", "r.key"}};
-    const auto add = [&](const std::string& name, const std::string& json, const lang::Type& of) {
-        if (of.is(TypeKind::sealed) && kind == ViewKind::without_private) return;
-        columns.push_back({shorten_name(name == "key" ? "key~" : name), typed_sql(json, of)});
-    };
-    if (!type.is(TypeKind::record)) {
-        add("value", "parsed.document", type);
-        return columns;
-    }
-    for (const auto& field : *type.fields)
-        add(field.name, "parsed.document -> " + quote_literal(field.name), field.type);
+    auto members = description.members;
+    if (!description.is_declared) std::ranges::sort(members);
+    for (const auto& name : members)
+        if (const auto& type = description.type_of(name);
+            !type.is_private || kind == ViewKind::with_private)
+            columns.push_back({shorten_name(name == "key" ? "key~" : name),
+                               typed_sql(member_sql(description, name), type)});
     return columns;
 }
 
@@ -125,6 +176,10 @@ void keep_column_order(Connection& database, const std::string& view,
 CollectionTypes find_collection_types(const chain::ValidBlock& tip) {
     const auto functions = registered_functions(tip.state);
     CollectionTypes types;
+    for (const auto& [name, entry] : api::list_collection_entries(tip.state))
+        if (auto described = CollectionDescription::parse(entry);
+            described.is_hidden || !described.members.empty())
+            types.emplace(name, std::move(described));
     for (const auto& function : functions) {
         const auto& names = *function.find("collections")->array();
         const auto is_known = [&](const base::Json& name) {
@@ -138,18 +193,20 @@ CollectionTypes find_collection_types(const chain::ValidBlock& tip) {
     }
     for (const auto& function : functions)
         for (const auto& name : *function.find("collections")->array())
-            types.emplace(*name.string(), lang::basic_type(TypeKind::value));
+            types.emplace(*name.string(),
+                          describe_source_collection(lang::basic_type(TypeKind::value)));
+    std::erase_if(types, [](const auto& collection) { return collection.second.is_hidden; });
     return types;
 }
 
-void update_view(Connection& database, const std::string& collection, const lang::Type& type,
-                 ViewKind kind) {
+void update_view(Connection& database, const std::string& collection,
+                 const CollectionDescription& description, ViewKind kind) {
     constexpr const char* kInvalidTableDefinition = "42P16";
     const bool is_private = kind == ViewKind::with_private;
-    if (is_private && !type.has_private) return;
+    if (is_private && !description.has_private) return;
     const auto view =
         (is_private ? "jotchain_private_views." : "jotchain_views.") + quote_name(collection);
-    auto columns = view_columns(type, kind);
+    auto columns = view_columns(description, kind);
     const auto comment = "Made by jotchain from the type with the hash " +
                          base::hex(base::sha256(select_sql(collection, columns)));
     if (comment == database.query_text("SELECT obj_description(to_regclass(" + quote_literal(view) +

@@ -4,16 +4,16 @@
 #include <string>
 #include <vector>
 
+#include "api/records/collection_description.hpp"
 #include "chain/valid_block.hpp"
-#include "lang/syntax.hpp"
 #include "postgres/connection.hpp"
 
 namespace postgres {
 
-using CollectionTypes = std::map<std::string, lang::Type>;
+using CollectionTypes = std::map<std::string, api::CollectionDescription>;
 
-/// Returns the type of each collection that a function has ever used.  It comes from the source of
-/// the newest such function.  Without a source, the type is `value`.
+/// Describes each collection that a contract has or a function has ever used, unless it is hidden.
+/// If no contract describes it, its types come from the source of the newest such function.
 CollectionTypes find_collection_types(const chain::ValidBlock& tip);
 
 enum class ViewKind {
@@ -21,12 +21,13 @@ enum class ViewKind {
     with_private,     // in jotchain_private_views, only for collections with private members
 };
 
-/// Creates the view of a collection, or replaces it if the type has changed.  A column is NULL
-/// where a record lacks the member or has another type, as one from an older contract may.
+/// Creates the view of a collection, or replaces it if its description has changed.  It shows the
+/// current form of records.  A column is NULL where a record lacks the member or has another type,
+/// as one from an older contract may.
 ///
 /// Throws DatabaseError with a SQLSTATE if the old view must stay for now: it is in use, or a
 /// column has to go and another view depends on this one.  The connection remains usable then.
-void update_view(Connection& database, const std::string& collection, const lang::Type& type,
-                 ViewKind kind);
+void update_view(Connection& database, const std::string& collection,
+                 const api::CollectionDescription& description, ViewKind kind);
 
 }  // namespace postgres

@@ -9,8 +9,10 @@
 
 #include <algorithm>
 #include <charconv>
+#include <utility>
 
-#include "base/base64url.hpp"
+#include "read_model/page_filler.hpp"
+#include "read_model/ranges_by_key.hpp"
 #include "read_model/schema.hpp"
 #include "read_model/terms.hpp"
 
@@ -21,99 +23,87 @@ using api::RecordQuery;
 
 namespace {
 
-/// A page ends early when its records have this many bytes.
-constexpr std::size_t kPageBytesMax = 2 << 20;
 /// Up to this number, it is faster to read and sort the selected records than to scan an index.
 constexpr std::size_t kSortedInMemoryMax = 2'000;
 
-struct Cursor {
-    std::string sort_key;
-    std::int64_t record = 0;
-    auto operator<=>(const Cursor&) const = default;
-};
-
-std::string write_cursor(const Cursor& cursor) {
-    return std::to_string(cursor.record) + '.' + base::base64url(cursor.sort_key);
-}
-
-std::optional<Cursor> parse_cursor(std::string_view text) {
-    const auto dot = text.find('.');
-    if (dot == text.npos) return std::nullopt;
-    auto sort_key = base::base64url_decode(text.substr(dot + 1));
-    std::int64_t record = -1;
-    std::from_chars(text.data(), text.data() + dot, record);
-    if (!sort_key || record < 0) return std::nullopt;
-    return Cursor{std::move(*sort_key), record};
-}
-
-/// Receives records in order, and keeps those of the page.
-class PageFiller {
-  public:
-    PageFiller(Database& database, std::int64_t offset, std::int64_t limit)
-        : database_{database}, offset_{offset}, limit_{limit} {}
-
-    /// Returns false when the page is complete.
-    bool add(std::int64_t record, std::string_view sort_key) {
-        if (offset_-- > 0) return true;
-        if (std::ssize(page_.rows) == limit_ || bytes_ >= kPageBytesMax) {
-            page_.next = write_cursor(last_);
-            return false;
-        }
-        auto row =
-            database_.query("SELECT key, value, height FROM latest WHERE record = ?", {record});
-        if (!row.next()) throw DamagedFile{"a record is missing"};
-        page_.rows.push_back({row.text(0), row.text(1), {row.integer(2)}});
-        bytes_ += row.view(1).size();
-        last_ = {std::string{sort_key}, record};
-        return true;
-    }
-    RecordPage take() { return std::move(page_); }
-
-  private:
-    Database& database_;
-    std::int64_t offset_;
-    std::int64_t limit_;
-    std::size_t bytes_ = 0;
-    Cursor last_;
-    RecordPage page_;
-};
-
 class PageReader {
   public:
-    PageReader(const Collection& collection, const RecordQuery& query, std::optional<Cursor> after)
+    PageReader(const Collection& collection, const RecordQuery& query, std::vector<Filter> filters,
+               std::optional<Cursor> after)
         : collection_{collection},
           query_{query},
           after_{std::move(after)},
           member_{collection.resolve_sort(query.sort)},
-          selected_{select_records(collection, query)} {
+          filters_{std::move(filters)} {
         if (!collection.members.contains(member_)) member_.clear();
     }
 
     RecordPage read() {
+        const auto all = collection_.count_records();
+        const auto counted = count_only_filter();
+        if (counted && member_.empty() &&
+            has_record_keys(collection_.description, filters_[0].index))
+            return read_ranges_by_key(collection_, query_, filters_[0],
+                                      after_ ? after_->sort_key : "", *counted);
+        if (!counted || needs_selection(*counted, all)) select();
         auto page = query_.limit == 0 ? RecordPage{} : read_rows();
-        page.total = selected_
-                         ? std::ssize(*selected_)
-                         : database_.find_integer("SELECT count FROM collections WHERE id = ?",
-                                                  {collection_.id});
+        page.total = selected_ ? std::ssize(*selected_) : counted.value_or(all);
         return page;
     }
 
   private:
+    /// If the query has one filter and no other condition, counts its records without reading them.
+    std::optional<std::int64_t> count_only_filter() {
+        if (filters_.size() != 1 || is_items(filters_[0].index) || !query_.keys.empty() ||
+            !query_.search.empty())
+            return std::nullopt;
+        return collection_.count(filters_[0]);
+    }
+
+    /// In the order of its own member, the records of a filter are neighbours.  In another order,
+    /// if they are frequent, it is faster to test records until the page is full than to find them
+    /// all.
+    bool needs_selection(std::int64_t counted, std::int64_t all) {
+        if (query_.limit == 0 || member_ == filters_[0].index) return false;
+        if (collection_.is_private(member_) || std::cmp_less_equal(counted, kSortedInMemoryMax))
+            return true;
+        tests_left_ = counted / kSortKeysPerRecord;
+        return (query_.offset + query_.limit) > tests_left_ * counted / std::max(all, counted);
+    }
+
+    void select() {
+        selected_ = select_records(collection_, query_, filters_);
+        filters_.clear();
+    }
+
     RecordPage read_rows() {
         if (collection_.is_private(member_)) return sort_private_terms();
         if (selected_ && selected_->size() <= kSortedInMemoryMax) return sort_selected();
-        return scan_sort_keys();
+        SortKeyRanges ranges{{"", kAfterSortKeys}};
+        if (!filters_.empty() && filters_[0].index == member_)
+            ranges = std::exchange(filters_, {})[0].ranges;
+        if (query_.descending) std::ranges::reverse(ranges);
+        PageFiller page{database_, query_.offset, query_.limit};
+        for (const auto& range : ranges)
+            if (!scan_sort_keys(range, page)) break;
+        return page.take();
     }
 
-    [[nodiscard]] bool is_selected(std::int64_t record) const {
+    /// Selects all records after all if the tests have taken as long as that does.
+    bool is_selected(std::int64_t record) {
+        if (!filters_.empty() && tests_left_-- <= 0) select();
+        if (!filters_.empty())
+            return filters_[0].passes(collection_.read_record(record), collection_.description);
         return !selected_ || std::ranges::binary_search(*selected_, record);
     }
     [[nodiscard]] auto order() const {
         return [this](const auto& a, const auto& b) { return query_.descending ? b < a : a < b; };
     }
 
-    RecordPage scan_sort_keys() {
-        const auto start = after_.value_or(Cursor{query_.descending ? "\xff" : "", 0});
+    /// Returns false when the page is complete.
+    bool scan_sort_keys(const SortKeyRange& range, PageFiller& page) {
+        Cursor start{query_.descending ? range.end : range.first, 0};
+        if (after_ && order()(start, *after_)) start = *after_;
         auto row = database_.query(
             query_.descending
                 ? "SELECT record, sort_key FROM sort_keys WHERE member = ? AND (sort_key, record) "
@@ -121,19 +111,18 @@ class PageReader {
                 : "SELECT record, sort_key FROM sort_keys WHERE member = ? AND (sort_key, record) "
                   "> (CAST(? AS BLOB), ?) ORDER BY sort_key, record",
             {collection_.sorted_member(member_), start.sort_key, start.record});
-        PageFiller page{database_, query_.offset, query_.limit};
-        while (row.next())
-            if (is_selected(row.integer(0)) && !page.add(row.integer(0), row.view(1))) break;
-        return page.take();
+        while (row.next() && row.view(1) >= range.first && row.view(1) < range.end)
+            if (is_selected(row.integer(0)) && !page.add(row.integer(0), row.view(1))) return false;
+        return true;
     }
 
     std::string read_sort_key(std::int64_t record) {
-        auto row = database_.query(is_key(member_) ? "SELECT key FROM records WHERE id = ?"
-                                                   : "SELECT value FROM latest WHERE record = ?",
-                                   {record});
+        const auto& description = collection_.description;
+        if (!is_key(member_))
+            return sort_keys_of(member_, {}, collection_.read_record(record), description)[0];
+        auto row = database_.query("SELECT key FROM records WHERE id = ?", {record});
         if (!row.next()) throw DamagedFile{"a record is missing"};
-        return is_key(member_) ? sort_key_of(member_, row.text(0), {})
-                               : sort_key_of(parse_members(row.view(0)).find(member_));
+        return sort_keys_of(member_, row.text(0), {}, description)[0];
     }
 
     RecordPage sort_selected() {
@@ -194,20 +183,23 @@ class PageReader {
     const RecordQuery& query_;
     std::optional<Cursor> after_;
     std::string member_;
+    std::vector<Filter> filters_;  // that are not applied yet
+    std::int64_t tests_left_ = 0;
     std::optional<RecordIds> selected_;
 };
 
-bool passes_filters(std::string_view text, const std::vector<Filter>& filters) {
+bool passes_filters(std::string_view text, const std::vector<Filter>& filters,
+                    const api::CollectionDescription& description) {
     if (filters.empty()) return true;
-    const auto record = parse_members(text);
-    return std::ranges::all_of(filters, [&](const Filter& filter) {
-        return filter.accepts(sort_key_of(record.find(filter.member)));
-    });
+    const auto record = parse_members(text, description);
+    return std::ranges::all_of(
+        filters, [&](const Filter& filter) { return filter.passes(record, description); });
 }
 
 /// Earlier heights have no index.  A page therefore ends after a limited number of records, even
 /// if none of them has passed the filters.
-RecordPage read_earlier_page(const Collection& collection, const RecordQuery& query, Cursor after) {
+RecordPage read_earlier_page(const Collection& collection, const RecordQuery& query,
+                             const std::vector<Filter>& filters, Cursor after) {
     constexpr std::int64_t kScannedMax = 10'000;
     auto& database = collection.database;
     const auto keys = base::write_json(base::Json::Array(query.keys.begin(), query.keys.end()));
@@ -220,7 +212,6 @@ RecordPage read_earlier_page(const Collection& collection, const RecordQuery& qu
                   "SELECT key, id FROM records WHERE collection = ? AND +key > ? AND key IN "
                   "(SELECT value FROM json_each(?)) ORDER BY key",
                   {collection.id, after.sort_key, keys});
-    const auto filters = make_filters(database, query);
     RecordPage page;
     std::size_t bytes = 0;
     for (std::int64_t scanned = 0; query.limit > 0 && record.next(); ++scanned) {
@@ -236,7 +227,7 @@ RecordPage read_earlier_page(const Collection& collection, const RecordQuery& qu
                            {after.record, query.at->next().value * kPositionsPerBlock});
         if (!version.next() || version.view(0).empty()) continue;
         bytes += version.view(0).size();
-        if (passes_filters(version.view(0), filters))
+        if (passes_filters(version.view(0), filters, collection.description))
             page.rows.push_back(
                 {after.sort_key, version.text(0), {version.integer(1) / kPositionsPerBlock}});
     }
@@ -246,7 +237,7 @@ RecordPage read_earlier_page(const Collection& collection, const RecordQuery& qu
 /// Says why the query cannot sort or filter by this member.
 std::optional<std::string> refuse_member(const Collection& collection, const RecordQuery& query,
                                          const std::string& member) {
-    if (!collection.members.contains(member) && collection.members.size() >= kMembersMax)
+    if (is_items(member) || (!collection.members.contains(member) && is_full(collection.members)))
         return "Only the members that /v1/collections lists can be used to sort or filter.";
     if (!collection.is_private(member)) return std::nullopt;
     if (query.at && !collection.members.at(member).is_public)
@@ -260,17 +251,22 @@ std::optional<std::string> refuse_member(const Collection& collection, const Rec
 
 std::expected<RecordPage, std::string> read_page(const Collection& collection,
                                                  const RecordQuery& query) {
-    if (auto why = refuse_member(collection, query, collection.resolve_sort(query.sort)))
-        return std::unexpected{*why};
-    for (const auto& filter : query.filters)
-        if (auto why = refuse_member(collection, query, filter.member))
-            return std::unexpected{*why};
+    const auto filters = make_filters(collection.database, query, collection.description);
+    std::vector named{collection.resolve_sort(query.sort)};
+    for (const auto& filter : filters) named.push_back(filter.member);
+    for (const auto& member : named)
+        if (auto why = refuse_member(collection, query, member)) return std::unexpected{*why};
     const auto after = parse_cursor(query.after);
     if (!after && !query.after.empty())
         return std::unexpected{"`after` must be the value of `next` in the previous page."};
-    if (query.at) return read_earlier_page(collection, query, after.value_or(Cursor{}));
-    if (collection.members.empty()) return RecordPage{.total = 0};
-    return PageReader{collection, query, after}.read();
+    RecordPage page{.total = 0};
+    if (query.at)
+        page = read_earlier_page(collection, query, filters, after.value_or(Cursor{}));
+    else if (!collection.members.empty())
+        page = PageReader{collection, query, filters, after}.read();
+    for (const auto& member : named)
+        if (!is_key(member) && !collection.members.contains(member)) page.unknown_member = member;
+    return page;
 }
 
 }  // namespace read_model

@@ -22,6 +22,7 @@ struct PrivateLoader {
     PrivateCollection& records;
     std::string organisation;  // of this node
     Members members = read_members(database, collection);
+    api::CollectionDescription description = read_description(database, collection);
     std::int64_t first = collection * kRecordsPerCollection;
 
     void load_new_records() {
@@ -53,17 +54,22 @@ struct PrivateLoader {
         terms.exists = !row.view(1).empty();
         if (!terms.exists) return terms;
         const ledger::RecordKey key{name, row.text(0)};
-        const auto revealed =
-            contract::reveal(parse_members(row.view(1)), [&](const std::string& digest) {
-                return std::optional{open(key, digest, terms)};
-            });
+        const auto revealed = contract::reveal(
+            parse_members(row.view(1), description),
+            [&](const std::string& digest) { return std::optional{open(key, digest, terms)}; });
         for (std::size_t at = 0; at < terms.words.size(); ++at)
             if (terms.words[at] == ' ')
                 terms.beginnings |= bits_of_beginning(std::string_view{terms.words}.substr(at + 1));
         terms.words += ' ';
-        for (const auto& [member, properties] : members)
-            if (const auto* value = revealed.find(member); value && properties.is_private)
-                terms.sort_keys.emplace_back(member, sort_key_of(value));
+        for (const auto& [member, properties] : members) {
+            const auto* value = revealed.find(member);
+            if (value == nullptr || !properties.is_private) continue;
+            terms.sort_keys.emplace_back(member,
+                                         sort_key_of(value, description.type_of(member).kind));
+            if (const auto* items = value->array())
+                for (const auto& item : *items)
+                    terms.sort_keys.emplace_back(member, sort_key_of(&item));
+        }
         return terms;
     }
 
@@ -113,9 +119,14 @@ void PrivateIndex::update(Database& database, const chain::ValidBlock& tip, base
     if (block == block_ && counts == values_) return;
     const bool continues =
         block_ && block_->height <= height && tip.id_at(block_->height) == block_->id;
-    const auto members = database.find_integer("SELECT count(*) FROM members WHERE is_private");
-    if (members != private_members_) collections_.clear();  // the records lack its sort keys
-    private_members_ = members;
+    std::string members;
+    for (auto row = database.query("SELECT collection || group_concat(members.name) || description "
+                                   "FROM members JOIN collections ON collections.id = collection "
+                                   "WHERE is_private GROUP BY collection");
+         row.next();)
+        members += row.view(0);
+    if (members != private_members_) collections_.clear();  // the records have other terms now
+    private_members_ = std::move(members);
     const auto wallet = ledger::find_wallet_by_key(view.tip->state, values->key);
     for (auto row = database.query("SELECT id, name FROM collections"); row.next();) {
         const auto id = row.integer(0);

@@ -22,7 +22,8 @@ struct PrivateTerms {
     bool has_own = false;          // a value that is
     std::uint64_t beginnings = 0;  // the bits of all words; a search skips most records by them
     std::string words;             // each between spaces
-    std::vector<std::pair<std::string, std::string>> sort_keys;  // with the name of the member
+    /// With the name of the member.  The keys of the items of a list follow that of the list.
+    std::vector<std::pair<std::string, std::string>> sort_keys;
 
     [[nodiscard]] std::string_view sort_key(std::string_view member) const;
 };
@@ -42,7 +43,7 @@ class PrivateIndex {
 
   private:
     std::map<std::int64_t, PrivateCollection> collections_;
-    std::optional<std::int64_t> private_members_;  // how many all collections had
+    std::string private_members_;  // of all collections, with the descriptions of these
     std::optional<ledger::Checkpoint> block_;
     base::Height final_;  // no reorganisation replaces this ancestor of `block_`
     std::pair<std::int64_t, std::int64_t> values_;  // how many the node had, and how many it lacked

@@ -104,7 +104,7 @@ std::vector<api::CollectionInfo> Reader::list_collections() {
     while (row.next()) {
         collections.push_back({row.text(0), row.integer(1)});
         for (const auto& [name, member] : read_members(database_, row.integer(2)))
-            if (!is_key(name))
+            if (!is_key(name) && !is_items(name))
                 collections.back().members.push_back(
                     {name, member.is_private && !member.is_public});
     }
@@ -124,10 +124,6 @@ std::expected<api::RecordPage, std::string> Reader::list_records(const api::Reco
     const Collection collection{database_, id, terms, query.reads_private, query.reads_own};
     auto page = read_page(collection, query);
     if (!page) return page;
-    if (!collection.members.contains(collection.resolve_sort(query.sort)))
-        page->unknown_member = query.sort;
-    for (const auto& filter : query.filters)
-        if (!collection.members.contains(filter.member)) page->unknown_member = filter.member;
     check_rows(query.collection, *page, at);
     return page;
 }

@@ -2,6 +2,7 @@
 #include "read_model/record_index.hpp"
 
 #include <algorithm>
+#include <ranges>
 
 #include "contract/disclosure.hpp"
 #include "read_model/schema.hpp"
@@ -9,6 +10,34 @@
 #include "text/search.hpp"
 
 namespace read_model {
+
+namespace {
+
+bool may_be_indexed(const std::string& member) {
+    constexpr std::size_t kNameBytesMax = 64;
+    return !is_key(member) && !is_items(member) && member.size() <= kNameBytesMax;
+}
+
+/// Without these parts, a description changes neither the words nor the sort keys of a record.
+bool shapes_terms(const api::CollectionDescription& description) {
+    return description.is_declared || !description.former_names.empty() ||
+           !description.removed.empty() || !description.defaults.empty() ||
+           std::ranges::any_of(description.types, [](const auto& member) {
+               const auto kind = member.second.kind;
+               return kind == api::ValueKind::date || kind == api::ValueKind::decimal;
+           });
+}
+
+std::string find_record_words(const std::string& key, base::Json record,
+                              const api::CollectionDescription& description) {
+    if (description.is_declared) record.erase("revision");  // or a search for 1 would find all
+    std::string words;
+    append_words(key, words);
+    append_words(record, words);
+    return words + text::list_fragments(words);
+}
+
+}  // namespace
 
 Members read_members(Database& database, std::int64_t collection) {
     Members members;
@@ -19,6 +48,20 @@ Members read_members(Database& database, std::int64_t collection) {
         members[row.text(0)] = {row.integer(1), row.integer(2) != 0, row.integer(3) != 0,
                                 row.integer(4) != 0};
     return members;
+}
+
+bool is_full(const Members& members) {
+    const auto items =
+        std::ranges::count_if(members, [](auto& one) { return is_items(one.first); });
+    return members.size() - static_cast<std::size_t>(items) >= kMembersMax;
+}
+
+api::CollectionDescription read_description(Database& database, std::int64_t collection) {
+    auto row = database.query("SELECT description FROM collections WHERE id = ?", {collection});
+    if (!row.next()) return {};
+    const auto entry = base::parse_json(row.view(0));
+    if (!entry) throw DamagedFile{"a description is not JSON"};
+    return api::CollectionDescription::parse(*entry);
 }
 
 void RecordIndex::update(std::int64_t record, const std::string& key,
@@ -34,102 +77,133 @@ void RecordIndex::write() {
         growth[record / kRecordsPerCollection] += (update.after ? 1 : 0) - (update.before ? 1 : 0);
     }
     updates_.clear();
-    write_sort_keys();
+    sort_keys_.write();
     for (const auto& [collection, records] : growth)
         database_.run("UPDATE collections SET count = count + ? WHERE id = ?",
                       {records, collection});
 }
 
 void RecordIndex::write_update(std::int64_t record, const Update& update) {
-    const auto collection = record / kRecordsPerCollection;
+    auto& collection = find_collection(record / kRecordsPerCollection);
     const auto before =
         update.before ? find_terms(collection, update.key, *update.before) : Terms{};
     auto after = update.after ? find_terms(collection, update.key, *update.after) : Terms{};
-    for (const auto& [member, sort_key] : before.sort_keys) {
-        if (update.after && after.sort_keys.at(member) == sort_key)
-            after.sort_keys.erase(member);
-        else
-            database_.run("DELETE FROM sort_keys WHERE member = ? AND sort_key = CAST(? AS BLOB) "
-                          "AND record = ?",
-                          {member, sort_key, record});
-    }
-    for (auto& [member, sort_key] : after.sort_keys)
-        new_sort_keys_.emplace_back(member, std::move(sort_key), record);
-    if (before.words == after.words) return;
-    if (!before.words.empty())
-        database_.run("INSERT INTO search (search, rowid, words) VALUES ('delete', ?, ?)",
-                      {record, before.words});
-    if (!after.words.empty())
-        database_.run("INSERT INTO search (rowid, words) VALUES (?, ?)", {record, after.words});
+    const auto& [id, members, description] = collection;
+    for (const auto& row : before.sort_keys)
+        if (after.sort_keys.erase(row) == 0)
+            sort_keys_.remove(members.at(row.first).id, row.second, record);
+    for (const auto& [name, sort_key] : after.sort_keys)
+        sort_keys_.add(members.at(name).id, sort_key, record,
+                       has_record_keys(description, name) ? update.key : "");
+    write_words(record, before.words, after.words);
 }
 
-void RecordIndex::write_sort_keys() {
-    std::ranges::sort(new_sort_keys_);  // so that each page of the file is written once
-    for (const auto& [member, sort_key, record] : new_sort_keys_)
-        database_.run("INSERT INTO sort_keys VALUES (?, CAST(? AS BLOB), ?)",
-                      {member, sort_key, record});
-    new_sort_keys_.clear();
+void RecordIndex::write_words(std::int64_t record, const std::string& before,
+                              const std::string& after) {
+    if (before == after) return;
+    if (!before.empty())
+        database_.run("INSERT INTO search (search, rowid, words) VALUES ('delete', ?, ?)",
+                      {record, before});
+    if (!after.empty())
+        database_.run("INSERT INTO search (rowid, words) VALUES (?, ?)", {record, after});
+}
+
+Rows RecordIndex::read_current_records(std::int64_t collection) {
+    return database_.query(
+        "SELECT record, key, value FROM latest WHERE record >= ? AND record < ? AND value IS NOT "
+        "NULL ORDER BY record",
+        {collection * kRecordsPerCollection, (collection + 1) * kRecordsPerCollection});
 }
 
 void RecordIndex::add_sorting(std::int64_t collection, const std::string& name) {
     constexpr std::size_t kKeysInMemoryMax = 100'000;
-    auto& members = members_of(collection);
+    auto& [id, members, description] = find_collection(collection);
+    if (is_items(name) && !members.empty()) add_member(find_collection(id), name);
     if (!members.contains(name) || members[name].is_sorted) return;
     auto& member = members[name];
-    auto row = database_.query(
-        "SELECT record, key, value FROM latest WHERE record >= ? AND record < ? AND value IS NOT "
-        "NULL",
-        {collection * kRecordsPerCollection, (collection + 1) * kRecordsPerCollection});
-    while (row.next()) {
-        new_sort_keys_.emplace_back(
-            member.id,
-            sort_key_of(name, row.text(1),
-                        is_key(name) ? base::Json{} : parse_members(row.view(2))),
-            row.integer(0));
-        if (new_sort_keys_.size() == kKeysInMemoryMax) write_sort_keys();
+    for (auto row = read_current_records(id); row.next();) {
+        const auto record = is_key(name) ? base::Json{} : parse_members(row.view(2), description);
+        for (auto& sort_key : sort_keys_of(name, row.text(1), record, description))
+            sort_keys_.add(member.id, std::move(sort_key), row.integer(0),
+                           has_record_keys(description, name) ? row.text(1) : "");
+        if (sort_keys_.count_noted() >= kKeysInMemoryMax) sort_keys_.write();
     }
-    write_sort_keys();
+    sort_keys_.begin_counting(member.id);
     database_.run("UPDATE members SET is_sorted = 1 WHERE id = ?", {member.id});
     member.is_sorted = true;
 }
 
-RecordIndex::Terms RecordIndex::find_terms(std::int64_t collection, const std::string& key,
+void RecordIndex::describe(std::int64_t id, const base::Json& entry) {
+    auto& collection = find_collection(id);
+    const auto& after = collection.description;
+    const auto before =
+        std::exchange(collection.description, api::CollectionDescription::parse(entry));
+    database_.run("UPDATE collections SET description = ? WHERE id = ?",
+                  {base::write_json(entry), id});
+    if (before == after || (!shapes_terms(before) && !shapes_terms(after))) return;
+    // A query makes the sort keys of a member again when it needs them.
+    for (const auto& [name, member] : collection.members) {
+        if (is_key(name)) continue;
+        sort_keys_.drop(member.id);
+        database_.run("DELETE FROM members WHERE id = ?", {member.id});
+    }
+    collection.members = read_members(database_, id);
+    add_first_members(collection);
+    for (auto row = read_current_records(id); row.next();)
+        write_words(row.integer(0),
+                    find_record_words(row.text(1), parse_members(row.view(2), before), before),
+                    find_terms(collection, row.text(1), row.text(2)).words);
+}
+
+RecordIndex::Terms RecordIndex::find_terms(Collection& collection, const std::string& key,
                                            const std::string& text) {
-    constexpr std::size_t kNameBytesMax = 64;
-    const auto record = parse_members(text);
-    if (members_of(collection).empty())
-        for (const char* name : {"", kCollatedKey}) note_member(collection, name, key);
-    for (const auto& [name, value] : *record.members())
-        if (!is_key(name) && name.size() <= kNameBytesMax) note_member(collection, name, value);
+    auto& members = collection.members;
+    auto record = parse_members(text, collection.description);
+    if (members.empty()) add_first_members(collection);
+    for (const auto& [name, value] : *record.members()) {
+        if (!may_be_indexed(name) || (!members.contains(name) && is_full(members))) continue;
+        add_member(collection, name);
+        const bool is_erased = value.array() != nullptr && value.array()->empty();
+        if (!is_erased) note_member(collection, name, contract::digest_in(value) != nullptr);
+    }
     Terms terms;
-    for (const auto& [name, member] : members_of(collection))
-        if (member.is_sorted) terms.sort_keys[member.id] = sort_key_of(name, key, record);
-    append_words(key, terms.words);
-    append_words(record, terms.words);
-    terms.words += text::list_fragments(terms.words);
+    for (const auto& [name, member] : members)
+        if (member.is_sorted)
+            for (auto& sort_key : sort_keys_of(name, key, record, collection.description))
+                terms.sort_keys.emplace(name, std::move(sort_key));
+    terms.words = find_record_words(key, std::move(record), collection.description);
     return terms;
 }
 
-Members& RecordIndex::members_of(std::int64_t collection) {
-    auto& members = members_[collection];
-    if (members.empty()) members = read_members(database_, collection);
-    return members;
+RecordIndex::Collection& RecordIndex::find_collection(std::int64_t id) {
+    if (!collections_.contains(id))
+        collections_[id] = {id, read_members(database_, id), read_description(database_, id)};
+    return collections_[id];
 }
 
-void RecordIndex::note_member(std::int64_t collection, const std::string& name,
-                              const base::Json& value) {
-    auto& members = members_of(collection);
-    if (!members.contains(name)) {
-        if (members.size() >= kMembersMax) return;
-        database_.run("INSERT INTO members (collection, name, is_sorted) VALUES (?1, ?2, ?2 = '')",
-                      {collection, name});
-        members = read_members(database_, collection);
+void RecordIndex::add_member(Collection& collection, const std::string& name) {
+    if (collection.members.contains(name)) return;
+    const auto id = database_.find_integer(
+        "INSERT INTO members (collection, name, is_sorted) VALUES (?1, ?2, ?2 = '') RETURNING id",
+        {collection.id, name});
+    collection.members[name] = {.id = id.value(), .is_sorted = name.empty()};
+}
+
+/// Adds the key, and the declared members, which a query may name before a record has them.
+void RecordIndex::add_first_members(Collection& collection) {
+    for (const char* name : {"", kCollatedKey}) add_member(collection, name);
+    const auto& description = collection.description;
+    if (!description.is_declared) return;
+    for (const auto& name : description.members | std::views::take(kDeclaredMembersMax)) {
+        if (!may_be_indexed(name)) continue;
+        add_member(collection, name);
+        note_member(collection, name, description.type_of(name).is_private);
     }
-    auto& member = members.at(name);
-    const bool is_erased = value.array() != nullptr && value.array()->empty();
-    auto& was_seen = contract::digest_in(value) ? member.is_private : member.is_public;
-    if (was_seen || is_erased) return;
-    was_seen = true;
+}
+
+void RecordIndex::note_member(Collection& collection, const std::string& name, bool is_private) {
+    auto& member = collection.members.at(name);
+    if (std::exchange(is_private ? member.is_private : member.is_public, true)) return;
     database_.run("UPDATE members SET is_private = ?, is_public = ? WHERE id = ?",
                   {member.is_private ? 1 : 0, member.is_public ? 1 : 0, member.id});
 }

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <map>
-#include <tuple>
-#include <vector>
+#include <set>
+#include <utility>
 
 #include "base/json.hpp"
-#include "read_model/sqlite.hpp"
+#include "read_model/sort_keys.hpp"
 
 namespace read_model {
 
@@ -18,6 +18,9 @@ struct Member {
 };
 using Members = std::map<std::string, Member>;
 Members read_members(Database& database, std::int64_t collection);
+/// Whether further members of records get no row.
+bool is_full(const Members& members);
+api::CollectionDescription read_description(Database& database, std::int64_t collection);
 
 /// Writes what follows from the current records: counts, members, sort keys and words.
 class RecordIndex {
@@ -31,6 +34,9 @@ class RecordIndex {
     void write();
     /// Keeps sort keys for this member from now on.  Requires: no changes are noted.
     void add_sorting(std::int64_t collection, const std::string& name);
+    /// Stores the entry of the collection in its contract.  If that changes the current form or the
+    /// order of records, reads them all again.  Requires: no changes are noted.
+    void describe(std::int64_t id, const base::Json& entry);
 
   private:
     struct Update {
@@ -39,20 +45,28 @@ class RecordIndex {
         std::optional<std::string> after;
     };
     struct Terms {
-        std::map<std::int64_t, std::string> sort_keys;  // by member
+        std::set<std::pair<std::string, std::string>> sort_keys;  // with the name of the member
         std::string words;
     };
+    struct Collection {
+        std::int64_t id = 0;
+        Members members;
+        api::CollectionDescription description;
+    };
     void write_update(std::int64_t record, const Update& update);
-    void write_sort_keys();
-    Terms find_terms(std::int64_t collection, const std::string& key, const std::string& text);
-    Members& members_of(std::int64_t collection);
-    void note_member(std::int64_t collection, const std::string& name, const base::Json& value);
+    void write_words(std::int64_t record, const std::string& before, const std::string& after);
+    Terms find_terms(Collection& collection, const std::string& key, const std::string& text);
+    Collection& find_collection(std::int64_t id);
+    Rows read_current_records(std::int64_t collection);
+    void add_member(Collection& collection, const std::string& name);
+    void add_first_members(Collection& collection);
+    void note_member(Collection& collection, const std::string& name, bool is_private);
 
     Database& database_;
-    std::map<std::int64_t, Members> members_;  // by collection
+    std::map<std::int64_t, Collection> collections_;
     /// By record.  The full-text search does twice the work if records come in another order.
     std::map<std::int64_t, Update> updates_;
-    std::vector<std::tuple<std::int64_t, std::string, std::int64_t>> new_sort_keys_;
+    SortKeyWriter sort_keys_{database_};
 };
 
 }  // namespace read_model

@@ -11,11 +11,13 @@ namespace read_model {
 
 /// A file with an older version is made again.  Raise it when the schema changes.  A change of
 /// words or sort keys needs only another `terms_version`.
-inline constexpr std::int64_t kSchemaVersion = 4;
+inline constexpr std::int64_t kSchemaVersion = 5;
 inline constexpr std::int64_t kPositionsPerBlock = 1'000'000;
 inline constexpr std::int64_t kRecordsPerCollection = std::int64_t{1} << 40;
 /// Rows of `members` for one collection: two for its key, and the first 32 names in its records.
 inline constexpr std::size_t kMembersMax = 34;
+/// A declared collection has rows for this many of its members.
+inline constexpr std::size_t kDeclaredMembersMax = 256;
 /// The member that represents the key in the order of the collation.
 inline constexpr const char* kCollatedKey = "(key)";
 
@@ -60,9 +62,10 @@ CREATE TABLE entries (               -- finds transactions and votes by their id
 CREATE INDEX entries_by_id ON entries (id_start);
 
 CREATE TABLE collections (
-    id    INTEGER PRIMARY KEY,
-    name  TEXT NOT NULL UNIQUE,
-    count INTEGER NOT NULL DEFAULT 0
+    id          INTEGER PRIMARY KEY,
+    name        TEXT NOT NULL UNIQUE,
+    count       INTEGER NOT NULL DEFAULT 0,
+    description TEXT NOT NULL DEFAULT 'null'  -- JSON: its entry in the newest contract
 );
 
 CREATE TABLE records (               -- a row remains when its record is deleted or undone
@@ -89,17 +92,27 @@ CREATE INDEX versions_by_record ON versions (record, position);
 CREATE TABLE members (
     id         INTEGER PRIMARY KEY,
     collection INTEGER NOT NULL,
-    name       TEXT NOT NULL,        -- the empty name and `(key)` mean the key
+    name       TEXT NOT NULL,        -- empty and `(key)`: the key; `(items)PATH`: a list
     is_private INTEGER NOT NULL DEFAULT 0,  -- a record has had a digest there
     is_public  INTEGER NOT NULL DEFAULT 0,  -- a record has had a plain value there
     is_sorted  INTEGER NOT NULL,     -- it has rows in sort_keys
     UNIQUE (collection, name)
 );
 
-CREATE TABLE sort_keys (             -- of the current records
+CREATE TABLE sort_keys (             -- of the current records, in their current form
     member   INTEGER NOT NULL,
     sort_key BLOB NOT NULL,
     record   INTEGER NOT NULL,
+    key      TEXT,                   -- of the record, if the member is a date or a number
+    PRIMARY KEY (member, sort_key, record)
+) WITHOUT ROWID;
+CREATE INDEX sort_keys_by_key ON sort_keys (member, key) WHERE key IS NOT NULL;
+
+CREATE TABLE sort_counts (           -- how many rows of sort_keys follow, up to the next row here
+    member   INTEGER NOT NULL,
+    sort_key BLOB NOT NULL,
+    record   INTEGER NOT NULL,       -- 0 in the first row of a member
+    count    INTEGER NOT NULL,
     PRIMARY KEY (member, sort_key, record)
 ) WITHOUT ROWID;
 

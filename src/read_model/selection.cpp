@@ -6,7 +6,6 @@
 #include <span>
 
 #include "read_model/schema.hpp"
-#include "read_model/similar_keys.hpp"
 #include "text/normal_form.hpp"
 #include "text/search.hpp"
 
@@ -48,29 +47,47 @@ RecordIds scan_private(const Collection& collection, const Selection& selected,
         return ids;
     }
     for (auto record = first; const auto& terms : records) {
-        if (matches(collection.visible(terms))) ids.push_back(record);
+        if (terms.exists && matches(collection.visible(terms))) ids.push_back(record);
         ++record;
     }
     return ids;
 }
 
-RecordIds apply_filter(const Collection& collection, const Selection& selected,
-                       const Filter& filter) {
-    if (!collection.members.contains(filter.member)) return {};
+RecordIds read_ranges(const Collection& collection, const Filter& filter) {
+    RecordIds ids;
+    for (const auto& [first, end] : filter.ranges)
+        for (auto row = collection.database.query(
+                 "SELECT record FROM sort_keys WHERE member = ? AND sort_key >= CAST(? AS BLOB) "
+                 "AND sort_key < CAST(? AS BLOB)",
+                 {collection.sorted_member(filter.index), first, end});
+             row.next();)
+            ids.push_back(row.integer(0));
+    if (!std::ranges::is_sorted(ids)) std::ranges::sort(ids);
+    ids.erase(std::ranges::unique(ids).begin(), ids.end());
+    return ids;
+}
+
+/// `count` is that of Collection::count.
+RecordIds apply_filter(const Collection& collection, Selection selected, const Filter& filter,
+                       std::int64_t count) {
+    if (!collection.members.contains(filter.member)) {
+        // No record has the member, so all pass or none.
+        if (!filter.passes(base::Json::object(), collection.description)) return {};
+        return selected ? *selected : read_ranges(collection, {"", "", {{"", kAfterSortKeys}}});
+    }
     if (collection.is_private(filter.member))
         return scan_private(collection, selected, [&](const PrivateTerms& terms) {
-            return filter.accepts(terms.sort_key(filter.member));
+            if (!is_items(filter.index)) return filter.accepts(terms.sort_key(filter.member));
+            return std::ranges::any_of(terms.sort_keys, [&](const auto& sort_key) {
+                return sort_key.first == filter.member && filter.accepts(sort_key.second);
+            });
         });
-    RecordIds ids;
-    for (const auto& [first, last] : filter.ranges) {
-        auto found = read_ids(
-            collection.database.query("SELECT record FROM sort_keys WHERE member = ? AND "
-                                      "sort_key BETWEEN CAST(? AS BLOB) AND CAST(? AS BLOB)",
-                                      {collection.sorted_member(filter.member), first, last}));
-        if (!std::ranges::is_sorted(found)) std::ranges::sort(found);
-        ids = unite(ids, found);
-    }
-    return intersect(selected, std::move(ids));
+    if (!selected || std::ssize(*selected) * kSortKeysPerRecord >= count)
+        return intersect(selected, read_ranges(collection, filter));
+    std::erase_if(*selected, [&](std::int64_t record) {
+        return !filter.passes(collection.read_record(record), collection.description);
+    });
+    return std::move(*selected);
 }
 
 /// Requires: the word is folded, so it has no character of the query language of FTS5.
@@ -110,6 +127,10 @@ RecordIds find_term(const Collection& collection, const Selection& selected,
 
 std::int64_t Collection::first_record() const { return id * kRecordsPerCollection; }
 
+std::int64_t Collection::count_records() const {
+    return database.find_integer("SELECT count FROM collections WHERE id = ?", {id}).value_or(0);
+}
+
 bool Collection::is_private(const std::string& member) const {
     return members.contains(member) && members.at(member).is_private &&
            (private_terms != nullptr || !members.at(member).is_public);
@@ -120,32 +141,35 @@ std::string Collection::resolve_sort(const std::string& sort) const {
 }
 
 std::int64_t Collection::sorted_member(const std::string& member) const {
-    if (!members.at(member).is_sorted) throw SortKeysMissing{id, member};
+    if (!members.contains(member) || !members.at(member).is_sorted)
+        throw SortKeysMissing{id, member};
     return members.at(member).id;
 }
 
-bool Filter::accepts(std::string_view sort_key) const {
-    return std::ranges::any_of(ranges, [sort_key](const SortKeyRange& range) {
-        return sort_key >= range.first && sort_key <= range.last;
-    });
+base::Json Collection::read_record(std::int64_t record) const {
+    auto row = database.query("SELECT value FROM versions WHERE record = ? ORDER BY position DESC",
+                              {record});
+    if (!row.next()) throw DamagedFile{"a record is missing"};
+    return parse_members(row.view(0), description);
 }
 
-std::vector<Filter> make_filters(Database& database, const api::RecordQuery& query) {
-    std::vector<Filter> filters;
-    for (const auto& [member, value] : query.filters)
-        filters.push_back(
-            {member, sort_keys_of_filter(value, is_one_of_two_keys(database, value))});
-    return filters;
+std::optional<std::int64_t> Collection::count(const Filter& filter) const {
+    if (!members.contains(filter.member) || is_key(filter.member) || is_private(filter.member))
+        return std::nullopt;
+    return count_sort_keys(database, sorted_member(filter.index), filter.ranges);
 }
 
-std::optional<RecordIds> select_records(const Collection& collection,
-                                        const api::RecordQuery& query) {
+std::optional<RecordIds> select_records(const Collection& collection, const api::RecordQuery& query,
+                                        const std::vector<Filter>& filters) {
     Selection selected;
     Filter keys;
-    for (const auto& key : query.keys) keys.ranges.push_back({key, key});
-    if (!query.keys.empty()) selected = apply_filter(collection, selected, keys);
-    for (const auto& filter : make_filters(collection.database, query))
-        selected = apply_filter(collection, selected, filter);
+    for (const auto& key : query.keys) keys.ranges.push_back({key, key + '\0'});
+    if (!query.keys.empty()) selected = read_ranges(collection, keys);
+    std::multimap<std::int64_t, const Filter*> by_count;
+    for (const auto& filter : filters)
+        by_count.emplace(collection.count(filter).value_or(INT64_MAX), &filter);
+    for (const auto& [count, filter] : by_count)
+        selected = apply_filter(collection, std::move(selected), *filter, count);
     const auto terms = text::parse_search(query.search);
     const auto search = text::clean(query.search);
     if (terms.empty() && !search.empty()) return RecordIds{};

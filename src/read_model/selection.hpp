@@ -2,6 +2,7 @@
 // Finds the records that meet the conditions of a query.
 #pragma once
 #include "api/records/queries.hpp"
+#include "read_model/filters.hpp"
 #include "read_model/private_index.hpp"
 #include "read_model/record_index.hpp"
 #include "read_model/terms.hpp"
@@ -23,6 +24,7 @@ struct Collection {
     bool reads_common = true;                          // see api::RecordQuery
     bool reads_own = false;
     Members members = read_members(database, id);
+    api::CollectionDescription description = read_description(database, id);
 
     /// Returns the terms as the caller may see them.  If the caller may not read one of its values,
     /// the record behaves like one without any.
@@ -31,30 +33,28 @@ struct Collection {
         return (terms.has_common && !reads_common) || (terms.has_own && !reads_own) ? kNone : terms;
     }
     [[nodiscard]] std::int64_t first_record() const;
+    [[nodiscard]] std::int64_t count_records() const;
     /// Whether sorting or filtering by this member needs `private_terms`.
     [[nodiscard]] bool is_private(const std::string& member) const;
     /// Returns the member that `sort` names.  `key` is the key, unless records have such a member.
     [[nodiscard]] std::string resolve_sort(const std::string& sort) const;
-    /// Returns the id of an existing member.  Throws SortKeysMissing.
+    /// Returns the id of an existing member, or of its items.  Throws SortKeysMissing.
     [[nodiscard]] std::int64_t sorted_member(const std::string& member) const;
+    /// Returns the current form of a record that exists.
+    [[nodiscard]] base::Json read_record(std::int64_t record) const;
+    /// Returns how many sort keys pass, if the file has them.  Throws SortKeysMissing.
+    [[nodiscard]] std::optional<std::int64_t> count(const Filter& filter) const;
 };
 
-/// A condition for the sort key of a member.
-struct Filter {
-    std::string member;
-    std::vector<SortKeyRange> ranges;
-
-    [[nodiscard]] bool accepts(std::string_view sort_key) const;
-};
-/// A filter accepts all forms of a text, unless they are the keys of different records.
-std::vector<Filter> make_filters(Database& database, const api::RecordQuery& query);
+/// Reading and testing one record takes about as long as reading this many sort keys.
+inline constexpr std::int64_t kSortKeysPerRecord = 30;
 
 /// Numbers of records in ascending order.
 using RecordIds = std::vector<std::int64_t>;
 
-/// Applies `keys`, `filters` and `search`.  Returns nullopt, which means all records, if the query
-/// has none of them.  Requires: the collection has `private_terms` if a filter needs them.
-std::optional<RecordIds> select_records(const Collection& collection,
-                                        const api::RecordQuery& query);
+/// Applies `keys`, the filters and `search`.  Returns nullopt, which means all records, if the
+/// query has none of them.  Requires: the collection has `private_terms` if a filter needs them.
+std::optional<RecordIds> select_records(const Collection& collection, const api::RecordQuery& query,
+                                        const std::vector<Filter>& filters);
 
 }  // namespace read_model

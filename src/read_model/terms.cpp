@@ -6,6 +6,7 @@
 #include "base/base64url.hpp"
 #include "base/hash.hpp"
 #include "contract/disclosure.hpp"
+#include "contract/formats.hpp"
 #include "read_model/schema.hpp"
 #include "read_model/sqlite.hpp"
 #include "text/collation.hpp"
@@ -58,11 +59,39 @@ std::string sort_key_of_text(const std::string& text) {
            identify_text(normal) + (text == normal ? "" : identify_text(text));
 }
 
+/// A whole part has at most 17 digits, so all sums have the same length.
+std::string sort_key_of_number(const api::DecimalValue& number) {
+    return '1' + std::to_string(number.floor + 500'000'000'000'000'000) + number.fraction;
+}
+
+/// Returns nullopt unless the text is a valid date or decimal, as its type says.
+std::optional<std::string> sort_key_of_formatted(const std::string& text, api::ValueKind kind) {
+    if (kind == api::ValueKind::date && contract::parse_date(text)) return '5' + text;
+    if (kind == api::ValueKind::decimal)
+        if (const auto number = api::parse_decimal_value(text)) return sort_key_of_number(*number);
+    return std::nullopt;
+}
+
+/// Adds the keys of the texts and numbers at the path.  Lists do not show in a path.
+void append_item_keys(const Json* value, std::string_view path, std::vector<std::string>& keys) {
+    if (value == nullptr) return;
+    const auto name = path.substr(0, path.find('.'));
+    if (const auto* items = value->array())
+        for (const auto& item : *items) append_item_keys(&item, path, keys);
+    else if (!path.empty())
+        append_item_keys(value->find(name), path.substr(std::min(name.size() + 1, path.size())),
+                         keys);
+    else if (value->string() || value->integer())
+        keys.push_back(sort_key_of(value));
+}
+
+SortKeyRange range_of_one_key(const std::string& sort_key) { return {sort_key, sort_key + '\0'}; }
+
 }  // namespace
 
 std::string terms_version() {
     // Raise the number when this file, or a result of the module `text`, changes.
-    return "1, " + text::describe_icu_version();
+    return "2, " + text::describe_icu_version();
 }
 
 void append_words(const Json& value, std::string& words) {
@@ -75,34 +104,56 @@ void append_words(const Json& value, std::string& words) {
         for (const auto& member : *members) append_words(member.value, words);
 }
 
-std::string sort_key_of(const Json* value) {
+std::string sort_key_of(const Json* value, api::ValueKind kind) {
     if (value == nullptr || value->is_null()) return "9";
-    // Numbers have at most 53 bits, so all sums have the same length and begin with 1.
-    if (const auto* number = value->integer())
-        return std::to_string(*number + 150'000'000'000'000'000);
-    if (const auto* text = value->string()) return sort_key_of_text(*text);
+    if (const auto* number = value->integer()) return sort_key_of_number({*number, {}});
+    if (const auto* text = value->string()) {
+        auto formatted = sort_key_of_formatted(*text, kind);
+        return formatted ? std::move(*formatted) : sort_key_of_text(*text);
+    }
+    if (value->array() && value->array()->empty()) return "8";
     return value->boolean() ? '3' + base::write_json(*value) : "4";
 }
 
 bool is_key(std::string_view member) { return member.empty() || member == kCollatedKey; }
 
-std::string sort_key_of(const std::string& member, const std::string& key, const Json& record) {
-    if (member.empty()) return key;
-    return member == kCollatedKey ? sort_key_of_text(key) : sort_key_of(record.find(member));
+bool is_items(std::string_view member) { return member.starts_with(kItemsPrefix); }
+
+std::vector<std::string> sort_keys_of(const std::string& member, const std::string& key,
+                                      const Json& record,
+                                      const api::CollectionDescription& description) {
+    if (is_key(member)) return {member.empty() ? key : sort_key_of_text(key)};
+    if (!is_items(member))
+        return {sort_key_of(record.find(member), description.type_of(member).kind)};
+    std::vector<std::string> keys;
+    append_item_keys(&record, std::string_view{member}.substr(kItemsPrefix.size()), keys);
+    std::ranges::sort(keys);
+    keys.erase(std::ranges::unique(keys).begin(), keys.end());
+    return keys;
 }
 
-std::vector<SortKeyRange> sort_keys_of_filter(const std::string& value, bool is_exact) {
+SortKeyRanges sort_keys_of_filter(const std::string& value, api::ValueKind kind, bool is_exact) {
+    if (const auto key = sort_key_of_formatted(value, kind)) return {range_of_one_key(*key)};
     const auto first = sort_key_of_text(is_exact ? value : text::clean(value));
-    std::vector<SortKeyRange> ranges{{first, is_exact ? first : first + '\xff'}};
+    SortKeyRanges ranges{is_exact ? range_of_one_key(first) : SortKeyRange{first, first + '\xff'}};
     if (const auto other = base::parse_json(value); other && (other->integer() || other->boolean()))
-        ranges.push_back({sort_key_of(&*other), sort_key_of(&*other)});
+        ranges.push_back(range_of_one_key(sort_key_of(&*other)));
     return ranges;
 }
 
-Json parse_members(std::string_view text) {
+SortKeyRanges sort_keys_of_empty() {
+    return {range_of_one_key(sort_key_of_text("")), {"8", kAfterSortKeys}};
+}
+
+SortKeyRange sort_keys_like(const std::string& sort_key) {
+    return {sort_key.substr(0, 1), std::string(1, static_cast<char>(sort_key.front() + 1))};
+}
+
+Json parse_members(std::string_view text, const api::CollectionDescription& description) {
     auto value = base::parse_json(text);
     if (!value) throw DamagedFile{"a record is not JSON"};
-    return value->members() ? std::move(*value) : Json::object({{"value", *value}});
+    return value->members() ? description.current_form(std::move(*value))
+                            : Json::object({{"value", *value}});
 }
 
 }  // namespace read_model

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "api/records/collection_description.hpp"
 #include "base/json.hpp"
 
 namespace read_model {
@@ -16,26 +17,38 @@ std::string terms_version();
 /// digests and ids of wallets, takes 4 KiB of each text, and stops at 8 KiB of words.
 void append_words(const base::Json& value, std::string& words);
 
-/// The bytes of the keys have this order: numbers, texts in the order of the collation, other
-/// values, and last a missing value, which is a null pointer.  Different numbers, texts and
-/// Booleans have different keys.
-std::string sort_key_of(const base::Json* value);
+/// The bytes of the keys have this order: numbers and decimals, texts in the order of the
+/// collation, other values, dates, an empty list, and last a missing value, which is a null
+/// pointer.  Different numbers, texts and Booleans have different keys.
+std::string sort_key_of(const base::Json* value, api::ValueKind kind = api::ValueKind::other);
+inline constexpr const char* kAfterSortKeys = "\xff";
+
 /// Whether this row of the table `members` represents the key of a record.
 bool is_key(std::string_view member);
-/// The sort key of a record for a row of the table `members`.
-std::string sort_key_of(const std::string& member, const std::string& key,
-                        const base::Json& record);
+/// Whether it represents the items of a member: its name is kItemsPrefix and a path.
+bool is_items(std::string_view member);
+inline constexpr std::string_view kItemsPrefix = "(items)";
+/// The sort keys of a record for a row of the table `members`.  Unless that represents items, there
+/// is exactly one.
+std::vector<std::string> sort_keys_of(const std::string& member, const std::string& key,
+                                      const base::Json& record,
+                                      const api::CollectionDescription& description);
 
 struct SortKeyRange {
     std::string first;
-    std::string last;  // inclusive
+    std::string end;  // exclusive
 };
-/// The sort keys of the values that a filter accepts: `5` accepts the text and the number.  Unless
-/// it is exact, it accepts all texts that have the same normal form.
-std::vector<SortKeyRange> sort_keys_of_filter(const std::string& value, bool is_exact);
+using SortKeyRanges = std::vector<SortKeyRange>;
+/// The sort keys of the values that equal that of a filter: for `5`, first the text and then the
+/// number.  Unless it is exact, it accepts all texts that have the same normal form.
+SortKeyRanges sort_keys_of_filter(const std::string& value, api::ValueKind kind, bool is_exact);
+/// Those of a missing value, null, an empty text and an empty list.
+SortKeyRanges sort_keys_of_empty();
+/// Those of all values of the same type.
+SortKeyRange sort_keys_like(const std::string& sort_key);
 
-/// Parses a record from the file.  One that is not an object becomes `{"value":RECORD}`.  Throws
-/// DamagedFile.
-base::Json parse_members(std::string_view text);
+/// Parses a record from the file, and returns its current form.  One that is not an object becomes
+/// `{"value":RECORD}`.  Throws DamagedFile.
+base::Json parse_members(std::string_view text, const api::CollectionDescription& description = {});
 
 }  // namespace read_model

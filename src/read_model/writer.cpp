@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "read_model/writer.hpp"
 
+#include <algorithm>
+
 #include "api/functions/functions.hpp"
 #include "api/records/lists.hpp"
 #include "api/records/old_blocks.hpp"
@@ -31,6 +33,15 @@ std::size_t bytes_of_changes(const chain::ExecutedBlock& block) {
     return bytes;
 }
 
+bool has_records(const ledger::State& state, const std::string& name) {
+    bool is_found = false;
+    state.for_each_from({name, ""}, [&](auto collection, auto /*key*/, auto /*text*/) {
+        is_found = collection == name;
+        return false;
+    });
+    return is_found;
+}
+
 }  // namespace
 
 Writer::Writer(const std::string& path) : database_{path, Database::Mode::write} {
@@ -59,6 +70,7 @@ base::Height Writer::advance(const chain::ValidBlock& tip) {
     database_.run("BEGIN IMMEDIATE");
     const auto fork = find_fork(tip);
     check_beginning(tip, fork);
+    follow_contracts(tip.state);
     undo_above(fork);
     next_version_ = *database_.find_integer("SELECT max(id) FROM versions") + 1;
     const auto height = fork.next() < api::first_with_receipts(tip) ? copy_first_state(tip)
@@ -66,6 +78,28 @@ base::Height Writer::advance(const chain::ValidBlock& tip) {
     index_.write();
     database_.run("COMMIT");
     return height;
+}
+
+void Writer::follow_contracts(const ledger::State& state) {
+    const auto texts = api::list_contract_texts(state);
+    if (contracts_ && std::ranges::equal(*contracts_, texts)) return;
+    auto entries = api::list_collection_entries(state);
+    for (auto row = database_.query("SELECT name FROM collections WHERE description != 'null'");
+         row.next();)
+        entries.try_emplace(row.text(0));
+    hidden_.clear();
+    for (const auto& [name, entry] : entries) {
+        const auto id = find_or_add_collection(name).id;
+        const bool was_hidden = read_description(database_, id).is_hidden;
+        const bool is_hidden = api::CollectionDescription::parse(entry).is_hidden;
+        if (is_hidden ? database_.find_integer("SELECT 1 FROM records WHERE collection = ?", {id})
+                            .has_value()
+                      : was_hidden && has_records(state, name))
+            throw DamagedFile{"a contract has changed which collections are hidden"};
+        if (is_hidden) hidden_.insert(name);
+        index_.describe(id, entry);
+    }
+    contracts_.emplace(texts.begin(), texts.end());
 }
 
 void Writer::check_beginning(const chain::ValidBlock& tip, base::Height fork) {
@@ -198,7 +232,7 @@ void Writer::add_transaction(std::int64_t position, const ledger::Receipt& recei
 
 void Writer::add_changes(std::int64_t position, const ledger::RecordDiff& changes) {
     for (const auto& [key, text] : changes) {
-        if (!api::is_in_read_model(key.collection)) continue;
+        if (!api::is_in_read_model(key.collection) || hidden_.contains(key.collection)) continue;
         auto [record, before] = find_or_add_record(key);
         if (before == text) continue;
         index_.update(record, key.key, std::move(before), text);

@@ -41,6 +41,8 @@ class Writer {
         std::optional<std::string> text;
     };
 
+    /// Gives each collection the description that it has in this state.
+    void follow_contracts(const ledger::State& state);
     void check_beginning(const chain::ValidBlock& tip, base::Height fork);
     /// Adds the next records.  Returns the height of their block after the last one, and -1 before.
     base::Height copy_first_state(const chain::ValidBlock& tip);
@@ -59,6 +61,9 @@ class Writer {
     Database database_;
     RecordIndex index_{database_};
     std::map<std::string, Collection> collections_;
+    std::optional<std::vector<std::string>>
+        contracts_;                 // their records, as they were last followed
+    std::set<std::string> hidden_;  // collections whose records are not in the file
     std::int64_t next_version_ = 1;
     std::optional<FirstState> first_state_;
 };

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <utility>
 
 #include "base/torrent.hpp"
 #include "chain/default_params.hpp"
@@ -12,7 +13,9 @@
 #include "client/client.hpp"
 #include "client/clock.hpp"
 #include "client/errors.hpp"
+#include "client/organisations/staff.hpp"
 #include "client/sealing.hpp"
+#include "client/wallets/wallet_files.hpp"
 #include "miner/miner.hpp"
 #include "node/files/genesis_file.hpp"
 #include "node/files/restore_mark.hpp"
@@ -76,6 +79,9 @@ class GenesisBuilder {
         const auto valid = chain::execute(tip_, time_, entries, chain::OnFault::stop, cache_);
         if (!valid) throw RefusedError{valid.error()};
         auto draft = chain::draft_block(tip_, entries, time_, signer_.key().id(), cache_);
+        if (draft.entries.size() < entries.size())
+            throw RefusedError{"The " + content + " do not fit into one block. Begin with fewer, " +
+                               "and register the others in the running network."};
         append(chain::validate_block(tip_, mine(std::move(draft), signer_), now(), cache_),
                content);
     }
@@ -111,9 +117,73 @@ class GenesisBuilder {
     std::string log_;
 };
 
+Json to_role_list(const std::set<std::string>& roles) {
+    return Json::Array(roles.begin(), roles.end());
+}
+
+/// Returns `organisation.create`, with the founder as the first manager.
+Json found_organisation(const NewNetwork& options, jose::Signer& signer,
+                        const base::NetworkId& network) {
+    const auto& id = options.organisation.id;
+    auto roles = options.contracts.all_roles();
+    roles.insert(options.founder_roles.begin(), options.founder_roles.end());
+    return Json::object({{"action", "organisation.create"},
+                         {"id", id},
+                         {"name", options.organisation.name},
+                         {"roles", to_role_list(roles)},
+                         {"token", sign_staff_token(signer, options.founder, network, id,
+                                                    ledger::Post::first_manager)}});
+}
+
+void hand_organisation_over(const NewNetwork& options, const std::string& founder,
+                            std::vector<Json>& actions) {
+    const auto& token = options.organisation.admin_token;
+    const auto jws = jose::parse_jws(token, jose::Typ::wallet);
+    if (!jws) throw RefusedError{base::Refusal{jws.fault(), "wallet token"}};
+    const auto admin = base::text(jws->kid);
+    actions.push_back(Json::object({{"action", "staff.add"},
+                                    {"roles", to_role_list(options.contracts.admin_roles())},
+                                    {"token", token}}));
+    actions.push_back(give_roles_action(admin, {"admin"}));
+    for (const auto& wallet : {admin, founder})
+        actions.push_back(Json::object(
+            {{"action", "staff.set_manager"}, {"manager", wallet == admin}, {"wallet", wallet}}));
+}
+
+/// Adds blocks 1 and 2.
+void add_first_actions(NewNetwork options, jose::Signer& signer, GenesisBuilder& genesis) {
+    const auto founder = base::text(signer.key().id());
+    const auto& contracts = options.contracts;
+    const auto& needed =
+        options.founder_remains_admin ? contracts.admin_roles() : contracts.reader_roles();
+    options.founder_roles.insert(needed.begin(), needed.end());
+    auto roles = give_roles_action(founder, options.founder_roles);
+    auto first = contracts.sign_registration(signer);
+    if (!options.organisation.id.empty()) {
+        // The admins cannot give these roles to staff, and a manager can act from the next block
+        // on.
+        first.push_back(std::exchange(roles, give_roles_action(founder, {})));
+        first.push_back(found_organisation(options, signer, genesis.network()));
+    }
+    genesis.add_block(std::move(first), "functions");
+    if (!options.organisation.admin_token.empty())
+        hand_organisation_over(options, founder, options.wallets);
+    if (!options.founder_remains_admin) roles.set("take", Json::Array{Json{"admin"}});
+    options.wallets.push_back(std::move(roles));
+    genesis.add_block(std::move(options.wallets), "wallets");
+}
+
 }  // namespace
 
 ledger::Params params_of(const NewNetwork& options) {
+    options.contracts.check_version(options.protocol_version);
+    if (const auto& organisation = options.organisation; !organisation.id.empty()) {
+        if (options.protocol_version < 2)
+            throw UsageError{
+                "An organisation needs protocol version 2. Leave out --protocol-version 1."};
+        check_organisation_id(organisation.id);
+        check_name(organisation.name);
+    }
     if (options.is_closed && options.protocol_version < 2)
         throw UsageError{"A closed network needs protocol version 2, because nodes of older "
                          "releases would serve anyone. Leave out --protocol-version 1."};
@@ -144,19 +214,7 @@ GenesisIds write_genesis_file(NewNetwork options, jose::Signer& signer, const st
                               const store::DataDir& dir) {
     refuse_existing_network(home);
     GenesisBuilder genesis{options, signer};
-    std::vector<Json> functions;
-    for (const auto& payload : options.functions) {
-        auto json = *base::parse_json(payload);
-        json.set("iat", now().seconds);
-        functions.push_back(ledger::register_function_action(
-            jose::sign_token(signer, jose::Typ::function, base::write_json(json))));
-    }
-    genesis.add_block(std::move(functions), "functions");
-    options.founder_roles.merge(find_bundled_reader_roles(options.functions));
-    auto founder_roles = give_roles_action(base::text(signer.key().id()), options.founder_roles);
-    if (!options.founder_remains_admin) founder_roles.set("take", Json::Array{Json{"admin"}});
-    options.wallets.push_back(std::move(founder_roles));
-    genesis.add_block(std::move(options.wallets), "wallets");
+    add_first_actions(options, signer, genesis);
 
     // An empty file says that this witness has not voted yet, so it may vote at once.
     node::VoteStore{dir, genesis.network(), signer.key().id()}.write({});

@@ -11,11 +11,21 @@
 #include "jose/jws.hpp"
 #include "ledger/params.hpp"
 #include "ledger/protocol_version.hpp"
+#include "setup/network_template.hpp"
 #include "store/data_dir.hpp"
 
 namespace setup {
 
 // What the commands `network create` and `setup` share.
+
+/// The founder belongs to it, and it may give all roles of the template.
+struct FirstOrganisation {
+    std::string id;  // empty: the network begins without organisations
+    std::string name;
+    /// The wallet token of a member of its staff, who becomes an admin and replaces the founder as
+    /// its manager.  It may be empty.
+    std::string admin_token = {};
+};
 
 struct NewNetwork {
     std::string name;
@@ -23,9 +33,9 @@ struct NewNetwork {
     std::vector<base::Json> wallets;           // the actions `register_wallet` of block 2
     std::vector<base::KeyId> first_witnesses;  // besides the founder
     bool founder_remains_admin = true;         // if false, one of `wallets` must be an admin
-    std::set<std::string> founder_roles;       // besides those of a founder and of a reader
-    std::vector<std::string>
-        functions;  // payloads of the function tokens of block 1, without `iat`
+    std::set<std::string> founder_roles;       // besides those of a founder and of the template
+    NetworkTemplate contracts;                 // of block 1
+    FirstOrganisation organisation;
     std::function<void(std::string_view)> report_block;  // gets a line for each block; may be empty
     std::int64_t difficulty = 0;                         // 0: measure it
     std::int64_t interval_seconds = ledger::Params{}.interval_seconds;

@@ -36,8 +36,8 @@ std::string random_loopback_address() {
 
 }  // namespace
 
-SetupServer::SetupServer(bool may_close)
-    : may_close_{may_close},
+SetupServer::SetupServer(base::Json choices)
+    : choices_{std::move(choices)},
       secret_{base::base64url(wallet::random_bytes(32))},
       server_{{.address = random_loopback_address(), .port = 0},
               std::bind_front(&SetupServer::handle, this)} {}
@@ -55,8 +55,7 @@ void SetupServer::handle(const api::Request& request, const http::Respond& respo
     if (request.path != "/setup") return respond(find_setup_file(request));
     if (!api::is_same_secret(api::find_bearer(request).value_or(""), secret_))
         return respond(api::unauthorized("Open the link that `jotchain setup` has printed."));
-    if (request.method != "POST")
-        return respond(api::json_response(base::Json::object({{"may_close", may_close_}})));
+    if (request.method != "POST") return respond(api::json_response(choices_));
     const std::scoped_lock lock{mutex_};
     if (request_)
         return respond(

@@ -14,12 +14,13 @@
 #include <optional>
 #include <string>
 
+#include "base/json.hpp"
 #include "http/http_server.hpp"
 
 namespace setup {
 
 /// Serves the page that creates a network, and two endpoints that need the secret as a bearer
-/// token. `GET /setup` only checks the secret.  `POST /setup` is a SetupRequest.
+/// token. `GET /setup` returns the choices.  `POST /setup` is a SetupRequest.
 class SetupServer {
   public:
     struct SetupRequest {
@@ -28,8 +29,8 @@ class SetupServer {
     };
 
     /// Starts to listen.  Throws std::system_error.
-    /// `may_close` tells the page whether it can offer a closed network.
-    explicit SetupServer(bool may_close = true);
+    /// `choices` tells the page what it can offer.
+    explicit SetupServer(base::Json choices = base::Json::object());
 
     [[nodiscard]] std::string link() const;
 
@@ -39,7 +40,7 @@ class SetupServer {
   private:
     void handle(const api::Request& request, const http::Respond& respond);
 
-    bool may_close_;
+    const base::Json choices_;
     const std::string secret_;
     std::mutex mutex_;
     std::condition_variable has_request_;

@@ -35,19 +35,19 @@ constexpr std::string_view kWorkbookPart =
     R"(xmlns:r="{0}officeDocument/2006/relationships"><bookViews><workbookView/></bookViews>)"
     R"(<sheets><sheet name="{1}" sheetId="1" r:id="worksheet"/></sheets></workbook>)";
 
-/// The styles are 1 for text, 2 for integers and 3 for the header.
+/// The styles are 1 for text, 2 for integers and 3 for the header.  Those of NumberColumn follow.
 constexpr std::string_view kStylesPart =
-    R"(<styleSheet xmlns="{}spreadsheetml/2006/main"><fonts count="2">)"
+    R"(<styleSheet xmlns="{}spreadsheetml/2006/main">{}<fonts count="2">)"
     R"(<font><sz val="11"/><name val="Calibri"/></font>)"
     R"(<font><b/><sz val="11"/><name val="Calibri"/></font></fonts>)"
     R"(<fills count="2"><fill><patternFill patternType="none"/></fill>)"
     R"(<fill><patternFill patternType="gray125"/></fill></fills>)"
     R"(<borders count="1"><border><left/><right/><top/><bottom/><diagonal/></border></borders>)"
     R"(<cellStyleXfs count="1"><xf numFmtId="0" fontId="0" fillId="0" borderId="0"/>)"
-    R"(</cellStyleXfs><cellXfs count="4"><xf numFmtId="0" fontId="0" xfId="0"/>)"
+    R"(</cellStyleXfs><cellXfs count="{}"><xf numFmtId="0" fontId="0" xfId="0"/>)"
     R"(<xf numFmtId="49" fontId="0" xfId="0" applyNumberFormat="1"/>)"
     R"(<xf numFmtId="1" fontId="0" xfId="0" applyNumberFormat="1"/>)"
-    R"(<xf numFmtId="49" fontId="1" xfId="0" applyNumberFormat="1" applyFont="1"/></cellXfs>)"
+    R"(<xf numFmtId="49" fontId="1" xfId="0" applyNumberFormat="1" applyFont="1"/>{}</cellXfs>)"
     R"(<cellStyles count="1"><cellStyle name="Normal" xfId="0" builtinId="0"/></cellStyles>)"
     R"(</styleSheet>)";
 
@@ -98,6 +98,32 @@ std::string make_sheet_name(std::string_view wanted) {
 
 class XlsxSheetWriter {
   public:
+    explicit XlsxSheetWriter(const std::vector<NumberColumn>& numbers) {
+        for (const auto& column : numbers) {
+            columns_.emplace_back();
+            if (column.format.empty()) continue;
+            if (std::ranges::count(formats_, column.format) == 0) formats_.push_back(column.format);
+            columns_.back().style =
+                kFixedStyles + (std::ranges::find(formats_, column.format) - formats_.begin());
+            columns_.back().numbers = &column;
+        }
+    }
+
+    [[nodiscard]] std::string write_styles() const {
+        constexpr int kFirstCustomFormat = 164;
+        std::string formats;
+        std::string styles;
+        for (int id = kFirstCustomFormat; const auto& format : formats_) {
+            formats += fmt::format(R"(<numFmt numFmtId="{}" formatCode="{}"/>)", id, format);
+            styles += fmt::format(
+                R"(<xf numFmtId="{}" fontId="0" xfId="0" applyNumberFormat="1"/>)", id++);
+        }
+        if (!formats.empty())
+            formats = fmt::format(R"(<numFmts count="{}">{}</numFmts>)", formats_.size(), formats);
+        return fmt::format(kStylesPart, kOpenXml, formats, kFixedStyles + std::ssize(formats_),
+                           styles);
+    }
+
     /// Returns false if the cell is too long.
     bool add_cell(std::size_t row, std::size_t column, const base::Json& value) {
         if (column >= columns_.size()) columns_.resize(column + 1);
@@ -108,9 +134,14 @@ class XlsxSheetWriter {
         if (units > kExcelCellUnitsMax) return false;
         columns_[column].width = std::max(columns_[column].width, units);
         cells_ += "<c r=\"" + write_column_letters(column) + std::to_string(row + 1);
+        if (const auto* numbers = columns_[column].numbers; numbers != nullptr && row > 0)
+            if (const auto number = numbers->to_number(text)) {
+                cells_ += fmt::format(R"(" s="{}"><v>{}</v></c>)", columns_[column].style, *number);
+                return true;
+            }
         const auto* integer = value.integer();
         if (integer && *integer >= -kExcelIntegerMax && *integer <= kExcelIntegerMax) {
-            columns_[column].has_numbers = true;
+            if (columns_[column].numbers == nullptr) columns_[column].style = 2;
             cells_ += R"(" s="2"><v>)" + text + "</v></c>";
             return true;
         }
@@ -127,10 +158,9 @@ class XlsxSheetWriter {
     std::string finish() && {
         std::string columns;
         for (std::size_t i = 0; i < columns_.size(); ++i)
-            columns +=
-                fmt::format(R"(<col min="{0}" max="{0}" width="{1}" style="{2}" customWidth="1"/>)",
-                            i + 1, std::clamp<std::size_t>(columns_[i].width + 3, 10, 50),
-                            columns_[i].has_numbers ? 2 : 1);
+            columns += fmt::format(
+                R"(<col min="{0}" max="{0}" width="{1}" style="{2}" customWidth="1"/>)", i + 1,
+                std::clamp<std::size_t>(columns_[i].width + 3, 10, 50), columns_[i].style);
         if (!columns.empty()) columns = "<cols>" + columns + "</cols>";
         cells_.insert(0, fmt::format(kSheetStart, kOpenXml) + columns + "<sheetData>");
         return std::move(cells_) + "</sheetData></worksheet>";
@@ -139,8 +169,11 @@ class XlsxSheetWriter {
   private:
     struct Column {
         std::size_t width = 0;
-        bool has_numbers = false;
+        std::ptrdiff_t style = 1;
+        const NumberColumn* numbers = nullptr;
     };
+    static constexpr std::ptrdiff_t kFixedStyles = 4;
+    std::vector<std::string> formats_;
     std::vector<Column> columns_;
     std::string cells_;
 };
@@ -153,10 +186,11 @@ std::unexpected<std::string> refuse_for_excel(const std::string& what, std::size
 }  // namespace
 
 std::expected<std::string, std::string> write_xlsx(std::string_view sheet_name,
-                                                   const base::Json::Array& rows) {
+                                                   const base::Json::Array& rows,
+                                                   const std::vector<NumberColumn>& columns) {
     if (rows.size() > kExcelRowsMax)
         return refuse_for_excel(fmt::format("The table has {} rows", rows.size()), kExcelRowsMax);
-    XlsxSheetWriter sheet;
+    XlsxSheetWriter sheet{columns};
     for (std::size_t row = 0; row < rows.size(); ++row) {
         const auto* cells = rows[row].array();
         if (cells == nullptr)
@@ -180,7 +214,7 @@ std::expected<std::string, std::string> write_xlsx(std::string_view sheet_name,
         {"xl/workbook.xml", fmt::format(kWorkbookPart, kOpenXml, make_sheet_name(sheet_name))},
         {"xl/_rels/workbook.xml.rels",
          write_xlsx_links({{"worksheet", "worksheets/sheet1.xml"}, {"styles", "styles.xml"}})},
-        {"xl/styles.xml", fmt::format(kStylesPart, kOpenXml)}};
+        {"xl/styles.xml", sheet.write_styles()}};
     parts.emplace_back("xl/worksheets/sheet1.xml", std::move(sheet).finish());
     for (auto& part : parts) part.second.insert(0, kXmlDeclaration);
     return write_zip(parts);

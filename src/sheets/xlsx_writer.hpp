@@ -1,12 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <expected>
+#include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "base/json.hpp"
 
 namespace sheets {
+
+/// A column whose texts are dates or numbers.
+struct NumberColumn {
+    std::string format;  // of Excel, such as 0.00; empty: an ordinary column.  It is not escaped.
+    /// Returns the number of the cell, or nullopt if it must stay text.
+    std::function<std::optional<std::string>(const std::string& text)> to_number;
+};
 
 /// Returns an .xlsx file with one sheet, and uses no temporary file.  `rows` has an array of cells
 /// for each row, and the first one is the header.
@@ -15,6 +25,7 @@ namespace sheets {
 /// integer of up to 15 digits is a number, null is an empty cell, and any other value is its JSON
 /// text.  The error is a message for the user, such as for a cell that is too long for Excel.
 std::expected<std::string, std::string> write_xlsx(std::string_view sheet_name,
-                                                   const base::Json::Array& rows);
+                                                   const base::Json::Array& rows,
+                                                   const std::vector<NumberColumn>& columns = {});
 
 }  // namespace sheets

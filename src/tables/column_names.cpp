@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 
+#include "templates/catalog.hpp"
 #include "text/spellings.hpp"
 
 namespace tables {
@@ -18,26 +19,16 @@ constexpr std::size_t kColumnNameBytesMax = 200;
 /// labels of the web application.
 std::vector<std::string> translate_field_step(const std::string& step) {
     static const std::map<std::string, std::vector<std::string>> kTranslations{
-        {"born",
-         {"geburtsdatum", "geburtstag", "geboren", "geborenam", "gebdatum", "bornon", "birth",
-          "datedenaissance", "fechadenacimiento"}},
         {"by", {"von"}},
-        {"capacity", {"platze", "plaetze", "kapazitat"}},
-        {"certificate", {"zeugnis"}},
-        {"course", {"kurs"}},
-        {"department", {"fachbereich", "dept", "departement", "departamento"}},
         {"description", {"beschreibung"}},
-        {"enrolled", {"belegteplatze"}},
-        {"grade", {"note", "mark"}},
         {"name", {"vollstandigername"}},
         {"new_id", {"neueid"}},
         {"state", {"status"}},
-        {"student", {"person", "matrikel"}},
-        {"teacher", {"lehrkraft"}},
     };
     std::vector names{text::fold_name(step)};
     if (const auto found = kTranslations.find(step); found != kTranslations.end())
         names.insert(names.end(), found->second.begin(), found->second.end());
+    std::ranges::copy(templates::find_word(step).translations, std::back_inserter(names));
     return names;
 }
 
@@ -55,27 +46,39 @@ std::string fold_without_hint(std::string_view name) {
 
 ColumnNames::ColumnNames(const client::ArgumentFields& fields) {
     int names = 0;
+    const auto singulars = fields.description().singulars();
     for (const auto& field : fields.fields()) {
-        add_field(field);
+        add_field(field, singulars);
         if (field.steps.back() == "name" || field.steps.back() == "full_name")
             name_path_ = ++names == 1 ? field.path : "";
     }
 }
 
-void ColumnNames::add_field(const client::ArgumentField& field) {
+void ColumnNames::add_field(const client::ArgumentField& field,
+                            const std::vector<std::string>& singulars) {
     const auto& path = field.path;
-    const auto& steps = field.steps;
-    add('=' + path, kPlainRank + 3, path);  // no folded name has this sign
+    auto steps = field.steps;
+    const bool is_member = !singulars.empty() && steps.size() > 1;  // of a declared collection
+    if (is_member) steps.front() = singulars.front();
+    for (const auto& exact : {path, field.short_path()})
+        add('=' + exact, kPlainRank + 3, path);  // no folded name has this sign
+    for (const auto& label : field.about.labels) {
+        add('=' + label, kPlainRank + 2, path);
+        add(text::fold_name(label), kPlainRank + 1, path);
+    }
+    for (const auto& name : field.about.former_names)
+        add(text::fold_name(name), kTranslatedRank, path);
     add(text::fold_name(path), kPlainRank + 2, path);
     std::string end;
     for (auto step = steps.rbegin(); step != steps.rend(); ++step)
         add(end.insert(0, text::fold_name(*step)), kPlainRank + 1, path);
-    if (steps.back() == "born")
-        for (const char* name : {"dateofbirth", "birthdate", "birthday", "dob"})
-            add(name, kPlainRank, path);
+    for (const auto& name : templates::find_word(steps.back()).synonyms)
+        add(name, kPlainRank, path);
     if (steps.back() == "name") add("fullname", kPlainRank, path);
 
-    const auto owners = translate_field_step(steps.size() > 1 ? steps[steps.size() - 2] : "");
+    auto owners = translate_field_step(steps.size() > 1 ? steps[steps.size() - 2] : "");
+    if (is_member && steps.size() == 2)
+        std::ranges::transform(singulars, std::back_inserter(owners), text::fold_name);
     for (const auto& name : translate_field_step(steps.back())) {
         // A column `Note` may have notes, which an optional field must not publish.
         const bool is_english_word =
@@ -83,7 +86,7 @@ void ColumnNames::add_field(const client::ArgumentField& field) {
         if (field.is_required || !is_english_word) add(name, kTranslatedRank, path);
         for (const auto& owner : owners) add(owner + name, kTranslatedRank, path);
     }
-    // "Student no" means both `student` and `student.id`.
+    // "Book no" means both `book` and `book.id`.
     const bool is_id = steps.size() > 1 && steps.back() == "id";
     if (is_id) end.resize(end.size() - 2);
     for (const char* suffix : {"id", "no", "number"}) add(end + suffix, kPlainRank, path);
@@ -122,7 +125,8 @@ NamePart find_name_part(std::string_view name) {
         "nachname", "familienname", "zuname",   "nom",        "apellido", "apellidos",  "cognome",
         "nazwisko", "achternaam",   "фамилия",  "прізвище",   "姓"};
     for (auto folded : {text::fold_name(name), fold_without_hint(name)}) {
-        if (folded.starts_with("student")) folded.erase(0, std::string_view{"student"}.size());
+        for (const auto& person : templates::list_person_words())
+            if (folded.starts_with(person)) folded.erase(0, person.size());
         if (std::ranges::count(kGiven, folded) > 0) return NamePart::given;
         if (std::ranges::count(kMiddle, folded) > 0) return NamePart::middle;
         if (std::ranges::count(kFamily, folded) > 0) return NamePart::family;

@@ -30,7 +30,7 @@ class ColumnNames {
     [[nodiscard]] const std::string& name_path() const { return name_path_; }
 
   private:
-    void add_field(const client::ArgumentField& field);
+    void add_field(const client::ArgumentField& field, const std::vector<std::string>& singulars);
     void add(const std::string& folded, int rank, const std::string& path);
 
     std::map<std::string, Meaning, std::less<>> meanings_;  // by folded name, and by path

@@ -72,6 +72,11 @@ std::vector<std::size_t> ImportColumns::columns_of(const std::string& path) cons
     return columns;
 }
 
+bool ImportColumns::is_export() const {
+    return fields_.description().takes_record() &&
+           std::ranges::count(header_, std::string{api::kRevisionArgument}) > 0;
+}
+
 std::optional<std::size_t> ImportColumns::find_column(const std::string& name) const {
     if (const auto same = std::ranges::find(header_, name); same != header_.end())
         return same - header_.begin();
@@ -252,7 +257,7 @@ void ImportColumns::check_matches() {
             question.remark.code = "several_columns";
             question.remark.message = "Several columns match " + field.path + ". Choose one" +
                                       option + ", or join them with --join.";
-        } else if (columns.empty() && field.is_required) {
+        } else if (columns.empty() && field.is_required && !(field.is_private && is_export())) {
             const auto row = header_index_ == 0
                                  ? "The first row"
                                  : fmt::format("Row {}", rows_[header_index_].number());
@@ -274,7 +279,7 @@ void ImportColumns::check_matches() {
 bool ImportColumns::keep_other_values(const Json& record, Json& action) const {
     bool has_copied = false;
     for (const auto& field : fields_.fields()) {
-        if (find_nested_member(&action, field.steps)) continue;
+        if (field.find_in(action)) continue;
         const Json* value = find_nested_member(&record, field.steps);
         if (value == nullptr && field.steps.size() > 1)
             value = find_nested_member(&record, std::span{field.steps}.subspan(1));

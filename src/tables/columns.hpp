@@ -27,6 +27,8 @@ class ImportColumns {
     /// empty cell.  Returns false if there are none.
     bool keep_other_values(const base::Json& record, base::Json& action) const;
 
+    /// Returns true if the file comes from an export of a declared collection.
+    [[nodiscard]] bool is_export() const;
     [[nodiscard]] const client::ArgumentFields& fields() const { return fields_; }
     [[nodiscard]] const ColumnNames& names() const { return names_; }
     /// Returns the names of the columns, without the empty ones at the end.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tables/dry_runner.hpp"
 
+#include "api/functions/action_description.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/node_reply.hpp"
@@ -82,6 +83,13 @@ DryRunner::DryRunner(CommonOptions common, std::string wallet, jose::Signer* sig
       wallet_{std::move(wallet)},
       schema_{std::move(schema)} {}
 
+const api::CollectionDescription& DryRunner::describe(const std::string& collection) {
+    if (!descriptions_.contains(collection))
+        descriptions_[collection] = api::CollectionDescription::parse(
+            request_collection_entry(node_url(common_), collection));
+    return descriptions_.at(collection);
+}
+
 RecordReader& DryRunner::reader(const std::string& collection) {
     if (!readers_.contains(collection))
         readers_.try_emplace(collection, common_, request_collection(node_url(common_), collection),
@@ -112,11 +120,17 @@ std::vector<ActionEffect> DryRunner::run_batch(const ActionBatch& batch) {
         if (const auto found = values.find(digest); found != values.end()) return found->second;
         return std::nullopt;
     };
-    for (auto& effect : effects)
-        for (auto& change : effect.changes) {
-            change.before = contract::reveal(change.before, open);
-            change.after = contract::reveal(change.after, open);
-        }
+    for (auto& effect : effects) {
+        std::erase_if(effect.changes,
+                      [this](const auto& change) { return describe(change.collection).is_hidden; });
+        for (auto& change : effect.changes)
+            for (Json* record : {&change.before, &change.after}) {
+                *record = contract::reveal(*record, open);
+                if (!record->members() || !describe(change.collection).is_declared) continue;
+                *record = describe(change.collection).current_form(*record);
+                record->erase(api::kRevisionArgument);
+            }
+    }
     return effects;
 }
 

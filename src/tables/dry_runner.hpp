@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "api/records/collection_description.hpp"
 #include "client/records.hpp"
 #include "tables/batch.hpp"
 
@@ -32,8 +33,11 @@ class DryRunner {
 
     /// Returns the effect of each action, with the private values that the user may read.  An
     /// action sees the changes of those before it, as far as they fit into one transaction.
+    /// Leaves out what only the compiler keeps: revisions and hidden collections.  Records have
+    /// their current form.
     std::vector<ActionEffect> run(const base::Json::Array& actions);
     client::RecordReader& reader(const std::string& collection);
+    const api::CollectionDescription& describe(const std::string& collection);
 
   private:
     using PlainValues = std::map<std::string, base::Json>;  // by digest
@@ -46,6 +50,7 @@ class DryRunner {
     jose::Signer* signer_;
     std::string wallet_;
     contract::Schema schema_;
+    std::map<std::string, api::CollectionDescription> descriptions_;
     std::map<std::string, client::RecordReader> readers_;
 };
 

@@ -2,12 +2,13 @@
 #include "tables/export_table.hpp"
 
 #include <algorithm>
+#include <cstdlib>
 #include <map>
 
 #include "client/errors.hpp"
+#include "contract/formats.hpp"
 #include "csv/table.hpp"
 #include "read_model/terms.hpp"
-#include "sheets/xlsx_writer.hpp"
 #include "tables/record_comparison.hpp"
 
 namespace tables {
@@ -24,12 +25,34 @@ int rank_export_column(const std::string& name) {
     return name == "by" || name.ends_with("_by") ? 3 : 2;
 }
 
+/// Programs disagree about the days before 1900-03-01, because Excel has a 29 February in 1900.
+std::optional<std::string> write_serial_date(const std::string& text) {
+    constexpr std::int64_t kSerialOf1970 = 25'569;
+    const auto days = contract::parse_date(text);
+    if (!days || text < "1900-03-01") return std::nullopt;
+    return std::to_string(*days + kSerialOf1970);
+}
+
 }  // namespace
+
+sheets::NumberColumn make_number_column(const api::MemberType& type) {
+    constexpr int kExactDigits = 15;
+    if (type.kind == api::ValueKind::date) return {"yyyy\\-mm\\-dd", write_serial_date};
+    if (type.kind != api::ValueKind::decimal) return {};
+    return {"0." + std::string(static_cast<std::size_t>(type.decimals), '0'),
+            [decimals = type.decimals](const std::string& text) -> std::optional<std::string> {
+                const auto units = contract::parse_decimal(text, decimals);
+                if (!units || std::abs(*units) >= contract::power_of_ten(kExactDigits))
+                    return std::nullopt;
+                return text;
+            }};
+}
 
 void ExportTable::add(const ListedRecord& record) {
     has_private_values_ = has_private_values_ || record.value != record.stored;
     rows_.push_back(Json::object({{"key", record.key}}));
-    if (const Json* id = record.value.find("id"); !id || *id != Json{record.key})
+    if (const Json* id = record.value.find("id");
+        description_.key.size() != 1 && (!id || *id != Json{record.key}))
         columns_.insert("key");
     add_cells({}, record.value);
 }
@@ -63,7 +86,7 @@ void ExportTable::sort(const std::string& order) {
     // The node cannot sort the records of a chosen block.
     std::multimap<std::string, Json> sorted;
     for (Json& row : rows_) {
-        auto key = read_model::sort_key_of(row.find(column));
+        auto key = read_model::sort_key_of(row.find(column), description_.type_of(column).kind);
         sorted.emplace(std::move(key), std::move(row));
     }
     rows_.clear();
@@ -78,8 +101,13 @@ std::vector<std::string> ExportTable::choose_columns(std::vector<std::string> wa
     if (rows_.empty())
         for (const auto& member : collection_.members) wanted.push_back(member.name);
     if (wanted.empty()) wanted.emplace_back("key");
-    std::ranges::sort(wanted, {}, [](const auto& name) {
-        return std::pair{rank_export_column(name), name};
+    std::ranges::sort(wanted, {}, [this](const std::string& name) {
+        const auto& members = description_.members;
+        const auto declared = std::ranges::find(members, name.substr(0, name.find('.')));
+        return std::pair{description_.is_declared && name != "key"
+                             ? 1 + (declared - members.begin())
+                             : rank_export_column(name),
+                         name};
     });
     return wanted;
 }
@@ -108,7 +136,10 @@ std::string ExportTable::write_xlsx(const std::vector<std::string>& columns) con
         }
         rows.emplace_back(std::move(cells));
     }
-    auto bytes = sheets::write_xlsx(collection_.name, rows);
+    std::vector<sheets::NumberColumn> numbers;
+    for (const auto& column : columns)
+        numbers.push_back(make_number_column(description_.type_of(column)));
+    auto bytes = sheets::write_xlsx(collection_.name, rows, numbers);
     if (!bytes) throw RefusedError{bytes.error()};
     return std::move(*bytes);
 }

@@ -4,16 +4,22 @@
 #include <string>
 #include <vector>
 
+#include "api/records/collection_description.hpp"
 #include "client/records.hpp"
+#include "sheets/xlsx_writer.hpp"
 
 namespace tables {
+
+/// Dates and decimals become cells of these types where a spreadsheet program has them exactly.
+sheets::NumberColumn make_number_column(const api::MemberType& type);
 
 /// The records of an export as rows and columns.  A nested member is a column such as
 /// `metadata.artist`, and a record without members is the column `value`.
 class ExportTable {
   public:
-    explicit ExportTable(client::ListedCollection collection)
-        : collection_{std::move(collection)} {}
+    explicit ExportTable(client::ListedCollection collection,
+                         api::CollectionDescription description = {})
+        : collection_{std::move(collection)}, description_{std::move(description)} {}
     void add(const client::ListedRecord& record);
     /// `order` is COLUMN, or -COLUMN for the reverse order.  Throws as `choose_columns` does.
     void sort(const std::string& order);
@@ -37,6 +43,7 @@ class ExportTable {
     void add_cells(const std::string& column, const base::Json& value);
 
     client::ListedCollection collection_;
+    api::CollectionDescription description_;
     std::vector<base::Json> rows_;  // objects whose members are the columns
     std::set<std::string> columns_;
     std::set<std::string> unreadable_columns_;

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "client/clock.hpp"
+#include "templates/catalog.hpp"
 #include "text/damaged_text.hpp"
 #include "text/normal_form.hpp"
 #include "text/spellings.hpp"
@@ -11,6 +13,7 @@ namespace tables {
 
 using base::Json;
 using sheets::CellType;
+using FormatKind = contract::Format::Kind;
 
 namespace {
 
@@ -18,10 +21,11 @@ constexpr int kAgeMax = 115;
 constexpr int kYearsAheadMax = 20;  // for a year of two digits that is no birth
 constexpr std::int64_t kIdCharactersMax = 64;
 constexpr std::int64_t kNameCharactersMax = 200;
+constexpr std::size_t kSpreadsheetDigits = 15;
 
 bool is_birth_field(const client::ArgumentField& field) {
     const auto& name = field.steps.back();
-    return name == "born" || name == "dob" || name.contains("birth");
+    return templates::find_word(name).is_birth_date || name == "dob" || name.contains("birth");
 }
 
 std::optional<DateOrder> find_hinted_order(const std::string& header) {
@@ -48,10 +52,12 @@ FieldReader::FieldReader(const client::ArgumentField& field, const Settings& set
       is_birth_{is_birth_field(field)},
       dates_{{this_year_ + (is_birth_ ? 0 : kYearsAheadMax), settings.date_order,
               find_hinted_order(settings.header)}},
-      numbers_{settings.decimal_mark} {
+      numbers_{settings.decimal_mark},
+      has_exported_decimals_{settings.is_export && field.has_format(FormatKind::decimal)} {
     const Json* found = field.schema.find("type");
     const auto type = found != nullptr ? *found : Json{};
     if (type == Json{"string"}) kind_ = field.is_date() ? Kind::date : Kind::text;
+    if (field.has_format(FormatKind::decimal)) kind_ = Kind::decimal;
     if (type == Json{"integer"}) kind_ = Kind::number;
     if (type == Json{"boolean"}) kind_ = Kind::truth_value;
 
@@ -64,11 +70,13 @@ FieldReader::FieldReader(const client::ArgumentField& field, const Settings& set
             return ('_' + name + '_').contains('_' + word + '_');
         });
     };
-    is_prose_ = (length > kNameCharactersMax && !name.contains("name")) ||
+    is_prose_ = field.has_format(FormatKind::text) ||
+                (length > kNameCharactersMax && !name.contains("name")) ||
                 has_word({"description", "text", "question", "comment", "note", "notes"});
     may_be_date_ = is_birth_ || has_word({"date", "day", "time", "due", "deadline", "at", "on"});
-    // A short public argument, such as `student`, names a record.
-    is_id_ = name == "id" || name.ends_with("_id") ||
+    // A short public argument, such as `book`, names a record.
+    is_id_ = field.about.is_key || field.has_format(FormatKind::ref) || name == "id" ||
+             name.ends_with("_id") ||
              (field.steps.size() == 1 && field.is_required && !field.is_private && !may_be_date_ &&
               length <= kIdCharactersMax);
 }
@@ -82,7 +90,10 @@ void FieldReader::survey(const sheets::Cell& cell) {
     if (clean.empty()) return;
     if (has_date_value(cell) && day_of_date(cell.value) > "12") has_late_day_value_ = true;
     if (kind_ == Kind::date && cell.type != CellType::date) dates_.add(clean);
-    if (kind_ == Kind::number && cell.type == CellType::text) numbers_.add(clean);
+    if ((kind_ == Kind::number || kind_ == Kind::decimal) && cell.type == CellType::text) {
+        numbers_.add(clean);
+        has_exported_decimals_ = has_exported_decimals_ && field_.parse(clean);
+    }
     if (kind_ != Kind::text) return;
     if (is_id_) ids_.add(clean);
     values_.add(clean);
@@ -98,7 +109,7 @@ std::optional<Question> FieldReader::finish_survey() {
         return Question{make_remark("decimal_mark",
                                     "has numbers whose mark can separate thousands or decimals. "
                                     "Choose the mark of decimals with --decimal-mark."),
-                        "decimal-mark", std::move(choices)};
+                        "decimal-mark", std::move(choices), has_exported_decimals_ ? "point" : ""};
     return std::nullopt;
 }
 
@@ -118,6 +129,7 @@ std::expected<std::string, Remark> FieldReader::read(const sheets::Cell& cell,
     switch (kind_) {
         case Kind::date: return read_date(cell, clean, warnings);
         case Kind::number: return read_number(cell, clean);
+        case Kind::decimal: return read_decimal(cell, clean);
         case Kind::list: return clean;
         case Kind::truth_value: {
             const auto value = read_truth_value(cell.type == CellType::text ? clean : cell.value);
@@ -191,6 +203,16 @@ std::expected<std::string, Remark> FieldReader::read_number(const sheets::Cell& 
     return std::move(*number);
 }
 
+/// Never rounds: the field refuses what is no number, or has too many decimals.
+std::string FieldReader::read_decimal(const sheets::Cell& cell, const std::string& clean) const {
+    if (cell.type == CellType::text) return numbers_.read(clean).value_or(clean);
+    const auto whole = cell.value.substr(0, cell.value.find('.'));
+    const bool has_lost_digits =
+        cell.type == CellType::number &&
+        whole.size() > kSpreadsheetDigits + (whole.starts_with('-') ? 1 : 0);
+    return has_lost_digits ? clean : std::string{cell.value};
+}
+
 void FieldReader::check_text(const sheets::Cell& cell, const std::string& clean,
                              std::vector<Remark>& warnings) const {
     const auto warn = [&](const char* code, const std::string& rest) {
@@ -206,10 +228,10 @@ void FieldReader::check_text(const sheets::Cell& cell, const std::string& clean,
         warn("hidden_character", "has a tab or another invisible character inside. Type it again.");
     if (is_placeholder(clean)) warn("placeholder", "seems to mean a missing value.");
     // The number of a day since 1900 has five digits.
-    const bool is_grade = field_.steps.back() == "grade";
-    const bool is_day_number = is_grade && clean.size() == 5 && has_only_digits(clean);
+    const bool is_score = templates::find_word(field_.steps.back()).is_score;
+    const bool is_day_number = is_score && clean.size() == 5 && has_only_digits(clean);
     if (!may_be_date_ && (cell.type == CellType::date || cell.type == CellType::time ||
-                          is_day_number || ((is_id_ || is_grade) && looks_like_date(clean))))
+                          is_day_number || ((is_id_ || is_score) && looks_like_date(clean))))
         warn("became_date", "looks like a date, which a spreadsheet makes of values such as 1.3. "
                             "Format the column as text, and enter the value again.");
     if (is_id_) check_id(clean, warnings);
@@ -233,6 +255,22 @@ void FieldReader::check_id(const std::string& clean, std::vector<Remark>& warnin
         warnings.push_back(make_remark("lost_zeros",
                                        "is shorter than other ids, and may have lost its leading "
                                        "zeros. Format the column as text."));
+}
+
+std::string write_today() {
+    return contract::write_date(client::now().seconds / contract::kSecondsPerDay).value();
+}
+
+std::string read_local_spelling(const client::ArgumentField& field, const std::string& text) {
+    if (!field.has_format(FormatKind::date) && !field.has_format(FormatKind::decimal)) return text;
+    if (!base::is_utf8(text) || field.parse(text)) return text;
+    FieldReader reader{field, {0, "", std::nullopt, std::nullopt, write_today()}};
+    const sheets::Cell cell{text, text};
+    reader.survey(cell);
+    if (reader.finish_survey()) return text;
+    std::vector<Remark> warnings;
+    const auto read = reader.read(cell, warnings);
+    return read && warnings.empty() ? *read : text;
 }
 
 }  // namespace tables

@@ -25,6 +25,7 @@ class FieldReader {
         std::optional<DateOrder> date_order;
         std::optional<DecimalMark> decimal_mark;
         std::string today;  // YYYY-MM-DD
+        bool is_export = false;
     };
     /// The field must outlive the reader.
     FieldReader(const client::ArgumentField& field, const Settings& settings);
@@ -42,7 +43,7 @@ class FieldReader {
     [[nodiscard]] Remark make_remark(const char* code, const std::string& rest) const;
 
   private:
-    enum class Kind : std::uint8_t { text, date, number, truth_value, list };
+    enum class Kind : std::uint8_t { text, date, number, decimal, truth_value, list };
 
     [[nodiscard]] std::expected<std::string, Remark> read_date(const sheets::Cell& cell,
                                                                const std::string& clean,
@@ -50,6 +51,8 @@ class FieldReader {
     void check_date(const LocalDate& date, std::vector<Remark>& warnings) const;
     [[nodiscard]] std::expected<std::string, Remark> read_number(const sheets::Cell& cell,
                                                                  const std::string& clean) const;
+    [[nodiscard]] std::string read_decimal(const sheets::Cell& cell,
+                                           const std::string& clean) const;
     void check_text(const sheets::Cell& cell, const std::string& clean,
                     std::vector<Remark>& warnings) const;
     void check_id(const std::string& clean, std::vector<Remark>& warnings) const;
@@ -66,9 +69,17 @@ class FieldReader {
     DateColumn dates_;
     bool has_late_day_value_ = false;  // a date of a workbook has a day above 12
     NumberColumn numbers_;
+    bool has_exported_decimals_;  // all cells so far are written as an export writes them
     NumericIds ids_;
     Misspellings values_;
     std::map<std::string, std::string> misspelt_;
 };
+
+/// Returns the day in UTC, as YYYY-MM-DD.
+std::string write_today();
+
+/// Converts a `date` or a `decimal` that is given alone, such as 29.02.2004 or 1,5.  Returns the
+/// text itself for other fields, and if there is any doubt.
+std::string read_local_spelling(const client::ArgumentField& field, const std::string& text);
 
 }  // namespace tables

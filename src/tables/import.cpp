@@ -10,8 +10,11 @@
 #include "client/organisations/staff.hpp"
 #include "client/organisations/value_readers.hpp"
 #include "client/transactions.hpp"
+#include "contract/contract.hpp"
 #include "ledger/limits.hpp"
 #include "tables/record_search.hpp"
+#include "tables/registers/correction.hpp"
+#include "tables/registers/register_checker.hpp"
 #include "tables/row_checker.hpp"
 #include "tables/row_safeguards.hpp"
 
@@ -40,7 +43,7 @@ std::int64_t request_applied_height(const std::string& url, const std::string& i
     return number_of(*found, "height");
 }
 
-void check_in_parts(RowChecker checker, const RowList& rows, const RowProgress& progress) {
+void check_in_parts(auto checker, const RowList& rows, const RowProgress& progress) {
     for (std::size_t done = 0; done < rows.size();) {
         RowList part;
         while (done < rows.size() && part.size() < ledger::kActionsMax)
@@ -51,6 +54,21 @@ void check_in_parts(RowChecker checker, const RowList& rows, const RowProgress& 
 }
 
 }  // namespace
+
+ArgumentFields request_import_fields(const std::string& url, const std::string& name) {
+    if (!contract::is_name(name) || find(url, "/v1/state/functions/" + name))
+        return require_only_key(ArgumentFields::request(url, name));
+    const auto answer = get(url, "/v1/contracts");
+    for (const Json& contract : list_of(answer, "contracts")) {
+        if (contract.find("retired") || !member_of(contract, "collections").find(name)) continue;
+        const auto create = api::ActionDescription{contract, {}}.find_action(name, "create");
+        if (!create.empty()) return ArgumentFields::request(url, create);
+        throw RefusedError{"The collection " + name +
+                           " has no generated `create`. Pass --action with one of the actions "
+                           "that `jotchain actions` lists."};
+    }
+    return ArgumentFields::request(url, name);  // explains that there is none
+}
 
 Import::Import(CommonOptions common, ImportSettings settings, const ImportFile& file,
                ImportJournal journal)
@@ -102,8 +120,12 @@ void Import::check_rows(const std::string& wallet, jose::Signer* signer,
 
     const auto valid = select_rows(is_valid);
     DryRunner runner{common_, wallet, signer, columns_.fields().schema()};
-    check_in_parts({runner, columns_, settings_.correction}, valid, progress);
-    const auto collections = texts_of(function, "collections");
+    if (columns_.fields().description().takes_record() && settings_.correction.empty())
+        check_in_parts(RegisterChecker{runner, columns_, url_}, valid, progress);
+    else
+        check_in_parts(RowChecker{runner, columns_, settings_.correction}, valid, progress);
+    auto collections = texts_of(function, "collections");
+    std::erase_if(collections, [&](const auto& name) { return runner.describe(name).is_hidden; });
     auto unknown = valid;
     for (const auto& collection : collections) {
         std::erase_if(unknown,

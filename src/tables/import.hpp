@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Imports a table with any function of a contract.  docs/IMPORT.md describes it for users.
 //
-// The import knows nothing about students or courses.  It learns what a row means from the node:
+// The import knows no collection.  It learns what a row means from the node:
 // 1. The schema of the function turns cells into arguments (ImportFile).
 // 2. A dry run shows which record the row writes, and what would change (RowChecker).
 // 3. If the contract refuses the row, a record may have its values already (RecordSearch).
 // 4. An earlier run may have sent the row (ImportJournal).
 // 5. A row of an old file may undo an erasure or a correction (row_safeguards.hpp).
+// For a generated action, the description of its contract replaces 2 and 3 (RegisterChecker).
 // The rows that remain are sent (RowSender).
 //
 // Dry runs do not see pending transactions.  So the check first waits until the wallet has none.
@@ -31,6 +32,10 @@ struct ImportSettings {
     bool allows_revert = false;
     std::vector<std::string> readers = {};  // further organisations for `private(owner)` values
 };
+
+/// Returns the fields that the rows have for an action.  The name of a declared collection means
+/// its `create`.  Throws RefusedError.
+client::ArgumentFields request_import_fields(const std::string& url, const std::string& name);
 
 /// All functions can throw RefusedError and ConnectionError.
 class Import {

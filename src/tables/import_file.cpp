@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <chrono>
 
 #include "contract/disclosure.hpp"
 #include "tables/sheet_choice.hpp"
@@ -43,13 +42,6 @@ std::optional<Enum> parse_import_choice(const char* option, const std::string& v
     return static_cast<Enum>(found - names.begin());
 }
 
-std::string write_today() {
-    const std::chrono::year_month_day today{
-        std::chrono::floor<std::chrono::days>(std::chrono::system_clock::now())};
-    return fmt::format("{:04}-{:02}-{:02}", int{today.year()}, unsigned{today.month()},
-                       unsigned{today.day()});
-}
-
 Remark describe_invalid_cell(const FieldReader& reader, bool is_blank, std::string message) {
     auto remark = reader.make_remark(is_blank ? "missing" : "invalid", {});
     remark.message = is_blank ? "A value is missing: " + message : std::move(message);
@@ -70,7 +62,8 @@ ImportFile::ImportFile(ChosenSheet chosen, const client::ArgumentFields& fields,
       header_index_{find_header(sheet_.rows, fields, choices_).index},
       columns_{fields, sheet_.rows, header_index_, choices_},
       layout_{sheet_, header_index_, columns_},
-      erasable_fields_{fields.action(), make_private_fields_optional(fields.schema().document())},
+      erasable_fields_{fields.action(), make_private_fields_optional(fields.schema().document()),
+                       fields.description()},
       questions_{std::move(chosen.questions)},
       notes_{layout_.notes()} {
     if (size() > sheets::kRowsMax)
@@ -91,9 +84,12 @@ ImportFile::ImportFile(ChosenSheet chosen, const client::ArgumentFields& fields,
 
 void ImportFile::survey_columns() {
     FieldReader::Settings settings{
-        0, "", parse_import_choice<DateOrder>("date-order", choices_.date_order, kDateOrderNames),
+        0,
+        "",
+        parse_import_choice<DateOrder>("date-order", choices_.date_order, kDateOrderNames),
         parse_import_choice<DecimalMark>("decimal-mark", choices_.decimal_mark, kDecimalMarkNames),
-        write_today()};
+        write_today(),
+        columns_.is_export()};
     for (std::size_t column = 0; column < header().size(); ++column) {
         const auto* field = columns_.fields().find(columns_.paths()[column]);
         if (field == nullptr || columns_.columns_of(field->path)[0] != column) continue;
@@ -188,7 +184,9 @@ std::optional<Remark> ImportFile::find_shape_fault(sheets::Row row) const {
     for (std::size_t column = 0; column < header().size(); ++column) {
         const auto cell = find_cell(row, column).shown;
         if (!has_line_break(cell) || !has_line_break(text::clean(cell))) continue;
-        if (!columns_.paths()[column].empty() || layout_.may_hide_rows(row, column))
+        const auto* field = columns_.fields().find(columns_.paths()[column]);
+        if ((field != nullptr && !field->has_format(contract::Format::Kind::text)) ||
+            layout_.may_hide_rows(row, column))
             return Remark{
                 "line_break",
                 "A cell has a line break, so it may contain private values of other rows. "

@@ -57,18 +57,6 @@ PreviewOptions read_preview_options(const Json& json) {
     return options;
 }
 
-Json describe_question(const Question& question) {
-    Json::Array choices;
-    for (const auto& choice : question.choices)
-        choices.push_back(
-            Json::object({{"examples", to_json_texts(choice.examples)}, {"value", choice.value}}));
-    auto json = Json::object({{"choices", std::move(choices)},
-                              {"option", question.option},
-                              {"remark", describe_remark(question.remark)}});
-    if (!question.is_open()) json.set("proposal", question.proposal);
-    return json;
-}
-
 Json::Array describe_file_columns(const ImportFile& file) {
     auto first = file.size() > 0 ? file.cells(0) : std::vector<std::string>{};
     first.resize(file.header().size());
@@ -124,6 +112,18 @@ Json describe_remark(const Remark& remark) {
     auto json = Json::object(
         {{"code", remark.code}, {"message", remark.message}, {"params", remark.params}});
     if (remark.column) json.set("column", static_cast<std::int64_t>(*remark.column));
+    return json;
+}
+
+Json describe_question(const Question& question) {
+    Json::Array choices;
+    for (const auto& choice : question.choices)
+        choices.push_back(
+            Json::object({{"examples", to_json_texts(choice.examples)}, {"value", choice.value}}));
+    auto json = Json::object({{"choices", std::move(choices)},
+                              {"option", question.option},
+                              {"remark", describe_remark(question.remark)}});
+    if (!question.is_open()) json.set("proposal", question.proposal);
     return json;
 }
 

@@ -13,6 +13,10 @@ using base::Json;
 namespace {
 
 bool is_part_of_key(const std::string& key, const Json& value) {
+    if (key.starts_with('['))
+        if (const auto parts = base::parse_json(key);
+            parts && std::ranges::count(*parts->array(), value) > 0)
+            return true;
     return ('/' + key + '/').contains('/' + write_cell(value) + '/');
 }
 

@@ -16,7 +16,7 @@ base::Json values_of_action(base::Json action);
 /// Returns a string itself, and JSON for any other value.
 std::string write_cell(const base::Json& value);
 
-/// Returns true if one of the values is the key, or a part of it between slashes.
+/// Returns true if one of the values is the key, or a part of it between slashes or in a JSON list.
 bool is_key_from_values(const std::string& key, const base::Json& values);
 
 /// Returns true if each value is the record's member of the same name.  Without such a member, it

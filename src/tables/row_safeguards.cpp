@@ -61,14 +61,16 @@ void refuse_reverting_row(DryRunner& runner, const ArgumentFields& fields, Impor
     if (changes.empty()) return;
     const auto slash = row.record.find('/');
     auto& reader = runner.reader(row.record.substr(0, slash));
+    const auto& description = runner.describe(row.record.substr(0, slash));
     bool is_current = true;
     bool is_certain = false;
     const auto key = row.record.substr(slash + 1);
     const auto begins_at = reader.read_history(key, [&](const Json& version) {
-        const Json* record = version.find("value");
-        if (std::exchange(is_current, false) || is_certain || !record) return;
-        if (!has_changed_values(*record, changes, may_be_same_value)) return;
-        is_certain = has_changed_values(*record, changes, std::equal_to<>{});
+        const Json* stored = version.find("value");
+        if (std::exchange(is_current, false) || is_certain || !stored) return;
+        const auto record = description.current_form(*stored);
+        if (!has_changed_values(record, changes, may_be_same_value)) return;
+        is_certain = has_changed_values(record, changes, std::equal_to<>{});
         const char* reason =
             is_certain ? "would undo a correction, because it has the old"
                        : "may undo a correction, but it cannot be compared with the old private";

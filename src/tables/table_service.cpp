@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <ranges>
 #include <utility>
 
 #include "api/json_response.hpp"
@@ -10,6 +11,7 @@
 #include "http/in_process.hpp"
 #include "sheets/sheet.hpp"
 #include "sheets/xlsx_writer.hpp"
+#include "tables/export_table.hpp"
 #include "tables/import.hpp"
 #include "tables/preview_json.hpp"
 
@@ -24,6 +26,7 @@ constexpr std::size_t kPreviewLineBytes = 256 << 10;  // a line of rows ends aft
 constexpr std::chrono::milliseconds kPreviewProgressPause{200};
 /// A parsed value needs 40 bytes or more, but only two in the body.
 constexpr std::ptrdiff_t kWorkbookValuesMax = 3'000'000;
+constexpr std::ptrdiff_t kWorkbookColumnsMax = 16'384;
 
 void stream_json(const node::TableCall& call, const char* name, Json value) {
     auto line = Json::object();
@@ -64,12 +67,12 @@ api::Response preview_import(node::TableCall& call) {
         return api::problem(400, "Bad Request",
                             "The body must be a line of JSON with at most 4 MiB, followed by the "
                             "file. /v1/openapi.json describes this line as ImportOptions.");
-    options->settings.action = *call.action;
     call.stream("{}\n");  // a large workbook could take longer than the server waits for a header
     try {
         const ImportFile file{std::string_view{call.body}.substr(end + 1),
-                              client::ArgumentFields::request(http::kInProcessUrl, *call.action),
+                              request_import_fields(http::kInProcessUrl, *call.action),
                               options->choices};
+        options->settings.action = file.columns().fields().action();
         std::string{}.swap(call.body);
         stream_json(call, "file", describe_layout(file));
         if (options->checks && !file.has_open_questions())
@@ -90,11 +93,17 @@ api::Response write_workbook(std::string body) {
         return api::problem(413, "Payload Too Large",
                             "The rows have more than 3,000,000 cells. Export fewer, or use CSV.");
     const auto json = base::parse_json(std::exchange(body, {}));
-    if (!json || !base::has_members(*json, {"name", "rows"}) || !json->find("name")->string() ||
-        !json->find("rows")->array())
+    if (!json || !base::has_members(*json, {"name", "rows"}, {"formats"}) ||
+        !json->find("name")->string() || !json->find("rows")->array())
         return api::problem(400, "Bad Request",
                             R"(The body must be {"name":SHEET,"rows":[[CELL,…],…]}.)");
-    auto bytes = sheets::write_xlsx(*json->find("name")->string(), *json->find("rows")->array());
+    std::vector<sheets::NumberColumn> numbers;
+    if (const Json* formats = json->find("formats"); formats && formats->array())
+        for (const Json& format : *formats->array() | std::views::take(kWorkbookColumnsMax))
+            numbers.push_back(make_number_column(
+                api::read_member_type(Json::object({{"format", format}, {"type", "string"}}))));
+    auto bytes =
+        sheets::write_xlsx(*json->find("name")->string(), *json->find("rows")->array(), numbers);
     if (!bytes) return api::problem(400, "Bad Request", std::move(bytes.error()));
     return {200,
             "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",

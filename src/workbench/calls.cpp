@@ -37,6 +37,14 @@ std::vector<RecordKey> Records::keys() const {
     return keys;
 }
 
+std::vector<RecordKey> Records::keys(const std::string& collection) const {
+    std::vector<RecordKey> keys;
+    for (auto at = records_.lower_bound({collection, ""});
+         at != records_.end() && at->first.collection == collection; ++at)
+        keys.push_back(at->first);
+    return keys;
+}
+
 Json Records::to_json() const {
     auto all = Json::object();
     for (const auto& [key, text] : records_) {
@@ -60,6 +68,22 @@ base::Result<Records> Records::from_json(const Json& json) {
 }
 
 base::WalletId test_wallet_id(std::string_view name) { return {base::sha256(name)}; }
+
+std::string describe_trap(const CallReport& report) {
+    const auto& text = report.refusal;
+    const bool has_port = report.result.status == Status::trapped && text.ends_with(')');
+    return has_port ? text.substr(0, text.rfind(" (")) : text;
+}
+
+std::string describe_refusal(const lang::CompiledAction& action, const CallReport& report) {
+    const int line = report.result.status == Status::refused ? 0 : action.line_of(report.result.pc);
+    if (line == 0) return report.refusal;
+    return describe_trap(report) + " (line " + std::to_string(line) + ')';
+}
+
+const lang::CompiledAction& find_action(const lang::Contract& contract, std::string_view name) {
+    return *std::ranges::find(contract.actions, name, &lang::CompiledAction::name);
+}
 
 contract::Function make_function(const lang::CompiledAction& action) {
     auto payload = lang::payload(action, {});

@@ -24,6 +24,7 @@ class Records final : public contract::RecordView {
     /// include it.
     void add_wallet(const base::WalletId& id) { wallets_.insert(base::text(id)); }
     [[nodiscard]] std::vector<contract::RecordKey> keys() const;
+    [[nodiscard]] std::vector<contract::RecordKey> keys(const std::string& collection) const;
     [[nodiscard]] std::size_t size() const { return records_.size(); }
     /// {"collection": {"key": value, …}, …}
     [[nodiscard]] base::Json to_json() const;
@@ -55,6 +56,14 @@ struct CallReport {
     contract::CallResult result;
     std::string refusal;  // why the call failed; empty if it was applied
 };
+
+/// Returns the refusal without the port, which means nothing to the author of a source.
+std::string describe_trap(const CallReport& report);
+/// Also adds the line if the program was stopped: `books["B1"] has no member title (line 12)`.
+std::string describe_refusal(const lang::CompiledAction& action, const CallReport& report);
+
+/// Requires: the contract has this action.
+const lang::CompiledAction& find_action(const lang::Contract& contract, std::string_view name);
 
 /// An action that no network would register.  The message names the rule.
 class RegistrationError : public std::runtime_error {

@@ -118,7 +118,8 @@ TEST(Contracts, need_exactly_the_gas_that_they_report) {
                 const auto gas = test_call.report.result.gas;
                 const auto call_with_limit = [&](std::int64_t limit) {
                     function.gas_max = limit;
-                    return call(function, test_call.action, test_call.caller, {}, test_call.before)
+                    return call(function, test_call.action, test_call.caller, test_call.block,
+                                test_call.before)
                         .result;
                 };
                 EXPECT_EQ(call_with_limit(gas).status, contract::Status::applied) << action.name;

@@ -16,12 +16,15 @@ struct CallCost {
     std::int64_t gas = 0;
     std::int64_t instructions = 0;
     std::set<std::int64_t> reached;  // addresses of the executed instructions
+    std::string refusal = {};
+    int refusal_line = 0;
 };
 
 /// Measures all calls of tests.  `tests` is the result of `run_tests`.
 std::vector<CallCost> measure(const lang::Contract& contract, const std::vector<TestResult>& tests);
 
-/// How much of the program of an action the tests executed.
+/// How much of the program of an action the tests executed.  Generated code does not count, because
+/// no test could reach all of it.
 struct ActionCoverage {
     std::string action;
     std::size_t instructions = 0;
@@ -32,8 +35,20 @@ struct ActionCoverage {
         std::size_t reached = 0;
     };
     std::vector<Line> missed;  // lines with instructions that were not executed, in order
+    bool is_generated = false;
+    std::size_t applied_calls = 0;
 };
 std::vector<ActionCoverage> compute_coverage(const lang::Contract& contract,
                                              const std::vector<CallCost>& calls);
+
+/// A `check`, `unique`, `ref` or `if` in a declared collection.
+struct DeclaredRule {
+    int line = 0;
+    std::string word;
+    std::string refusal;  // a part of its message
+};
+/// Returns the rules that have refused no call, by line.
+std::vector<DeclaredRule> find_untested_rules(const lang::Contract& contract,
+                                              const std::vector<CallCost>& calls);
 
 }  // namespace workbench

@@ -2,238 +2,280 @@
 #include "workbench/evaluate.hpp"
 
 #include <algorithm>
+#include <ranges>
 
-#include "lang/builtins.hpp"
+#include "contract/formats.hpp"
+#include "lang/registers/literals.hpp"
 
 namespace workbench {
 
 using base::Json;
 using contract::RecordKey;
-using lang::BuiltinId;
-using lang::Diagnostic;
 using lang::Expr;
 using lang::quoted;
 
 namespace {
 
-using Value = std::expected<Json, Diagnostic>;
+// A test could otherwise double a value, or its time, with each line.
+constexpr std::size_t kTestValueBytesMax = std::size_t{4} * 1024 * 1024;
+constexpr int kTestValueDepthMax = 128;
+constexpr std::size_t kTestStepsMax = 2'000'000;
+constexpr std::size_t kBytesPerStep = 32;
 
-constexpr std::size_t kTextBytesMax = 64 * 1024;
-/// Limit for the constants and records that one expression copies.  A test could otherwise double a
-/// record with each line.
-constexpr std::size_t kCopiedBytesMax = 4 * 1024 * 1024;
-
-std::unexpected<Diagnostic> error(const Expr& expr, std::string message, std::string hint = {}) {
-    return std::unexpected{Diagnostic{expr.position, std::move(message), std::move(hint)}};
+[[noreturn]] void fail_at(const Expr& expr, std::string message, std::string hint = {}) {
+    throw TestFailure{{expr.position, std::move(message), std::move(hint)}};
 }
 
-class Evaluator {
-  public:
-    Evaluator(const lang::File& file, const Records& records, const PrivateValues& values)
-        : file_{file}, records_{records}, values_{values} {}
+Value value_or_fail(const Expr& expr, Computed computed) {
+    if (!computed) fail_at(expr, std::move(computed.error()));
+    return std::move(*computed);
+}
 
-    Value value(const Expr& expr) const {
-        switch (expr.kind) {
-            case Expr::Kind::integer: return number(expr, expr.number);
-            case Expr::Kind::text: return Json{expr.text};
-            case Expr::Kind::boolean: return Json{expr.number != 0};
-            case Expr::Kind::name: return constant(expr);
-            case Expr::Kind::member: return member(expr);
-            case Expr::Kind::index: return index(expr);
-            case Expr::Kind::call: return call(expr);
-            case Expr::Kind::object:
-            case Expr::Kind::with: return object(expr);
-            case Expr::Kind::list: return list(expr);
-            case Expr::Kind::unary: return unary(expr);
-            case Expr::Kind::binary: break;
-        }
-        return binary(expr);
-    }
-
-    std::expected<RecordKey, Diagnostic> key(const Expr& expr) const {
-        const bool named =
-            expr.kind == Expr::Kind::index && expr.parts[0].kind == Expr::Kind::name &&
-            std::ranges::find(file_.collections, expr.parts[0].text, &lang::Collection::name) !=
-                file_.collections.end();
-        if (!named)
-            return error(expr, "a test can only use records of a collection here",
-                         "write COLLECTION[KEY]");
-        const auto text = value(expr.parts[1]);
-        if (!text) return std::unexpected{text.error()};
-        if (text->string() == nullptr)
-            return error(expr.parts[1], "the key of a record must be a string");
-        return RecordKey{expr.parts[0].text, *text->string()};
-    }
-
-  private:
-    /// Returns the number, or an error if it has more than 53 bits.  All operands pass this check,
-    /// so their sum does not overflow.
-    static Value number(const Expr& expr, std::int64_t number) {
-        if (number > base::kJsonIntegerMax || number < -base::kJsonIntegerMax)
-            return error(expr, "this number is too large: records have numbers of at most 53 bits");
-        return Json{number};
-    }
-    Value constant(const Expr& expr) const {
-        const auto at = std::ranges::find(file_.constants, expr.text, &lang::Constant::name);
-        if (at == file_.constants.end() && expr.text == "none") return Json{Json::Array{}};
-        if (at == file_.constants.end() && expr.text == "null") return Json{};
-        if (at == file_.constants.end())
-            return error(expr, "unknown name " + quoted(expr.text),
-                         "tests can use constants, records and wallet(\"name\")");
-        if (!count_copy(at->value.text.size())) return error(expr, "this value is too large");
-        return value(at->value);
-    }
-    Value member(const Expr& expr) const {
-        const auto base = value(expr.parts[0]);
-        if (!base) return base;
-        const Json* found = base->members() == nullptr ? nullptr : base->find(expr.text);
-        if (found == nullptr) return error(expr, "this value has no member " + quoted(expr.text));
-        return *found;
-    }
-    Value index(const Expr& expr) const {
-        if (expr.parts[0].kind != Expr::Kind::name) {
-            const auto items = value(expr.parts[0]);
-            const auto number = value(expr.parts[1]);
-            if (!items) return items;
-            if (!number) return number;
-            if (items->array() == nullptr || number->integer() == nullptr ||
-                *number->integer() < 0 ||
-                *number->integer() >= static_cast<std::int64_t>(items->array()->size()))
-                return error(expr, "this value has no item with this index");
-            return items->array()->at(static_cast<std::size_t>(*number->integer()));
-        }
-        const auto record = key(expr);
-        if (!record) return std::unexpected{record.error()};
-        const auto text = records_.get(*record);
-        if (!text)
-            return error(expr, "record " +
-                                   quoted(record->collection + "[\"" + record->key + "\"]") +
-                                   " does not exist");
-        auto plain = values_.reveal(*base::parse_json(*text));
-        if (!count_copy(base::write_json(plain).size()))
-            return error(expr, "this value is too large");
-        return plain;
-    }
-    /// Returns false if the limit is exceeded.
-    bool count_copy(std::size_t bytes) const {
-        copied_ += bytes;
-        return copied_ <= kCopiedBytesMax;
-    }
-    Value call(const Expr& expr) const {
-        if (expr.text == "wallet" && expr.parts.size() == 1 &&
-            expr.parts[0].kind == Expr::Kind::text)
-            return Json{base::text(test_wallet_id(expr.parts[0].text))};
-        if (const auto* builtin = lang::find_builtin(expr.text)) {
-            switch (builtin->id) {
-                case BuiltinId::exists:
-                    if (expr.parts.size() == 1) return exists(expr.parts[0]);
-                    break;
-                case BuiltinId::len:  // tests cannot use these
-                case BuiltinId::push:
-                case BuiltinId::text:
-                case BuiltinId::json:
-                case BuiltinId::slice:
-                case BuiltinId::sha256:
-                case BuiltinId::has_role:
-                case BuiltinId::is_wallet:
-                case BuiltinId::to_int:
-                case BuiltinId::to_bool:
-                case BuiltinId::to_string: break;
-            }
-        }
-        return error(expr, "a test cannot call " + quoted(expr.text) + " here",
-                     "tests can use wallet(\"name\") and exists(record)");
-    }
-    Value exists(const Expr& what) const {
-        if (what.kind != Expr::Kind::member) {
-            const auto record = key(what);
-            if (!record) return std::unexpected{record.error()};
-            return Json{records_.get(*record).has_value()};
-        }
-        const auto base = value(what.parts[0]);
-        if (!base) return base;
-        return Json{base->members() != nullptr && base->find(what.text) != nullptr};
-    }
-    Value object(const Expr& expr) const {
-        const std::size_t first = expr.kind == Expr::Kind::with ? 1 : 0;
-        Json object = Json::object();
-        if (first == 1) {
-            const auto base = value(expr.parts[0]);
-            if (!base) return base;
-            if (base->members() == nullptr)
-                return error(expr, "`with` changes members, and this value has none");
-            object = *base;
-        }
-        for (std::size_t i = 0; i < expr.names.size(); ++i) {
-            auto part = value(expr.parts[i + first]);
-            if (!part) return part;
-            object.set(expr.names[i], std::move(*part));
-        }
-        return object;
-    }
-    Value list(const Expr& expr) const {
-        Json::Array items;
-        for (const Expr& part : expr.parts) {
-            auto item = value(part);
-            if (!item) return item;
-            items.push_back(std::move(*item));
-        }
-        return Json{std::move(items)};
-    }
-    Value unary(const Expr& expr) const {
-        const auto operand = value(expr.parts[0]);
-        if (!operand) return operand;
-        if (expr.text == "!") return Json{*operand != Json{true}};
-        if (operand->integer() == nullptr)
-            return error(expr, "the operand of `-` must be a number");
-        return Json{-*operand->integer()};
-    }
-    Value binary(const Expr& expr) const {
-        const auto left = value(expr.parts[0]);
-        if (!left) return left;
-        const bool holds = *left == Json{true};
-        if (expr.text == "&&" && !holds) return Json{false};
-        if (expr.text == "||" && holds) return Json{true};
-        const auto right = value(expr.parts[1]);
-        if (!right) return right;
-        if (expr.text == "&&" || expr.text == "||") return Json{*right == Json{true}};
-        if (expr.text == "==") return Json{*left == *right};
-        if (expr.text == "!=") return Json{*left != *right};
-        if (expr.text == "+" && left->string() != nullptr && right->string() != nullptr) {
-            if (left->string()->size() + right->string()->size() > kTextBytesMax)
-                return error(expr, "this string is too long");
-            return Json{*left->string() + *right->string()};
-        }
-        if (left->integer() == nullptr || right->integer() == nullptr)
-            return error(expr, "both sides of `" + expr.text + "` must be numbers");
-        const auto a = *left->integer();
-        const auto b = *right->integer();
-        if (expr.text == "<") return Json{a < b};
-        if (expr.text == "<=") return Json{a <= b};
-        if (expr.text == ">") return Json{a > b};
-        if (expr.text == ">=") return Json{a >= b};
-        if (expr.text == "+") return number(expr, a + b);
-        if (expr.text == "-") return number(expr, a - b);
-        return error(expr, "a test cannot use `" + expr.text + "` here");
-    }
-
-    const lang::File& file_;
-    const Records& records_;
-    const PrivateValues& values_;
-    mutable std::size_t copied_ = 0;
-};
+std::string name_record(const std::string& collection, const std::string& key) {
+    return collection + '[' + base::quote_json(key) + ']';
+}
 
 }  // namespace
 
-std::expected<Json, Diagnostic> evaluate(const Expr& expr, const lang::File& file,
-                                         const Records& records, const PrivateValues& values) {
-    return Evaluator{file, records, values}.value(expr);
+Value Evaluator::evaluate(const Expr& expr) {
+    auto value = compute(expr);
+    if (value.size > kTestValueBytesMax || value.depth > kTestValueDepthMax)
+        fail_at(expr, "this value is too large");
+    const bool is_shared =
+        value.parts && (expr.kind == Expr::Kind::name || expr.kind == Expr::Kind::member);
+    charge(expr, 1 + (is_shared ? 0 : value.size / kBytesPerStep));
+    return value;
 }
 
-std::expected<RecordKey, Diagnostic> record_key(const Expr& expr, const lang::File& file,
-                                                const Records& records,
-                                                const PrivateValues& values) {
-    return Evaluator{file, records, values}.key(expr);
+void Evaluator::charge(const Expr& expr, std::size_t steps) {
+    steps_ += steps;
+    if (steps_ > kTestStepsMax)
+        fail_at(expr, "this takes too long", "a test or an invariant has at most 2,000,000 steps");
+}
+
+Value Evaluator::compute(const Expr& expr) {
+    switch (expr.kind) {
+        case Expr::Kind::integer: return value_or_fail(expr, make_number(expr.number, 0));
+        case Expr::Kind::text: return Value::of_json(expr.text);
+        case Expr::Kind::boolean: return Value::of_json(expr.number != 0);
+        case Expr::Kind::date: return Value::of_date(expr.number);
+        case Expr::Kind::decimal:
+            return value_or_fail(expr, make_number(expr.number, lang::count_decimals(expr)));
+        case Expr::Kind::name: return read_name(expr);
+        case Expr::Kind::member: {
+            const auto base = evaluate(expr.parts[0]);
+            if (const Value* member = base.find(expr.text)) return *member;
+            fail_at(expr, describe(expr.parts[0]) + " has no member " + expr.text);
+        }
+        case Expr::Kind::index: return read_item(expr);
+        case Expr::Kind::call: return expr.names.empty() ? call(expr) : aggregate(expr);
+        case Expr::Kind::object:
+        case Expr::Kind::with: return make_record(expr);
+        case Expr::Kind::list: return make_list(expr);
+        case Expr::Kind::unary: return apply_unary(expr);
+        case Expr::Kind::binary: return apply_binary(expr);
+        case Expr::Kind::port: break;
+    }
+    fail_at(expr, "a test cannot use this value");
+}
+
+const Evaluator::Variable* Evaluator::find_variable(const Expr& expr) const {
+    if (expr.kind != Expr::Kind::name) return nullptr;
+    for (const auto& variable : variables_ | std::views::reverse)
+        if (variable.name == expr.text) return &variable;
+    return nullptr;
+}
+
+bool Evaluator::is_collection(const Expr& expr) const {
+    return expr.kind == Expr::Kind::name && find_variable(expr) == nullptr &&
+           session_.find_collection(expr.text) != nullptr;
+}
+
+void Evaluator::declare(const std::string& name, const Expr& expr) {
+    auto value = evaluate(expr);
+    const bool is_part = expr.kind == Expr::Kind::index || expr.kind == Expr::Kind::member;
+    variables_.push_back({name, std::move(value), is_part ? describe(expr) : name});
+}
+
+std::string Evaluator::describe(const Expr& expr) {
+    if (const auto* variable = find_variable(expr)) return variable->origin;
+    if (expr.kind == Expr::Kind::member) return describe(expr.parts[0]) + '.' + expr.text;
+    if (expr.kind != Expr::Kind::index) return "this value";
+    if (is_collection(expr.parts[0])) return name_record(expr.parts[0].text, find_key(expr).key);
+    return describe(expr.parts[0]) + '[' + evaluate(expr.parts[1]).to_source() + ']';
+}
+
+std::string Evaluator::describe_loops() const {
+    std::string text;
+    for (const auto& variable : variables_)
+        if (variable.is_of_loop) text += (text.empty() ? " for " : " and ") + variable.origin;
+    return text;
+}
+
+Value Evaluator::read_name(const Expr& expr) {
+    if (const auto* variable = find_variable(expr)) return variable->value;
+    const auto& constants = session_.contract().file.constants;
+    const auto constant = std::ranges::find(constants, expr.text, &lang::Constant::name);
+    if (constant != constants.end()) return evaluate(constant->value);
+    if (expr.text == "none") return Value::of_json(Json::Array{});
+    if (expr.text == "null") return {};
+    if (expr.text == "time") return Value::of_number(session_.block.time.seconds);
+    if (expr.text == "today") return Value::of_date(session_.today());
+    if (is_collection(expr))
+        fail_at(expr, quoted(expr.text) + " is a collection and has no value itself",
+                "name one of its records, or use `len`, `count`, `sum` or `for`");
+    fail_at(expr, "unknown name " + quoted(expr.text),
+            "tests can use variables, constants, records, `today` and wallet(\"name\")");
+}
+
+RecordKey Evaluator::find_key(const Expr& expr) {
+    if (expr.kind != Expr::Kind::index || !is_collection(expr.parts[0]))
+        fail_at(expr, "a test can only use records of a collection here", "write COLLECTION[KEY]");
+    const auto key = evaluate(expr.parts[1]);
+    const bool is_declared = session_.find_collection(expr.parts[0].text)->declared.has_value();
+    if (is_declared && (key.is_integer() || key.kind == Value::Kind::date))
+        return {expr.parts[0].text, key.to_source()};
+    if (key.plain.string() == nullptr)
+        fail_at(expr.parts[1], "the key of a record must be a string");
+    return {expr.parts[0].text, *key.plain.string()};
+}
+
+Value Evaluator::read_item(const Expr& expr) {
+    if (is_collection(expr.parts[0])) {
+        if (auto record = session_.read(find_key(expr))) return std::move(*record);
+        fail_at(expr, describe(expr) + " does not exist");
+    }
+    const auto list = evaluate(expr.parts[0]);
+    const auto index = evaluate(expr.parts[1]);
+    if (list.kind != Value::Kind::list || !index.is_integer() || index.word < 0 ||
+        index.word >= std::ssize(*list.parts))
+        fail_at(expr, describe(expr.parts[0]) + " has no item " + index.to_source());
+    return list.parts->at(static_cast<std::size_t>(index.word)).second;
+}
+
+Value Evaluator::read_collection(const Expr& expr) {
+    if (const auto known = collections_.find(expr.text); known != collections_.end())
+        return known->second;
+    Value::Parts records;
+    for (const auto& key : session_.records.keys(expr.text))
+        records.emplace_back(key.key, session_.read(key).value());
+    const auto all = Value::of_parts(Value::Kind::record, std::move(records));
+    charge(expr, all.size / kBytesPerStep);
+    return collections_[expr.text] = all;
+}
+
+void Evaluator::for_each(const Expr& range, const std::function<void()>& visit) {
+    const Expr& source = range.parts[0];
+    const bool has_records = is_collection(source);
+    const auto all = has_records ? read_collection(source) : evaluate(source);
+    if (!has_records && all.kind != Value::Kind::list)
+        fail_at(source, "this must be a collection or a list");
+    const auto origin = has_records ? source.text : describe(source);
+    const auto outer = variables_.size();
+    std::int64_t index = 0;
+    for (const auto& [key, item] : *all.parts) {
+        const auto place = has_records ? Value::of_json(key) : Value::of_number(index++);
+        if (range.names.size() == 2) variables_.push_back({range.names[0], place, range.names[0]});
+        variables_.push_back(
+            {range.names.back(), item,
+             (source.kind == Expr::Kind::list ? "list" : origin) + '[' + place.to_source() + ']',
+             true});
+        if (holds(range.parts[1])) visit();
+        variables_.resize(outer);
+    }
+}
+
+Value Evaluator::aggregate(const Expr& expr) {
+    auto sum = Value::of_number(0);
+    for_each(expr, [&] {
+        const auto term = expr.text == "sum" ? evaluate(expr.parts[2]) : Value::of_number(1);
+        if (term.kind != Value::Kind::number) fail_at(expr.parts[2], "`sum` adds only numbers");
+        sum = value_or_fail(expr, apply_operator("+", sum, term));
+    });
+    return sum;
+}
+
+Value Evaluator::call(const Expr& expr) {
+    const auto is = [&](const char* name, std::size_t count) {
+        return expr.text == name && expr.parts.size() == count;
+    };
+    if (is("wallet", 1) && expr.parts[0].kind == Expr::Kind::text)
+        return Value::of_json(base::text(test_wallet_id(expr.parts[0].text)));
+    if (is("exists", 1)) return Value::of_json(exists(expr.parts[0]));
+    if (is("len", 1)) return count_parts(expr.parts[0]);
+    if (is("text", 1)) {
+        const auto value = evaluate(expr.parts[0]);
+        if (value.kind != Value::Kind::number && value.kind != Value::Kind::date)
+            fail_at(expr.parts[0], "`text` takes a number or a date");
+        return Value::of_json(value.to_source());
+    }
+    if (is("round", 2)) {
+        const auto number = evaluate(expr.parts[0]);
+        return value_or_fail(expr, round_number(number, evaluate(expr.parts[1])));
+    }
+    if (expr.text == "key" && expr.parts.size() > 1)
+        return Value::of_json(contract::key_of_parts(make_list(expr).to_json()));
+    fail_at(expr, "a test cannot call " + quoted(expr.text) + " here",
+            "tests can use wallet(\"name\"), exists(record), len(x), text(n), round(n, 2), "
+            "key(a, b), count(r in c where …) and sum(r.n for r in c)");
+}
+
+Value Evaluator::count_parts(const Expr& expr) {
+    const auto value = is_collection(expr) ? read_collection(expr) : evaluate(expr);
+    if (value.parts) return Value::of_number(std::ssize(*value.parts));
+    if (value.plain.string() == nullptr) fail_at(expr, describe(expr) + " has no length");
+    return Value::of_number(static_cast<std::int64_t>(base::code_points(*value.plain.string())));
+}
+
+bool Evaluator::exists(const Expr& expr) {
+    if (expr.kind == Expr::Kind::member) return evaluate(expr.parts[0]).find(expr.text) != nullptr;
+    return session_.records.get(find_key(expr)).has_value();
+}
+
+Value Evaluator::make_list(const Expr& expr) {
+    Value::Parts items;
+    for (const Expr& part : expr.parts) items.emplace_back("", evaluate(part));
+    return Value::of_parts(Value::Kind::list, std::move(items));
+}
+
+Value Evaluator::make_record(const Expr& expr) {
+    const std::size_t first = expr.kind == Expr::Kind::with ? 1 : 0;
+    Value::Parts members;
+    if (first == 1) {
+        const auto base = evaluate(expr.parts[0]);
+        if (base.kind != Value::Kind::record)
+            fail_at(expr, "`with` changes members, and this value has none");
+        members = *base.parts;
+    }
+    for (std::size_t i = 0; i < expr.names.size(); ++i) {
+        std::erase_if(members, [&](const auto& member) { return member.first == expr.names[i]; });
+        members.emplace_back(expr.names[i], evaluate(expr.parts[i + first]));
+    }
+    return Value::of_parts(Value::Kind::record, std::move(members));
+}
+
+bool Evaluator::holds(const Expr& condition) {
+    const auto value = evaluate(condition);
+    if (value.plain.boolean() == nullptr) fail_at(condition, "this must be `true` or `false`");
+    return value.is_true();
+}
+
+Value Evaluator::apply_unary(const Expr& expr) {
+    const auto operand = evaluate(expr.parts[0]);
+    if (expr.text == "!") return Value::of_json(!operand.is_true());
+    if (operand.kind != Value::Kind::number) fail_at(expr, "the operand of `-` must be a number");
+    return Value::of_number(-operand.word, operand.decimals);
+}
+
+Value Evaluator::apply_binary(const Expr& expr) {
+    const auto left = evaluate(expr.parts[0]);
+    if (expr.text == "&&")
+        return Value::of_json(left.is_true() && evaluate(expr.parts[1]).is_true());
+    if (expr.text == "||")
+        return Value::of_json(left.is_true() || evaluate(expr.parts[1]).is_true());
+    const auto right = evaluate(expr.parts[1]);
+    charge(expr, std::min(left.size, right.size) / kBytesPerStep);
+    return value_or_fail(expr, apply_operator(expr.text, left, right));
 }
 
 }  // namespace workbench

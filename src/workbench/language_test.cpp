@@ -336,7 +336,7 @@ test "no members" { expect 5 with { a: 1 } == 5; }
                    "other failure: 5 this call failed with another message | the message is: no\n"
                    "limit: 6 this call failed: /n: maximum is 9 | \n"
                    "event: 7 the last call did not emit this event | it emitted said: 1\n"
-                   "record: 8 record `c[\"k\"]` does not exist | \n"
+                   "record: 8 c[\"k\"] does not exist | \n"
                    "passes: ok\n"
                    "no message: 11 this call failed: refused without a message | \n"
                    "expects no message: 12 this call did not fail | \n"

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "contract/disclosure.hpp"
+#include "workbench/test_values.hpp"
 
 namespace workbench {
 
@@ -27,7 +28,7 @@ base::RuleResult<Json> PrivateValues::seal_arguments(const lang::CompiledAction&
 Json PrivateValues::seal_record(const lang::File& file, const std::string& collection,
                                 const Json& record) {
     const auto found = std::ranges::find(file.collections, collection, &lang::Collection::name);
-    return found == file.collections.end() ? record : seal(found->type, record);
+    return found == file.collections.end() ? record : seal(make_stored_type(*found, file), record);
 }
 
 Json PrivateValues::seal(const lang::Type& type, const Json& value) {

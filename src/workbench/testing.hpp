@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "workbench/calls.hpp"
+#include "workbench/session.hpp"
 
 namespace workbench {
 
@@ -12,18 +12,17 @@ namespace workbench {
 struct TestResult {
     std::string name;
     std::optional<lang::Diagnostic> failure;  // nothing if the test passed
-    struct TestCall {
-        const lang::Step* step;
-        base::Json action;
-        Caller caller;
-        Records before;
-        CallReport report;
-    };
-    std::vector<TestCall> calls;  // in order, up to the failure
+    std::vector<MadeCall> calls;              // in order, up to the failure
 };
 
-/// Runs the tests of a contract.  Each one starts without records.  The result contains pointers
-/// into the contract.
+/// Runs the tests of a contract.  Each one starts without records.
 std::vector<TestResult> run_tests(const lang::Contract& contract);
+
+struct BrokenInvariant {
+    std::string name;
+    std::string reason;  // with the record and the line
+};
+/// Returns the first invariant of the contract that does not hold for the records of the session.
+std::optional<BrokenInvariant> find_broken_invariant(const Session& session);
 
 }  // namespace workbench

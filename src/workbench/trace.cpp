@@ -3,6 +3,7 @@
 
 #include <fmt/core.h>
 
+#include "contract/formats.hpp"
 #include "contract/port_handler.hpp"
 
 namespace workbench {
@@ -40,7 +41,7 @@ class Stepper {
         ports_ = &ports;
         before_ = values();
         const auto end = steps(entry, gas);
-        leave_line();
+        leave_line(end.halt != oisc::Halt::done);
         return end;
     }
 
@@ -126,7 +127,11 @@ class Stepper {
         return values;
     }
 
-    [[nodiscard]] std::string describe(lang::Type::Kind kind, Word word) const {
+    [[nodiscard]] std::string describe(const lang::VariableAddress& variable, Word word) const {
+        const auto kind = variable.kind;
+        if (kind == lang::Type::Kind::date) return contract::write_date(word).value_or("no date");
+        if (kind == lang::Type::Kind::decimal)
+            return contract::write_decimal(word, variable.decimals).value_or("more than 18 digits");
         if (kind == lang::Type::Kind::integer) return std::to_string(word);
         if (kind == lang::Type::Kind::boolean) return word > 0 ? "true" : "false";
         const auto* json = ports_->value(word);
@@ -143,22 +148,31 @@ class Stepper {
         ++line_instructions_;
     }
     /// Adds the line that ends here, with the variables that it changed.
-    void leave_line() {
+    void leave_line(bool has_stopped = false) {
         if (line_ == 0 || detail_ == Detail::nothing) return;
         const auto after = values();
-        std::string text = trimmed(lang::line_of(source_, line_));
+        const auto text = trimmed(lang::line_of(source_, line_));
         // The instruction that returns from a function belongs to the line with its name, which the
         // trace shows where the function begins.
         const bool is_return = line_instructions_ == 1 &&
                                (text.starts_with("action ") || text.starts_with("function "));
-        if (is_return && !trace_.lines.empty()) return;
+        if (is_return && !trace_.lines.empty() && !has_stopped) return;
+        std::string changes;
         for (std::size_t i = 0; i < after.size(); ++i) {
             const auto& variable = action_.variables[i];
-            if (after[i] != before_[i])
-                text += "\n         " + variable.name + " = " + describe(variable.kind, after[i]);
+            if (after[i] != before_[i] && !variable.function.starts_with("__"))
+                changes += "\n         " + variable.name + " = " + describe(variable, after[i]);
         }
         before_ = after;
-        add_line(fmt::format("{:>5}  {}", line_, text));
+        // Generated functions have the lines of the rules that they check, and otherwise that of
+        // their collection.  The trace shows only the rules, and none twice in a row.
+        if (text.starts_with("collection ") && changes.empty() && !has_stopped) return;
+        if (line_ == shown_line_ && detail_ == Detail::statements &&
+            trace_.lines.size() < kTraceLinesMax)
+            trace_.lines.back() += changes;
+        else
+            add_line(fmt::format("{:>5}  {}{}", line_, text, changes));
+        shown_line_ = line_;
     }
 
     const lang::CompiledAction& action_;
@@ -169,6 +183,7 @@ class Stepper {
     PortHandler* ports_ = nullptr;
     std::vector<Word> before_;
     int line_ = 0;
+    int shown_line_ = 0;
     int line_instructions_ = 0;  // that were executed since the program entered the line
 };
 

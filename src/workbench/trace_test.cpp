@@ -41,8 +41,8 @@ class Comparison {
     }
     [[nodiscard]] const lang::Contract& contract() const { return contract_; }
 
-    void compare(const base::Json& json, const Caller& caller, const Records& before,
-                 const CallReport& plain, std::optional<std::int64_t> gas = {}) {
+    void compare(const MadeCall& made, std::optional<std::int64_t> gas = {}) {
+        const auto& [json, caller, block, before, plain] = made;
         const auto& name = *json.find("action")->string();
         const auto& action =
             *std::ranges::find(contract_.actions, name, &lang::CompiledAction::name);
@@ -50,19 +50,20 @@ class Comparison {
         function.gas_max = gas.value_or(function.gas_max);
         ++results[plain.result.status];
         for (const auto detail : {Detail::nothing, Detail::statements, Detail::instructions}) {
-            const auto traced = trace(action, source_, function, json, caller, {}, before, detail);
+            const auto traced =
+                trace(action, source_, function, json, caller, block, before, detail);
             expect_equal(traced.report, plain, base::write_json(json));
             EXPECT_EQ(detail == Detail::nothing || traced.reached.empty(), traced.lines.empty());
         }
     }
     /// Compares with lower and lower gas limits, so that the call ends at many different
     /// instructions.
-    void compare_with_less_gas(const base::Json& json, const Caller& caller, const Records& before,
-                               const CallReport& enough, std::int64_t stride) {
-        auto function = functions_.at(*json.find("action")->string());
-        for (auto gas = enough.result.gas; gas > 0; gas -= stride) {
+    void compare_with_less_gas(MadeCall made, std::int64_t stride) {
+        auto function = functions_.at(*made.action.find("action")->string());
+        for (auto gas = made.report.result.gas; gas > 0; gas -= stride) {
             function.gas_max = gas;
-            compare(json, caller, before, call(function, json, caller, {}, before), gas);
+            made.report = call(function, made.action, made.caller, made.block, made.before);
+            compare(made, gas);
         }
     }
 
@@ -108,10 +109,8 @@ TEST(Trace, has_the_same_results_in_the_tests_of_the_included_contracts) {
         int calls = 0;
         for (const auto& test : run_tests(comparison.contract())) {
             for (const auto& call : test.calls) {
-                comparison.compare(call.action, call.caller, call.before, call.report);
-                if (++calls % 4 == 1)
-                    comparison.compare_with_less_gas(call.action, call.caller, call.before,
-                                                     call.report, 37);
+                comparison.compare(call);
+                if (++calls % 4 == 1) comparison.compare_with_less_gas(call, 37);
             }
         }
         using enum contract::Status;
@@ -126,7 +125,7 @@ TEST(Trace, has_the_same_results_for_random_calls_of_the_included_contracts) {
     for (const char* name : {"campus", "nfts", "proposals"}) {
         Comparison comparison{source_tree::read(std::string{"contracts/"} + name + ".jot")};
         run_random_calls(comparison.contract(), 400, 11, [&](const RandomCall& call) {
-            comparison.compare(call.action, call.caller, call.before, call.report);
+            comparison.compare(call);
             return true;
         });
         EXPECT_GT(comparison.results[contract::Status::applied], 20) << name;
@@ -137,7 +136,7 @@ TEST(Trace, has_the_same_results_for_random_calls_of_the_included_contracts) {
 TEST(Trace, has_the_same_results_for_calls_that_fail) {
     Comparison comparison{kFailures};
     run_random_calls(comparison.contract(), 1'500, 5, [&](const RandomCall& call) {
-        comparison.compare(call.action, call.caller, call.before, call.report);
+        comparison.compare(call);
         return true;
     });
     using enum contract::Status;

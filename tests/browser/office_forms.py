@@ -140,7 +140,7 @@ def check_erasures_are_found_by_their_effect():
     page.see("Vacate P1", "dialog")
     assert "Erase gardener" not in page.text("dialog")
     page.click("Delete the data")
-    page.see("Records that refer to this person: 1")
+    page.see("Records found: 1")
     page.go("#records/plots/P1")
     page.see("Ivo Petrov deleted this record")
 
@@ -166,7 +166,7 @@ def add_students():
 def check_data_of_one_person():
     certificate = add_students()
     page.go("#data/students/17")
-    page.see("Records that refer to this person: 6")
+    page.see("Records found: 6")
     page.check_accessibility()
     page.see("Department Law Only name")
     page.run("window.print = () => window.hasPrinted = true")

@@ -59,7 +59,7 @@ def check_contrast():
 def check_widths():
     for width in 360, 768, 1280:
         tab.size(width, 800)
-        wide = tab.each("main *", "e.checkVisibility() && !e.closest('.chain, svg') && "
+        wide = tab.each("main *", "e.checkVisibility() && !e.closest('.chain, .scroller table, svg') && "
                         "e.getBoundingClientRect().right > innerWidth + 1 && e.outerHTML.slice(0, 80)")
         assert not any(wide), (width, set(wide))
         assert tab.run("document.documentElement.scrollWidth") <= width, width

@@ -95,9 +95,11 @@ visit(tab.issue_certificate("__proto__"), IMAGE, LINK)
 visit("#certificates", LINK)
 visit("#members", IMAGE, SCRIPT, SHORT[0])
 visit("#organisations")  # office_organisations.py has names that look like HTML
+visit("#views/students/<img>", "This page does not exist")  # office_register.py has a view that looks like HTML
 visit(f"#approvals/{change_id}", IMAGE, LINK)
 for name in "home", "approvals", "changes", "settings", "functions", "functions/transfer_nft", "network", "guide":
     visit(f"#{name}")
+visit("#design")  # office_designer.py has cells that look like HTML
 visit("#import/register_student")
 sheet = FOLDER / f"{IMAGE}.csv"
 sheet.write_text(f"id,name,department,{IMAGE}\n{SHORT[0]},{IMAGE},{LINK},{IMAGE}\n")

@@ -4,7 +4,6 @@
 // same image.  Then the contract's own tests and random calls run: the machine and the interpreter
 // of `contract trace` must give the same results.
 #include <algorithm>
-#include <map>
 #include <string>
 
 #include "contract/contract.hpp"
@@ -61,26 +60,23 @@ void check_same_result(const workbench::CallReport& plain, const workbench::Call
 }
 
 void run_tests_and_random_calls(const lang::Contract& contract, std::string_view source) {
-    std::map<std::string, contract::Function> functions;
-    for (const auto& action : contract.actions)
-        functions.emplace(action.name, workbench::make_function(action));
-    const auto step = [&](const base::Json& json, const workbench::Caller& caller,
-                          const workbench::Records& before, const workbench::CallReport& called) {
+    const auto functions = workbench::make_functions(contract);
+    const auto step = [&](const workbench::MadeCall& made) {
+        const auto& [json, caller, block, before, called] = made;
         const auto action = std::ranges::find(contract.actions, *json.find("action")->string(),
                                               &lang::CompiledAction::name);
         CHECK(action != contract.actions.end());
         const auto traced = workbench::trace(*action, source, functions.at(action->name), json,
-                                             caller, {}, before, workbench::Detail::statements);
+                                             caller, block, before, workbench::Detail::statements);
         check_same_result(called, traced.report);
     };
     for (const auto& tested : workbench::run_tests(contract))
-        for (const auto& made : tested.calls)
-            step(made.action, made.caller, made.before, made.report);
-    workbench::run_random_calls(
-        contract, kRandomCalls, 1, [&](const workbench::RandomCall& random_call) {
-            step(random_call.action, random_call.caller, random_call.before, random_call.report);
-            return true;
-        });
+        for (const auto& made : tested.calls) step(made);
+    workbench::run_random_calls(contract, kRandomCalls, 1,
+                                [&](const workbench::RandomCall& random_call) {
+                                    step(random_call);
+                                    return true;
+                                });
 }
 
 }  // namespace

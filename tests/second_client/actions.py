@@ -159,7 +159,7 @@ def read_function(context, text):
     token, _ = open_signed_token(context, text, "function+jwt")
     payload = token.payload
     check_function(payload, PROTOCOL_COLLECTIONS)
-    check_params(payload["params"])
+    check_params(payload["params"], context.version)
     image = image_of_text(payload["image"])
     require(image.ports == 1 or context.version >= 2, "5.12")
     require(max(1, len(image.cells)) <= payload["cells"] <= context.params["cells_max"], "5.13")

@@ -63,7 +63,8 @@ def is_description(value: object) -> bool:
 
 def check_contract(payload: Record) -> None:
     """Rules 2.05 and 2.06, and then 5.09."""
-    check_members(payload, ("name", "iat", "version", "source", "functions", "collections"))
+    check_members(payload, ("name", "iat", "version", "source", "functions", "collections"),
+                  ("description",))
     require(is_name(payload["name"]), "2.06", "/name")
     require(is_integer(payload["iat"]), "2.06", "/iat")
     require(is_integer(payload["version"], 1), "2.06", "/version")
@@ -74,6 +75,8 @@ def check_contract(payload: Record) -> None:
     require(isinstance(collections, dict) and len(collections) <= COLLECTIONS_MAX
             and depth(collections) <= DEPTH_MAX and all(map(is_name, collections))
             and all(map(is_description, collections.values())), "2.06", "/collections")
+    description = payload.get("description", {})
+    require(isinstance(description, dict) and depth(description) <= DEPTH_MAX, "2.06", "/description")
     require(not set(collections) & PROTOCOL_COLLECTIONS, "5.09", "/collections")
 
 

@@ -1,13 +1,16 @@
 """SPEC section 7, Handles and Ports."""
 import hashlib
+import math
+from fractions import Fraction
 
 from authority import NO_ACCESS, READ, WRITE
 from disclosures import has_digest_twice
 from encoding import NUMBER_MAX, canonical
+from formats import is_key, make_key, read_date, read_decimal, write_date, write_decimal
 from machine import OUT_OF_GAS, REFUSED, TOP, TRAPPED, Gas, Halt, run, signed
 
 HANDLES_MAX, MADE_MAX, EVENTS_MAX, MESSAGE_MAX, STACK_MAX = 4_096, 2**20, 64, 256, 1_024
-DEPTH_MAX, KEY_MAX = 24, 128
+DEPTH_MAX = 24
 NUMBER, STRING, OBJECT, LIST, BOOLEAN = int, str, dict, list, bool
 
 
@@ -43,10 +46,9 @@ def trap_unless(holds):
         raise Halt(TRAPPED)
 
 
-def is_key(text):
-    """Returns whether the text can be the key of a record."""
-    return (1 <= len(text.encode()) <= KEY_MAX
-            and not any(ord(c) < 0x20 or 0x7F <= ord(c) < 0xA0 for c in text))
+def or_trap(value):
+    trap_unless(value is not None)
+    return value
 
 
 class Call:
@@ -66,6 +68,9 @@ class Call:
         if image.ports == 2:
             self.handles.append(context["organisation"])
             self.ports[-53] = (lambda: self.action + 2, None)
+            for address, effect in {-54: self.date, -55: self.mkdate, -56: self.decimal, -57: self.mkdecimal,
+                                    -58: self.scale, -59: self.unset, -60: self.key}.items():
+                self.ports[address] = (None, self.trigger(effect))
 
     # handles
 
@@ -190,6 +195,11 @@ class Call:
         trap_unless(name.isascii() and depth(made) <= DEPTH_MAX)
         return self.add_value(made)
 
+    def unset(self, v):
+        self.charge(40, 6, self.total_size(size, self.x, v))
+        found, name = self.value(self.x, OBJECT), self.value(v, STRING)
+        return self.add_value({other: value for other, value in found.items() if other != name})
+
     def push(self, v):
         self.charge(40, 6, self.total_size(size, self.x, v))
         made = [*self.value(self.x, LIST), self.value(v)]
@@ -229,6 +239,35 @@ class Call:
         found = self.value(v, STRING)
         is_registered = len(found.encode()) == 43 and self.records.has("wallets", found)
         return int(is_registered and "revoked" not in self.records.get("wallets", found))
+
+    # formats
+
+    def date(self, v):
+        self.charge(20)
+        return or_trap(read_date(self.value(v, STRING)))
+
+    def mkdate(self, v):
+        self.charge(80)
+        return self.add_value(or_trap(write_date(v)))
+
+    def decimal(self, v):
+        self.charge(20)
+        return or_trap(read_decimal(self.value(v, STRING), self.y))
+
+    def mkdecimal(self, v):
+        self.charge(80)
+        return self.add_value(or_trap(write_decimal(v, self.y)))
+
+    def scale(self, v):
+        self.charge(20)
+        trap_unless(v != 0)
+        exact = Fraction(self.x * self.y, v)
+        whole = math.floor(abs(exact) + Fraction(1, 2))
+        return require_64_bits(whole if exact >= 0 else -whole)
+
+    def key(self, v):
+        self.charge(200, 20, self.total_size(written, v))
+        return self.add_value(make_key(self.value(v, LIST)))
 
     # records
 

@@ -1,5 +1,6 @@
 """SPEC section 5, Schemas."""
 from encoding import canonical, is_integer, require
+from formats import has_format, is_format
 
 ANY_TYPE = {"type", "enum", "const", "title", "description"}
 KEYWORDS = {
@@ -7,13 +8,13 @@ KEYWORDS = {
     "boolean": ANY_TYPE,
     "integer": ANY_TYPE | {"minimum", "maximum"},
     "object": ANY_TYPE | {"properties", "required", "additionalProperties"},
-    "string": ANY_TYPE | {"minLength", "maxLength"},
+    "string": ANY_TYPE | {"minLength", "maxLength", "format"},
 }
 LENGTHS = ("minItems", "maxItems", "minLength", "maxLength")
 PYTHON_TYPES = {"array": list, "boolean": bool, "integer": int, "object": dict, "string": str}
 
 
-def check_schema(schema):
+def check_schema(schema, version=2):
     """Rule 5.11 for a schema and the schemas in it."""
     require(isinstance(schema, dict), "5.11")
     kind = schema.get("type")
@@ -25,30 +26,31 @@ def check_schema(schema):
         require(word not in schema or type(schema[word]) is int, "5.11", word)
     for word in ("title", "description"):
         require(isinstance(schema.get(word, ""), str), "5.11", word)
+    require("format" not in schema or (version >= 2 and is_format(schema["format"])), "5.11", "format")
     if "enum" in schema:
         require(isinstance(schema["enum"], list) and 1 <= len(schema["enum"]) <= 64, "5.11", "enum")
     if kind == "array":
         require("items" in schema, "5.11", "items")
-        check_schema(schema["items"])
+        check_schema(schema["items"], version)
     if kind == "object":
-        check_object(schema)
+        check_object(schema, version)
 
 
-def check_object(schema):
+def check_object(schema, version):
     require(schema.get("additionalProperties") is False, "5.11", "additionalProperties")
     properties = schema.get("properties", {})
     require(isinstance(properties, dict), "5.11", "properties")
     for property_schema in properties.values():
-        check_schema(property_schema)
+        check_schema(property_schema, version)
     required = schema.get("required", [])
     require(isinstance(required, list) and all(isinstance(n, str) for n in required)
             and len(set(required)) == len(required) and set(required) <= set(properties),
             "5.11", "required")
 
 
-def check_params(schema):
+def check_params(schema, version):
     """Rule 5.11 for the `params` of a function."""
-    check_schema(schema)
+    check_schema(schema, version)
     require(schema["type"] == "object" and "action" not in schema.get("properties", {}), "5.11")
 
 
@@ -64,6 +66,8 @@ def mismatch(schema, value, pointer=""):
     if "enum" in schema and canonical(value) not in map(canonical, schema["enum"]):
         return pointer
     if "const" in schema and canonical(value) != canonical(schema["const"]):
+        return pointer
+    if "format" in schema and not has_format(value, schema["format"]):
         return pointer
     if kind == "integer":
         return pointer if not (schema.get("minimum", value) <= value

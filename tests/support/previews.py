@@ -16,6 +16,17 @@ class Preview:
     rows: list[Document]
 
 
+def request_design(node: Node, token: str, body: Document, file: bytes | None = None) -> Document:
+    """Asks for a proposal for the file, or else compiles.  Returns the last line, or the problem."""
+    name, kind, rest = ("compile", "json", b"") if file is None else ("proposal", "octet-stream", b"\n" + file)
+    answer = fetch(f"{node.api}/v1/design/{name}", json.dumps(body).encode() + rest,
+                   {"Authorization": f"Bearer {token}", "Content-Type": f"application/{kind}"})[1]
+    last: Document = json.loads(answer.splitlines()[-1])
+    schema = {"$ref": "#/components/schemas/" + ("Problem" if "status" in last else "DesignLine")}
+    api_description().check_value(schema, last, "The last line of the design")
+    return last
+
+
 def request_preview(node: Node, token: str, action: str, content: str | bytes, **options: object) -> Preview:
     body = json.dumps(options).encode() + b"\n" + (content.encode() if isinstance(content, str) else content)
     headers = {"Authorization": f"Bearer {token}", "Content-Type": "application/octet-stream"}

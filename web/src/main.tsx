@@ -30,4 +30,4 @@ async function start() {
 
 if (isSecureContext) start();
 else chooseLanguage().then(() =>
-  render(<main><p class="welcome">{t.account.insecure}</p></main>, root));
+  render(<main><p class="welcome">{t.errors.insecure}</p></main>, root));

@@ -4,18 +4,28 @@
 import {signal} from "@preact/signals";
 import {ApiError, NetworkError} from "jotchain/errors";
 import {type ComponentChildren as Children, render} from "preact";
+import {useState} from "preact/hooks";
 import {Card, CardForm, Input} from "./account/card";
+import {FieldError} from "./account/failures";
 import {
   NameField, PassphraseFields, createWalletFile, readName, readPassphrase,
 } from "./account/new_wallet";
-import {Invitation} from "./members/common";
+import {Invitation, isOrganisationId} from "./members/common";
 import {route} from "./state/router";
 import {client} from "./state/session";
-import {chooseLanguage, t} from "./texts";
+import {chooseLanguage, language, t} from "./texts";
+import "./texts/en_account";
 import "./texts/en_pages";
 import {Button, Facts, Note} from "./ui/basics";
 
-type Choices = {networkName: string; isClosed: boolean};
+type ByLanguage = Record<string, string | undefined>;
+type Template = {name: string; title: ByLanguage; summary: ByLanguage; needs_organisation: boolean};
+/** The first template is the default. */
+type Offer = {may_close: boolean; templates: Template[]};
+type Choices = {
+  networkName: string; isClosed: boolean; template: Template; isDefault: boolean;
+  organisation?: {id: string; name: string};
+};
 type Plan = Awaited<ReturnType<typeof createWalletFile>> & Choices & {owner: string};
 
 const WAIT_SECONDS = 60;
@@ -36,12 +46,44 @@ const AccessField = () => <fieldset class="roles">
   </label>)}
 </fieldset>;
 
-function NameNetwork({mayClose}: {mayClose: boolean}) {
+const translate = (texts: ByLanguage) => texts[language.value] ?? texts.en;
+const nameTemplate = ({name, title}: Template) => translate(title) ?? name;
+
+type TemplateProps = {templates: Template[]; chosen: Template; choose: (one: Template) => void};
+
+const TemplateField = ({templates, chosen, choose}: TemplateProps) => <fieldset class="roles">
+  <legend>{t.setup.template}</legend>
+  {templates.map((one) => <label class="tickbox">
+    <input type="radio" name="template" checked={one === chosen} onChange={() => choose(one)}/>
+    <span>{nameTemplate(one)} <small>{translate(one.summary)}</small></span>
+  </label>)}
+</fieldset>;
+
+const OrganisationFields = ({error}: {error?: FieldError}) => <fieldset>
+  <legend>{t.setup.organisation}</legend>
+  <p class="hint">{t.setup.organisationHint}</p>
+  <Input name="organisation" label={t.setup.organisationName} error={error}/>
+  <Input name="short_id" label={t.organisations.id} hint={t.organisations.idHint} error={error}/>
+</fieldset>;
+
+function readOrganisation(data: FormData) {
+  const [name, id] = ["organisation", "short_id"].map((field) => String(data.get(field)).trim());
+  if (!/^\P{Cc}{1,64}$/u.test(name)) throw new FieldError("organisation", t.setup.wrongName);
+  if (!isOrganisationId(id)) throw new FieldError("short_id", t.organisations.wrongId);
+  return {id, name};
+}
+
+function NameNetwork({may_close: mayClose, templates}: Offer) {
+  const [template, setTemplate] = useState(templates[0]);
   const submit = async (data: FormData) => step.value = <MakeWallet
-    networkName={readName(data, t.setup.wrongName)} isClosed={data.get("access") === "closed"}/>;
+    networkName={readName(data, t.setup.wrongName)} isClosed={data.get("access") === "closed"}
+    template={template} isDefault={template === templates[0]}
+    organisation={template.needs_organisation ? readOrganisation(data) : undefined}/>;
   return <Card title={t.account.create}>
     <CardForm action={t.setup.next} onSubmit={submit}>{(error) => <>
       <Input name="name" label={t.setup.name} hint={t.account.nameHint} error={error}/>
+      <TemplateField templates={templates} chosen={template} choose={setTemplate}/>
+      {template.needs_organisation && <OrganisationFields error={error}/>}
       {mayClose && <AccessField/>}
     </>}</CardForm>
   </Card>;
@@ -66,10 +108,13 @@ function explainRefusal(error: unknown): never {
   throw hasEnded || error instanceof NetworkError ? new Error(t.setup.ended) : error;
 }
 
-async function createNetwork({wallet, networkName, isClosed, owner}: Plan) {
-  const token = await wallet.registrationRequest({name: owner});
+async function createNetwork(plan: Plan) {
+  const {wallet, networkName, isClosed, owner, organisation} = plan;
+  const token = await wallet.registrationRequest({name: owner, organisation: organisation?.id});
+  const template = plan.isDefault ? undefined : plan.template.name;
   const {origin, link} =
-    await callSetup({name: networkName, token, closed: isClosed}).catch(explainRefusal);
+    await callSetup({name: networkName, token, closed: isClosed, template, organisation})
+      .catch(explainRefusal);
   stopWatchingLink();
   step.value = <Created origin={origin} link={link}/>;
 }
@@ -86,7 +131,7 @@ const Created = ({origin, link}: {origin: string; link: string}) => <Card title=
 /** A browser can lose a download without notice, and the network would then have no admin. */
 const Confirm = (plan: Plan) => <Card title={t.setup.findFile}>
   <Facts rows={[[t.navigation.network, plan.networkName], [t.account.name, plan.owner],
-    [t.account.file, plan.fileName],
+    [t.account.file, plan.fileName], [t.setup.template, nameTemplate(plan.template)],
     [t.closed.question, plan.isClosed ? t.closed.closed : t.closed.open]]}/>
   <Note kind="warn" title={t.setup.onlyAdmin}>{t.setup.checkDownloads}</Note>
   <Button icon="import" onClick={plan.save}>{t.account.saveAgain}</Button>
@@ -103,7 +148,7 @@ async function followLink([, , given]: string[]) {
   await languageIsLoaded;
   document.title = t.account.create;
   step.value = await callSetup()
-    .then(({may_close}) => <NameNetwork mayClose={may_close}/>, () => <NeedsLink/>);
+    .then((offer: Offer) => <NameNetwork key={secret} {...offer}/>, () => <NeedsLink/>);
 }
 
 const languageIsLoaded = chooseLanguage();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /** @import * as T from "./types.js" */
 import {revealAnswer} from "./disclosures.js";
+import {isObject} from "./encoding.js";
 import {SignedOutError, hasStatus, isAbsent} from "./errors.js";
 import {followTransaction} from "./follow.js";
 import {iterateRecords} from "./paging.js";
@@ -8,6 +9,13 @@ import {checkReceiver} from "./readers.js";
 import {Session} from "./session.js";
 import {TaskQueue} from "./time.js";
 import {Transport, apiPath} from "./transport.js";
+
+/** Returns the parameters for the option `where`. @param {Record<string, T.Filter>} where */
+function writeFilters(where) {
+  return Object.fromEntries(Object.entries(where).flatMap(([member, filter]) =>
+    Object.entries(isObject(filter) ? filter : {eq: filter}).map(([op, value]) =>
+      [`${op === "eq" ? "where" : op}.${member}`, op === "in" ? JSON.stringify(value) : value])));
+}
 
 /** The API of one node.  In an open network, anyone can read public values without signing in. */
 export class Client {
@@ -126,10 +134,14 @@ export class Client {
   /**
    * Returns the value of a record, or undefined if it does not exist.
    * @template [V=T.Json]
-   * @param {string} collection @param {string} key @param {T.ReadOptions} options
+   * @param {string} collection @param {string} key @param {T.RecordOptions} options
    * @returns {Promise<V | undefined>}
    */
-  async record(collection, key, {private: isPrivate, signal} = {}) {
+  async record(collection, key, {private: isPrivate, signal, current} = {}) {
+    if (current) {
+      const {records} = await this.list(collection, {key: [key], private: isPrivate, signal});
+      return records[0]?.value;
+    }
     const path = apiPath(isPrivate ? "private" : "state", collection, key);
     try {
       const answer = await this.request(path, {signal});
@@ -146,8 +158,7 @@ export class Client {
    * @returns {Promise<T.Page & {records: T.Row<V>[], total?: number}>}
    */
   async list(collection, {private: isPrivate, signal, where = {}, ...rest} = {}) {
-    const filters = Object.entries(where).map(([member, value]) => [`where.${member}`, value]);
-    const query = {...rest, ...Object.fromEntries(filters)};
+    const query = {...rest, ...writeFilters(where)};
     const path = apiPath(isPrivate ? "private" : "records", collection);
     if (rest.key?.length === 0) query.key = "";  // Without `key`, the node would list all records.
     return revealAnswer(await this.request(path, {query, signal}));

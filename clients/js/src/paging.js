@@ -47,6 +47,7 @@ async function* readPages(readPage, options, keys) {
 export async function* iterateRecords(readPage, options) {
   const keys = new Set();
   const hasChanged = yield* readPages(readPage, options, keys);
-  if (hasChanged && options.sort?.replace(/^-/, "") && !options.offset && !options.after)
-    yield* readPages(readPage, {...options, sort: undefined}, keys);
+  const canMove = options.sort?.replace(/^-/, "") ?? options.view;
+  if (hasChanged && canMove && !options.offset && !options.after)
+    yield* readPages(readPage, {...options, sort: options.view && ""}, keys);
 }

@@ -7,6 +7,7 @@ import {
   canonicalJson, encodeJson, isObject, parseJson, randomBytes, toBase64url, toBytes,
 } from "./encoding.js";
 import {ArgumentError} from "./errors.js";
+import {findFormatMismatch} from "./formats.js";
 
 /** @type {Record<string, [string, (value: unknown) => boolean]>} */
 const TYPES = {
@@ -51,7 +52,8 @@ function findMismatch(schema, value) {
   if (schema.type === "integer") return checkRange(value, "be", schema.minimum, schema.maximum);
   if (schema.type === "string" || schema.type === "array")
     return checkRange([...value].length, "have a length of",
-      schema.minLength ?? schema.minItems, schema.maxLength ?? schema.maxItems);
+      schema.minLength ?? schema.minItems, schema.maxLength ?? schema.maxItems) ??
+      findFormatMismatch(schema.format ?? "", value);
 }
 
 /** Checks the arguments of one transaction, and collects the disclosures of its private values. */

@@ -122,10 +122,23 @@ export interface ReadOptions extends Abortable {
   /** Reveals private values.  The wallet needs the role `reads_COLLECTION`. */
   private?: boolean;
 }
+export interface RecordOptions extends ReadOptions {
+  /** Returns the current form, as lists do, instead of what is stored.  Needs the read model. */
+  current?: boolean;
+}
+/** Dates and decimals are strings. */
+export type FilterValue = string | number | boolean;
+/** A value that the member must have, or conditions that it must all meet. */
+export type Filter = FilterValue | {
+  eq?: FilterValue; ne?: FilterValue; lt?: FilterValue; le?: FilterValue; gt?: FilterValue;
+  ge?: FilterValue; in?: FilterValue[]; empty?: boolean; refers?: string;
+};
 export interface PageOptions extends Abortable { limit?: number; after?: string; stale?: boolean }
 export interface ListOptions extends ReadOptions, PageOptions {
   offset?: number; sort?: string; q?: string; key?: string[]; at?: number;
-  where?: Record<string, string | number | boolean>;
+  where?: Record<string, Filter>;
+  /** The name of a view of the contract. */
+  view?: string;
 }
 export interface PrivateItem {
   disclosure?: string; missing?: "not_delivered" | "deleted" | "not_for_you"; by?: string;
@@ -153,6 +166,8 @@ export interface Schema {
   minItems?: number; maxItems?: number; minLength?: number; maxLength?: number;
   minimum?: number; maximum?: number; enum?: Json[]; const?: Json;
   title?: string; description?: string;
+  /** `date`, `decimal:N`, `text`, `key` or `ref:COLLECTION` */
+  format?: string;
 }
 export interface LedgerFunction {
   name: string; version: number; params: Schema; roles: string[]; collections: string[];

@@ -15,6 +15,10 @@ for await (const {value} of client.records<{name: string}>("students", {private:
   value.grade;
 }
 
+await client.list("fees", {view: "Due", where: {day: {le: "2027-01-25"}, state: {in: ["open"]}}});
+// @ts-expect-error
+await client.list("fees", {where: {day: {before: "2027-01-25"}}});
+
 for await (const event of watchEvents(client)) {
   if (event.type === "record") event.key.toUpperCase();
   // @ts-expect-error

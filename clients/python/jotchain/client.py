@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """The API of one node (docs/SPEC.md, section 11)."""
+import json
 import threading
 import time
 
@@ -92,8 +93,11 @@ class Client:
         """Returns an organisation with its `staff`."""
         return self.request(api_path("organisations", organisation_id))
 
-    def record(self, collection, key, *, private=False):
-        """Returns the value of a record, or None if it does not exist."""
+    def record(self, collection, key, *, private=False, current=False):
+        """Returns the value of a record, or None if it does not exist.  With `current`, it has the form that lists
+        show, and not the stored one."""
+        if current:
+            return next((row["value"] for row in self.list(collection, private=private, key=[key])["records"]), None)
         try:
             answer = self.request(api_path("private" if private else "state", collection, key))
         except ApiError as error:
@@ -104,7 +108,7 @@ class Client:
 
     def list(self, collection, *, private=False, where=None, **query):
         """Returns one page.  It can be short or empty although `next` leads to more records."""
-        query |= {f"where.{member}": value for member, value in (where or {}).items()}
+        query |= dict(_write_filters(where or {}))
         if query.get("key") is not None:
             query["key"] = query["key"] or ""  # Without `key`, the node would list all records.
         return reveal_answer(self.request(api_path("private" if private else "records", collection), query))
@@ -184,12 +188,21 @@ class Client:
         raise SignedOutError("Nobody is signed in. Call `sign_in` first.")
 
 
+def _write_filters(where):
+    for member, wanted in where.items():
+        for name, value in (wanted if isinstance(wanted, dict) else {"eq": wanted}).items():
+            text = json.dumps(value, default=str, ensure_ascii=False) if name == "in" else value
+            yield f"{'where' if name == 'eq' else name}.{member}", text
+
+
 def _iterate_records(read_page, query):
     """A change can move a record to a page that was read already.  The order of the keys then finds it, because keys
     never move."""
     keys, has_changed = yield from _iterate("records", read_page, query)
-    if has_changed and query.get("sort") not in (None, "", "-") and not (query.get("offset") or query.get("after")):
-        yield from (row for row in _iterate("records", read_page, query | {"sort": None}) if row["key"] not in keys)
+    can_move = query.get("view") if query.get("sort") is None else query["sort"] not in ("", "-")
+    if has_changed and can_move and not (query.get("offset") or query.get("after")):
+        by_key = query | {"sort": query.get("view") and ""}
+        yield from (row for row in _iterate("records", read_page, by_key) if row["key"] not in keys)
 
 
 def _iterate(member, read_page, query):

@@ -6,6 +6,7 @@ import secrets
 from .disclosures import DISCLOSURE_CHARACTERS_MAX, digest_of, is_sealed
 from .encoding import canonical_json, encode_json, parse_json
 from .errors import ArgumentError
+from .formats import find_format_mismatch
 
 TYPES = {"array": (list, "a list"), "boolean": (bool, "true or false"), "integer": (int, "a whole number"),
          "object": (dict, "an object"), "string": (str, "text")}
@@ -27,7 +28,7 @@ def _find_mismatch(schema, value):
             return f"must {verb} at least {schema[lowest]}"
         if size > schema.get(highest, size):
             return f"must {verb} at most {schema[highest]}"
-    return None
+    return find_format_mismatch(schema.get("format", ""), value) if expected is str else None
 
 
 class Sealer:

@@ -3,8 +3,8 @@
 
 #include <iostream>
 
+#include "client/changes/rule_changes.hpp"
 #include "client/errors.hpp"
-#include "client/rule_changes.hpp"
 #include "client/user_files.hpp"
 
 namespace programs {

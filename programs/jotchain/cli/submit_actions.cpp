@@ -5,9 +5,9 @@
 #include <chrono>
 #include <utility>
 
+#include "client/changes/rule_changes.hpp"
 #include "client/client.hpp"
 #include "client/open_changes.hpp"
-#include "client/rule_changes.hpp"
 #include "client/transactions.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "programs/jotchain/cli/io.hpp"

@@ -481,7 +481,8 @@ class Demo {
         CommonOptions common;
         common.home = peers_[0].home;
         common.node_url = peers_[0].api;
-        line("   " + import_sample(common, *peers_[0].signer));
+        line("   " + import_sample(common, *peers_[0].signer,
+                                   *templates::find_built_in(templates::kDefaultName)));
     }
 
     void leave_running() {

@@ -9,9 +9,10 @@
 
 #include "client/client.hpp"
 #include "client/errors.hpp"
-#include "client/sealing.hpp"
+#include "client/organisations/staff.hpp"
+#include "client/transactions.hpp"
+#include "client/wallets/wallet_files.hpp"
 #include "contract/contract.hpp"
-#include "contracts.hpp"
 #include "store/data_dir.hpp"
 
 namespace programs {
@@ -24,6 +25,7 @@ using base::Json;
 namespace {
 
 constexpr const char* kFounder = "admin";
+constexpr int kStaffWaitSeconds = 120;
 
 std::string temporary_home() {
     std::string path = (fs::temp_directory_path() / "jotchain-dev-XXXXXX").string();
@@ -55,15 +57,18 @@ bool StopSignals::wait(std::chrono::milliseconds timeout) const {
 }
 
 DevNetwork::DevNetwork(const DevNetworkOptions& options)
-    : api_port_{options.api_port}, keeps_home_{options.keep || !options.home.empty()} {
-    auto roles = find_bundled_reader_roles(contract_payloads());
+    : template_name_{options.template_name},
+      contracts_{template_name_},
+      api_port_{options.api_port},
+      keeps_home_{options.keep || !options.home.empty()} {
+    auto roles = contracts_.admin_roles();
     roles.insert({"admin", "miner", "witness"});
     wallets_.push_back({kFounder, {roles.begin(), roles.end()}, {}, {}});
     if (options.wallets.empty()) {
-        std::string registrar = "alice=registrar";
-        for (const auto& role : find_bundled_reader_roles(contract_payloads()))
-            registrar += ',' + role;
-        add_wallet(registrar);
+        roles = contracts_.admin_roles();
+        if (const auto* built_in = contracts_.built_in())
+            roles.insert(built_in->clerk_roles.begin(), built_in->clerk_roles.end());
+        add_wallet("alice=" + join({roles.begin(), roles.end()}, ","));
         add_wallet("bob");
     }
     for (const auto& option : options.wallets) add_wallet(option);
@@ -112,6 +117,7 @@ bool DevNetwork::start(const StopSignals& signals) {
     create_network();
     if (signals.wait({})) return false;
     start_node();
+    if (contracts_.needs_organisation()) add_staff();
     return true;
 }
 
@@ -145,6 +151,9 @@ void DevNetwork::create_network() const {
                                        "--interval",
                                        "1",
                                        "--single-admin"};
+    arguments.push_back("--template=" + template_name_);
+    if (contracts_.needs_organisation())
+        arguments.insert(arguments.end(), {"--organisation", kOrganisation});
     for (const auto& wallet : wallets_) {
         if (wallet.name == kFounder) continue;
         std::string option = common_.home + '/' + wallet.name + ".token=";
@@ -165,6 +174,29 @@ void DevNetwork::start_node() {
     const auto ready = node_->wait_for("ready", std::chrono::seconds{60});
     url_ = "http://127.0.0.1:" + std::to_string(number_of(ready, "api"));
     common_.node_url = url_;  // $JOTCHAIN_NODE may name the node of a real network
+}
+
+void DevNetwork::add_staff() const {
+    const auto network = parse_network_id(text_of(get(url_, "/v1/network"), "id"));
+    const auto manager = open_wallet(common_);
+    for (const auto& wallet : wallets_) {
+        if (wallet.name == kFounder) continue;
+        auto own = common_;
+        own.wallet = wallet.name;
+        const auto token = sign_staff_token(*open_wallet(own), wallet.name, network, kOrganisation,
+                                            ledger::Post::staff);
+        Json::Array roles;
+        for (const auto& role : wallet.roles)
+            if (!ledger::is_network_role(role)) roles.emplace_back(role);
+        const auto answer = submit_transaction(
+            *manager, url_,
+            {Json::object({{"action", "organisation.grant"},
+                           {"give", roles},
+                           {"organisation", kOrganisation},
+                           {"take", Json::Array{}}}),
+             Json::object({{"action", "staff.add"}, {"roles", roles}, {"token", token}})});
+        wait_for_block(url_, text_of(answer, "id"), kStaffWaitSeconds);
+    }
 }
 
 std::vector<std::string> DevNetwork::take_warnings(std::chrono::milliseconds quiet_time) {

@@ -8,6 +8,7 @@
 
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/dev/process.hpp"
+#include "setup/network_template.hpp"
 
 namespace programs {
 
@@ -24,9 +25,10 @@ class StopSignals {
 
 struct DevNetworkOptions {
     std::vector<std::string> wallets;  // NAME[=ROLE,…]; empty: alice and bob
-    std::string home;                  // data directory; empty: a temporary one
-    int api_port = 0;                  // 0: any
-    bool keep = false;                 // do not delete the temporary data directory
+    std::string template_name = templates::kDefaultName;
+    std::string home;   // data directory; empty: a temporary one
+    int api_port = 0;   // 0: any
+    bool keep = false;  // do not delete the temporary data directory
 };
 
 /// A network for the author of a contract: one node in a child process, and several wallets with a
@@ -40,6 +42,8 @@ class DevNetwork {
         std::string file;
     };
     static constexpr const char* kPassphrase = "only-for-development";
+    /// All wallets are its staff, if the template needs an organisation.
+    static constexpr const char* kOrganisation = "dev";
 
     /// Creates the data directory.  Throws UsageError.
     explicit DevNetwork(const DevNetworkOptions& options);
@@ -61,6 +65,7 @@ class DevNetwork {
     [[nodiscard]] const std::string& home() const { return common_.home; }
     /// Options for commands that sign with the first wallet.
     [[nodiscard]] const client::CommonOptions& common() const { return common_; }
+    [[nodiscard]] const setup::NetworkTemplate& contracts() const { return contracts_; }
     [[nodiscard]] bool keeps_home() const { return keeps_home_; }
 
   private:
@@ -68,8 +73,11 @@ class DevNetwork {
     void create_wallet(Wallet& wallet) const;
     void create_network() const;
     void start_node();
+    void add_staff() const;
 
     client::CommonOptions common_;
+    std::string template_name_;
+    setup::NetworkTemplate contracts_;
     int api_port_;
     bool keeps_home_;
     std::vector<Wallet> wallets_;

@@ -4,11 +4,13 @@
 
 #include "jose/jws.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
+#include "templates/catalog.hpp"
 
 namespace programs {
 
-/// Imports a small university with invented people, which is the same each time.  The wallet needs
-/// the role admin or registrar.  Returns a sentence about the records when all are in blocks.
-std::string import_sample(const client::CommonOptions& common, jose::Signer& signer);
+/// Imports the sample data of the network's template.  The wallet needs the roles of the founder.
+/// Returns a sentence about the records when all are in blocks.
+std::string import_sample(const client::CommonOptions& common, jose::Signer& signer,
+                          const templates::BuiltIn& used);
 
 }  // namespace programs

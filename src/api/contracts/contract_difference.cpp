@@ -7,8 +7,9 @@
 #include <map>
 #include <optional>
 
-#include "api/contracts/schema_members.hpp"
-#include "contract/disclosure.hpp"
+#include "api/contracts/collection_history.hpp"
+#include "api/contracts/description_difference.hpp"
+#include "api/contracts/loose_json.hpp"
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/contracts/registration.hpp"
 #include "ledger/organisations/record_lists.hpp"
@@ -17,28 +18,12 @@ namespace api {
 
 using base::Json;
 using ledger::strings_in;
+using loose::member_or_null;
+using loose::record_or_null;
+using loose::text_or_empty;
+using loose::version_in;
 
 namespace {
-
-// A client compares with the records of a node that it does not trust, so no member is assumed.
-
-Json member_or_null(const Json& object, std::string_view name) {
-    return object.find(name) ? *object.find(name) : Json{};
-}
-
-std::string text_or_empty(const Json& object, std::string_view name) {
-    const auto member = member_or_null(object, name);
-    return member.string() ? *member.string() : "";
-}
-
-std::int64_t version_in(const Json& record) {
-    const auto version = member_or_null(record, "version");
-    return version.integer() ? *version.integer() : 0;
-}
-
-Json read_record(const contract::RecordView& state, const contract::RecordKey& key) {
-    return base::parse_json(state.get(key).value_or("null")).value_or(Json{});
-}
 
 std::string name_callers(const Json& function) {
     const auto roles = strings_in(function.find("roles"));
@@ -46,32 +31,10 @@ std::string name_callers(const Json& function) {
                          : fmt::format("wallets with the role {}", fmt::join(roles, " or "));
 }
 
-std::string name_collections(const Json& function) {
-    const auto names = strings_in(function.find("collections"));
-    return names.empty() ? "no collection" : fmt::format("{}", fmt::join(names, ", "));
+/// What the description of a contract says about one of its actions.
+const Json& find_action_entry(const Json& contract, const std::string& name) {
+    return member_or_null(member_or_null(member_or_null(contract, "description"), "actions"), name);
 }
-
-/// Who can read a value.  A later enumerator includes the readers of the earlier ones.
-enum class Audience : std::uint8_t { owner, role, everyone };
-
-/// The members of a collection, or the arguments of an action.
-struct MemberSet {
-    SchemaMembers members;
-    bool is_for_owner = false;  // its private values are restricted to organisations
-
-    static MemberSet of_collection(const Json& entry) {
-        return {list_schema_members(entry.find("schema")),
-                text_or_empty(entry, "private") == "owner"};
-    }
-    static MemberSet of_action(const Json& function) {
-        const auto params = member_or_null(function, "params");
-        return {list_schema_members(&params), contract::has_readers_argument(params)};
-    }
-    [[nodiscard]] Audience audience(const SchemaMember& member) const {
-        if (!member.is_private) return Audience::everyone;
-        return is_for_owner ? Audience::owner : Audience::role;
-    }
-};
 
 /// The newest version of a function.
 struct RegisteredFunction {
@@ -83,17 +46,19 @@ struct RegisteredFunction {
 class ContractComparison {
   public:
     ContractComparison(const ContractDraft& draft, const contract::RecordView& state,
-                       const std::vector<std::string>& functions)
+                       const std::vector<std::string>& functions, const FunctionSources& sources)
         : state_{state},
+          history_{state, functions, sources},
           payload_{draft.payload},
           name_{text_or_empty(payload_, "name")},
-          earlier_(read_record(state, ledger::contract_key(name_))) {
+          earlier_(record_or_null(state, ledger::contract_key(name_))) {
         for (const Json& function : draft.functions)
             actions_.emplace(text_or_empty(function, "name"), &function);
         for (const auto& name : functions) {
-            const auto current = read_record(state, {"functions", name});
+            const auto current = record_or_null(state, {"functions", name});
             registered_[name] = {
-                read_record(state, {"functions", fmt::format("{}@{}", name, version_in(current))}),
+                record_or_null(state,
+                               {"functions", fmt::format("{}@{}", name, version_in(current))}),
                 text_or_empty(current, "contract"), current.find("retired") != nullptr};
         }
     }
@@ -104,17 +69,20 @@ class ContractComparison {
         for (const auto& [name, function] : registered_)
             if (function.contract == name_ && !function.is_retired && !actions_.contains(name))
                 say("The action " + name + " is retired.");
-        const Json& collections = *payload_.find("collections");
-        const auto described = member_or_null(earlier_, "collections");
-        for (const auto& [name, entry] : *collections.members()) {
-            compare_collection(name, entry, described.find(name));
+        const auto& collections = member_or_null(payload_, "collections");
+        const auto& described = member_or_null(earlier_, "collections");
+        for (const auto& [name, entry] : loose::members_or_none(collections)) {
+            if (!is_index(name))
+                describe_collection_change(name, described.find(name), entry, result_);
             compare_access(name, entry);
+            check_records(name, entry);
         }
-        if (described.members())
-            for (const auto& collection : *described.members())
-                if (!collections.find(collection.name))
-                    say("The collection " + collection.name +
-                        " is no longer used. Its records stay.");
+        for (const auto& collection : loose::members_or_none(described))
+            if (!collections.find(collection.name) && !is_index(collection.name))
+                say("The collection " + collection.name +
+                    " is no longer used. Its records stay, but no later version can use them.");
+        describe_views_and_labels(member_or_null(earlier_, "description"),
+                                  member_or_null(payload_, "description"), result_);
         return std::move(result_);
     }
 
@@ -134,7 +102,7 @@ class ContractComparison {
 
     /// `what` belongs to another contract.
     void take_from_contract(const std::string& what, const std::string& owner) {
-        if (read_record(state_, ledger::contract_key(owner)).find("retired"))
+        if (record_or_null(state_, ledger::contract_key(owner)).find("retired"))
             say_takeover(
                 fmt::format("It takes over {} from the retired contract {}.", what, owner));
         else
@@ -154,6 +122,7 @@ class ContractComparison {
         if (old && !old->is_retired) return compare_versions(name, old->record, action);
         say(fmt::format("The action {} is new. It is for {}, and uses {}.", name,
                         name_callers(action), name_collections(action)));
+        describe_conditions(name, {}, find_action_entry(payload_, name), result_);
     }
 
     void compare_versions(const std::string& name, const Json& old, const Json& action) {
@@ -164,91 +133,56 @@ class ContractComparison {
         if (differs("roles"))
             say(fmt::format("The action {} is for {} instead of {}.", name, name_callers(action),
                             name_callers(old)));
-        if (differs("collections"))
+        if (name_collections(old) != name_collections(action))
             say(fmt::format("The action {} uses {} instead of {}.", name, name_collections(action),
                             name_collections(old)));
-        compare_members("argument", name, MemberSet::of_action(old), MemberSet::of_action(action));
+        const auto& before = find_action_entry(earlier_, name);
+        const auto& after = find_action_entry(payload_, name);
+        describe_conditions(name, before, after, result_);
+        // The arguments of a generated action are the members of its collection.
+        if (!after.find("verb") ||
+            member_or_null(before, "collection") != member_or_null(after, "collection"))
+            describe_argument_changes(name, old, action, result_);
         if (differs("image"))
             say("The program of the action " + name + " changes.");
         else if (said == result_.sentences.size() &&
-                 (differs("cells") || differs("gas_max") || differs("params")))
+                 (differs("cells") || differs("gas_max") || differs("params") ||
+                  (earlier_.find("description") && before != after)))
             say("The limits or the texts of the action " + name + " change.");
     }
 
-    void compare_collection(const std::string& name, const Json& entry, const Json* old) {
-        const auto members = MemberSet::of_collection(entry);
-        const auto said = result_.sentences.size();
-        if (old == nullptr) say("The contract gets the collection " + name + '.');
-        const auto compare_flag = [&](const char* flag, const char* if_on, const char* if_off) {
-            const bool is_on = entry.find(flag) != nullptr;
-            if (is_on != (old != nullptr && old->find(flag) != nullptr))
-                say(fmt::format("The collection {} is {}.", name, is_on ? if_on : if_off));
+    /// The index behind `unique` and `ref` follows from the other collections.
+    [[nodiscard]] bool is_index(const std::string& name) const {
+        const auto is_visible = [&](const Json& version) {
+            const Json* entry = member_or_null(version, "collections").find(name);
+            return entry != nullptr && entry->find("hidden") == nullptr;
         };
-        compare_flag("owned", "owned: each record belongs to an organisation",
-                     "no longer owned: its records are not protected from other organisations");
-        compare_flag("shared", "shared: other contracts can read it", "no longer shared");
-        if (old == nullptr) {
-            for (const auto& [path, member] : members.members)
-                if (member.is_private)
-                    say(fmt::format("{} is {}.", name_member("member", name, path),
-                                    name_audience(members.audience(member))));
-            return;
-        }
-        compare_members("member", name, MemberSet::of_collection(*old), members);
-        if (said == result_.sentences.size() && entry != *old)
-            say("The description of the collection " + name + " changes.");
+        return name == name_ + "_index" && !is_visible(payload_) && !is_visible(earlier_) &&
+               (member_or_null(payload_, "collections").find(name) ||
+                member_or_null(earlier_, "collections").find(name));
     }
 
-    static std::string name_member(const char* kind, const std::string& owner,
-                                   const std::string& path) {
-        return path.empty() ? "Each value of " + owner
-                            : fmt::format("The {} {} of {}", kind, path, owner);
+    [[nodiscard]] std::string name_collections(const Json& function) const {
+        auto names = strings_in(function.find("collections"));
+        std::erase_if(names, [&](const std::string& name) { return is_index(name); });
+        return names.empty() ? "no collection" : fmt::format("{}", fmt::join(names, ", "));
     }
 
-    static const char* name_audience(Audience audience) {
-        switch (audience) {
-            case Audience::owner:
-                return "private, for its owner and the organisations that it names";
-            case Audience::role: return "private, for all readers of its collection";
-            case Audience::everyone: return "public";
-        }
-        std::unreachable();
-    }
-
-    void compare_members(const char* kind, const std::string& owner, const MemberSet& before,
-                         const MemberSet& after) {
-        auto narrowest_removed = Audience::everyone;
-        for (const auto& [path, member] : before.members) {
-            if (after.members.contains(path)) continue;
-            say(name_member(kind, owner, path) + " is removed.");
-            narrowest_removed = std::min(narrowest_removed, before.audience(member));
-        }
-        for (const auto& [path, member] : after.members) {
-            const auto subject = name_member(kind, owner, path);
-            const auto audience = after.audience(member);
-            const auto old = before.members.find(path);
-            // A new member may be a removed one under another name.
-            auto earlier = narrowest_removed;
-            if (old == before.members.end()) {
-                say(fmt::format("{} is new, and {}.", subject, name_audience(audience)));
-            } else {
-                if (old->second.type != member.type)
-                    say(subject + " changes its type or its limits.");
-                if (old->second.is_required != member.is_required)
-                    say(subject +
-                        (member.is_required ? " becomes required." : " becomes optional."));
-                earlier = before.audience(old->second);
-                if (earlier != audience)
-                    say(fmt::format("{} becomes {}. It was {}.", subject, name_audience(audience),
-                                    name_audience(earlier)));
-            }
-            if (audience > earlier) result_.new_readers.push_back(result_.sentences.back());
+    void check_records(const std::string& name, const Json& entry) {
+        LaterCollection later{name, entry};
+        for (const auto& [action, function] : actions_)
+            if (find_action_entry(payload_, action).find("any_owner") &&
+                std::ranges::count(strings_in(function->find("collections")), name) > 0)
+                later.has_action_for_any_owner = true;
+        for (const auto& hazard : history_.find_hazards(name_, later)) {
+            result_.hazards.push_back(hazard);
+            result_.obstacles.push_back(hazard);
         }
     }
 
     /// Finds the other functions that lose a right to the collection.
     void compare_access(const std::string& name, const Json& entry) {
-        const auto record = read_record(state_, ledger::collection_owner_key(name));
+        const auto record = record_or_null(state_, ledger::collection_owner_key(name));
         std::optional<ledger::CollectionOwner> old;
         if (!record.is_null())
             old = {text_or_empty(record, "contract"),
@@ -283,6 +217,7 @@ class ContractComparison {
     }
 
     const contract::RecordView& state_;
+    CollectionHistory history_;
     const Json& payload_;
     std::string name_;
     Json earlier_;  // the record of the contract, or null
@@ -294,13 +229,14 @@ class ContractComparison {
 }  // namespace
 
 ContractDifference compare_contract(const ContractDraft& draft, const contract::RecordView& state,
-                                    const std::vector<std::string>& functions) {
-    return ContractComparison{draft, state, functions}.run();
+                                    const std::vector<std::string>& functions,
+                                    const FunctionSources& sources) {
+    return ContractComparison{draft, state, functions, sources}.run();
 }
 
 std::string announce_contract(const Json& payload, const contract::RecordView& state) {
     const auto name = text_or_empty(payload, "name");
-    const auto earlier = read_record(state, ledger::contract_key(name));
+    const auto earlier = record_or_null(state, ledger::contract_key(name));
     return fmt::format(
         "Register the contract {} version {}{}.", name, version_in(payload),
         earlier.is_null() ? "" : fmt::format(", which replaces version {}", version_in(earlier)));

@@ -2,6 +2,8 @@
 // Says in words what a version of a contract would change.  The node does this for an open change,
 // and `jotchain contract diff` for a file.
 #pragma once
+#include <cstdint>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -23,15 +25,22 @@ struct ContractDifference {
     std::vector<std::string> takeovers;
     /// Those sentences that say which private values get further readers.
     std::vector<std::string> new_readers;
-    /// Why the network would refuse this version.  They are not among the `sentences`.
+    /// Why this version must not be proposed.  They are not among the `sentences`.
     std::vector<std::string> obstacles;
+    /// Those obstacles that could break records.  The network itself does not refuse them.
+    std::vector<std::string> hazards;
     /// The single functions that could no longer use one of their collections at all.
     std::vector<std::string> cut_off;
 };
 
+/// Returns the source of a single function, or an empty text if it is not available.  Only the
+/// sources say which types single functions have stored.
+using FunctionSources = std::function<std::string(const std::string& name, std::int64_t version)>;
+
 /// `functions` are the keys of all records functions/NAME in the state.
 ContractDifference compare_contract(const ContractDraft& draft, const contract::RecordView& state,
-                                    const std::vector<std::string>& functions);
+                                    const std::vector<std::string>& functions,
+                                    const FunctionSources& sources = {});
 
 /// Returns "Register the contract NAME version N.", with the version that it replaces.
 std::string announce_contract(const base::Json& payload, const contract::RecordView& state);

@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "api/contracts/loose_json.hpp"
+#include "api/functions/functions.hpp"
 #include "api/records/documents.hpp"
 #include "api/status/change_warnings.hpp"
 #include "lang/compiler.hpp"
@@ -48,7 +50,7 @@ std::string find_contract_mismatch(const ContractDraft& draft, const std::string
     if (!compiled) return "it does not compile";
     if (compiled->file.name.empty()) return "it declares no contract";
     const auto expected = lang::contract_payload(*compiled, source, {});
-    for (const char* name : {"collections", "name", "source", "version"})
+    for (const char* name : {"collections", "description", "name", "source", "version"})
         if (const Json* value = draft.payload.find(name); !value || *value != *expected.find(name))
             return fmt::format("it gives another member `{}` of the contract token", name);
     if (compiled->actions.size() != draft.functions.size()) return "it has other actions";
@@ -65,7 +67,15 @@ std::string find_contract_mismatch(const ContractDraft& draft, const std::string
     return {};
 }
 
-void ContractReviews::begin(const ledger::State& state) {
+FunctionSources read_function_sources(const chain::ValidBlock& tip) {
+    return [&tip](const std::string& name, std::int64_t version) {
+        return loose::text_or_empty(function_document(tip, name, version).value_or(Json{}),
+                                    "source");
+    };
+}
+
+void ContractReviews::begin(const ledger::State& state, FunctionSources sources) {
+    sources_ = std::move(sources);
     state_ = state;
     functions_hash_.clear();
     reviews_left_ = kReviewsPerRequestMax;
@@ -162,7 +172,7 @@ void ContractReviews::complete(Review& review, const Json& payload,
     if (!review.mismatch)
         review.mismatch = find_contract_mismatch(draft, *source.find("source")->string());
     review.item.set("verified", review.mismatch->empty());
-    const auto difference = compare_contract(draft, state_, functions_);
+    const auto difference = compare_contract(draft, state_, functions_, sources_);
     auto sentences = strings_in(review.item.find("sentences"));
     for (const auto* more : {&difference.sentences, &difference.obstacles})
         sentences.insert(sentences.end(), more->begin(), more->end());
@@ -171,6 +181,13 @@ void ContractReviews::complete(Review& review, const Json& payload,
     else
         review.warnings.push_back(warn_of_source(name, *review.mismatch));
     review.item.set("sentences", strings_to_json(sentences));
+    if (!difference.hazards.empty())
+        review.warnings.push_back(make_warning(
+            "contract_breaks_records",
+            fmt::format(
+                "Do not approve this: the contract {} could break existing records, so that "
+                "no action can read, correct or delete them. {}",
+                name, difference.hazards.front())));
     if (!difference.takeovers.empty())
         review.warnings.push_back(make_warning(
             "contract_takeover", "The contract " + name +

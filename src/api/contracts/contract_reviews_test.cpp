@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "api/contracts/offline_registry.hpp"
 #include "chain/test_network.hpp"
 #include "lang/compiler.hpp"
 #include "ledger/contracts/ownership.hpp"
@@ -25,11 +26,7 @@ constexpr const char* kLabSource = R"(contract lab version 1;
     action put(item: Item) by clerk { items[item.id] = item; })";
 
 ContractDraft compile_draft(const std::string& source) {
-    const auto contract = lang::compile(source).value();
-    ContractDraft draft{lang::contract_payload(contract, source, {}), {}};
-    for (const auto& action : contract.actions)
-        draft.functions.push_back(lang::payload(action, {}));
-    return draft;
+    return make_contract_draft(lang::compile(source).value(), source);
 }
 
 std::string edit_lab(std::initializer_list<std::pair<std::string_view, std::string_view>> edits) {
@@ -116,7 +113,9 @@ TEST_F(ContractReviewsTest, the_names_of_a_contract_are_free_only_when_it_is_ret
     const auto rival = edit_lab({{"lab", "rival"}});
     EXPECT_EQ(compare(rival).obstacles, (Sentences{"The contract lab owns the action put.",
                                                    "The contract lab owns the collection items."}));
-    records.put(ledger::contract_key("lab"), Json::object({{"retired", 5}, {"version", 1}}));
+    auto retired = compile_draft(kLabSource).payload;
+    retired.set("retired", 5);
+    records.put(ledger::contract_key("lab"), retired);
     EXPECT_EQ(compare(rival).obstacles, Sentences{});
     EXPECT_EQ(compare(rival).takeovers.size(), 2U);
 }
@@ -172,6 +171,15 @@ TEST_F(ContractReviewsTest, a_request_examines_a_few_contracts_and_keeps_the_res
     };
     EXPECT_EQ(request(), "+--+- contract_incomplete contract_unverified contract_unverified");
     EXPECT_EQ(request(), "+--++ contract_incomplete contract_unverified");
+
+    // The registered version has meanwhile got a member that the proposed one lacks.
+    const auto wider = compile_draft(edit_lab({{"note?", "n?: int; note?"}}));
+    auto registered = wider.payload;
+    registered.set("version", 1);
+    records.put(ledger::contract_key("lab"), registered);
+    add(Json::object({{"collections", Json::Array{}}, {"name", "other"}, {"version", 1}}));
+    actions.resize(1);
+    EXPECT_EQ(request(), "+ contract_breaks_records");
 }
 
 }  // namespace api

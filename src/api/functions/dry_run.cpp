@@ -2,9 +2,11 @@
 #include "api/functions/dry_run.hpp"
 
 #include <algorithm>
+#include <map>
 
 #include "api/functions/functions.hpp"
 #include "api/json_response.hpp"
+#include "api/records/collection_description.hpp"
 #include "api/records/documents.hpp"
 #include "api/respond.hpp"
 #include "chain/next_block.hpp"
@@ -131,11 +133,19 @@ class DryRun {
         return result;
     }
 
+    /// The counts behind `unique` and `ref` mean nothing to a user.
+    bool is_hidden(const std::string& collection) {
+        const auto [known, is_new] = hidden_.try_emplace(collection);
+        if (is_new && collection.ends_with("_index"))
+            known->second = describe_collection(tip_.state, collection).is_hidden;
+        return known->second;
+    }
+
     Json describe_changes(const ledger::RecordDiff& diff, const contract::RecordView& earlier) {
         Json::Array changes;
         for (const auto& [key, after] : diff) {
             const auto before = earlier.get(key);
-            if (before == after) continue;
+            if (before == after || is_hidden(key.collection)) continue;
             record_bytes_ += (before ? before->size() : 0) + (after ? after->size() : 0);
             if (record_bytes_ > kDryRunRecordBytesMax) break;
             auto change = Json::object({{"collection", key.collection}, {"key", key.key}});
@@ -167,7 +177,8 @@ class DryRun {
     const RandomBytes& random_bytes_;
     ledger::ValidationCache& cache_;
     ledger::Overlay state_{&tip_.state};
-    ledger::RecordDiff changes_;  // as in `state_`, without the wallet's `seq`
+    ledger::RecordDiff changes_;          // as in `state_`, without the wallet's `seq`
+    std::map<std::string, bool> hidden_;  // by collection
     Json::Array events_;
     std::optional<Json> failure_;  // the first one
     bool needs_approval_ = false;

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "contract/disclosure.hpp"
+#include "contract/formats.hpp"
 #include "contract/schema.hpp"
 
 namespace api {
@@ -39,6 +40,10 @@ class ExampleBuilder {
     }
 
     Json build_text(const Json& schema) {
+        const auto format = contract::Format::of_schema(schema).value_or(contract::Format{});
+        if (format.kind == contract::Format::Kind::date) return "2027-03-01";
+        if (format.kind == contract::Format::Kind::decimal)
+            return "1." + std::string(static_cast<std::size_t>(format.decimals), '0');
         std::string text = "text";
         const auto size =
             clamp(std::ssize(text), schema.find("minLength"), schema.find("maxLength"));

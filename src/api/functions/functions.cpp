@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/functions/functions.hpp"
 
+#include <algorithm>
+
 #include "api/records/documents.hpp"
 #include "api/records/old_blocks.hpp"
 #include "lang/compiler.hpp"
 #include "ledger/contracts/registration.hpp"
+#include "templates/catalog.hpp"
 
 namespace api {
 
@@ -65,16 +68,21 @@ std::int64_t find_version_before(const ledger::State& state, const std::string& 
 
 }  // namespace
 
-// A network begins with the built-in functions, and a replacement needs a higher version.  So
-// version 1 is always ours.
+// A network begins with the functions of its template, and a replacement needs a higher version.
+// So the faulty version is always ours.
 Json::Array list_contract_notices(const ledger::State& state) {
-    const auto is_old = [&](const char* name) { return find_current_version(state, name) == 1; };
-    if (!is_old("enrol_student") && !is_old("issue_grade") && !is_old("erase_grade")) return {};
-    return Json::Array(
-        1, Json{"This network has version 1 of the contract for students and courses. If ids "
-                "contain a slash, a grade can overwrite that of another student, and enrolments "
-                "cannot be cancelled. An admin corrects this with `jotchain contract upgrade`. "
-                "Other admins must approve all of its changes."});
+    const auto has_had = [&](const std::string& name) { return record(state, name).has_value(); };
+    Json::Array notices;
+    for (const auto& used : templates::list_built_in())
+        for (const auto& fault : used.faults) {
+            const auto is_faulty = [&](const std::string& name) {
+                return find_current_version(state, name) == fault.version;
+            };
+            if (std::ranges::any_of(fault.functions, is_faulty) &&
+                std::ranges::all_of(used.recognised_by, has_had))
+                notices.emplace_back(fault.notice);
+        }
+    return notices;
 }
 
 std::string failure_message(const ledger::Receipt& receipt) {

@@ -4,10 +4,13 @@
 #include <algorithm>
 #include <set>
 
+#include "api/handler_checks.hpp"
 #include "api/records/documents.hpp"
 #include "api/records/list_parameters.hpp"
 #include "api/records/private_values.hpp"
+#include "api/records/record_filters.hpp"
 #include "base/nearest.hpp"
+#include "private_data/snapshot.hpp"
 
 namespace api {
 
@@ -20,7 +23,6 @@ constexpr std::int64_t kPageRecordsMax = 1'000;
 constexpr std::int64_t kPageVersionsMax = 100;
 constexpr std::int64_t kPageTransactionsMax = 200;
 constexpr std::size_t kListKeysMax = 200;
-constexpr std::size_t kListFiltersMax = 8;
 
 /// Adds the heights that every list has.
 Response list_response(Json list, base::Height height, const engine::View& view) {
@@ -56,9 +58,10 @@ Outcome query_collection(
     const NodeRequest& request, ListParameters& parameters, bool is_private,
     std::function<Response(Queries&, const engine::View&, PrivateReader*)> read) {
     const auto& name = request.path.at("collection");
-    if (!is_in_read_model(name))
+    if (!is_in_read_model(name) || describe_collection(request.view.tip->state, name).is_hidden)
         return problem(404, "Not Found",
-                       "This collection has no list. Read /v1/state/" + name + '.');
+                       "This collection has no list. Read /v1/state/" + name +
+                           (contract::is_protocol_collection(name) ? "." : "/KEY."));
     // Rights are checked against the view of the answer, which can be newer than that of the
     // request.
     return make_query(
@@ -71,27 +74,61 @@ Outcome query_collection(
         });
 }
 
-RecordQuery parse_record_query(ListParameters& parameters, std::string collection) {
-    RecordQuery query{std::move(collection)};
+struct RecordRequest {
+    RecordQuery query;
+    Caller caller;
+    std::optional<std::string> view = {};
+    std::optional<std::string> sort = {};
+};
+
+RecordRequest parse_record_request(ListParameters& parameters, const NodeRequest& request) {
+    RecordQuery query{request.path.at("collection")};
     query.search = parameters.take("q").value_or("");
-    for (auto& [member, value] : parameters.take_prefixed("where.", kListFiltersMax))
-        query.filters.push_back({std::move(member), std::move(value)});
+    query.filters = take_filters(parameters);
+    auto view = parameters.take("view");
     query.keys = parameters.take_all("key", kListKeysMax);
-    const auto sort = parameters.take("sort").value_or("");
-    query.descending = sort.starts_with('-');
-    query.sort = sort.substr(query.descending ? 1 : 0);
+    auto sort = parameters.take("sort");
     query.limit = parameters.take_number("limit", 0, kPageRecordsMax).value_or(kPageRows);
     query.after = parameters.take("after").value_or("");
     query.offset = parameters.take_number("offset", 0, base::kJsonIntegerMax).value_or(0);
     if (const auto at = parameters.take_number("at", 0, base::kJsonIntegerMax))
         query.at = base::Height{*at};
-    if (query.at && (!sort.empty() || !query.search.empty() || query.offset > 0))
+    if (query.at && (!sort.value_or("").empty() || !query.search.empty() || query.offset > 0))
         parameters.report("`at` cannot be combined with `q`, `sort` or `offset`.");
-    return query;
+    return {std::move(query), request.http.caller, std::move(view), std::move(sort)};
 }
 
-Response answer_records(RecordQuery query, Queries& queries, const engine::View& view,
+/// Adds the conditions and the order of the view to the request.
+std::expected<void, std::string> apply_view(RecordRequest& request, const ledger::State& state,
+                                            const engine::View& node) {
+    auto& query = request.query;
+    Json::Array contracts;
+    for (const auto text : list_contract_texts(state)) contracts.push_back(*base::parse_json(text));
+    const auto view = ContractView::find(contracts, query.collection, request.view.value());
+    if (!view) return std::unexpected{view.error()};
+    std::optional<ledger::Wallet> caller;
+    if (request.caller.has_api_key && node.private_values)
+        caller = ledger::find_wallet_by_key(state, node.private_values->key);
+    if (request.caller.wallet) caller = ledger::find_wallet(state, *request.caller.wallet);
+    const auto filters = view->filters(node.now, caller);
+    if (!filters) return std::unexpected{filters.error()};
+    query.filters.insert(query.filters.end(), filters->begin(), filters->end());
+    if (!request.sort && !query.at) request.sort = view->sort();
+    return {};
+}
+
+Response answer_records(RecordRequest request, Queries& queries, const engine::View& view,
                         PrivateReader* reader) {
+    const auto& state = queries.block().state;
+    if (request.view)
+        if (const auto applied = apply_view(request, state, view); !applied)
+            return bad_request(applied.error());
+    auto& query = request.query;
+    const auto sort = request.sort.value_or("");
+    query.descending = sort.starts_with('-');
+    query.sort = sort.substr(query.descending ? 1 : 0);
+    const auto description = describe_collection(state, query.collection);
+    if (auto mistake = find_query_mistake(query, description)) return bad_request(*mistake);
     query.reads_private = reader != nullptr && reader->reads_common();
     query.reads_own = reader != nullptr && reader->reads_own();
     const auto page = queries.list_records(query);
@@ -100,8 +137,10 @@ Response answer_records(RecordQuery query, Queries& queries, const engine::View&
     Json::Array records;
     for (const auto& [key, text, height] : page->rows) {
         records.push_back(Json::object({{"height", height.value}, {"key", key}}));
-        records.back().set("value", *base::parse_json(text));
-        if (reader) reader->add({{query.collection, key}, text}, queries.block(), at);
+        auto value = description.current_form(*base::parse_json(text));
+        if (reader)
+            reader->add({{query.collection, key}, base::write_json(value)}, queries.block(), at);
+        records.back().set("value", std::move(value));
     }
     auto list = Json::object();
     list.set("records", std::move(records));
@@ -115,7 +154,7 @@ Response answer_records(RecordQuery query, Queries& queries, const engine::View&
 
 Outcome query_records(const NodeRequest& request, bool is_private) {
     ListParameters parameters{request.http.query};
-    const auto query = parse_record_query(parameters, request.path.at("collection"));
+    const auto query = parse_record_request(parameters, request);
     return query_collection(request, parameters, is_private,
                             std::bind_front(answer_records, query));
 }
@@ -215,6 +254,8 @@ Response answer_collections(Queries& queries, const engine::View& view) {
     for (const auto& name : known_collections(queries.block().state)) collections[name] = {name};
     for (const auto& found : queries.list_collections())
         if (found.count > 0 || collections.contains(found.name)) collections[found.name] = found;
+    for (const auto& [name, entry] : list_collection_entries(queries.block().state))
+        if (CollectionDescription::parse(entry).is_hidden) collections.erase(name);
     Json::Array items;
     for (const auto& [name, collection] : collections) {
         Json::Array members;

@@ -23,11 +23,15 @@ struct CollectionInfo {
     std::vector<Member> members = {};  // that any record has or had
 };
 
+/// SPEC 11, Lists, defines them.
+enum class FilterOperator : std::uint8_t { eq, ne, lt, le, gt, ge, in, empty, refers };
+
 /// Selects records of one collection.  A record must meet all conditions.
 struct RecordQuery {
     struct Filter {
         std::string member;
-        std::string value;  // a text, or a number or Boolean as JSON writes it
+        std::string value;  // a text, or a number, Boolean or list as JSON writes it
+        FilterOperator op = FilterOperator::eq;
     };
     std::string collection;
     std::vector<std::string> keys = {};  // empty: any key
@@ -46,7 +50,7 @@ struct RecordQuery {
 struct RecordPage {
     struct Row {
         std::string key;
-        std::string text;
+        std::string text;     // as it is stored
         base::Height height;  // of its last change
     };
     std::vector<Row> rows = {};

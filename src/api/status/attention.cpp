@@ -67,7 +67,7 @@ class AttentionLists {
                     ledger::find_open_change(context_.before, record.key.key, context_.time))
                 by_time.emplace(change->iat, std::pair{record.key.key, *change});
         replacements.forget_ended(view_.tip->state);
-        contracts.begin(view_.tip->state);
+        contracts.begin(view_.tip->state, read_function_sources(*view_.tip));
         LimitedBlocks blocks{*view_.tip};
         Json::Array items;
         for (const auto& [id, change] : by_time | std::views::values) {

@@ -103,7 +103,8 @@ std::optional<std::string> find_contract_source(const contract::RecordView& stat
 
 base::RuleResult<void> check_contract_payload(const Json& payload) {
     if (!base::has_members(payload,
-                           {"collections", "functions", "iat", "name", "source", "version"}))
+                           {"collections", "functions", "iat", "name", "source", "version"},
+                           {"description"}))
         return Refusal{Fault::payload_members, "contract token"};
     const auto refuse = [](const char* member) { return Refusal{Fault::payload_value, member}; };
     const auto* name = payload.find("name")->string();
@@ -121,6 +122,9 @@ base::RuleResult<void> check_contract_payload(const Json& payload) {
         !std::ranges::all_of(*collections, is_collection_entry) ||
         contract::depth_of(*payload.find("collections")) > kDescriptionDepthMax)
         return refuse("collections");
+    if (const Json* description = payload.find("description"))
+        if (!description->members() || contract::depth_of(*description) > kDescriptionDepthMax)
+            return refuse("description");
     for (const auto& collection : *collections)
         if (contract::is_protocol_collection(collection.name))
             return Refusal{Fault::reserved_name, collection.name};

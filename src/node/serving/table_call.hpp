@@ -16,7 +16,8 @@ inline constexpr std::size_t kUploadBytesMax = 36 << 20;
 /// While the service runs, its requests to http::kInProcessUrl have the rights of the caller.  They
 /// and `stream` throw http::ConnectionError if the client has left, time is up or the node stops.
 struct TableCall {
-    std::optional<std::string> action;  // of an import; nullopt: write a workbook
+    std::string route;                  // of the endpoint, such as /v1/import/{action}
+    std::optional<std::string> action;  // of an import
     std::string wallet;                 // of the caller; empty for the operator
     std::string body;
     /// Sends a line of JSON with its line break.  The first call sends the status 200, and the body

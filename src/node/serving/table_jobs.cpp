@@ -174,8 +174,9 @@ http::UploadDecision TableJobs::accept(api::Request request, const api::TableReq
         const std::scoped_lock lock{threads_mutex_};
         if (stop_.stop_requested())
             return respond(ask_uploader_to_wait(503, "The node is stopping or reopening."));
-        start(std::make_unique<Job>(*this, std::move(slot), std::move(request),
-                                    TableCall{what.action, caller, std::move(body), {}},
+        TableCall call{
+            std::string{api::route_of(request)}, what.action, caller, std::move(body), {}};
+        start(std::make_unique<Job>(*this, std::move(slot), std::move(request), std::move(call),
                                     std::move(respond)));
     };
 }

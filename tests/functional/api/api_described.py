@@ -5,7 +5,7 @@ import json
 import re
 
 from harness import TESTS, api_description, course, fetch, fetch_torrent, student, wait_for
-from previews import request_preview
+from previews import request_design, request_preview
 from signin import Wallet, call, create_network_with
 
 alice = Wallet("alice")
@@ -53,6 +53,8 @@ post("/v1/exports", {"from": 0, "to": 1}, node.api_key())
 assert request_preview(node, alice.log_in(node), "add_course", "id,name,department\nC9,Art,Art", check=True).rows
 assert fetch(node.api + "/v1/workbook", b'{"name":"a","rows":[["id"]]}',
              {"Authorization": f"Bearer {node.api_key()}", "Content-Type": "application/json"})[0] == 200
+proposal = request_design(node, node.api_key(), {"title": "tools"}, b"id,maker\nT1,Kern\n")["proposal"]
+assert request_design(node, node.api_key(), {"source": proposal["source"]})["compiled"]["draft"]["functions"]
 fetch_torrent(node.api + "/v1/torrents/blocks.torrent")
 node.get("/v1/proofs?record=students/S001&record=students/S002&at=1")
 node.get("/v1/state/wallets")

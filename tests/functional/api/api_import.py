@@ -86,12 +86,16 @@ def test_questions_and_refusals() -> None:
 
 
 def test_workbook() -> None:
-    def write(rows: object) -> tuple[int, bytes]:
-        return fetch(node.api + "/v1/workbook", json.dumps({"name": "a", "rows": rows}, separators=(",", ":")).encode(),
+    def write(rows: object, **more: object) -> tuple[int, bytes]:
+        return fetch(node.api + "/v1/workbook",
+                     json.dumps({"name": "a", "rows": rows, **more}, separators=(",", ":")).encode(),
                      {"Authorization": f"Bearer {READER}", "Content-Type": "application/json"})
     status, workbook = write([["id", "name", "department"], ["007", "Zoë", "Law"]])
     assert status == 200 and zipfile.is_zipfile(io.BytesIO(workbook))
     assert request_preview(node, READER, "register_student", workbook, check=True).rows[0]["record"] == "students/007"
+    workbook = write([["id", "name", "department"], ["1.50", "Zoë", "1.50"]], formats=["decimal:2", 7])[1]
+    with zipfile.ZipFile(io.BytesIO(workbook)) as parts:
+        assert parts.read("xl/worksheets/sheet1.xml").count(b"<v>1.50</v>") == 1
     assert (write(1)[0], write([1])[0], write([[0] * 3_000_001])[0]) == (400, 400, 413)
 
 

@@ -138,14 +138,19 @@ RUN = "contract", "run", source, "add_sample", json.dumps({"sample": {"id": "S1"
 assert '"owner":"alpha"' in admin.cli(*RUN, "--of", "alpha")
 assert "belongs to another organisation" in admin.cli(*RUN, "--of", "beta", code=1)
 
-# A version that makes the member public needs the consent of the writer.
+# A stored member cannot become public.  A version that makes the argument public needs the consent of the writer.
 source.write_text(source.read_text().replace("version 1", "version 2").replace("private(owner) ", ""))
-assert "The member customer of samples becomes public." in admin.cli("contract", "register", source)
+assert "customer of samples is private in version 1" in admin.cli("contract", "register", source, code=1)
+source.write_text("""contract lab version 2;
+    type Sample { id: string(1..20); customer: string(1..100); }
+    collection samples owned: { id: string(1..20); customer?: private(owner) string(1..100); client?: string; };
+    action add_sample(sample: Sample) by clerk { samples[sample.id] = { id: sample.id, client: sample.customer }; }""")
+assert "The argument sample.customer of add_sample becomes public." in admin.cli("contract", "register", source)
 wait_for_staff_node()
 assert "The readers have changed" in cli(ben, *ADD, node=ben, code=1)
 assert "Mill" not in str(admin.records("samples"))
 cli(ben, *ADD, "--accept-new-readers")
-assert admin.get("/v1/state/samples/S2")["customer"] == "Mill"
+assert admin.get("/v1/state/samples/S2")["client"] == "Mill"
 
 # The node warns of a manager from outside until the organisation confirms it.
 assert "/#welcome/join/alpha/manager\n" in cli(admin, "organisation", "invite", "alpha", "--manager")

@@ -40,6 +40,10 @@ owned = FOLDER / "owned.jot"
 owned.write_text('contract lab version 1; type Item { n: int; } collection items owned: Item;\n'
                  'action put(n: int) { items["a"] = { n }; }')
 assert "needs protocol version 2" in node.cli("contract", "register", owned, code=1)
+for text, feature in (("collection items { key id: int; create; }", "collections that declare their members"),
+                      ("action put(day: private date) {}", "the type date, decimal, key, ref or text")):
+    owned.write_text("contract lab version 1; " + text)
+    assert f"uses {feature}, and so it needs protocol version 2" in node.cli("contract", "register", owned, code=1)
 assert "needs protocol version 2" in node.cli("organisation", "invite", "alpha", code=1)
 
 node.cli("network", "params", "--protocol-version", 2)

@@ -29,7 +29,7 @@ def ask_setup(body: dict | None = None) -> dict:
         return json.load(error)
 
 
-assert ask_setup() == {"may_close": True}
+assert ask_setup()["may_close"] is True
 choices = {"name": "registry", "token": Wallet("alice").wallet_token()}
 assert "true or false" in ask_setup(choices | {"closed": "yes"})["detail"]
 assert "link" in ask_setup(choices | {"closed": True})

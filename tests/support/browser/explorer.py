@@ -10,8 +10,9 @@ IS_LOADED = "!!document.querySelector('h1') && !document.querySelector('[aria-bu
 
 def list_pages():
     """Returns the first parts of all addresses.  #login only leads to another page."""
-    source = (TESTS.parent / "web/src/shell/pages.ts").read_text()
-    return set(re.findall(r'^  \["([\w-]+)",', source, re.M)) - {"login"}
+    files = "shell/pages.ts", "university/template.ts"
+    source = "".join((TESTS.parent / "web/src" / name).read_text() for name in files)
+    return set(re.findall(r'^ +\["([\w-]+)", {', source, re.M)) - {"login"}
 
 
 def set_certificate_site(node, issuer):

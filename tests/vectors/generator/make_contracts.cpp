@@ -78,7 +78,12 @@ void add_payloads(VectorFiles& out) {
              {"owned is false", "2.06", "collections", json(R"({"a":{"owned":false}})")},
              {"shared is 1", "2.06", "collections", json(R"({"a":{"shared":1}})")},
              {"collections of depth 24", kValid, "collections", nested(24)},
-             {"collections of depth 25", "2.06", "collections", nested(25)}})
+             {"collections of depth 25", "2.06", "collections", nested(25)},
+             {"an empty description", kValid, "description", Json::object()},
+             {"a description that is a string", "2.06", "description", "text"},
+             {"a description that is null", "2.06", "description", Json{}},
+             {"a description of depth 24", kValid, "description", nested(24)},
+             {"a description of depth 25", "2.06", "description", nested(25)}})
         add(name, rule, with_member(valid, member, value));
     auto incomplete = valid;
     incomplete.erase("iat");
@@ -148,6 +153,9 @@ void add_refused_registrations(const BlockCases& cases) {
            {cases.net().admit("bob", {}), register_contract(payload, "bob")});
     refuse("a collection of the protocol before the version", "5.09",
            {register_contract(contract_payload("library", 1, {lend()}, R"({"epochs":{}})"))});
+    refuse("the description before a collection of the protocol", "2.06",
+           {register_contract(with_member(
+               contract_payload("library", 2, {lend()}, R"({"epochs":{}})"), "description", 1))});
     refuse("the version before the source", "5.10",
            {with_source(with_member(payload, "version", 1), no_id)});
     refuse("the source before the collections", "5.25",
@@ -186,6 +194,10 @@ void add_upgrades(const BlockCases& cases) {
                                        {{"founder", {upgrade()}}, call("count")});
     upgraded.expect({"functions", "count"}, "retired", "3");
     upgraded.expect({"epochs", "collection.loans"}, "contract", R"("library")");
+    const auto described = with_member(contract_payload("library", 2, {lend()}), "description",
+                                       json(R"({"views":7})"));
+    cases.accept("the record keeps the description", {{"founder", {register_contract(described)}}})
+        .expect({"epochs", "contract.library"}, "description", R"({"views":7})");
     cases.refuse("a new function in its own block", "5.01",
                  {{"founder", {upgrade()}}, call("renew")});
     upgraded.refuse("a function that the new version lacks", "5.01", {call("count")});

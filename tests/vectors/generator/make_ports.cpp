@@ -85,6 +85,10 @@ void add_lists(VectorFiles& out) {
     add("handle n + 3", 2, {{"t", X}, {4, EMIT}}, "\"alpha\"");
     add("makes numbers endlessly", 2, endless, "trap");
     add("reads ORGANISATION", 1, {{ORGANISATION, X}}, "trap");
+    for (const auto& row : latest_port_list().rows())
+        if (row.first_list == 2 && row.writable())
+            add("writes " + std::string{row.name}, 1, {{1, X}, {1, Y}, {1, row.port}}, "trap");
+    add("makes dates endlessly", 2, {{7, MKDATE}, {0, JMP}}, "trap");
     add("writes ORGANISATION", 2, {{1, ORGANISATION}}, "trap");
 }
 
@@ -96,10 +100,12 @@ void add_ports(VectorFiles& out) {
         for (const auto& c : cases) all.push_back({c.name, c.moves, trap ? "trap" : c.expected});
     };
     add(context_port_cases(base::text(key("alice").id())));
-    for (const auto& cases : {number_port_cases(), value_port_cases(), record_port_cases()})
-        add(cases);
     for (const auto& cases :
-         {context_port_traps(), number_port_traps(), value_port_traps(), record_port_traps()})
+         {number_port_cases(), value_port_cases(), record_port_cases(), date_port_cases(),
+          decimal_port_cases(), scale_port_cases(), key_port_cases()})
+        add(cases);
+    for (const auto& cases : {context_port_traps(), number_port_traps(), value_port_traps(),
+                              record_port_traps(), format_port_traps()})
         add(cases, true);
     add(at_limits());
     for (const auto& [name, moves, expected] : all) {

@@ -15,6 +15,19 @@ Json function_with_ports(std::int64_t list) {
     return register_function(function_of("f", image));
 }
 
+void add_formats(const BlockCases& cases, bool is_first) {
+    const auto function = register_function(with_member(
+        idle_function("f", 1), "params",
+        json(R"({"type":"object","additionalProperties":false,"properties":)"
+             R"({"days":{"type":"array","items":{"type":"string","format":"date"}}}})")));
+    if (is_first) return cases.refuse("a schema with a format", "5.11", "founder", {function});
+    const auto registered = cases.accept("a schema with a format", {{"founder", {function}}});
+    registered.accept("an argument with its format",
+                      {{"founder", {action_of("f", R"({"days":["2028-02-29"]})")}}});
+    registered.refuse("an argument without its format", "5.03", "founder",
+                      {action_of("f", R"({"days":["2027-02-29"]})")});
+}
+
 void add_actions(VectorFiles& out, std::int64_t version) {
     Network net{{}, kStart, {}, version};
     net.mine({net.tx("founder", {register_function(trapping_function())})});
@@ -36,6 +49,7 @@ void add_actions(VectorFiles& out, std::int64_t version) {
         cases.refuse("list 2 of ports", "5.12", "founder", {function_with_ports(2)});
     else
         cases.accept("list 2 of ports", {{"founder", {function_with_ports(2)}}});
+    add_formats(cases, is_first);
     cases.accept("names that version 2 leaves free",
                  {{"founder",
                    {register_function(idle_function("staff", 1, {"contracts", "organisations"})),

@@ -4,6 +4,7 @@ import {describeError} from "../state/errors";
 import {isOutside} from "../state/network";
 import {client} from "../state/session";
 import {t} from "../texts";
+import "../texts/en_account";
 import "../texts/en_organisations";
 
 export class FieldError extends Error {

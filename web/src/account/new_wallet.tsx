@@ -2,6 +2,7 @@
 // The fields of a form that makes a wallet.
 import {createWallet} from "jotchain";
 import {t} from "../texts";
+import "../texts/en_account";
 import {Note, downloadFile} from "../ui/basics";
 import {Input} from "./card";
 import {FieldError} from "./failures";

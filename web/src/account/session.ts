@@ -3,7 +3,6 @@
 import {signal} from "@preact/signals";
 import {ApiError} from "jotchain/errors";
 import {unwrapToken} from "jotchain/saved_text";
-import {TerminalSigner} from "jotchain/terminal_signer";
 import type {Wallet} from "jotchain/wallet";
 import type {Invitation, Signer} from "jotchain/types";
 import {linkTo, route} from "../state/router";
@@ -42,11 +41,15 @@ export function signOut(reason?: "idle") {
 }
 
 /** Uses the link of `jotchain login --browser`, and removes its code from the address. */
+/** The first page does not load the code that signs. */
+const makeTerminalSigner = async (secret: {code: string} | {token: string}) =>
+  new (await import("jotchain/terminal_signer")).TerminalSigner(secret);
+
 async function signInWithCode(code: string) {
   location.replace("#sign-in");
   // Otherwise another member's link could send what the user types to that member's terminal.
   if (walletId.peek()) return void (notice.value = "signOutFirst");
-  await signIn(new TerminalSigner({code}))
+  await makeTerminalSigner({code}).then(signIn)
     .catch((error) => notice.value = error instanceof ApiError ? "linkUsed" : "ended");
 }
 
@@ -76,7 +79,8 @@ function checkTerminal() {
 /** Call this once, before the first request. */
 export async function startSessions() {
   const token = terminalToken.read();
-  if (token) await client.signIn(new TerminalSigner({token})).catch(() => {});
+  if (token)
+    await makeTerminalSigner({token}).then((signer) => client.signIn(signer)).catch(() => {});
   showSignInAfterSessions();
   setInterval(checkTerminal, TERMINAL_CHECK_MS);
   watchIdleTime(() => {

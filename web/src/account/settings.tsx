@@ -2,6 +2,7 @@
 import {describeDuties, describeReading} from "../members/roles";
 import {me} from "../state/network";
 import {LANGUAGES, chooseLanguage, language, t} from "../texts";
+import "../texts/en_account";
 import {Button, Facts, Heading, downloadFile} from "../ui/basics";
 import {Affiliation} from "../ui/values";
 import {forgetFile, idleMinutes, rememberedFile, rememberedName, theme} from "./preferences";

@@ -7,6 +7,7 @@ import {isOutside, nameOf} from "../state/network";
 import {navigate} from "../state/router";
 import {client, walletId} from "../state/session";
 import {t} from "../texts";
+import "../texts/en_account";
 import "../texts/en_organisations";
 import {formatDay} from "../texts/format";
 import {Button, Icon, Note} from "../ui/basics";

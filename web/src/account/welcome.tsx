@@ -10,6 +10,7 @@ import {useQuery} from "../state/query";
 import type {PageProps} from "../state/router";
 import {client, walletId} from "../state/session";
 import {t} from "../texts";
+import "../texts/en_account";
 import {Button, Copyable, Icon, Loaded, Note} from "../ui/basics";
 import {Card, CardForm, Footer} from "./card";
 import {FieldError} from "./failures";

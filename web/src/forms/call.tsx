@@ -1,21 +1,36 @@
 // SPDX-License-Identifier: Apache-2.0
 // Forms that call a function of a contract.
 import {signal} from "@preact/signals";
-import {ArgumentError} from "jotchain";
+import {ArgumentError, RefusedError} from "jotchain";
 import {READERS, isRestricted} from "jotchain/schema";
 import type {Action, LedgerFunction} from "jotchain/types";
 import type {ComponentChildren as Children} from "preact";
 import {useState} from "preact/hooks";
+import {makeTitle} from "../records/titles";
 import {type Change, type Description, save} from "../state/changes";
+import {describeCollection} from "../state/descriptions";
 import {findFunction} from "../state/network";
+import {linkToList, linkToRecord} from "../state/router";
 import {t} from "../texts";
 import {labelOf} from "../texts/format";
-import {Sheet} from "../ui/sheet";
+import {Sheet, showDialog} from "../ui/sheet";
 import {Draft} from "./draft";
 import {Fields} from "./fields";
 import {ReaderFields, findObstacle} from "./readers";
+import {describeRefusal, locateRefusal} from "./refusals";
 import {createsRecord, findSubject, findWrapper, memberOf} from "./schema";
+import {scopeOf} from "./scope";
 import {compareWithStoredKeys, warnOfLookAlikes} from "./typed_keys";
+
+function describeCreation(
+  {name}: LedgerFunction, collection: string, record: unknown,
+): Description {
+  const parts = describeCollection(collection).key.map((member) => memberOf(record, member));
+  const title = `${labelOf(name)}: ${makeTitle(collection, parts.join(), record)}`;
+  if (parts.length !== 1) return {title, link: linkToList(collection)};
+  const key = String(parts[0]);
+  return {title, link: linkToRecord(collection, key), records: [{collection, key}]};
+}
 
 /** The arguments that the user enters for one version of a function. */
 export class Call {
@@ -24,10 +39,17 @@ export class Call {
   readonly readers = signal<string[]>([]);
 
   constructor(readonly called: LedgerFunction, values?: unknown, readers: string[] = []) {
-    this.draft = new Draft(called.params, values);
+    this.draft = new Draft(called.params, values, {scope: scopeOf(called)});
     this.readers.value = readers;
     const id = this.draft.find(["id"]);
-    if (id?.kind === "string" && !createsRecord(called)) id.collection = findSubject(called);
+    if (id?.kind === "string" && !id.scope.isDescribed && !createsRecord(called))
+      id.collection = findSubject(called);
+  }
+
+  /** Removes arguments that the caller adds to the action. */
+  without(names: string[]) {
+    this.draft.parts.value = this.draft.parts.value.filter(({name}) => !names.includes(name));
+    return this;
   }
 
   get action(): Action {
@@ -46,22 +68,33 @@ export class Call {
     // A new version could publish a value that the form has marked as private.
     const current = findFunction(this.called.name);
     if (current?.version !== this.called.version)
-      throw new Error(current ? t.forms.replaced : t.errors.unknown_action);
+      throw new Error(current ? t.errors.functionReplaced : t.errors.unknown_action);
     try {
+      const {verb, name} = this.draft.scope;
+      const used = verb ? [name] : this.called.collections;
       return this.draft.validate() &&
-        !warnOfLookAlikes(this.draft, matches, this.called.collections) && await send(this.action);
+        !warnOfLookAlikes(this.draft, matches, used) && await send(this.action);
     } catch (error) {
-      if (!(error instanceof ArgumentError)) throw error;
-      const field = this.draft.find(error.path);
-      if (!field || !document.getElementById(field.id)) throw error;
-      field.error.value = `${field.label} ${error.reason}.`;
-      field.focus();
+      const [field, sentence] = this.#locate(error) ?? [];
+      if (!field || !document.getElementById(field.id))
+        throw error instanceof RefusedError ? new Error(describeRefusal(error.message)) : error;
+      field.showFault(sentence!);
       return false;
     }
   }
 
+  #locate(error: unknown): [Draft, string] | undefined {
+    if (error instanceof RefusedError) return locateRefusal(this.draft, error);
+    if (!(error instanceof ArgumentError)) return;
+    const field = this.draft.find(error.path);
+    return field && [field, `${field.label} ${error.reason}.`];
+  }
+
   describe(): Description {
     const {action, called} = this;
+    const {scope} = this.draft;
+    if (scope.verb === "create") return describeCreation(called, scope.name, action.record);
+    if (scope.isDescribed) return {title: labelOf(called.name)};
     const wrapper = findWrapper(called.params);
     const key = memberOf(wrapper ? action[wrapper] : action, "id");
     const collection = findSubject(called);
@@ -96,4 +129,11 @@ export function CallSheet({name, title, action, values, fixed, ...props}: CallSh
     <Fields draft={call.draft} fixed={fixed}/>
     <ReaderFields called={call.called} chosen={call.readers}/>
   </Sheet>;
+}
+
+/** The button of an action that a contract describes has its name, unless it adds a record. */
+export function openCall(name: string, values?: object) {
+  const {isDescribed, verb} = scopeOf(findFunction(name)!);
+  showDialog(<CallSheet name={name} values={values}
+    action={isDescribed && !verb ? labelOf(name) : undefined}/>);
 }

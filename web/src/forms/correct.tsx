@@ -1,32 +1,41 @@
 // SPDX-License-Identifier: Apache-2.0
 // Corrects a record that others may change at the same time.
 //
-// A function such as `update_student` replaces the whole record.  So only the fields that the user
+// A function such as `update_book` replaces the whole record.  So only the fields that the user
 // has edited come from the form, and the others are read just before the transaction is signed.
+import {RefusedError} from "jotchain/errors";
 import type {LedgerFunction, Version} from "jotchain/types";
 import {useState} from "preact/hooks";
 import {
-  DifferenceInWords, ValueOrEmpty, findDifferences, isContent, isSame,
+  type Difference, DifferenceInWords, ValueOrEmpty, findDifferences, isContent, isSame,
 } from "../records/differences";
 import {readVersions} from "../records/history";
+import {type Member, findMember, listMembers, toCurrentForm} from "../records/members";
 import {type SeenRecord, watchOverwrites} from "../records/overwrites";
-import {type Change, findChange, save, unlessOffline} from "../state/changes";
+import {type Change, findChange, save, unlessOffline, waitUntil} from "../state/changes";
+import {describeCollection} from "../state/descriptions";
 import {offlineSince} from "../state/events";
 import {findFunction} from "../state/network";
 import {readRecord} from "../state/records";
 import {linkToRecord} from "../state/router";
 import {walletId} from "../state/session";
 import {t} from "../texts";
-import {formatTime, labelOf} from "../texts/format";
+import "../texts/en_register";
+import {formatTime} from "../texts/format";
 import {Sheet, showDialog} from "../ui/sheet";
 import {Call} from "./call";
 import {Fields} from "./fields";
 import {ReaderFields} from "./readers";
+import {describeFailure, isAboutRevision} from "./refusals";
+import {makeUpdate, revisionOf, takesRevision, withoutRevision} from "./revisions";
 import {entriesOf, findWrapper, memberOf, titleOf} from "./schema";
+import {scopeOfCollection} from "./scope";
 
 /** The new values of members.  An undefined value removes its member. */
 type Edits = Map<string, unknown>;
-type Correction = {called: LedgerFunction; seen: SeenRecord; edits: Edits; readers: object};
+type Correction = {
+  called: LedgerFunction; seen: SeenRecord; edits: Edits; readers: object; title: string;
+};
 
 const editsOfChanges = new WeakMap<Change, Edits>();
 
@@ -44,10 +53,28 @@ function toArguments({params}: LedgerFunction, key: string, record: unknown, edi
   return wrapper ? {[wrapper]: values} : values;
 }
 
-async function saveCorrection({called, seen, edits: newEdits, readers}: Correction) {
+/** The user's own changes since the form was opened are no conflict. */
+async function findRevision({collection, key, value}: SeenRecord, stored: unknown) {
+  const count = revisionOf(stored) - revisionOf(value);
+  const later = count > 0 ? await readVersions(collection, key, count) : [];
+  return revisionOf(later.every(({wallet}) => wallet === walletId.value) ? stored : value);
+}
+
+/** A colleague can still be faster while the change waits for the node or for a block. */
+async function watchRefusal(change: Change, title: string) {
+  await waitUntil(() => !change.isOpen);
+  const failure = change.error instanceof RefusedError ? change.error : change.transaction?.failure;
+  if (!isAboutRevision(failure?.message)) return;
+  change.note.value = t.register.hasChanged;
+  change.warnings.value = [{title: t.register.notSaved(title), details: t.register.hasChanged,
+    link: change.description.link!}];
+}
+
+async function saveCorrection({called, seen, edits: newEdits, readers, title}: Correction) {
   const {collection, key} = seen;
   const edits = new Map([...findWaitingEdits(collection, key), ...newEdits]);
-  const earlier = offlineSince.value ? findChange(collection, key) : undefined;
+  const earlier =
+    offlineSince.value || takesRevision(called) ? findChange(collection, key) : undefined;
   async function makeActions() {
     // To repeat earlier edits would replace their private values before other nodes have them.
     const savedAt = await earlier?.waitUntilSaved() && earlier?.transaction?.height;
@@ -55,43 +82,60 @@ async function saveCorrection({called, seen, edits: newEdits, readers}: Correcti
     const stored = await readRecord(collection, key, {private: false});
     if (!stored) throw new Error(t.forms.deletedMeanwhile);
     const missing = savedAt && stored.height >= savedAt ? newEdits : edits;
+    if (takesRevision(called)) return [{...makeUpdate(called, stored.value, missing), ...readers,
+      revision: await findRevision(seen, stored.value)}];
     return [{...toArguments(called, key, stored.value, missing), ...readers, action: called.name}];
   }
-  const change = await save(makeActions, {title: t.forms.corrected(titleOf(seen.value) ?? key),
+  const change = await save(makeActions, {title: t.forms.corrected(title),
     link: linkToRecord(collection, key), records: [{collection, key}]}, [called]);
   editsOfChanges.set(change, edits);
-  watchOverwrites(change, [seen]);
+  if (takesRevision(called)) watchRefusal(change, title);
+  else watchOverwrites(change, [seen]);
 }
 
 /** Saves, or first shows what somebody else has changed since the user saw the record. */
-async function submitCorrection(correction: Correction) {
+async function submitCorrection(correction: Correction, mayRepeat = true): Promise<void> {
   const {seen, edits} = correction;
   if (!edits.size) return;
-  const versions = await unlessOffline(() => readVersions(seen.collection, seen.key, 20)) ?? [];
-  const differences = versions[0]?.value === undefined ? []
-    : findDifferences(seen.value, versions[0].value).filter(isContent);
-  const others = differences.map((one) => ({...one,
-    version: versions.find(({changed}) => changed.includes(one.name)) ?? versions[0]}))
+  const {collection, key} = seen;
+  const versions = await unlessOffline(() => readVersions(collection, key, 20)) ?? [];
+  const newest = toCurrentForm(collection, versions[0]?.value);
+  const members = listMembers(collection);
+  const others = (newest === undefined ? [] : findDifferences(seen.value, newest, members))
+    .filter(isContent).map((one) => ({...one,
+      member: findMember(members, scopeOfCollection(collection), [one.name]),
+      version: versions.find(({changed}) => changed.includes(one.name)) ?? versions[0]}))
     .filter(({version}) => version.wallet !== walletId.value);
-  if (!others.length) return saveCorrection(correction);
-  showDialog(<ConflictSheet key={versions[0].transaction} others={others}
-    correction={{...correction, seen: {...seen, value: versions[0].value}}}/>);
+  const updated = {...correction, seen: {...seen, value: newest ?? seen.value}};
+  if (others.length > 0)
+    return showDialog(<ConflictSheet key={versions[0].transaction} others={others}
+      correction={updated}/>);
+  try {
+    await saveCorrection(takesRevision(correction.called) ? updated : correction);
+  } catch (error) {
+    if (!mayRepeat || !(error instanceof RefusedError) || !isAboutRevision(error.message))
+      throw error;
+    await submitCorrection(correction, false);
+  }
 }
 
-type OtherEdit = {name: string; before: unknown; after: unknown; version: Version<unknown>};
+type OtherEdit = Difference & {member: Member; version: Version<unknown>};
 
-const Choice = ({other, own}: {other: OtherEdit; own: unknown}) => <fieldset class="after">
-  <legend>{t.forms.whichIsRight(labelOf(other.name))}</legend>
-  <label class="tickbox">
-    <input type="radio" name={`keep-${other.name}`} value="theirs" defaultChecked/>
-    <span><ValueOrEmpty value={other.after}/></span> <small>{other.version.name}</small>
-  </label>
-  <label class="tickbox">
-    <input type="radio" name={`keep-${other.name}`} value="own"/>
-    <span><ValueOrEmpty value={own}/></span> <small>{t.forms.you}</small>
-  </label>
-  <p class="hint">{t.forms.before} <ValueOrEmpty value={other.before}/></p>
-</fieldset>;
+function Choice({other, own}: {other: OtherEdit; own: unknown}) {
+  const {name, member, before, after, version} = other;
+  return <fieldset class="after">
+    <legend>{t.forms.whichIsRight(member.label)}</legend>
+    <label class="tickbox">
+      <input type="radio" name={`keep-${name}`} value="theirs" defaultChecked/>
+      <span><ValueOrEmpty member={member} value={after}/></span> <small>{version.name}</small>
+    </label>
+    <label class="tickbox">
+      <input type="radio" name={`keep-${name}`} value="own"/>
+      <span><ValueOrEmpty member={member} value={own}/></span> <small>{t.forms.you}</small>
+    </label>
+    <p class="hint">{t.forms.before} <ValueOrEmpty member={member} value={before}/></p>
+  </fieldset>;
+}
 
 function ConflictSheet({correction, others}: {correction: Correction; others: OtherEdit[]}) {
   const {edits} = correction;
@@ -100,7 +144,8 @@ function ConflictSheet({correction, others}: {correction: Correction; others: Ot
     const answers = new FormData(form);
     const kept = new Map(edits);
     for (const {name} of others) if (answers.get(`keep-${name}`) !== "own") kept.delete(name);
-    return submitCorrection({...correction, edits: kept});
+    return submitCorrection({...correction, edits: kept})
+      .catch((error: unknown) => Promise.reject(new Error(describeFailure(error))));
   }
   return <Sheet title={t.forms.changedToo(author)} action={t.common.save} onSubmit={submit}>
     <p>{t.forms.savedMeanwhile(author, formatTime(iat))}</p>
@@ -117,12 +162,14 @@ type CorrectSheetProps = {
   /** The record as the page shows it. */
   value: unknown;
   title?: string;
+  recordTitle?: string;
 };
 
 export function CorrectSheet(props: CorrectSheetProps & {readers?: string[]}) {
   const {name, collection, id, value, title, readers = []} = props;
+  const recordTitle = props.recordTitle ?? titleOf(value) ?? id;
   const [call] = useState(() => {
-    const called = findFunction(name)!;
+    const called = withoutRevision(findFunction(name)!);
     const values = toArguments(called, id, value, findWaitingEdits(collection, id));
     return new Call(called, values, readers);
   });
@@ -134,10 +181,11 @@ export function CorrectSheet(props: CorrectSheetProps & {readers?: string[]}) {
     return new Map(differences.map((one) => [one.name, one.after]));
   }
   const submit = () => call.submit(() => submitCorrection({called, edits: findEdits(),
-    seen: {collection, key: id, value}, readers: call.readersArgument}));
-  return <Sheet title={title ?? t.forms.correctTitle(titleOf(value) ?? id)} action={t.common.save}
+    seen: {collection, key: id, value}, readers: call.readersArgument, title: recordTitle}));
+  return <Sheet title={title ?? t.forms.correctTitle(recordTitle)} action={t.common.save}
     onSubmit={submit}>
-    <Fields draft={draft} fixed={["id"]}/>
+    <Fields draft={draft}
+      fixed={takesRevision(called) ? describeCollection(collection).key : ["id"]}/>
     <ReaderFields called={called} chosen={call.readers}/>
     <p class="hint">{t.forms.staysInHistory}</p>
   </Sheet>;

@@ -3,20 +3,31 @@
 import {signal} from "@preact/signals";
 import {isSealed} from "jotchain";
 import type {Json, Schema} from "jotchain/types";
+import {describeCollection, itemsOf} from "../state/descriptions";
 import {t} from "../texts";
-import {formatNumber, labelOf} from "../texts/format";
+import "../texts/en_register";
+import {formatNumber} from "../texts/format";
+import {
+  formatDate, formatDecimal, isExistingDay, looksLikeDate, parseDate, parseDecimal,
+} from "../texts/spelling";
 import {cleanText} from "../texts/unicode";
 import {
-  findCollection, isDate, isEmptyList, isPrivate, memberOf, orderMembers, plainSchema,
+  findTarget, formatOf, isDate, isEmptyList, isPrivate, memberOf, orderMembers, plainSchema,
 } from "./schema";
+import {NO_SCOPE, type Scope, labelIn, pathIn} from "./scope";
 
-type Place = {name?: string; isOptional?: boolean; isPrivate?: boolean};
+type Place = {
+  name?: string; isOptional?: boolean; isPrivate?: boolean; scope?: Scope; path?: string[];
+};
 
 let draftCount = 0;
 
 export class Draft {
   readonly id = `field-${++draftCount}`;
   readonly name: string;
+  readonly scope: Scope;
+  /** The names of the members from the top, without the indexes of lists. */
+  readonly path: string[];
   /** For a private argument, this is the schema of its plain value. */
   readonly schema: Schema;
   readonly isOptional: boolean;
@@ -42,6 +53,8 @@ export class Draft {
   constructor(declared: Schema, readonly initial?: unknown, place: Place = {}) {
     this.schema = plainSchema(declared);
     this.name = place.name ?? "";
+    this.scope = place.scope ?? NO_SCOPE;
+    this.path = place.path ?? (this.name ? [this.name] : []);
     this.isOptional = !!place.isOptional;
     this.isPrivate = place.isPrivate || isPrivate(declared);
     this.isHidden = isPrivate(declared) &&
@@ -49,8 +62,8 @@ export class Draft {
     this.choices = this.schema.const !== undefined ? [this.schema.const]
       : this.schema.enum ?? (this.schema.type === "boolean" ? [true, false] : undefined);
     if (this.schema.type === "string" && !this.isPrivate)
-      this.collection = findCollection(this.name);
-    this.#fill(this.isHidden ? undefined : initial);
+      this.collection = findTarget(this.name, this.schema, this.scope);
+    this.#fill(this.isHidden ? undefined : initial ?? this.#default);
   }
 
   get kind() {
@@ -58,7 +71,40 @@ export class Draft {
   }
 
   get label() {
-    return String(this.schema.title || labelOf(this.name).trim() || t.forms.value);
+    const {schema, scope, path} = this;
+    const {target} = formatOf(schema.items ?? schema);
+    return String(schema.title || labelIn(scope, path, target).trim() || t.forms.value);
+  }
+
+  /** The path as the description of the contract writes it. */
+  get place() {
+    return pathIn(this.scope, this.path);
+  }
+
+  get isNewKey() {
+    return this.scope.verb === "create" &&
+      describeCollection(this.scope.name).key.includes(this.place);
+  }
+
+  /** The contract computes a value if there is none, such as today's date. */
+  get hasComputedDefault() {
+    const needed = itemsOf(memberOf(describeCollection(this.scope.name).schema, "required"));
+    return this.scope.verb === "create" && this.isOptional && this.#default === undefined &&
+      needed.includes(this.place);
+  }
+
+  get #default() {
+    if (this.scope.verb !== "create" || !this.isOptional) return undefined;
+    return describeCollection(this.scope.name).defaults.get(this.place);
+  }
+
+  get decimals() {
+    return formatOf(this.schema).decimals;
+  }
+
+  /** Only a declared date has the local spelling.  Any other one is a text to the contract. */
+  get isLocalDate() {
+    return formatOf(this.schema).isDate;
   }
 
   get mayBeLeftOut() {
@@ -66,8 +112,9 @@ export class Draft {
   }
 
   get mayBeEmpty() {
-    const isSized = this.kind === "array" || (this.kind === "string" && !this.isDate);
-    return this.mayBeLeftOut || (isSized && !this.#range[0]);
+    const isSized =
+      this.kind === "array" || (this.kind === "string" && !this.isDate && !this.decimals);
+    return this.mayBeLeftOut || (isSized && !this.#range[0] && !formatOf(this.schema).target);
   }
 
   get isCheckbox() {
@@ -75,13 +122,17 @@ export class Draft {
   }
 
   get isDate() {
-    return isDate(this.name, this.schema);
+    return isDate(this.name, this.schema, this.scope);
   }
 
   /** The limits in words, for example "up to 32 characters". */
   get limits() {
     if (this.kind === "choice") return "";
+    if (this.isLocalDate) return t.register.date(formatDate("2027-12-31"));
     if (this.isDate) return t.forms.date;
+    if (this.decimals)
+      return t.register.decimal(this.decimals,
+        formatDecimal(`12.${"5".padEnd(this.decimals, "0")}`));
     const [min, max] = this.#range;
     if (this.kind === "integer") return t.forms.number(describeRange(min, max));
     const range = describeRange(min === max || (min ?? 0) > 1 ? min : undefined, max);
@@ -92,6 +143,8 @@ export class Draft {
   get value(): unknown {
     if (this.#isLeftOut) return this.isHidden || this.#wasEmpty ? this.initial : undefined;
     const text = this.text.value;
+    if (this.isLocalDate) return parseDate(cleanText(text));
+    if (this.decimals) return parseDecimal(cleanText(text), this.decimals);
     switch (this.kind) {
       case "choice": return text ? JSON.parse(text) : undefined;
       case "integer": return /^-?\d+$/.test(cleanText(text)) ? Number(cleanText(text)) : undefined;
@@ -103,8 +156,8 @@ export class Draft {
   }
 
   addItem(value?: unknown) {
-    const place = {name: this.name, isPrivate: this.isPrivate};
-    const item = new Draft(this.schema.items ?? {}, value, place);
+    const {name, isPrivate, scope, path} = this;
+    const item = new Draft(this.schema.items ?? {}, value, {name, isPrivate, scope, path});
     this.parts.value = [...this.parts.value, item];
     this.error.value = "";
     return item;
@@ -115,6 +168,11 @@ export class Draft {
     const [first] = this.#markFaults();
     first?.focus();
     return !first;
+  }
+
+  showFault(sentence: string) {
+    this.error.value = sentence;
+    this.focus();
   }
 
   focus() {
@@ -142,14 +200,16 @@ export class Draft {
       this.text.value = JSON.stringify(value) ?? "";
     } else if (this.kind === "object") {
       this.isIncluded.value = !this.mayBeLeftOut || value !== undefined;
-      this.parts.value = orderMembers(this.schema).map(([name, schema]) =>
-        new Draft(schema, memberOf(value, name),
-          {name, isPrivate: this.isPrivate, isOptional: !this.schema.required?.includes(name)}));
+      this.parts.value = orderMembers(this.schema, this.scope, this.path).map(([name, schema]) =>
+        new Draft(schema, memberOf(value, name), {name, path: [...this.path, name],
+          scope: this.scope, isPrivate: this.isPrivate,
+          isOptional: !this.schema.required?.includes(name)}));
     } else if (this.kind === "array") {
       if (Array.isArray(value)) value.forEach((item) => this.addItem(item));
       else if (!this.mayBeEmpty) this.addItem();
     } else if (typeof value === "string" || typeof value === "number") {
-      this.text.value = String(value);
+      this.text.value = this.isLocalDate ? formatDate(String(value))
+        : this.decimals ? formatDecimal(String(value), false) : String(value);
     }
   }
 
@@ -185,9 +245,12 @@ export class Draft {
     const {value, label, limits} = this;
     const [min = -Infinity, max = Infinity] = this.#range;
     const fits = (size: number) => Number.isSafeInteger(size) && size >= min && size <= max;
-    if (this.isDate) return findDateFault(label, String(value));
+    if (this.isDate && !looksLikeDate(String(value))) return t.forms.mustBe(label, limits);
+    if (this.isDate) return isExistingDay(String(value)) ? "" : t.forms.noSuchDay(label);
+    if (this.decimals) return value === undefined ? t.forms.mustBe(label, limits) : "";
     if (this.kind === "integer") return fits(Number(value)) ? "" : t.forms.mustBe(label, limits);
     const size = [...value as Iterable<unknown>].length;
+    if (formatOf(this.schema).target && !fits(size)) return t.register.refersToNothing(label);
     return fits(size) ? "" : t.forms.mustHave(label, limits, size);
   }
 }
@@ -197,9 +260,4 @@ function describeRange(min?: number, max?: number) {
   if (max === undefined) return t.forms.atLeast(formatNumber(min));
   return min === max ? t.forms.exactly(formatNumber(min))
     : t.forms.between(formatNumber(min), formatNumber(max));
-}
-
-function findDateFault(label: string, text: string) {
-  if (!/^\d{4}-\d\d-\d\d$/.test(text)) return t.forms.mustBe(label, t.forms.date);
-  return new Date(text).toJSON()?.startsWith(text) ? "" : t.forms.noSuchDay(label);
 }

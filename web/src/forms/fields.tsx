@@ -3,12 +3,15 @@
 import type {ComponentChildren as Children} from "preact";
 import {useLayoutEffect, useState} from "preact/hooks";
 import {t} from "../texts";
+import "../texts/en_register";
 import {asSentence} from "../texts/format";
 import {Button, Icon} from "../ui/basics";
+import {DateInput} from "./date_input";
 import type {Draft} from "./draft";
 import {type Control, Field} from "./field";
 import {RecordPicker, WalletPicker} from "./pickers";
-import {findWrapper, isWallet} from "./schema";
+import {findWrapper, formatOf, isWallet} from "./schema";
+import {hintIn, labelChoice} from "./scope";
 
 export {Field};
 
@@ -19,15 +22,18 @@ const Marks = ({draft}: {draft: Draft}) => <>
   {draft.isPrivate && <small><Icon name="lock"/>{t.forms.private}</small>}
 </>;
 
-function hintOf({schema, kind, collection, limits, isHidden}: Draft) {
+function hintOf(draft: Draft) {
+  const {schema, kind, collection, limits, isHidden, scope, path} = draft;
   const advice = kind === "string" && collection ? t.forms.search : limits;
-  return [schema.description, !isWallet(schema) && advice, isHidden && t.forms.keepHidden]
+  return [hintIn(scope, path) || schema.description, !isWallet(schema) && advice,
+    isHidden && t.forms.keepHidden, draft.hasComputedDefault && t.register.hasDefault]
     .filter(Boolean).map((text) => asSentence(String(text))).join(" ");
 }
 
-function describeChoice(choice: unknown) {
+function describeChoice({scope, path}: Draft, choice: unknown) {
   if (typeof choice === "boolean") return choice ? t.common.yes : t.common.no;
-  return choice && typeof choice === "string" ? choice : JSON.stringify(choice);
+  return choice && typeof choice === "string" ? labelChoice(scope, path, choice)
+    : JSON.stringify(choice);
 }
 
 function Input({draft, control, isFixed}: Omit<PartProps, "label"> & {control: Control}) {
@@ -41,15 +47,22 @@ function Input({draft, control, isFixed}: Omit<PartProps, "label"> & {control: C
   const shared = {...control, value, "aria-required": !draft.mayBeEmpty};
   if (choices) return <select {...shared} disabled={isFixed} onChange={onInput}>
     <option value="">{t.forms.choose}</option>
-    {choices.map((one) => <option value={JSON.stringify(one)}>{describeChoice(one)}</option>)}
+    {choices.map((one) =>
+      <option value={JSON.stringify(one)}>{describeChoice(draft, one)}</option>)}
   </select>;
+  const {target, isText} = formatOf(schema);
+  if (target)
+    return <RecordPicker {...{control, value, onChange, isFixed}} collection={target} isCertain/>;
   if (isFixed) return <input {...shared} readOnly/>;
+  if (draft.isLocalDate) return <DateInput {...{control, value, onChange}} label={draft.label}/>;
   if (isWallet(schema)) return <WalletPicker {...{control, value, onChange}}/>;
   if (collection) return <RecordPicker {...{control, value, onChange, collection}}/>;
   // Browsers store what they complete, and some send the text to a server to check its spelling.
   const typed = {...shared, onInput, autocomplete: "off", spellcheck: false};
-  const isLong = (schema.maxLength ?? 0) > 300 && !/^(id|name|title)$/.test(draft.name);
-  if (isLong || value.includes("\n")) return <textarea {...typed} rows={3}/>;
+  const isLong = !draft.scope.isDescribed && (schema.maxLength ?? 0) > 300 &&
+    !/^(id|name|title)$/.test(draft.name);
+  if (draft.decimals) return <input {...typed} inputMode="decimal"/>;
+  if (isText || isLong || value.includes("\n")) return <textarea {...typed} rows={3}/>;
   return <input {...typed} inputMode={(schema.minimum ?? -1) >= 0 ? "numeric" : undefined}/>;
 }
 
@@ -85,7 +98,7 @@ const Members = ({draft, fixed}: {draft: Draft; fixed?: string[]}) => <>
     <Part key={part.id} draft={part} label={part.label} isFixed={fixed?.includes(part.name)}/>)}
 </>;
 
-function Part({draft, label, isFixed}: PartProps) {
+export function Part({draft, label, isFixed}: PartProps) {
   if (draft.kind === "array") return <List draft={draft} label={label}/>;
   if (draft.kind === "object") return <Group draft={draft} label={label}>
     {draft.mayBeLeftOut && <label class="tickbox">

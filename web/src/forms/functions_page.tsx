@@ -5,8 +5,9 @@ import {useLayoutEffect, useState} from "preact/hooks";
 import {type Change, save} from "../state/changes";
 import {describeError} from "../state/errors";
 import {findFunction, functions, mayCall, me} from "../state/network";
-import {type PageProps, linkTo} from "../state/router";
+import {type PageProps, linkTo, linkToList} from "../state/router";
 import {t} from "../texts";
+import "../texts/en_register";
 import {formatList, labelOf} from "../texts/format";
 import {compareTexts, fold} from "../texts/unicode";
 import {Button, Empty, Facts, Heading, Icon, NotFound, Note} from "../ui/basics";
@@ -15,6 +16,7 @@ import {Badge, askManager, listAdmins} from "../ui/values";
 import {Call} from "./call";
 import {Fields} from "./fields";
 import {ReaderFields} from "./readers";
+import {scopeOf} from "./scope";
 
 const listRoles = ({roles}: LedgerFunction) =>
   formatList(roles.map(labelOf), "disjunction") || t.forms.everyMember;
@@ -99,6 +101,15 @@ const NotAllowed = ({called}: {called: LedgerFunction}) => me.value
   : <Empty icon="lock" title={t.errors.signedOut}
     buttons={<Button class="main" href="#sign-in">{t.common.signIn}</Button>}/>;
 
+/** An action that is generated for an existing record takes its arguments from that record. */
+function Usage({called}: {called: LedgerFunction}) {
+  const {verb, name} = scopeOf(called);
+  if (!mayCall(called.name)) return <NotAllowed called={called}/>;
+  if (!verb || verb === "create") return <FunctionForm called={called}/>;
+  return <Empty icon="table" title={t.register.onRecord(t.register.verbs[verb])}
+    buttons={<Button class="main" href={linkToList(name)}>{labelOf(name)}</Button>}/>;
+}
+
 export function FunctionsPage({args: [name]}: PageProps) {
   if (!name) return <FunctionList/>;
   const called = findFunction(name);
@@ -110,7 +121,7 @@ export function FunctionsPage({args: [name]}: PageProps) {
         <Button icon="import" href={linkTo("import", name)}>{t.navigation.import}</Button>}
     </Heading>
     <div class="split">
-      {mayCall(name) ? <FunctionForm called={called}/> : <NotAllowed called={called}/>}
+      <Usage called={called}/>
       <aside><About called={called}/></aside>
     </div>
   </>;

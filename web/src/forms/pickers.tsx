@@ -1,74 +1,97 @@
 // SPDX-License-Identifier: Apache-2.0
-// Controls that choose a record or a wallet.  A schema does not say for certain that a text is such
-// a reference, so both also accept any other text.
+// Controls that choose a record or a wallet.  Only the type `ref` says for certain that a text is
+// such a reference, so both also accept any other text.
 import {sleep} from "jotchain/time";
+import type {Row} from "jotchain/types";
 import {useState} from "preact/hooks";
+import {findTitles, showKey} from "../records/titles";
 import {resolveKey} from "../state/keys";
 import {members} from "../state/network";
 import {useQuery} from "../state/query";
 import {listRecords, readRecord} from "../state/records";
 import {t} from "../texts";
+import "../texts/en_forms";
 import {labelOf} from "../texts/format";
 import {cleanText, compareTexts} from "../texts/unicode";
 import type {Control} from "./field";
-import {titleOf} from "./schema";
 
 type PickerProps = {control: Control; value: string; onChange: (value: string) => void};
+type Option = {key: string; title: string};
+/** `exact` is the record whose key is the text.  It is null if there is none. */
+type Suggestions = {exact?: Option | null; rows: Option[]};
 
 const TYPING_PAUSE_SECONDS = 0.12;
 
-function useSuggestions(collection: string, text: string) {
-  return useQuery([collection], async (signal) => {
-    if (!text.trim()) return {rows: []};
+function useSuggestions(collection: string, text: string, listsAll: boolean) {
+  return useQuery([collection], async (signal): Promise<Suggestions> => {
+    const addTitles = async (rows: Row<unknown>[]) =>
+      (await findTitles(collection, rows, signal)).map((title, at) => ({key: rows[at].key, title}));
+    const search = async (q?: string) =>
+      (await listRecords(collection, {q, sort: "key", limit: 6, signal})).records;
+    if (!text.trim()) return {rows: listsAll ? await addTitles(await search()) : []};
     await sleep(TYPING_PAUSE_SECONDS, signal);
-    const [key, {records}] = await Promise.all([resolveKey(collection, text, signal),
-      listRecords(collection, {q: text, sort: "key", limit: 6, signal})]);
+    const [key, records] = await Promise.all([resolveKey(collection, text, signal), search(text)]);
     const stored = await readRecord(collection, key, {signal});
+    const rows = await addTitles(stored ? [stored] : records);
     // The form would not send any other form of the key, so the user must choose that record.
-    if (stored && key !== text && key !== cleanText(text)) return {exact: null, rows: [stored]};
-    return {exact: stored, rows: stored ? [] : records};
+    return stored && (key === text || key === cleanText(text)) ? {exact: rows[0], rows: []}
+      : {exact: null, rows};
   }, [text]);
 }
 
-export function RecordPicker(props: PickerProps & {collection: string}) {
-  const {control, value, onChange, collection} = props;
-  const {data, isLoading} = useSuggestions(collection, value);
+type RecordPickerProps = PickerProps & {
+  collection: string; isFixed?: boolean;
+  /** The member is a `ref`.  Its field shows the title of the record, except during a search. */
+  isCertain?: boolean;
+};
+
+export function RecordPicker(props: RecordPickerProps) {
+  const {control, value, onChange, collection, isFixed, isCertain = false} = props;
+  const {data, isLoading} = useSuggestions(collection, value, isCertain);
   const [isOpen, setOpen] = useState(false);
   const [position, setPosition] = useState(0);
+  const [chosen, setChosen] = useState<Option>();
   const rows = isOpen ? data?.rows ?? [] : [];
   const active = Math.min(position, rows.length - 1);
   const listId = `${control.id}-list`;
-  function change(text: string, isTyping: boolean) {
+  const known = [data?.exact, chosen].find((one) => one?.key === value);
+  const showsTitle = isCertain && !!known && !isOpen;
+  function change(text: string, option?: Option) {
     onChange(text);
-    setOpen(isTyping);
+    setChosen(option);
+    setOpen(!option);
     setPosition(0);
   }
   function onKeyDown(event: KeyboardEvent) {
     // Enter must neither send a half-typed name nor choose from the previous search.
     if (event.key === "Enter" && isOpen && isLoading) return event.preventDefault();
+    if (event.key === "ArrowDown" && !value) setOpen(true);
     if (!rows.length) return;
     if (event.key === "ArrowDown") setPosition((active + 1) % rows.length);
     else if (event.key === "ArrowUp") setPosition((active || rows.length) - 1);
-    else if (event.key === "Enter") change(rows[active].key, false);
+    else if (event.key === "Enter") change(rows[active].key, rows[active]);
     else if (event.key === "Escape") setOpen(false);
     else return;
     event.preventDefault();
   }
+  const other = showsTitle ? showKey(collection, value) : data?.exact?.title;
   return <div class="picker">
-    <input {...control} type="text" role="combobox" value={value} autocomplete="off"
+    <input {...control} type="text" role="combobox" value={showsTitle ? known.title : value}
+      autocomplete="off" readOnly={isFixed} onClick={() => value || setOpen(true)}
       spellcheck={false} aria-autocomplete="list" aria-expanded={active >= 0} aria-controls={listId}
       aria-activedescendant={active >= 0 ? `${listId}-${active}` : undefined} onKeyDown={onKeyDown}
-      onInput={(event) => change(event.currentTarget.value, true)} onBlur={() => setOpen(false)}/>
+      onInput={(event) => change(event.currentTarget.value)} onBlur={() => setOpen(false)}/>
     <ul id={listId} role="listbox" aria-label={labelOf(collection)} hidden={active < 0}
       onMouseDown={(event) => event.preventDefault()}>
       {rows.map((row, index) => <li id={`${listId}-${index}`} role="option"
-        aria-selected={index === active} onClick={() => change(row.key, false)}>
-        <bdi>{titleOf(row.value)}</bdi> <small>{row.key}</small>
+        aria-selected={index === active} onClick={() => change(row.key, row)}>
+        <bdi>{row.title}</bdi>{" "}
+        {row.title !== row.key && <small>{showKey(collection, row.key)}</small>}
       </li>)}
     </ul>
     <p class="hint" role="status">
       {!isLoading && !rows.length &&
-        (data?.exact === null ? t.forms.unknownKey : titleOf(data?.exact?.value))}
+        (data?.exact === null ? t.forms.unknownKey : data?.exact?.title !== value && other)}
     </p>
   </div>;
 }

@@ -10,9 +10,10 @@ import {readRecords, valueReaders} from "../state/records";
 import {client} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_organisations";
-import {formatList, labelOf, showDirections} from "../texts/format";
+import {formatList, showDirections} from "../texts/format";
 import {Note} from "../ui/basics";
 import {listArguments} from "./schema";
+import {labelIn, scopeOf} from "./scope";
 
 type CallProps = {called: LedgerFunction};
 
@@ -45,7 +46,7 @@ async function readEarlierVersions({name, version}: LedgerFunction, signal: Abor
 
 function describeWidening(earlier: LedgerFunction, now: LedgerFunction) {
   const published = listPaths(earlier, true).filter((path) => listPaths(now, false).includes(path));
-  const labels = published.map((path) => labelOf(path.split(".").at(-1)!));
+  const labels = published.map((path) => labelIn(scopeOf(now), path.split(".")));
   if (labels.length > 0) return t.readers.nowPublic(earlier.version, formatList(labels));
   return isRestricted(earlier.params) && !isRestricted(now.params) &&
     t.readers.noLongerOwn(earlier.version);

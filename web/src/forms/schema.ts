@@ -2,15 +2,14 @@
 // What the application concludes from schemas and names.  Any admin can register a function, so
 // members can have names such as `__proto__`.
 import {privateSchema} from "jotchain";
-import {isObject} from "jotchain/encoding";
 import {READERS} from "jotchain/schema";
 import type {LedgerFunction, Schema} from "jotchain/types";
+import {entriesOf, memberOf} from "../state/descriptions";
 import {collections} from "../state/network";
+import {template} from "../state/template";
+import {NO_SCOPE, type Scope, rankIn} from "./scope";
 
-export const entriesOf = (value: unknown): [string, unknown][] =>
-  isObject(value) ? Object.entries(value) : [];
-export const memberOf = (value: unknown, name: string): unknown =>
-  isObject(value) && Object.hasOwn(value, name) ? value[name] : undefined;
+export {entriesOf, memberOf};
 export const isEmptyList = (value: unknown) => Array.isArray(value) && value.length === 0;
 
 export const isPrivate = (schema: Schema) => !!schema.items?.properties?.["..."];
@@ -47,10 +46,28 @@ const hasLength = (schema: Schema, length: number) =>
 
 export const isWallet = (schema: Schema) => hasLength(schema, 43);
 
-/** docs/IMPORT.md defines this rule. */
-export const isDate = (name: string, schema: Schema) => schema.type === "string" &&
-  (/YYYY-MM-DD(?!.*:(MM|mm))/.test(`${schema.title} ${schema.description}`) ||
-    (hasLength(schema, 10) && /^(born|day|date|.*_date)$/.test(name)));
+/** What the format of a string says.  `decimals` is 0 for anything but a decimal. */
+export function formatOf({format}: Schema) {
+  const [name, detail] = String(format).split(":");
+  return {isDate: name === "date", isText: name === "text",
+    target: name === "ref" ? detail : undefined,
+    decimals: name === "decimal" && /^[1-9]$/.test(detail) ? Number(detail) : 0};
+}
+
+const hasDateName = (name: string) =>
+  /^(day|date|.*_date)$/.test(name) || template.value.dates.includes(name);
+
+/** docs/IMPORT.md defines the rule for a contract without a description. */
+export const isDate = (name: string, schema: Schema, scope = NO_SCOPE) => formatOf(schema).isDate ||
+  (schema.type === "string" && !scope.isDescribed &&
+    (/YYYY-MM-DD(?!.*:(MM|mm))/.test(`${schema.title} ${schema.description}`) ||
+      (hasLength(schema, 10) && hasDateName(name))));
+
+/** Returns the collection whose keys a public member has. */
+export function findTarget(name: string, schema: Schema, scope: Scope) {
+  const mayBeKey = !scope.isDescribed && !schema.format && (schema.type ?? "string") === "string";
+  return formatOf(schema).target ?? (mayBeKey ? findCollection(name) : undefined);
+}
 
 /** Whether a member says who has written its record. */
 export const isAuthor = (name: string) => /(^|_)by$/.test(name);
@@ -67,17 +84,23 @@ function rankName(name: string) {
 /** The ledger sorts members by name.  People expect what identifies a record first. */
 export const compareNames = (a: string, b: string) => rankName(a) - rankName(b);
 
-/** Simple members come before groups and lists, and required ones before optional ones. */
-export function orderMembers({properties = {}, required = []}: Schema) {
+/**
+ * Members have the order of the source.  Without one, simple members come before groups and lists,
+ * and required ones before optional ones.  `path` leads to the object.
+ */
+export function orderMembers(
+  {properties = {}, required = []}: Schema, scope = NO_SCOPE, path: string[] = [],
+) {
+  const place = (name: string) => rankIn(scope, [...path, name]);
   const rank = (name: string) => {
     const {type} = plainSchema(properties[name]);
     return (type === "object" || type === "array" ? 2 : 0) + (required.includes(name) ? 0 : 1);
   };
   return Object.entries(properties).filter(([name]) => name !== READERS)
-    .sort(([a], [b]) => rank(a) - rank(b) || compareNames(a, b));
+    .sort(([a], [b]) => place(a) - place(b) || rank(a) - rank(b) || compareNames(a, b));
 }
 
-/** `student`, `student_id`, `best_student` and `students` all name the collection `students`. */
+/** `book`, `book_id`, `best_book` and `books` all name the collection `books`. */
 export function findCollection(name: string) {
   const noun = name.replace(/_ids?$/, "");
   const plurals = [noun, `${noun}s`, `${noun}es`, noun.replace(/y$/, "ies"),
@@ -93,7 +116,7 @@ export const createsRecord = ({name}: LedgerFunction) =>
 export const findSubject = ({name, collections: used}: LedgerFunction) =>
   used.length === 1 ? used[0] : used.find((one) => one === findCollection(name));
 
-/** Returns the name of the only argument if it is an object, as in `update_student(student)`. */
+/** Returns the name of the only argument if it is an object, as in `update_book(book)`. */
 export function findWrapper({properties = {}, required = []}: Schema) {
   const [name, ...others] = Object.keys(properties).filter((one) => one !== READERS);
   if (!others.length && required.length && properties[name].type === "object") return name;

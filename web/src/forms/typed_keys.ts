@@ -3,18 +3,21 @@
 import {unlessOffline} from "../state/changes";
 import {type KeyMatch, findKeys, findLookAlike} from "../state/keys";
 import {t} from "../texts";
+import "../texts/en_forms";
 import {cleanText} from "../texts/unicode";
 import type {Draft} from "./draft";
 
-const isId = ({name}: Draft): boolean => ["id", "key", "new_id"].includes(name);
+const isId = ({name, scope, isNewKey, collection}: Draft): boolean =>
+  scope.isDescribed ? isNewKey && !collection : /^((new_)?id|key)$/.test(name);
 
-const listPublicTexts = (draft: Draft): Draft[] => draft.kind === "string" && !draft.isPrivate
-  ? [draft] : draft.parts.value.flatMap(listPublicTexts);
+const listPublicTexts = (draft: Draft): Draft[] =>
+  draft.kind === "string" && !draft.isPrivate && !draft.isLocalDate && !draft.decimals
+    ? [draft] : draft.parts.value.flatMap(listPublicTexts);
 
-/** If no field is named like an ID, any of them may be one. */
+/** Without a description, and if no field is named like an ID, any of them may be one. */
 function listPossibleKeys(draft: Draft): Draft[] {
   const fields = listPublicTexts(draft);
-  return fields.some(isId) ? fields.filter(isId) : fields;
+  return draft.scope.isDescribed || fields.some(isId) ? fields.filter(isId) : fields;
 }
 
 /** Lets each field keep a text that is not in its normal form, if that text is a stored key. */
@@ -24,7 +27,7 @@ export async function compareWithStoredKeys(draft: Draft): Promise<KeyMatch[]> {
   const matches = await unlessOffline(() => findKeys(texts)).catch((error: unknown) => {
     if (odd.length) throw error;  // Otherwise only a warning could be missing.
   }) ?? [];
-  // An enrolment still has the old ID of its student.  A new record must not get it.
+  // A reference can still have the key of a deleted record.  A new record must not get it.
   for (const field of odd) {
     field.storedKey = matches
       .find(({key, exists}) => key === field.text.value && (exists || !isId(field)))?.key;

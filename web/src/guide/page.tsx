@@ -1,39 +1,43 @@
 // SPDX-License-Identifier: Apache-2.0
-// A short guide for clerks.  It leaves out tasks for which the network has no contract.
-import {collections} from "../state/network";
+// A short guide for clerks.  A template can add its own tasks.
+import {listCollections} from "../shell/collections";
+import {hasRole} from "../state/network";
 import {linkTo} from "../state/router";
+import {type GuideTask, template} from "../state/template";
 import {t} from "../texts";
 import "../texts/en_pages";
 import {Facts, Heading, Icon} from "../ui/basics";
 import {Badge} from "../ui/values";
 
-type Task = {name: keyof typeof t.guide.tasks; icon: string; page: string; needs?: string};
-
-const TASKS: Task[] = [
-  {name: "signIn", icon: "lock", page: "sign-in"},
-  {name: "correct", icon: "search", page: "home"},
-  {name: "import", icon: "import", page: "import"},
-  {name: "cancel", icon: "course", page: "students", needs: "former_enrolments"},
-  {name: "changeId", icon: "student", page: "students", needs: "former_enrolments"},
-  {name: "grade", icon: "course", page: "courses", needs: "grades"},
-  {name: "certify", icon: "paper", page: "students", needs: "certificates"},
-  {name: "request", icon: "student", page: "students", needs: "students"},
-];
 const STATES = ["waiting", "saved", "alone", "refused"] as const;
 
-function Steps({name, icon, page}: Task) {
-  const [title, ...steps] = t.guide.tasks[name];
-  return <div>
-    <h2 class="row"><Icon name={icon}/><a href={linkTo(page)}>{title}</a></h2>
-    <ol>{steps.map((step) => <li>{step}</li>)}</ol>
-  </div>;
+function listTasks(): GuideTask[] {
+  const {tasks} = t.guide;
+  const lists = listCollections();
+  const table = lists.find(({to}) => to[0] === "records");
+  const link = linkTo(...(table ?? lists.at(0))?.to ?? ["home"]);
+  return [
+    {icon: "lock", link: "#sign-in", texts: tasks.signIn},
+    {icon: "plus", link, texts: tasks.add},
+    {icon: "search", link: "#home", texts: tasks.correct},
+    ...table ? [{icon: "filter", link, texts: tasks.filter},
+      {icon: "table", link, texts: tasks.several}] : [],
+    {icon: "import", link: "#import", texts: tasks.import},
+    ...template.value.listGuideTasks?.() ?? [],
+    {icon: "person", link, texts: tasks.request},
+    ...hasRole("admin") ? [{icon: "columns", link: "#design", texts: tasks.design}] : [],
+  ];
 }
+
+const Steps = ({icon, link, texts: [title, ...steps]}: GuideTask) => <div>
+  <h2 class="row"><Icon name={icon}/><a href={link}>{title}</a></h2>
+  <ol>{steps.map((step) => <li>{step}</li>)}</ol>
+</div>;
 
 export const GuidePage = () => <>
   <Heading title={t.navigation.guide} under={t.guide.introduction}/>
   <section class="guide">
-    {TASKS.filter(({needs}) => !needs || collections.value.includes(needs))
-      .map((task) => <Steps {...task}/>)}
+    {listTasks().map((task) => <Steps {...task}/>)}
   </section>
   <section>
     <h2>{t.guide.saving}</h2>

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {TransactionSummary} from "jotchain/types";
+import {describeAction} from "../state/descriptions";
 import {collections} from "../state/network";
 import {useQuery} from "../state/query";
 import {linkTo, linkToRecord} from "../state/router";
 import {client} from "../state/session";
+import {template} from "../state/template";
 import {t} from "../texts";
 import {formatTime, labelOf} from "../texts/format";
 import {Avatar, Loaded} from "../ui/basics";
@@ -23,21 +25,27 @@ function joinRuns(transactions: TransactionSummary[]) {
   return runs.slice(0, LINES_MAX);
 }
 
-function linkToSubject({action, records, height}: TransactionSummary) {
-  const record = records.find(({collection}) => collections.value.includes(collection));
-  if (!record) return linkTo("network", "block", height);
-  const isAboutClass = action === "enrol_student" || action === "issue_grade";
-  // With more slashes, a key does not show where the ID of the course ends.
-  const parts = record.collection === "enrolled" ? [record.key] : record.key.split("/");
-  return isAboutClass && parts.length <= 2 ? linkTo("courses", parts[0])
-    : linkToRecord(record.collection, record.key);
+function linkToSubject(transaction: TransactionSummary) {
+  const {action, records, height} = transaction;
+  const own = describeAction(action)?.collection;
+  const record = records.find(({collection}) =>
+    own ? collection === own : collections.value.includes(collection));
+  return template.value.linkToActivity?.(transaction) ??
+    (record ? linkToRecord(record.collection, record.key) : linkTo("network", "block", height));
+}
+
+function describeCall(action: string) {
+  const {verb, collection = ""} = describeAction(action) ?? {};
+  if (verb) return t.home.didWith[verb](labelOf(collection));
+  const did: Record<string, string> = {...t.home.did, ...t.staff.did};
+  return Object.hasOwn(did, action) ? did[action]
+    : template.value.describeActivity?.(action) ?? t.home.used(labelOf(action));
 }
 
 /** The node names only the first action of a transaction. */
 function describe({action, actions, refusal}: TransactionSummary) {
   if (refusal) return t.home.tried(labelOf(action));
-  const did: Record<string, string> = {...t.home.did, ...t.staff.did};
-  const first = Object.hasOwn(did, action) ? did[action] : t.home.used(labelOf(action));
+  const first = describeCall(action);
   return actions > 1 ? `${first} ${t.home.andMore(actions - 1)}` : first;
 }
 

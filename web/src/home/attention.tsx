@@ -1,29 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the user should do next.
-import {type Poll, addOwnVotes} from "../university/campus/data";
-import {useOutdated} from "../university/certificates/notices";
-import {
-  admins, attention, hasRole, isForMe, listUnconfirmed, mayCall, me, network,
-} from "../state/network";
-import {useQuery} from "../state/query";
-import {listRecords} from "../state/records";
+import {admins, attention, hasRole, isForMe, listUnconfirmed, me} from "../state/network";
 import {linkTo} from "../state/router";
+import {template} from "../state/template";
 import {t} from "../texts";
 import {asSentence, formatList} from "../texts/format";
 import {Button, Icon} from "../ui/basics";
 
 /** The numbers of records, by collection. */
 export type Counts = Map<string, number>;
-type Task = {icon: string; title: string; text?: string; link: string; action?: string};
-
-const POLLS_MAX = 50;
-
-async function countOpenVotes(signal: AbortSignal) {
-  const {records} =
-    await listRecords<Poll>("proposals", {sort: "-closed", limit: POLLS_MAX, signal});
-  const open = await addOwnVotes(records.filter(({value}) => !value.closed), signal);
-  return open.filter(({value}) => !value.hasVoted).length;
-}
+export type Task = {icon: string; title: string; text?: string; link: string; action?: string};
 
 function* listNetworkTasks(): Generator<Task> {
   const {refused, changes} = attention.value;
@@ -37,8 +23,6 @@ function* listNetworkTasks(): Generator<Task> {
   if (proposers.length > 0) yield {icon: "approve", link: "#approvals",
     title: t.home.approvals(proposers.length),
     text: t.home.proposedBy(formatList([...new Set(proposers)]))};
-  if (network.value.contract_notices.length > 0) yield {icon: "warn", link: "#network",
-    title: t.home.oldContract, text: t.home.oldContractAdvice};
   // Anyone can choose the name in a request, so it appears only beside its code.
   if (requests.length > 0) yield {icon: "members", link: "#members",
     title: t.home.requests(requests.length), action: t.home.answer};
@@ -46,25 +30,9 @@ function* listNetworkTasks(): Generator<Task> {
     title: t.home.inviteAdmins, text: t.home.inviteAdvice, action: t.home.invite};
 }
 
-function* listRegistryTasks(counts: Counts, openVotes = 0): Generator<Task> {
-  const missing = (counts.get("enrolments") ?? 0) - (counts.get("grades") ?? 0);
-  if (mayCall("add_course") && !counts.get("courses")) yield {icon: "course", link: "#courses",
-    title: t.home.addCourses, text: t.campus.importOrAdd};
-  if (mayCall("register_student") && !counts.get("students")) yield {icon: "student",
-    link: "#students", title: t.home.addStudents, text: t.campus.importOrAdd};
-  if (mayCall("issue_grade") && missing > 0) yield {icon: "course", link: "#courses",
-    title: t.home.missingGrades(missing), text: t.home.missingAdvice};
-  if (openVotes > 0) yield {icon: "vote", link: "#proposals",
-    title: t.home.openVotes(openVotes), text: t.home.notVoted, action: t.home.vote};
-}
-
+/** The hooks of a template differ, so this component needs its id as a key. */
 export function Attention({counts}: {counts: Counts}) {
-  const outdated = useOutdated();
-  const hasVotes = mayCall("vote_proposal") && !!counts.get("proposals");
-  const votes = useQuery(["proposals"],
-    async (signal) => hasVotes ? countOpenVotes(signal) : 0, [hasVotes]);
-  const tasks: Task[] = [...listNetworkTasks(), ...outdated ? [{...outdated, icon: "paper"}] : [],
-    ...listRegistryTasks(counts, votes.data)];
+  const tasks = [...listNetworkTasks(), ...template.value.useTasks?.(counts) ?? []];
   return <section>
     <h2>{t.home.attention}</h2>
     {tasks.length === 0 && <p class="under">{t.home.nothingToDo}</p>}

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Finds records, members, pages and functions for the search.
 import {sleep} from "jotchain/time";
-import type {Row} from "jotchain/types";
-import {readText, titleOf} from "../university/campus/data";
-import {listCollections} from "../shell/collections";
+import {findTitles, showKey} from "../records/titles";
+import {listCollections, listSearched, listViews} from "../shell/collections";
 import {functions, isInternal, mayCall, members} from "../state/network";
 import {listRecords} from "../state/records";
 import {linkTo, linkToRecord} from "../state/router";
+import {template} from "../state/template";
 import {t} from "../texts";
 import {fold, labelOf} from "../texts/format";
 import {presetSearch} from "../state/list_views";
@@ -23,18 +23,13 @@ function keepMatches(results: Result[], q: string) {
     .slice(0, RESULTS_PER_GROUP);
 }
 
-function describeRecord(collection: string, {key, value}: Row<unknown>): Result {
-  const {name, title, description, department}: Record<string, unknown> = Object(value);
-  const result = {title: titleOf(collection, key, name ?? title ?? description),
-    detail: [key, readText(department)].filter(Boolean).join(" · ")};
-  if (collection !== "proposals") return {...result, link: linkToRecord(collection, key)};
-  return {...result, link: linkTo(collection), onOpen: () => presetSearch(collection, key)};
-}
-
 async function findRecords(collection: string, link: string, q: string, signal: AbortSignal) {
   const {records, total = 0} =
     await listRecords(collection, {q, sort: "key", limit: RESULTS_PER_GROUP, signal});
-  const results = records.map((row) => describeRecord(collection, row));
+  const titles = await findTitles(collection, records, signal);
+  const results = records.map((row, index): Result =>
+    template.value.describeResult?.(collection, row) ?? {title: titles[index],
+      detail: showKey(collection, row.key), link: linkToRecord(collection, row.key)});
   if (total > records.length)
     results.push({title: t.home.showAll(total), link, onOpen: () => presetSearch(collection, q)});
   return results;
@@ -44,17 +39,16 @@ function findOthers(q: string): ResultGroup[] {
   const people = [...members.value.values()].map(({name}) => ({title: name, link: "#members"}));
   const pages = (["import", "members", "approvals", "guide", "settings", "network"] as const)
     .map((page) => ({title: t.navigation[page], link: linkTo(page)}));
+  const views = listCollections().flatMap(({name}) => listViews(name))
+    .map(({label, to}) => ({title: label, link: linkTo(...to)}));
   const calls = functions.value.filter(({name}) => mayCall(name) && !isInternal(name))
     .map(({name}) => ({title: labelOf(name), link: linkTo("functions", name)}));
   return [
     {title: t.navigation.members, icon: "members", results: q ? keepMatches(people, q) : []},
-    {title: t.home.pages, icon: "right", results: keepMatches(pages, q)},
+    {title: t.home.pages, icon: "right", results: keepMatches([...views, ...pages], q)},
     {title: t.navigation.functions, icon: "function", results: q ? keepMatches(calls, q) : []},
   ];
 }
-
-/** Certificates are found through their students, because their records contain whole files. */
-export const listSearched = () => listCollections().filter(({name}) => name !== "certificates");
 
 export async function findEverything(q: string, signal: AbortSignal): Promise<ResultGroup[]> {
   if (q) await sleep(TYPING_PAUSE_SECONDS, signal);

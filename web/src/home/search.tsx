@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // The search across everything.  It is a combobox: the focus stays in its field.
 import {useLayoutEffect, useState} from "preact/hooks";
+import {listSearched} from "../shell/collections";
 import {useQuery} from "../state/query";
 import {navigate} from "../state/router";
 import {t} from "../texts";
 import {Button, Empty, Icon, Loaded} from "../ui/basics";
 import {Dialog, closeDialog, openDialog, showDialog} from "../ui/sheet";
 import {NotSearched} from "../ui/values";
-import {type Result, type ResultGroup, findEverything, listSearched} from "./find";
+import type {Result, ResultGroup} from "./find";
 
 /** People who dictate must be able to turn off a shortcut of one character (WCAG 2.1.4). */
 const slashOpensSearch = () => localStorage.getItem("slash") !== "false";
@@ -40,7 +41,8 @@ const ShortcutSetting = () => <label class="tickbox hint wide">
 
 function SearchDialog() {
   const [{q, index, isEntered}, setState] = useState({q: "", index: 0, isEntered: false});
-  const found = useQuery([], (signal) => findEverything(q.trim(), signal), [q.trim()]);
+  const found = useQuery([],
+    async (signal) => (await import("./find")).findEverything(q.trim(), signal), [q.trim()]);
   const results = found.data?.flatMap((group) => group.results) ?? [];
   const chosen = results.at(index);
   // Enter can come before the answer of the node.  It must not open a result of an earlier text.

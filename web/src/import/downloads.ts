@@ -24,8 +24,9 @@ export function downloadResult({source: {name, layout}, rows}: Job) {
   downloadCsv(`${stem}.result.csv`, [[...RESULT_COLUMNS, ...header], ...lines], separator);
 }
 
-export function downloadExample({name, params, examples}: LedgerFunction) {
-  const fields = listFields(params);
+export function downloadExample(called: LedgerFunction) {
+  const {name, examples} = called;
+  const fields = listFields(called);
   downloadCsv(`${name}.csv`, [fields.map(({path}) => path),
     fields.map((field) => asText(field.getFrom(examples[0])))]);
 }

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-import type {Schema} from "jotchain/types";
+import type {LedgerFunction, Schema} from "jotchain/types";
 import {Draft} from "../forms/draft";
 import {findWrapper, isPrivate, memberOf, orderMembers, plainSchema} from "../forms/schema";
+import {type Scope, labelIn, scopeOf} from "../forms/scope";
 import {t} from "../texts";
-import {formatList, labelOf} from "../texts/format";
+import {formatList} from "../texts/format";
 import {asText} from "./row";
 
 type Place = {steps: string[]; schema: Schema; isPrivate: boolean};
@@ -16,18 +17,20 @@ export class Field {
   readonly isPrivate: boolean;
   #draft: Draft;
 
-  constructor(place: Place, hasWrapper: boolean) {
+  constructor(place: Place, scope: Scope, hasWrapper: boolean) {
     this.steps = place.steps;
     this.path = place.steps.join(".");
     this.isPrivate = place.isPrivate;
-    this.#draft = new Draft(place.schema, undefined, {name: this.steps.at(-1)});
-    const groups = this.steps.slice(hasWrapper ? 1 : 0, -1).map(labelOf);
+    this.#draft =
+      new Draft(place.schema, undefined, {name: this.steps.at(-1), scope, path: this.steps});
+    const groups = this.steps.map((_, at) => labelIn(scope, this.steps.slice(0, at + 1)))
+      .slice(hasWrapper ? 1 : 0, -1);
     this.label = [...groups, this.#draft.label].join(": ");
   }
 
   /** Only such a field can get several columns. */
   get isText() {
-    return this.#draft.kind === "string" && !this.#draft.isDate;
+    return this.#draft.kind === "string" && !this.#draft.isDate && !this.#draft.decimals;
   }
 
   /** Returns the sentence for a cell that does not fit. */
@@ -43,15 +46,18 @@ export class Field {
   }
 }
 
-function listPlaces(parent: Place): Place[] {
+function listPlaces(parent: Place, scope: Scope): Place[] {
   if (parent.schema.type !== "object") return [parent];
-  return orderMembers(parent.schema).flatMap(([name, declared]) => listPlaces({
+  return orderMembers(parent.schema, scope, parent.steps).flatMap(([name, declared]) => listPlaces({
     steps: [...parent.steps, name],
     schema: plainSchema(declared),
     isPrivate: parent.isPrivate || isPrivate(declared),
-  }));
+  }, scope));
 }
 
-export const listFields = (schema: Schema) =>
-  listPlaces({steps: [], schema, isPrivate: false})
-    .map((place) => new Field(place, findWrapper(schema) !== undefined));
+export function listFields(called: LedgerFunction) {
+  const scope = scopeOf(called);
+  const hasWrapper = scope.verb === "update" || findWrapper(called.params) !== undefined;
+  return listPlaces({steps: [], schema: called.params, isPrivate: false}, scope)
+    .map((place) => new Field(place, scope, hasWrapper));
+}

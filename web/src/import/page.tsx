@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // The page #import/FUNCTION.  Only its components have the file, so a sign-out forgets it.
 import type {LedgerFunction} from "jotchain/types";
-import {useLayoutEffect, useRef, useState} from "preact/hooks";
+import {useLayoutEffect, useState} from "preact/hooks";
 import {findFunction, functions, mayCall, me} from "../state/network";
 import type {PageProps} from "../state/router";
 import {client} from "../state/session";
+import {template} from "../state/template";
 import {t} from "../texts";
 import "../texts/en_pages";
 import {formatNumber, labelOf} from "../texts/format";
@@ -14,24 +15,11 @@ import {CheckStep} from "./check_step";
 import {ColumnsStep} from "./columns_step";
 import {FileStep} from "./file_step";
 import {Job} from "./job";
+import {Steps} from "./progress";
 import {SaveStep} from "./save_step";
 import type {Source} from "./source";
 
 const STEP_OF_PHASE = {checking: 2, waiting: 2, checked: 2, sending: 3, saved: 4, final: 4};
-
-/** A step removes the button that began it, so this list takes the focus. */
-function Steps({current}: {current: number}) {
-  const list = useRef<HTMLOListElement>(null);
-  const shown = useRef(current);
-  useLayoutEffect(() => {
-    if (shown.current !== current) list.current!.focus();
-    shown.current = current;
-  });
-  return <ol class="chain" ref={list} tabIndex={-1}>{t.import.steps.map((name, index) =>
-    <li data-state={index < current ? "final" : index === current ? "saved" : "waiting"}
-      aria-current={index === current ? "step" : undefined}>{name}</li>)}
-  </ol>;
-}
 
 function Import({first}: {first: LedgerFunction}) {
   const [target, setTarget] = useState(first);
@@ -56,7 +44,7 @@ function Import({first}: {first: LedgerFunction}) {
     ...rows > 0 ? [t.import.rows(formatNumber(rows))] : []].join(" · ");
   return <div class="import">
     <Heading title={t.navigation.import} under={summary}/>
-    <Steps current={step}/>
+    <Steps names={t.import.steps} current={step}/>
     {!file && <FileStep target={target} onTarget={setTarget} onRead={setFile}/>}
     {file && !job &&
       <ColumnsStep source={file} onBack={restart} onCheck={() => setJob(new Job(file))}/>}
@@ -81,7 +69,7 @@ function Obstacle({target}: {target?: LedgerFunction}) {
 
 export function ImportPage({args: [name]}: PageProps) {
   const names = functions.value.map((one) => one.name);
-  const usual = ["register_student", "issue_grade", ...names].find(mayCall) ?? names[0];
+  const usual = [...template.value.usualImports, ...names].find(mayCall) ?? names[0];
   const target = findFunction(name || usual);
   if (name && !target) return <NotFound/>;
   if (target && mayCall(target.name) && client.signer?.hasKey) return <Import first={target}/>;

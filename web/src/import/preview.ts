@@ -39,8 +39,8 @@ export type Options = {
   check?: boolean; edits?: {row: number; column: number; text: string}[]; left_out?: number[];
   allow_revert?: boolean; restore_erased?: boolean;
 };
-type Line = Partial<Problem> &
-  {file?: Layout; checked?: number; rows?: CheckedRow[]; refusal?: NodeRemark; done?: boolean};
+export type LastLine = Partial<Problem> & {refusal?: NodeRemark};
+type Line = LastLine & {file?: Layout; checked?: number; rows?: CheckedRow[]; done?: boolean};
 type Request = {
   action: string; file: Blob; options: Options; signal: AbortSignal;
   onProgress?: (done: number) => void;
@@ -63,7 +63,7 @@ const yieldToBrowser = () => new Promise<void>((resolve) => {
   port2.postMessage(null);
 });
 
-async function* readLines(response: Response, signal: AbortSignal): AsyncGenerator<Line> {
+export async function* readLines<T>(response: Response, signal: AbortSignal): AsyncGenerator<T> {
   const reader = response.body!.pipeThrough(new TextDecoderStream()).getReader();
   const read = () => reader.read().catch((cause: unknown) => rethrow(cause, signal));
   let rest = "";
@@ -76,21 +76,27 @@ async function* readLines(response: Response, signal: AbortSignal): AsyncGenerat
   }
 }
 
+export const withOptions = (options: object, file: Blob): Blob =>
+  new Blob([JSON.stringify(options), "\n", file], {type: "application/octet-stream"});
+
+export function throwIfRefused(last: LastLine): void {
+  if (last.refusal) throw new FileError(last.refusal);
+  if (last.status) throw new ApiError(last as Problem, 0);
+}
+
 /** Returns no rows without the option `check`, or while a question is open. */
 export async function requestPreview(
   {action, file, options, signal, onProgress}: Request,
 ): Promise<{layout: Layout; rows: CheckedRow[]}> {
-  const body = new Blob([JSON.stringify(options), "\n", file], {type: "application/octet-stream"});
-  const response = await upload(apiPath("import", action), body, signal);
+  const response = await upload(apiPath("import", action), withOptions(options, file), signal);
   const rows: CheckedRow[] = [];
   let layout: Layout | undefined;
   let last: Line = {};
-  for await (last of readLines(response, signal)) {
+  for await (last of readLines<Line>(response, signal)) {
     layout ??= last.file;
     rows.push(...last.rows ?? []);
     if (last.checked !== undefined) onProgress?.(last.checked);
   }
-  if (last.refusal) throw new FileError(last.refusal);
-  if (last.status) throw new ApiError(last as Problem, 0);
+  throwIfRefused(last);
   return layout && last.done ? {layout, rows} : rethrow("The answer is incomplete.", signal);
 }

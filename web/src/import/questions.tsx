@@ -25,22 +25,33 @@ function nameChoice(source: Source, {option, remark}: Asked, value: string) {
   return columns.map((column) => nameColumn(source, column)).join(" + ");
 }
 
-function Choices({source, onAnswer, question, name}: Props & {question: Asked; name: string}) {
+type FieldProps = {
+  question: Asked; name: string; legend: string;
+  nameOf: (value: string) => string; onChoose: (value: string) => void;
+};
+
+export function QuestionField({question, name, legend, nameOf, onChoose}: FieldProps): JSX.Element {
   const chosen = question.answer ?? question.proposal;
-  function choose(value: string) {
-    source.answer(question, value);
-    onAnswer();
-  }
   return <fieldset class="question" data-open={chosen === undefined}>
-    <legend>{describeRemark(question.remark, source)}</legend>
+    <legend>{legend}</legend>
     {question.choices.map(({value, examples}) => <label key={value} class="tickbox">
-      <input type="radio" name={name} checked={value === chosen} onChange={() => choose(value)}/>
+      <input type="radio" name={name} checked={value === chosen} onChange={() => onChoose(value)}/>
       <span>
-        <b><bdi>{nameChoice(source, question, value)}</bdi></b>{" "}
+        <b><bdi>{nameOf(value)}</bdi></b>{" "}
         {examples.map((example, index) => <>{index > 0 && " · "}<bdi>{example}</bdi></>)}
       </span>
     </label>)}
   </fieldset>;
+}
+
+function Choices({source, onAnswer, question, name}: Props & {question: Asked; name: string}) {
+  function choose(value: string) {
+    source.answer(question, value);
+    onAnswer();
+  }
+  return <QuestionField question={question} name={name} onChoose={choose}
+    legend={describeRemark(question.remark, source)}
+    nameOf={(value) => nameChoice(source, question, value)}/>;
 }
 
 /** The table of columns answers `no_column`, so that question needs no control of its own. */

@@ -10,9 +10,9 @@ import type {Source} from "./source";
 
 const keyOf = (record: unknown = "") => String(record).replace(/^[^/]*\//, "");
 
-export function describeRemark({code, message, params}: NodeRemark, source: Source): string {
-  const field = source.findField(params.field);
-  const label = field?.label ?? "";
+export function describeRemark({code, message, params}: NodeRemark, source?: Source): string {
+  const field = source?.findField(params.field);
+  const label = field?.label ?? String(params.label ?? "");
   if (field && ["invalid", "not_a_date", "not_a_whole_number"].includes(code))
     return field.describeLimits();
   if (code === "missing") return t.forms.missing(label);

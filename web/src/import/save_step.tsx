@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-import {linkTo, useLeaveWarning} from "../state/router";
+import {linkToList, useLeaveWarning} from "../state/router";
 import {t} from "../texts";
 import {formatNumber} from "../texts/format";
 import {Button, Note} from "../ui/basics";
@@ -35,8 +35,7 @@ function Saved({job}: {job: Job}) {
 function linkToRecords({rows, source}: Job) {
   const record = rows.value.find(({finding}) => finding.record)?.finding.record;
   const collection = record?.split("/")[0] ?? source.target.collections[0];
-  if (["students", "courses"].includes(collection)) return linkTo(collection);
-  return collection && linkTo("records", collection);
+  return collection && linkToList(collection);
 }
 
 function Buttons({job, onRestart}: Props) {

@@ -28,8 +28,13 @@ export class Source {
   /** The field of each column that the user has assigned, in the order of joins.  "" omits it. */
   #assigned = new Map<number, string>();
 
-  constructor(readonly target: LedgerFunction, readonly name: string, readonly file: Blob) {
-    this.fields = listFields(target.params);
+  constructor(
+    readonly target: LedgerFunction, readonly name: string, readonly file: Blob,
+    {maps = [], ...options}: Options = {},
+  ) {
+    this.fields = listFields(target);
+    this.#options = options;
+    for (const [[column], path] of maps.map(parseAssignment)) this.#assigned.set(column, path);
   }
 
   get options(): Options {

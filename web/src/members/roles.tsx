@@ -2,7 +2,9 @@
 // Roles in words, and the fields that choose them.
 import {useState} from "preact/hooks";
 import {listArguments} from "../forms/schema";
+import {describeCollection, isDeclared} from "../state/descriptions";
 import {NETWORK_ROLES, functions, isInternal, members, organisations} from "../state/network";
+import {template} from "../state/template";
 import {t} from "../texts";
 import {labelOf} from "../texts/format";
 import {Note} from "../ui/basics";
@@ -10,8 +12,6 @@ import {neededApprovals} from "./common";
 
 const READS = "reads_";
 const IMPORTANT = NETWORK_ROLES;
-const LABELLED = [...IMPORTANT, "registrar", "teacher", "publisher", "reads_students", "reads_grades",
-  "reads_certificates"];
 
 export const isReading = (role: string) => role.startsWith(READS);
 /** To take such a role needs approval (docs/SPEC.md, section 5). */
@@ -22,7 +22,9 @@ export const isPowerful = (role: string) => isImportant(role) || isReading(role)
 /** An admin can invent roles.  They get no label, because that of `admin_` would be "Admin". */
 function labelRole(role: string) {
   const name = isReading(role) ? role.slice(READS.length) : role;
-  return LABELLED.includes(role) ? labelOf(name) : name;
+  const hasLabel = isImportant(role) || template.value.roles.includes(role) ||
+    (isReading(role) && isDeclared(name));
+  return hasLabel ? labelOf(name) : name;
 }
 export const describeDuties = (roles: string[]) =>
   roles.filter((role) => !isReading(role)).map(labelRole).join(", ") || t.members.member;
@@ -42,18 +44,23 @@ export const listUsedRoles = () => [...new Set([...members.value.values(), ...fu
 const listPrivateWriters = () =>
   functions.value.filter(({params}) => listArguments(params).some((one) => one.isPrivate));
 
+const listReadingRolesOf = ({collections}: {collections: string[]}) => collections
+  .filter((name) => !isDeclared(name) || describeCollection(name).hasPrivate)
+  .map((name) => READS + name);
+
 /** Includes the collections of a new contract, which have no reader yet. */
 export function listReadingRoles() {
   const used = listUsedRoles().filter(isReading);
   const unused = listPrivateWriters()
-    .map(({collections}) => collections.map((name) => READS + name))
+    .map(listReadingRolesOf)
     .filter((roles) => !roles.some((role) => used.includes(role)));
   return [...new Set([...used, ...unused.flat()])];
 }
 
 function explainRole(role: string) {
-  if (isImportant(role) || role === "publisher") return t.members.roleHints[role];
-  return functions.value.filter(({name, roles}) => roles.includes(role) && !isInternal(name))
+  if (isImportant(role)) return t.members.roleHints[role];
+  return template.value.explainRole?.(role) ?? functions.value
+    .filter(({name, roles}) => roles.includes(role) && !isInternal(name))
     .map(({name}) => labelOf(name)).join(", ");
 }
 
@@ -75,7 +82,7 @@ export function RoleGroup({title, hint, roles, chosen}: GroupProps) {
 function RoleAdvice({ticked, reading}: {ticked: string[]; reading: string[]}) {
   if (ticked.length === 0) return <Note kind="warn" title={t.members.noRole}/>;
   const used = listPrivateWriters().filter(({roles}) => roles.some((role) => ticked.includes(role)))
-    .flatMap(({collections}) => collections.map((name) => READS + name));
+    .flatMap(listReadingRolesOf);
   const lacking = reading.filter((one) => used.includes(one) && !ticked.includes(one));
   if (lacking.length === 0) return null;
   return <Note kind="warn" title={t.members.cannotRead}>

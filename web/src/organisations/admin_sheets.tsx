@@ -15,6 +15,7 @@ import {
 } from "../members/sheets";
 import {findOrganisation} from "../state/network";
 import {t} from "../texts";
+import "../texts/en_account";
 import {labelOf} from "../texts/format";
 import {Loaded, Note} from "../ui/basics";
 import {Sheet} from "../ui/sheet";

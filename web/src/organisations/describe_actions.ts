@@ -8,6 +8,7 @@ import {nameMember, showOrganisation} from "../members/common";
 import type {ActionText} from "../members/describe_actions";
 import {showInvisible} from "../members/names";
 import {describeRoles, explainRoles, listRoles} from "../members/roles";
+import {isHidden} from "../state/descriptions";
 import {findOrganisation} from "../state/network";
 import {client} from "../state/session";
 import {t} from "../texts";
@@ -33,7 +34,8 @@ export async function describeContract(
   return {
     title: t.contracts.register(name, version), sentences, isVerified: verified,
     lines: [{what: t.members.functionParts.collections,
-      after: Object.keys(collections).join(", ") || t.members.none}],
+      after: Object.keys(collections).filter((key) => !isHidden(name, key, collections[key]))
+        .join(", ") || t.members.none}],
     effects: [t.contracts.registerEffect],
     details: upload && [[t.members.source, upload.source]],
   };

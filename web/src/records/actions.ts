@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// Finds the functions that can be applied to a record, by the names of their arguments.
+// Finds the functions that can be applied to a record.  Without a description, only the names of
+// their arguments tell.
+import {findDigests} from "jotchain/disclosures";
 import type {LedgerFunction, RecordName} from "jotchain/types";
 import {
-  createsRecord, findCollection, findSubject, findWrapper, isPrivate, memberOf,
+  createsRecord, findCollection, findSubject, findWrapper, formatOf, isPrivate, memberOf,
 } from "../forms/schema";
+import {describeAction, describeCollection, entriesOf} from "../state/descriptions";
 import {functions} from "../state/network";
 
 export const functionsUsing = (collection: string) =>
@@ -11,15 +14,37 @@ export const functionsUsing = (collection: string) =>
 
 /** Returns the name of the argument that takes a key of the collection. */
 export function findKeyArgument(called: LedgerFunction, collection: string) {
-  const takesOwnKey = !createsRecord(called) && (findSubject(called) ?? collection) === collection;
   const {properties = {}} = called.params;
+  const described = describeAction(called.name);
+  if (described?.verb) return;
+  const reference = [...described?.order ?? [], ...Object.keys(properties)].find((name) =>
+    Object.hasOwn(properties, name) && formatOf(properties[name]).target === collection);
+  if (reference || described) return reference;
+  const takesOwnKey = !createsRecord(called) && (findSubject(called) ?? collection) === collection;
   return Object.entries(properties).find(([name, {type}]) => type === "string" &&
     (name === "id" || name === "key" ? takesOwnKey : findCollection(name) === collection))?.[0];
 }
 
-export const isCorrection = ({name}: LedgerFunction) => /^(update|correct|edit)_/.test(name);
+const isCorrection = ({name}: LedgerFunction) =>
+  !describeAction(name) && /^(update|correct|edit)_/.test(name);
 
-/** Whether the function takes the id and the members of the record, as `update_student` does. */
+/** Returns the functions for the head of a list: those that are about no existing record. */
+export const listAdding = (collection: string) => functionsUsing(collection).filter((called) => {
+  const described = describeAction(called.name);
+  if (described?.verb) return described.verb === "create" && described.collection === collection;
+  if (described) return !called.collections.some((one) => findKeyArgument(called, one));
+  return !findKeyArgument(called, collection) && !isCorrection(called);
+});
+
+/** A generated action takes the members of the key. */
+export const keyArguments = (collection: string, stored: unknown) => Object.fromEntries(
+  describeCollection(collection).key.map((name) => [name, memberOf(stored, name)]));
+
+/** Returns the members of a stored record that have private values. */
+export const listErasable = (stored: unknown) =>
+  entriesOf(stored).filter(([, value]) => findDigests(value).length > 0).map(([name]) => name);
+
+/** Whether the function takes the id and the members of the record, as `update_book` does. */
 export function corrects(called: LedgerFunction, collection: string, value: unknown) {
   const wrapper = findWrapper(called.params);
   const {required = []} = wrapper ? called.params.properties![wrapper] : called.params;
@@ -35,6 +60,15 @@ export function corrects(called: LedgerFunction, collection: string, value: unkn
 export function makeCallFor(called: LedgerFunction, record: RecordName & {stored: unknown}) {
   const {properties = {}, required = []} = called.params;
   const keyArgument = findKeyArgument(called, record.collection);
+  const described = describeAction(called.name);
+  if (described) {
+    const action = {action: called.name, ...keyArgument ? {[keyArgument]: record.key}
+      : keyArguments(record.collection, record.stored)};
+    if (keyArgument) return required.every((name) => name === keyArgument) ? action : undefined;
+    if (described.collection !== record.collection) return;
+    if (described.verb === "erase") return {...action, erased: listErasable(record.stored)};
+    return described.verb === "delete" ? action : undefined;
+  }
   const values = required.map((name) =>
     [name, name === keyArgument ? record.key : memberOf(record.stored, name)] as const);
   if (values.some(([name, value]) => value === undefined || isPrivate(properties[name]))) return;

@@ -1,29 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
-// #data/COLLECTION/KEY answers a person who asks for their data, or for its erasure.
+// #data/COLLECTION/KEY has all that refers to a record, for a request to see or erase it.
 import {findDigests} from "jotchain/disclosures";
 import type {Collection, RecordName} from "jotchain/types";
 import {useState} from "preact/hooks";
-import {compareNames, isAuthor, isEmptyList, titleOf} from "../forms/schema";
+import {isAuthor, isEmptyList} from "../forms/schema";
+import {scopeOfCollection} from "../forms/scope";
+import {isHiddenCollection} from "../state/descriptions";
 import {collections as usedCollections, mayCall, me, network} from "../state/network";
 import {useQuery} from "../state/query";
 import {type PageProps, linkTo, linkToRecord} from "../state/router";
 import {client} from "../state/session";
+import {template} from "../state/template";
 import {t} from "../texts";
+import "../texts/en_forms";
 import {formatDay, formatList, formatNumber, labelOf} from "../texts/format";
 import {Button, Empty, Heading, Loaded, NotFound, downloadFile} from "../ui/basics";
 import {ExportButton, Pager, Table} from "../ui/record_table";
 import {showDialog} from "../ui/sheet";
-import {HiddenNote, RecordBadge, Value} from "../ui/values";
+import {HiddenNote, RecordBadge} from "../ui/values";
 import {membersOf} from "./differences";
 import {EraseSheet, listAllowedErasures} from "./erase";
 import {History, deletionDay, readVersions} from "./history";
+import {MemberValue, listParts} from "./member_value";
+import {isRevision, listMembers} from "./members";
 import {MissingRecord} from "./missing_record";
 import {type Related, findRelated} from "./related";
+import {makeTitle} from "./titles";
 
 /** The data of nearly every person fits on one page, so that it can be printed at once. */
 const PAGE_SIZE = 1000;
-/** The other members of a certificate are technical.  Only the export has them. */
-const CERTIFICATE_MEMBERS = ["courses", "shows", "state"];
 
 /** The file also has earlier versions, because nodes keep old private values for some time. */
 async function exportData(person: RecordName, related: RecordName[]) {
@@ -37,20 +42,22 @@ async function exportData(person: RecordName, related: RecordName[]) {
   downloadFile(`${person.collection}-${person.key}.json`, JSON.stringify(file, null, 2) + "\n");
 }
 
-const listMembers = (record: Related, collections: Collection[]) => [...membersOf(record.value)]
-  .filter(([name]) =>
-    record.collection === "certificates" ? CERTIFICATE_MEMBERS.includes(name) : !isAuthor(name))
-  .sort(([a], [b]) => compareNames(a, b))
-  .map(([name, value]) => ({name, value, isPrivate: collections.some((one) =>
-    one.name === record.collection && one.members.some((it) => it.name === name && it.private))}));
-
-const labelMember = ({collection}: Related, name: string) =>
-  collection === "certificates" && name === "shows" ? t.records.certified : labelOf(name);
+function listShown({collection, value}: Related, collections: Collection[]) {
+  const scope = scopeOfCollection(collection);
+  const only = template.value.listShownMembers?.(collection);
+  const values = membersOf(value);
+  const members = listMembers(collection, collections);
+  return listParts({members, scope, path: []}, Object.fromEntries(values))
+    .filter((member) => only ? only.has(member.name)
+      : scope.isDescribed ? !isRevision(member) : !isAuthor(member.name))
+    .map((member) =>
+      ({...member, label: only?.get(member.name) ?? member.label, value: values.get(member.name)}));
+}
 
 const Content = ({record, collections}: {record: Related; collections: Collection[]}) => <>
-  {listMembers(record, collections).map((member) => <>
+  {listShown(record, collections).map((member) => <>
     <span class="pair">
-      <small>{labelMember(record, member.name)}</small> <Value {...member}/>
+      <small>{member.label}</small> <MemberValue member={member} value={member.value}/>
       {record.titles.has(member.name) && <> (<bdi>{record.titles.get(member.name)}</bdi>)</>}
     </span>{" "}
   </>)}
@@ -67,13 +74,13 @@ function Erased({record: {collection, key, height}}: {record: Related}) {
 }
 
 function describeErasure(record: Related, collections: Collection[]) {
-  const labels = listMembers(record, collections).filter(({name}) => record.erasable.has(name))
-    .map(({name}) => t.records.inSentence(labelMember(record, name)));
+  const labels = listShown(record, collections).filter(({name}) => record.erasable.has(name))
+    .map(({label}) => t.common.inSentence(label));
   if (record.erasures.some(({action}) => mayCall(action)))
     return labels.length > 0 ? t.records.only(formatList(labels)) : t.common.yes;
   if (record.erasures.length) return t.records.notByYou;
   const isErased = !findDigests(record.stored).length &&
-    listMembers(record, collections).some(({value, isPrivate}) => isPrivate && isEmptyList(value));
+    listShown(record, collections).some(({value, isPrivate}) => isPrivate && isEmptyList(value));
   return isErased ? <Erased record={record}/> : t.common.no;
 }
 
@@ -113,7 +120,7 @@ function PersonData({person, records, collections}: Found & {person: RecordName}
   const {collection, key} = person;
   const [takesAll, setTakesAll] = useState(false);
   const own = records.find((one) => one.collection === collection && one.key === key);
-  const name = titleOf(own?.value) ?? key;
+  const name = makeTitle(collection, key, own?.value);
   const certain = records.filter(({isCertain}) => isCertain);
   const possible = records.filter(({isCertain}) => !isCertain);
   const erasures = listAllowedErasures(records);
@@ -166,7 +173,7 @@ function Search({person}: {person: RecordName}) {
 }
 
 export function DataPage({args: [collection, key]}: PageProps) {
-  if (!collection || !key) return <NotFound/>;
+  if (!collection || !key || isHiddenCollection(collection)) return <NotFound/>;
   if (me.value) return <Search person={{collection, key}}/>;
   return <>
     <Heading title={t.records.allDataAbout(key)}/>

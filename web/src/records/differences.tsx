@@ -3,12 +3,19 @@
 import {isSealed} from "jotchain";
 import {canonicalJson, isObject} from "jotchain/encoding";
 import {compareNames, entriesOf, isAuthor, isEmptyList} from "../forms/schema";
-import {members} from "../state/network";
+import {NO_SCOPE} from "../forms/scope";
+import {members as wallets} from "../state/network";
 import {t} from "../texts";
-import {labelOf} from "../texts/format";
-import {Value} from "../ui/values";
+import "../texts/en_register";
+import {MemberValue} from "./member_value";
+import {type Member, findMember, isRevision} from "./members";
+import type {Titles} from "./titles";
 
-export type Difference = {name: string; before: unknown; after: unknown};
+export type Difference = {
+  name: string; member: Member; before: unknown; after: unknown;
+  /** The name under which the member was stored, if it has another one now. */
+  formerName?: string;
+};
 
 export const isSame = (a: unknown, b: unknown) =>
   canonicalJson(a ?? null) === canonicalJson(b ?? null);
@@ -17,27 +24,35 @@ export const isSame = (a: unknown, b: unknown) =>
 export const membersOf = (value: unknown) =>
   new Map(isObject(value) || value === undefined ? entriesOf(value) : [["value", value]]);
 
-export function findDifferences(older: unknown, newer: unknown): Difference[] {
+export function findDifferences(
+  older: unknown, newer: unknown, members: Member[] = [],
+): Difference[] {
   const [before, after] = [membersOf(older), membersOf(newer)];
-  return [...new Set([...before.keys(), ...after.keys()])].sort(compareNames)
-    .map((name) => ({name, before: before.get(name), after: after.get(name)}))
-    .filter((one) => !isSame(one.before, one.after));
+  const scope = members[0]?.scope ?? NO_SCOPE;
+  const others = [...before.keys(), ...after.keys()].sort(compareNames);
+  return [...new Set([...members.map(({name}) => name), ...others])]
+    .filter((name) => !isSame(before.get(name), after.get(name))).map((name) =>
+      ({name, member: findMember(members, scope, [name]), before: before.get(name),
+        after: after.get(name)}));
 }
 
-/** Is false for a member such as `changed_by`, which only repeats who has signed. */
-export const isContent = ({name, after}: Difference) =>
-  !(isAuthor(name) && typeof after === "string" && members.value.has(after));
+/** Is false for the revision, and for a member such as `changed_by`, which repeats the author. */
+export const isContent = ({name, member, after}: Difference) => !isRevision(member) &&
+  !(!member.scope.isDescribed && isAuthor(name) && typeof after === "string" &&
+    wallets.value.has(after));
 
 const isAbsent = (value: unknown) => value === undefined || value === "" || isEmptyList(value);
 
-export const ValueOrEmpty = ({value}: {value: unknown}) =>
-  isAbsent(value) ? <i>{t.records.empty}</i> : <Value value={value}/>;
+export const ValueOrEmpty = ({member, value}: {member: Member; value: unknown}) =>
+  isAbsent(value) ? <i>{t.records.empty}</i> : <MemberValue member={member} value={value} isPlain/>;
 
 /** Continues a sentence that begins with the name of a person. */
-export function DifferenceInWords({name, before, after}: Difference) {
-  const label = t.records.inSentence(labelOf(name));
-  const old = <del><Value value={before}/></del>;
-  const fresh = <ins><Value value={after}/></ins>;
+export function DifferenceInWords(props: Difference & {titles?: Titles}) {
+  const {member, before, after, formerName, titles} = props;
+  const label = t.common.inSentence(member.label) +
+    (formerName ? ` (${t.register.formerName(formerName)})` : "");
+  const old = <del><MemberValue member={member} value={before} titles={titles} isPlain/></del>;
+  const fresh = <ins><MemberValue member={member} value={after} titles={titles} isPlain/></ins>;
   if (isAbsent(after))
     return <>{t.records.removed(label)}{!isAbsent(before) && !isSealed(before) && <> ({old})</>}</>;
   if (isSealed(after) && (isSealed(before) || isAbsent(before)))
@@ -46,5 +61,7 @@ export function DifferenceInWords({name, before, after}: Difference) {
   return <>{t.records.changed(label)} {t.records.from} {old} {t.records.to} {fresh}</>;
 }
 
-export const DifferencesInWords = ({differences}: {differences: Difference[]}) =>
-  <>{differences.map((one, index) => <>{index > 0 && ", "}<DifferenceInWords {...one}/></>)}</>;
+export const DifferencesInWords =
+  ({differences, titles}: {differences: Difference[]; titles?: Titles}) =>
+  <>{differences.map((one, index) =>
+    <>{index > 0 && ", "}<DifferenceInWords {...one} titles={titles}/></>)}</>;

@@ -3,7 +3,9 @@ import type {Action} from "jotchain/types";
 import {save} from "../state/changes";
 import {describeError} from "../state/errors";
 import {mayCall} from "../state/network";
+import {template} from "../state/template";
 import {t} from "../texts";
+import "../texts/en_forms";
 import {labelOf} from "../texts/format";
 import {Note} from "../ui/basics";
 import {Sheet, showDialog} from "../ui/sheet";
@@ -39,11 +41,11 @@ export function EraseSheet({id, name, erasures}: {id: string; name: string; eras
     const ticked = new FormData(form);
     return erase(id, erasures.filter((_, index) => ticked.has(`erase-${index}`)));
   }
+  const warning = template.value.warnOfErasure?.(erasures.map(({record}) => record.collection));
   return <Sheet title={t.records.eraseTitle(name)} action={t.records.eraseTicked} isDangerous
     onSubmit={submit}>
     <p>{t.records.eraseEffect(deletionDay(Date.now() / 1000))}</p>
-    {erasures.some(({record}) => record.collection === "certificates") &&
-      <p>{t.records.eraseCertificates}</p>}
+    {warning && <p>{warning}</p>}
     <fieldset class="after">
       <legend>{t.records.untick}</legend>
       {erasures.map(({record, action, isSuggested}, index) => <label class="tickbox">

@@ -4,12 +4,15 @@ import {isSealed} from "jotchain";
 import {canonicalJson, isObject} from "jotchain/encoding";
 import type {ListOptions, Row} from "jotchain/types";
 import {isAuthor, isEmptyList, memberOf} from "../forms/schema";
+import {rankIn, scopeOfCollection} from "../forms/scope";
+import {describeCollection} from "../state/descriptions";
 import {mayRead} from "../state/network";
 import {listAllRecords, readRecords} from "../state/records";
 import {client} from "../state/session";
 import {upload} from "../state/upload";
 import {compareTexts} from "../texts/unicode";
 import {downloadFile} from "../ui/basics";
+import {type Member, listMembers} from "./members";
 
 export type ExportFormat = "csv" | "xlsx";
 
@@ -17,17 +20,23 @@ const SORT_ATTEMPTS_MAX = 3;
 
 /** A spreadsheet may split at any separator, so a formula can begin after each of them. */
 export function writeCell(cell: string) {
-  const text = /^-\d*$/.test(cell) ? cell : cell.replace(/(^|[,;\t\r\n])(?=['" ]*[=+@-])/g, "$1'");
+  const text =
+    /^-[\d.]*$/.test(cell) ? cell : cell.replace(/(^|[,;\t\r\n])(?=['" ]*[=+@-])/g, "$1'");
   return /[,;\t\r\n"]|^ | $/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }
 
 export const downloadCsv = (name: string, rows: string[][], separator = ",") => downloadFile(name,
   "\ufeff" + rows.map((row) => row.map(writeCell).join(separator) + "\n").join(""));
 
-/** `name` has no extension.  The node writes a workbook, and only for a user who is signed in. */
-export async function downloadTable(name: string, rows: (string | number)[][], format: ExportFormat) {
+/**
+ * `name` has no extension.  The node writes a workbook, and only for a user who is signed in.  With
+ * the `formats` of the columns' schemas, it makes cells for dates and decimals.
+ */
+export async function downloadTable(
+  name: string, rows: (string | number)[][], format: ExportFormat, formats?: string[],
+) {
   if (format === "csv") return downloadCsv(`${name}.csv`, rows.map((row) => row.map(String)));
-  const body = new Blob([JSON.stringify({name, rows})], {type: "application/json"});
+  const body = new Blob([JSON.stringify({name, rows, formats})], {type: "application/json"});
   downloadFile(`${name}.xlsx`, await (await upload("/v1/workbook", body)).blob());
 }
 
@@ -38,9 +47,16 @@ export function flatten(value: unknown, column = ""): [string, unknown][] {
     .flatMap(([name, member]) => flatten(member, column ? `${column}.${name}` : name));
 }
 
-function rankColumn(name: string) {
+function rankColumn(collection: string, name: string) {
+  const scope = scopeOfCollection(collection);
+  if (scope.isDescribed && name !== "key") return 1 + rankIn(scope, name.split(".", 1));
   if (name === "key" || name === "id") return 0;
   return name === "name" ? 1 : isAuthor(name) ? 3 : 2;
+}
+
+function findFormat(members: Member[], [name, ...rest]: string[]): string {
+  const member = members.find((one) => one.name === name && !one.isList);
+  return member && rest.length ? findFormat(member.members, rest) : member?.schema.format ?? "";
 }
 
 function toCell(value: unknown, isPrivate: boolean) {
@@ -64,26 +80,30 @@ async function exportRows(collection: string, rows: Row<unknown>[], format: Expo
   }
   const hasKeyAsId = rows.every(({key, value}) =>
     memberOf(value, "id") === key && memberOf(value, "key") === undefined);
-  if (hasKeyAsId) names.delete("key");
+  if (hasKeyAsId || describeCollection(collection).key.length === 1) names.delete("key");
   const columns = [...names].filter((column) => !unreadable.has(column))
-    .sort().sort((a, b) => rankColumn(a) - rankColumn(b));
-  await downloadTable(collection, [columns, ...records.map((record) =>
-    columns.map((column) => toCell(record.get(column), privateNames.includes(column))))], format);
+    .sort().sort((a, b) => rankColumn(collection, a) - rankColumn(collection, b));
+  const cells = records.map((record) =>
+    columns.map((column) => toCell(record.get(column), privateNames.includes(column))));
+  const formats = columns.map((column) => findFormat(listMembers(collection), column.split(".")));
+  await downloadTable(collection, [columns, ...cells], format,
+    formats.some(Boolean) ? formats : undefined);
 }
 
 /** Downloads all records that the options select.  `key` can have any number of keys. */
 export async function exportRecords(collection: string, options: ListOptions = {},
   format: ExportFormat = "csv") {
-  const {key: keys, q, where, sort} = options;
+  const {key: keys, sort, ...conditions} = options;
   if (keys) {
-    const found = await readRecords(collection, keys, {q, where});
+    const found = await readRecords(collection, keys, conditions);
     return exportRows(collection, keys.flatMap((key) => found.get(key) ?? []), format);
   }
   // The node can read all pages from one block only if it need not search or sort.
-  const isPlain = !q && !sort && !Object.keys(where ?? {}).length;
+  const isPlain = !sort && Object.values(conditions).every((one) =>
+    one === undefined || (isObject(one) && !Object.keys(one).length));
   for (let attempt = 1; ; ++attempt) {
     const {height} = await client.list(collection, {limit: 0});
-    const rows = await listAllRecords(collection, isPlain ? {at: height} : {q, where, sort});
+    const rows = await listAllRecords(collection, isPlain ? {at: height} : options);
     if (!sort) rows.sort((a, b) => compareTexts(a.key, b.key));  // as the page shows them
     // No record is missing or repeated, but one that has changed meanwhile can be out of order.
     if (!sort || attempt === SORT_ATTEMPTS_MAX || rows.every((row) => row.height <= height))

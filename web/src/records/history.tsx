@@ -4,16 +4,22 @@ import {isSealed} from "jotchain";
 import type {Version} from "jotchain/types";
 import {useState} from "preact/hooks";
 import {isEmptyList} from "../forms/schema";
+import {describeCollection, memberOf} from "../state/descriptions";
 import {network} from "../state/network";
 import {useQuery} from "../state/query";
 import {listVersions} from "../state/records";
 import {linkTo} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
+import "../texts/en_forms";
 import {formatDay, formatNumber, formatTime} from "../texts/format";
 import {Avatar, Button, Loaded} from "../ui/basics";
 import {Affiliation, HeightBadge} from "../ui/values";
-import {DifferencesInWords, findDifferences, isContent} from "./differences";
+import {
+  type Difference, DifferencesInWords, findDifferences, isContent, isSame,
+} from "./differences";
+import {listMembers, renameMembers} from "./members";
+import {type Titles, readTitles} from "./titles";
 
 const PAGE_SIZE = 20;
 
@@ -30,7 +36,7 @@ export async function readVersions(collection: string, key: string, count = Infi
   return versions;
 }
 
-export function usePrivateMembers(collection: string) {
+function usePrivateMembers(collection: string) {
   const {data} = useQuery([collection], () => client.collections());
   const members = data?.find(({name}) => name === collection)?.members ?? [];
   return members.filter((member) => member.private).map(({name}) => name);
@@ -40,17 +46,37 @@ export function usePrivateMembers(collection: string) {
 export const deletionDay = (time: number) =>
   formatDay(time + network.value.params.private_keep_seconds);
 
-type EntryProps = {version: Version<unknown>; older: unknown; privateNames: string[]};
+/**
+ * Compares two stored versions.  The first change under a new version of the contract also renames,
+ * drops and fills members.  That is not the work of its author, so it is left out.
+ */
+function compareVersions(collection: string, older: unknown, newer: unknown): Difference[] {
+  const {was, removed, defaults} = describeCollection(collection);
+  const isByContract = ({name, before, after}: Difference) => removed.includes(name)
+    ? after === undefined : before === undefined && isSame(after, defaults.get(name));
+  const findFormerName = (name: string) =>
+    was.get(name)?.find((former) => memberOf(newer, former) !== undefined);
+  const [from, to] = [older, newer].map((value) => renameMembers(collection, value));
+  return findDifferences(from, to, listMembers(collection))
+    .filter((one) => isContent(one) && !isByContract(one))
+    .map((one) => ({...one, formerName: findFormerName(one.name)}));
+}
 
-function Entry({version, older, privateNames}: EntryProps) {
+type EntryProps = {
+  collection: string; version: Version<unknown>; older: unknown; privateNames: string[];
+  titles: Titles;
+};
+
+function Entry({collection, version, older, privateNames, titles}: EntryProps) {
   const {name, value, iat, height} = version;
   const author = name ?? t.records.theNetwork;
-  const differences = findDifferences(older, value).filter(isContent);
-  const hasOldSecret = differences.some(({name, before}) => privateNames.includes(name) &&
+  const differences = compareVersions(collection, older, value);
+  const hasOldSecret = differences.some(({name, member, before}) =>
+    (member.isPrivate || privateNames.includes(name)) &&
     before !== undefined && !isSealed(before) && !isEmptyList(before));
   const words = value === undefined ? t.records.deletedRecord
     : older === undefined ? t.records.added
-    : differences.length ? <DifferencesInWords differences={differences}/> : t.records.savedAgain;
+    : differences.length ? <DifferencesInWords {...{differences, titles}}/> : t.records.savedAgain;
   return <li>
     <Avatar name={author}/>
     <div>
@@ -69,13 +95,18 @@ function Entry({version, older, privateNames}: EntryProps) {
 export function History({collection, id}: {collection: string; id: string}) {
   const [count, setCount] = useState(PAGE_SIZE);
   // The last entry needs one more version to compare with.
-  const query = useQuery([collection], () => readVersions(collection, id, count + 1), [id, count]);
+  const query = useQuery([collection], async (signal) => {
+    const versions = await readVersions(collection, id, count + 1);
+    const records = versions.map(({value}) => renameMembers(collection, value));
+    return {versions, titles: await readTitles(listMembers(collection), records, {signal})};
+  }, [id, count]);
   const privateNames = usePrivateMembers(collection);
   return <section>
     <h2>{t.records.history}</h2>
-    <Loaded query={query}>{(versions) => <>
+    <Loaded query={query}>{({versions, titles}) => <>
       <ol class="history">{versions.slice(0, count).map((version, index) =>
-        <Entry version={version} older={versions[index + 1]?.value} privateNames={privateNames}/>)}
+        <Entry {...{collection, version, privateNames, titles}}
+          older={versions[index + 1]?.value}/>)}
       </ol>
       {versions.length > count &&
         <Button onClick={() => setCount(2 * count)}>{t.records.older}</Button>}

@@ -7,6 +7,7 @@ import type {RecordName} from "jotchain/types";
 import {type Change, waitUntil} from "../state/changes";
 import {linkToRecord} from "../state/router";
 import {t} from "../texts";
+import "../texts/en_forms";
 import {DifferencesInWords, findDifferences, isContent, isSame, membersOf} from "./differences";
 import {readVersions} from "./history";
 

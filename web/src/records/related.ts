@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
-// Finds the records that refer to a person, and the actions that erase them.
+// Finds the records that refer to a record, and the actions that erase them.
 import {findDigests} from "jotchain/disclosures";
 import {canonicalJson, isObject} from "jotchain/encoding";
 import type {Action, LedgerFunction, Outcome, RecordName, Row} from "jotchain/types";
-import {entriesOf, findCollection, memberOf, titleOf} from "../forms/schema";
+import {entriesOf, findCollection, memberOf} from "../forms/schema";
+import {describeAction, isDeclared, isHiddenCollection} from "../state/descriptions";
 import {functions, mayCall, members} from "../state/network";
 import {listAllRecords, readRecord, readRecords} from "../state/records";
 import {client, walletId} from "../state/session";
-import {makeCallFor} from "./actions";
+import {template} from "../state/template";
+import {listErasable, makeCallFor} from "./actions";
+import {type Member, listMembers, listReferences, withInnerReferences} from "./members";
+import {readTitles} from "./titles";
 
 export type Related = RecordName & Row<unknown> & {
   /** The record as it is on the ledger, with digests in place of private values. */
@@ -18,7 +22,7 @@ export type Related = RecordName & Row<unknown> & {
   erasures: Action[];
   /** The members that the actions erase.  It is empty if they delete the whole record. */
   erasable: Set<string>;
-  /** By member, the names of the other records that it refers to, such as a course. */
+  /** By member, the names of the other records that it refers to. */
   titles: Map<string, string>;
 };
 
@@ -36,8 +40,9 @@ function findMembersWith(id: string, value: unknown, name = ""): string[] {
   return Object.entries(value).flatMap(([inner, member]) => findMembersWith(id, member, inner));
 }
 
-/** The grades of the course 17 are not data of the student 17. */
+/** The loans of the book 17 are not data of the reader 17. */
 function rateReference(person: RecordName, collection: string, {key, value}: Row<unknown>) {
+  if (isDeclared(collection)) return "certain";  // The node has found it by its references.
   const targets = findMembersWith(person.key, value).map(findCollection);
   if (targets.includes(person.collection)) return "certain";
   const isInKey = collection !== person.collection && `/${key}/`.includes(`/${person.key}/`);
@@ -49,7 +54,12 @@ async function searchCollection(person: RecordName, collection: string, signal: 
   // The search ignores case and punctuation, so it finds too much.  It does not index the ids of
   // wallets, so for such a key all records must be read.
   const q = /^[\w-]{43}$/.test(person.key) ? undefined : `"${person.key}"`;
-  const rows = (await listAllRecords(collection, {q, signal}))
+  const searches = !isDeclared(collection) ? [{q}] : withInnerReferences(listMembers(collection))
+    .filter(({target}) => target === person.collection)
+    .map(({name}) => ({where: {[name]: {refers: person.key}}}));
+  const found =
+    await Promise.all(searches.map((one) => listAllRecords(collection, {...one, signal})));
+  const rows = [...new Map(found.flat().map((row) => [row.key, row])).values()]
     .filter((row) => !isOwn(row) && rateReference(person, collection, row));
   const own =
     collection === person.collection && await readRecord(collection, person.key, {signal});
@@ -61,7 +71,8 @@ async function searchCollection(person: RecordName, collection: string, signal: 
 }
 
 /** An action must not only move private values, and must not erase records of other people. */
-function erases({status, changes}: Outcome, record: Related, all: Related[]) {
+function erases({status, ...outcome}: Outcome, record: Related, all: Related[]) {
+  const changes = outcome.changes.filter(({collection}) => !isHiddenCollection(collection));
   const remaining = findDigests(changes.map(({after}) => after));
   const erased = changes.filter(({before, after}) => findDigests(before).length
     ? findDigests(before).some((digest) => !remaining.includes(digest)) : after === undefined)
@@ -83,16 +94,18 @@ function noteErasure(record: Related, action: Action, {changes}: Outcome) {
 }
 
 /** Reads only public names, because a print must not show the private values of other people. */
-async function addTitles(collection: string, all: Related[], signal: AbortSignal) {
-  const references = all.flatMap((record) => entriesOf(record.stored)
-    .filter(([name]) => findCollection(name) === collection)
-    .map(([name, value]) =>
-      ({record, name, keys: [value].flat().filter((key) => typeof key === "string")})));
-  const rows =
-    await readRecords(collection, references.flatMap(({keys}) => keys), {private: false, signal});
-  for (const {record, name, keys} of references) {
-    const titles = keys.flatMap((key) => titleOf(rows.get(key)?.value) ?? []);
-    if (titles.length > 0) record.titles.set(name, titles.join(", "));
+async function addTitles(members: Member[], records: Related[], signal: AbortSignal) {
+  const titles =
+    await readTitles(members, records.map(({stored}) => stored), {private: false, signal});
+  for (const record of records) {
+    for (const member of members) {
+      const found = listReferences(member, memberOf(record.stored, member.name))
+        .flatMap(([target, key]) => {
+          const title = titles.get(`${target}/${key}`) ?? key;
+          return title === key ? [] : title;
+        });
+      if (found.length > 0) record.titles.set(member.name, found.join(", "));
+    }
   }
 }
 
@@ -104,8 +117,13 @@ const findCaller = ({name, roles}: LedgerFunction) => mayCall(name) ? walletId.v
 /** The name of a function proves nothing, so a dry run shows what it would do. */
 async function addErasures(called: LedgerFunction, all: Related[], signal: AbortSignal) {
   const wallet = findCaller(called);
+  const {verb} = describeAction(called.name) ?? {};
+  // A declared record loses its private values here.  Its own page deletes it as a whole.
+  if (verb === "delete" || template.value.notErasing.includes(called.name)) return;
   const calls = all.flatMap((record) => {
-    const action = called.collections.includes(record.collection) && makeCallFor(called, record);
+    const isPointless = verb === "erase" && !listErasable(record.stored).length;
+    const action =
+      called.collections.includes(record.collection) && !isPointless && makeCallFor(called, record);
     return wallet && action ? {record, action} : [];
   });
   // Two records can give the same action, and its second run would find nothing left to erase.
@@ -124,14 +142,16 @@ async function addErasures(called: LedgerFunction, all: Related[], signal: Abort
 
 /** The person's own record comes first, unless it was deleted. */
 export async function findRelated(person: RecordName, signal: AbortSignal) {
-  const collections = (await client.collections()).filter(({protocol}) => !protocol)
+  const collections = (await client.collections())
+    .filter(({name, protocol}) => !protocol && !isHiddenCollection(name))
     .sort((a, b) => Number(b.name === person.collection) - Number(a.name === person.collection));
   const records =
     (await Promise.all(collections.map(({name}) => searchCollection(person, name, signal)))).flat();
-  // A cancellation erases nothing: the contract keeps a public record of it.
-  for (const called of functions.value)
-    if (called.name !== "cancel_enrolment") await addErasures(called, records, signal);
-  for (const {name} of collections)
-    if (name !== person.collection) await addTitles(name, records, signal);
+  for (const called of functions.value) await addErasures(called, records, signal);
+  for (const {name} of collections) {
+    const members =
+      listMembers(name, collections).filter(({target}) => target !== person.collection);
+    await addTitles(members, records.filter(({collection}) => collection === name), signal);
+  }
   return {collections, records};
 }

@@ -6,6 +6,7 @@ import {isLoaded, welcome} from "../state/network";
 import {useQuery} from "../state/query";
 import {linkTo, route} from "../state/router";
 import {walletId} from "../state/session";
+import {template} from "../state/template";
 import {language, t} from "../texts";
 import {labelOf} from "../texts/format";
 import {Button, Loaded, Loading, Note, NotFound} from "../ui/basics";
@@ -17,7 +18,8 @@ import {PAGES} from "./pages";
 /** A record of an unexpected shape can break one page, but not the application. */
 function Content({name, args}: {name: string; args: string[]}) {
   const [error] = useErrorBoundary(console.error);
-  const page = useQuery([], async () => await PAGES.get(name)?.load(args) ?? NotFound);
+  const found = PAGES.get(name) ?? template.value.pages.get(name);
+  const page = useQuery([], async () => await found?.load(args) ?? NotFound, [!!found]);
   if (error) return <Note kind="bad" title={describeError(error)}/>;
   return <Loaded query={page}>{(Page) => <Page args={args}/>}</Loaded>;
 }

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // How the user's own changes stand: their page, the message at the bottom, and warnings.
+import type {RecordName} from "jotchain/types";
 import {useEffect, useState} from "preact/hooks";
 import {type Change, changes, hasUnsentChanges} from "../state/changes";
+import {isHiddenCollection} from "../state/descriptions";
 import {offlineSince} from "../state/events";
 import {finalHeight, me, status} from "../state/network";
 import {useQuery} from "../state/query";
@@ -20,6 +22,11 @@ const Item = ({title, link, note, state, time}: ItemProps) => <li>
   <span class="under"><Badge state={state}/>{formatTime(time)}</span>
 </li>;
 
+function linkToFirst(records: RecordName[]) {
+  const record = records.find(({collection}) => !isHiddenCollection(collection));
+  return record && linkToRecord(record.collection, record.key);
+}
+
 export function ChangesPage() {
   const wallet = walletId.value;
   const earlier = useQuery([":transaction"], async (signal) =>
@@ -34,7 +41,7 @@ export function ChangesPage() {
       ? <Empty icon="check" title={t.changes.none}/>
       : <ul class="feed">{rows.filter(({id}) => !shown.has(id)).map((row) => <Item
           title={labelOf(row.action) + (row.actions > 1 ? ` (${row.actions})` : "")}
-          link={row.records[0] && linkToRecord(row.records[0].collection, row.records[0].key)}
+          link={linkToFirst(row.records)}
           note={row.refusal && asSentence(row.refusal)} time={row.iat}
           state={row.refusal ? "refused" : row.height > finalHeight.value ? "saved" : "final"}/>)}
         </ul>}

@@ -1,16 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
+import {isDeclared, savedViews} from "../state/descriptions";
 import {collections} from "../state/network";
-import {labelOf} from "../texts/format";
-
-/** The collections that have their own pages, with their icons. */
-const OWN_PAGES = new Map([["students", "student"], ["certificates", "paper"],
-  ["courses", "course"], ["proposals", "vote"], ["nfts", "token"]]);
-/** The collections that those pages show too. */
-const SHOWN_ELSEWHERE =
-  ["certificate_site", "enrolled", "enrolments", "former_enrolments", "grades", "votes"];
+import {addressOfList} from "../state/router";
+import {template} from "../state/template";
+import {labelOf, labelOfView} from "../texts/format";
 
 /** The collections that the navigation offers.  `to` is the address of a list. */
-export const listCollections = () => [...new Set([...OWN_PAGES.keys(), ...collections.value])]
-  .filter((name) => collections.value.includes(name) && !SHOWN_ELSEWHERE.includes(name))
-  .map((name) => ({name, label: labelOf(name), icon: OWN_PAGES.get(name) ?? "table",
-    to: OWN_PAGES.has(name) ? [name] : ["records", name]}));
+export function listCollections() {
+  const {lists, unlisted} = template.value;
+  return [...new Set([...lists.keys(), ...collections.value])]
+    .filter((name) => isDeclared(name) || !unlisted.includes(name))
+    .map((name) =>
+      ({name, label: labelOf(name), icon: lists.get(name) ?? "table", to: addressOfList(name)}));
+}
+
+export const listSearched = () =>
+  listCollections().filter(({name}) => !template.value.unsearched.includes(name));
+
+export const listViews = (collection: string) => savedViews.value
+  .filter((view) => view.collection === collection)
+  .map(({name}) =>
+    ({name, label: labelOfView(name), icon: "filter", to: ["views", collection, name]}));

@@ -9,7 +9,7 @@ import {linkTo, route} from "../state/router";
 import {t} from "../texts";
 import {Avatar, Icon} from "../ui/basics";
 import {Badge} from "../ui/values";
-import {listCollections} from "./collections";
+import {listCollections, listViews} from "./collections";
 
 /** On a phone, the navigation covers the page while this is true. */
 export const isMenuOpen = signal(false);
@@ -61,13 +61,15 @@ export function Sidebar() {
   const unconfirmed = listUnconfirmed(me.value?.organisation);
   const hasOrganisations =
     organisations.value.size > 0 || (hasRole("admin") && network.value.protocol_version > 1);
+  const lists = listCollections().flatMap((list) => [list, ...listViews(list.name)]);
   return <nav class="side" aria-label={t.navigation.main} onClick={() => isMenuOpen.value = false}>
     <Brand/>
     <SearchButton label={t.common.search}/>
     <Group links={[pageLink("home", "home")]}/>
-    <Group title={t.navigation.records} links={listCollections()}/>
+    {lists.length > 0 && <Group title={t.navigation.records} links={lists}/>}
     <Group title={t.navigation.work} links={[pageLink("import", "import"),
-      pageLink("functions", "function"), pageLink("guide", "course")]}/>
+      pageLink("functions", "function"), ...hasRole("admin") ? [pageLink("design", "plus")] : [],
+      pageLink("guide", "book")]}/>
     <Group title={t.navigation.network} links={[
       pageLink("members", "members", requests.filter(isForMe).length),
       ...hasOrganisations ? [pageLink("organisations", "building", unconfirmed.length)] : [],

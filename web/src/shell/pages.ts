@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The pages, by the first part of their address.  Most of them are loaded on demand.
+// The pages, by the first part of their address.  Most of them are loaded on demand.  A template
+// can add its own.
 import type {ComponentType} from "preact";
 import {HomePage} from "../home/page";
 import type {PageProps} from "../state/router";
@@ -15,27 +16,22 @@ const loadSignIn = async () => (await import("../account/sign_in")).SignInPage;
 
 export const PAGES = new Map<string, Page>([
   ["home", {load: () => HomePage}],
-  ["students", {load: async ([id]) =>
-    id ? (await import("../university/campus/student")).StudentPage
-      : (await import("../university/campus/students")).StudentsPage}],
-  ["courses", {load: async () => (await import("../university/campus/courses")).CoursesPage}],
-  ["proposals", {load: async () => (await import("../university/campus/votes")).VotesPage}],
-  ["nfts", {load: async () => (await import("../university/campus/tokens")).TokensPage}],
   ["sign-in", {load: loadSignIn, isBare: true}],
   ["login", {load: loadSignIn, isBare: true}],
   ["functions", {load: async () => (await import("../forms/functions_page")).FunctionsPage}],
   ["records", {load: async () => (await import("../records/records_page")).RecordsPage}],
+  ["views", {load: async () => (await import("../records/records_page")).ViewPage}],
   ["data", {load: async () => (await import("../records/data_page")).DataPage}],
   ["welcome", {load: async () => (await import("../account/welcome")).WelcomePage, isBare: true}],
   ["settings", {load: async () => (await import("../account/settings")).SettingsPage}],
   ["members", {load: async () => (await import("../members/members")).MembersPage}],
   ["organisations", {load: async () => (await import("../organisations/page")).OrganisationsPage}],
   ["approvals", {load: async () => (await import("../members/approvals")).ApprovalsPage}],
-  ["certificates", {load: async () =>
-    (await import("../university/certificates/page")).CertificatesPage}],
-  ["issue", {load: async () => (await import("../university/certificates/issue_page")).IssuePage}],
   ["changes", {load: () => ChangesPage}],
   ["network", {load: async () => (await import("../network/page")).NetworkPage}],
   ["import", {load: async () => (await import("../import/page")).ImportPage}],
+  ["design", {load: async ([contract]) => contract
+    ? (await import("../designer/change_page")).ChangeRegisterPage
+    : (await import("../designer/page")).DesignPage}],
   ["guide", {load: async () => (await import("../guide/page")).GuidePage}],
 ]);

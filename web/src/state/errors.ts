@@ -17,7 +17,7 @@ export function describeError(error: unknown): string {
   if (error instanceof NetworkError) return t.errors.noAnswer;
   if (isMissingScript(error)) return t.errors.missingScript;
   if (error instanceof SignedOutError) return t.errors.signedOut;
-  if (error instanceof FunctionChangedError) return t.forms.replaced;
+  if (error instanceof FunctionChangedError) return t.errors.functionReplaced;
   if (error instanceof WrongOrganisationError) return t.staff.otherNode;
   if (error instanceof ApiError) {
     if (error.status === 429) return t.errors.busy;

@@ -3,8 +3,11 @@
 import {batch, computed, effect, signal, untracked} from "@preact/signals";
 import {NetworkError} from "jotchain/errors";
 import type {Attention, JoinRequest, LedgerFunction, Organisation, Welcome} from "jotchain/types";
+import {loadUniversity} from "../university";
+import {contracts, isHiddenCollection} from "./descriptions";
 import {type Topic, keepRunning, markOffline, notify, offlineSince} from "./events";
 import {client, walletId} from "./session";
+import {NO_TEMPLATE, template} from "./template";
 
 export type Member = {
   id: string; name: string;
@@ -67,8 +70,7 @@ export const listUnconfirmed = (id?: string) => findOrganisation(id)?.appointmen
     one.organisation === id && !one.revoked && one.appointments?.includes(number))) ?? [];
 export const findFunction = (name: string) => functions.value.find((one) => one.name === name);
 /** Programs call these functions as a part of other work. */
-export const isInternal = (name: string) =>
-  name === "continue_certificate" || name === "record_publication";
+export const isInternal = (name: string) => template.value.internalFunctions.includes(name);
 
 export function mayCall(name: string) {
   const roles = me.value && findFunction(name)?.roles;
@@ -139,6 +141,18 @@ async function loadMembers() {
   });
 }
 
+async function loadFunctions() {
+  const [all, listed] = await Promise.all([client.functions(), client.contracts()]);
+  // If the script of a template does not arrive, the pages for any register show its records.
+  const found = await loadUniversity(all, listed).catch(() => template.peek());
+  batch(() => {
+    contracts.value = listed.toSorted((a, b) => b.height - a.height);
+    functions.value = all.map((one) =>
+      ({...one, collections: one.collections.filter((name) => !isHiddenCollection(name))}));
+    template.value = found ?? NO_TEMPLATE;
+  });
+}
+
 /** Loads everything that the pages need, and keeps it current until the result is called. */
 function followNetwork() {
   const controller = new AbortController();
@@ -149,7 +163,7 @@ function followNetwork() {
     follow(["params", "functions"], signal,
       async () => network.value = await client.request("/v1/network")),
     follow([":status", ":block", ":final"], signal, loadStatus),
-    follow(["functions"], signal, async () => functions.value = await client.functions()),
+    follow(["functions", "epochs"], signal, loadFunctions),
     follow(["wallets", "roles"], signal, loadMembers),
   ]).then(() => isLoaded.value = !signal.aborted);
   return () => {

@@ -29,7 +29,7 @@ async function findListedVersion<V>(collection: string, key: string, {after, sig
   if (!row) return {versions: []};
   const {height, value} = row;
   const {iat} = await client.request(apiPath("blocks", String(height)), {signal});
-  const version: Version<V> = {height, iat, value, name: t.records.somebody, changed: []};
+  const version: Version<V> = {height, iat, value, name: t.common.somebody, changed: []};
   return {versions: [version], next: height > 0 ? String(height - 1) : undefined};
 }
 
@@ -68,16 +68,18 @@ export const readRecord = async <V>(collection: string, key: string, options?: L
   (await readRecords<V>(collection, [key], options)).get(key) ?? null;
 
 /**
- * Returns the different texts of a public member.  It reads the records in the order of the member,
+ * Returns the different texts of a member.  It reads the records in the order of the member,
  * and skips the rest of those that have the last text of a page.
  */
-export async function listDistinct(collection: string, member: string, signal: AbortSignal) {
-  const PAGES_MAX = 40, PAGE_SIZE = 100;
+export async function listDistinct(
+  collection: string, member: string, signal: AbortSignal, pagesMax = 40,
+) {
+  const PAGE_SIZE = 100;
   const texts = new Set<string>();
   let skipped: unknown;
-  for (let pages = 0, offset = 0; pages < PAGES_MAX; ++pages) {
+  for (let pages = 0, offset = 0; pages < pagesMax; ++pages) {
     const {records, total = 0} =
-      await client.list(collection, {sort: member, offset, limit: PAGE_SIZE, signal});
+      await listRecords(collection, {sort: member, offset, limit: PAGE_SIZE, signal});
     const values: unknown[] = records.map(({value}) => Object(value)[member]);
     const forms = values.map((value) => typeof value === "string" ? cleanText(value) : value);
     for (const value of values) if (typeof value === "string") texts.add(value);
@@ -85,7 +87,7 @@ export async function listDistinct(collection: string, member: string, signal: A
     // The forms of a text follow each other, and a filter counts them together.
     const last = forms.at(-1);
     const {total: count = 0} = last === skipped ? {}
-      : await client.list(collection, {where: {[member]: String(last)}, limit: 0, signal});
+      : await listRecords(collection, {where: {[member]: String(last)}, limit: 0, signal});
     offset += Math.max(records.length, forms.indexOf(last) + count);
     skipped = last;
   }

@@ -3,6 +3,7 @@
 // private value.
 import {signal} from "@preact/signals";
 import {useLayoutEffect} from "preact/hooks";
+import {template} from "./template";
 
 export type PageProps = {args: string[]};
 
@@ -21,9 +22,13 @@ export const navigate = (link: string) => void (location.hash = link);
 
 /** The page that shows a record best. */
 export function linkToRecord(collection: string, key: string) {
-  const hasPage = ["students", "courses", "certificates"].includes(collection);
+  const hasPage = template.value.withRecordPages.includes(collection);
   return hasPage ? linkTo(collection, key) : linkTo("records", collection, key);
 }
+
+export const addressOfList = (collection: string) =>
+  template.value.lists.has(collection) ? [collection] : ["records", collection];
+export const linkToList = (collection: string) => linkTo(...addressOfList(collection));
 
 let leaveQuestion: string | false = false;
 

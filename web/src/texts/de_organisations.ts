@@ -181,6 +181,7 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
     warnings: {
       contract_unverified: "Dieser Knoten hat nicht bestätigt, dass der Quelltext übereinstimmt.",
       contract_incomplete: "Ein Teil des Vertrags fehlt.",
+      contract_breaks_records: "Stimmen Sie nicht zu: Das könnte vorhandene Einträge unbrauchbar machen.",
       contract_takeover: "Das betrifft Funktionen außerhalb des Vertrags.",
       contract_readers: "Mehr Personen werden private Werte lesen.",
       appointment: "Das setzt eine Leitung von außen ein.",

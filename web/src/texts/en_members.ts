@@ -49,7 +49,6 @@ const texts = {
       admin: "Members, roles and functions",
       miner: "For nodes: writes blocks",
       witness: "For nodes: makes blocks final",
-      publisher: "For nodes: reports updates of the website for certificates",
     } as Record<string, string>,
     othersApprove: (count: number) =>
       `${count} other ${count === 1 ? "admin" : "admins"} must approve.`,

@@ -142,6 +142,7 @@ const texts = {
     warnings: {
       contract_unverified: "This node has not confirmed that the source code matches.",
       contract_incomplete: "A part of the contract is missing.",
+      contract_breaks_records: "Do not approve this: it could break existing records.",
       contract_takeover: "This affects functions outside the contract.",
       contract_readers: "More people will read private values.",
       appointment: "This appoints a manager from outside the organisation.",

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Numbers, times and names in the chosen language.  Times are seconds since 1970.
+import {signal} from "@preact/signals";
 import {t} from ".";
 
 export {fold} from "./unicode";
@@ -21,8 +22,11 @@ export const showDirections = (text: string) =>
   text.replace(/[\u202a-\u202e\u2066-\u2069]/g, escapeCharacter);
 
 const capitalise = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
+/** The labels of the contracts and the template, in the chosen language. */
+export const givenLabels = signal(new Map<string, string>());
+export const inWords = (name: string) => Object.hasOwn(t.labels, name) ? t.labels[name]
+  : capitalise(name.replaceAll("_", " ").replace(/^(staff|organisation|contract)\./, "$1: "));
 /** The label for the name of a function, collection or member: "Room bookings". */
-export const labelOf = (name: string) =>
-  Object.hasOwn(t.labels, name) ? t.labels[name]
-    : capitalise(name.replaceAll("_", " ").replace(/^(staff|organisation|contract)\./, "$1: "));
+export const labelOf = (name: string) => givenLabels.value.get(name) ?? inWords(name);
+export const labelOfView = (name: string) => givenLabels.value.get(`view:${name}`) ?? name;
 export const asSentence = (text: string) => capitalise(text).replace(/[^.!?]$/, "$&.");

@@ -2,11 +2,18 @@
 // To add a language, translate en.ts and the files en_*.ts, and add a row to `LANGUAGES`.
 import {signal} from "@preact/signals";
 import english from "./en";
+import type {AccountTexts} from "./en_account";
+import type {DesignerTexts} from "./en_designer";
+import type {FormTexts} from "./en_forms";
 import type {MemberTexts} from "./en_members";
 import type {OrganisationTexts} from "./en_organisations";
 import type {PageTexts} from "./en_pages";
+import type {RegisterTexts} from "./en_register";
 
-export type Texts = typeof english & MemberTexts & OrganisationTexts & PageTexts;
+type CommonTexts = typeof english & AccountTexts & FormTexts & RegisterTexts;
+export type Texts = CommonTexts & DesignerTexts & MemberTexts & OrganisationTexts & PageTexts;
+/** A template declares its own texts as members of this. */
+export interface TemplateTexts {}
 const en = english as Texts;
 
 export const LANGUAGES = [
@@ -15,14 +22,30 @@ export const LANGUAGES = [
 ];
 
 /** The texts of the chosen language.  Do not keep them in constants of a module. */
-export let t = en;
+export let t = en as Texts & TemplateTexts;
 export const language = signal("en");
+
+const additions = new Set<(language: string) => Promise<object>>();
+
+function findLanguage() {
+  const wanted = localStorage.getItem("language") ?? navigator.language.slice(0, 2);
+  return LANGUAGES.find((one) => one.code === wanted) ?? LANGUAGES[0];
+}
 
 /** Without a code, it takes the language that was chosen last, or that of the browser. */
 export async function chooseLanguage(code?: string) {
   if (code) localStorage.setItem("language", code);
-  const wanted = localStorage.getItem("language") ?? navigator.language.slice(0, 2);
-  const chosen = LANGUAGES.find((one) => one.code === wanted) ?? LANGUAGES[0];
-  t = await chosen.load();
+  const chosen = findLanguage();
+  const [texts, ...added] =
+    await Promise.all([chosen.load(), ...[...additions].map((load) => load(chosen.code))]);
+  t = Object.assign(texts, ...added);
   language.value = document.documentElement.lang = chosen.code;
+}
+
+/** Adds the texts of a template, also to each language that the user chooses later. */
+export async function addTexts(load: (language: string) => Promise<object>) {
+  additions.add(load);
+  for (const chosen of LANGUAGES)
+    if (chosen === findLanguage() || chosen.code === language.value)
+      Object.assign(await chosen.load(), await load(chosen.code));
 }

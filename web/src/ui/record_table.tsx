@@ -102,11 +102,13 @@ function Tick({keys, label, selection}: {keys: string[]; label: string; selectio
 
 type TableProps<V> = {
   rows: Row<V>[]; columns: Column<V>[]; class?: string; sorting?: Sorting; selection?: Selection;
+  /** The table scrolls sideways instead of breaking its lines. */
+  scrolls?: boolean;
 };
 
 /** The first column names the row. */
-export function Table<V>({rows, columns, sorting, selection, ...rest}: TableProps<V>) {
-  return <table class={`records ${rest.class ?? ""}`}>
+export function Table<V>({rows, columns, sorting, selection, scrolls, ...rest}: TableProps<V>) {
+  const table = <table class={`records ${rest.class ?? ""}`}>
     <thead><tr>
       {selection &&
         <Tick keys={rows.map(({key}) => key)} label={t.table.selectPage} selection={selection}/>}
@@ -118,6 +120,7 @@ export function Table<V>({rows, columns, sorting, selection, ...rest}: TableProp
         : <td class={column.class}>{column.cell(row)}</td>)}
     </tr>)}</tbody>
   </table>;
+  return scrolls ? <div class="scroller">{table}</div> : table;
 }
 
 type FilterProps = {collection: string; member: string; rows: Row<unknown>[]; value: string;
@@ -143,11 +146,18 @@ function Filter({collection, member, rows, value, onChange}: FilterProps) {
 
 export type RecordTableProps<V> = {
   collection: string;
+  /** The user's search and order are kept under this name.  The default is the collection. */
+  id?: string;
   columns?: Column<V>[];
+  scrolls?: boolean;
   /** Shows the rows of a page in a form other than a table. */
   children?: (rows: Row<V>[]) => Children;
   searchLabel?: string;
   where?: ListOptions["where"];
+  /** The name of a view of the contract. */
+  view?: string;
+  /** The buttons that choose filters, and what shows the chosen ones. */
+  tools?: Children; chips?: Children;
   /** The order at the beginning. */
   sort?: string;
   /** A member with few different texts, of which the user can choose one. */
@@ -155,23 +165,24 @@ export type RecordTableProps<V> = {
   /** Is shown if the collection has no records. */
   empty?: Children;
   /** With this, rows can be ticked.  It returns the buttons for their keys. */
-  bulk?: (keys: string[]) => Children;
+  bulk?: (keys: string[], setKeys: (keys: string[]) => void) => Children;
   /** Adds data from other collections to the rows of a page.  `topics` names these. */
   extend?: (rows: Row<V>[], signal: AbortSignal) => Promise<Row<V>[]>;
   topics?: Topic[];
 };
 
 /** Returns what the user has chosen, the function that changes it, and the page that results. */
-function useList<V>({collection, where, sort = "", filter, extend, topics}: RecordTableProps<V>) {
-  const view = views.value.get(collection) ?? {...FIRST_VIEW, sort};
-  const change = (part: Partial<View>) => setView(collection, {...view, offset: 0, ...part});
-  const options = {q: view.q.trim() || undefined,
+function useList<V>(props: RecordTableProps<V>) {
+  const {collection, id = collection, where, sort = "", filter, extend, topics} = props;
+  const view = views.value.get(id) ?? {...FIRST_VIEW, sort};
+  const change = (part: Partial<View>) => setView(id, {...view, offset: 0, ...part});
+  const options = {view: props.view, q: view.q.trim() || undefined,
     sort: view.sort === "-" ? "-key" : view.sort || undefined,
     where: filter && view.filter ? {...where, [filter]: view.filter} : where};
-  const page = useQuery([collection, ...topics ?? []], async (signal) => {
+  const page = useQuery([collection, "epochs", ...topics ?? []], async (signal) => {
     const {records, total = 0} = await listRecords<V>(collection,
       {...options, sort: options.sort ?? "key", offset: view.offset, limit: PAGE_SIZE, signal});
-    const isFiltered = options.q || view.filter;
+    const isFiltered = options.q || view.filter || view.filters.length > 0;
     return {rows: await extend?.(records, signal) ?? records, total, isFiltered};
   }, [options, view.offset]);
   return {view, change, options, page};
@@ -183,7 +194,9 @@ export function RecordTable<V>(props: RecordTableProps<V>) {
   const [ticked, setTicked] = useState<string[]>([]);
   const exportButton = (chosen: ListOptions) => <ExportButtons run={async (format) =>
     (await import("../records/export")).exportRecords(collection, chosen, format)}/>;
-  const clear = <Button onClick={() => change({q: "", filter: ""})}>{t.table.clear}</Button>;
+  const clear = <Button onClick={() => change({q: "", filter: "", filters: []})}>
+    {view.filters.length > 0 ? t.table.clearFilters : t.table.clear}
+  </Button>;
 
   if (page.data?.total === 0 && !page.data.isFiltered)
     return <>{props.empty ?? <Empty icon="table" title={t.table.empty}/>}</>;
@@ -193,14 +206,16 @@ export function RecordTable<V>(props: RecordTableProps<V>) {
         onInput={(q) => change({q})}/>
       {filter && <Filter collection={collection} member={filter} rows={page.data?.rows ?? []}
         value={view.filter} onChange={(value) => change({filter: value})}/>}
-      {exportButton(options)}
+      {props.tools}
+      <div class="exports">{exportButton(options)}</div>
     </div>
+    {props.chips}
     <Loaded query={page}>{({rows, total}) => total === 0
       ? <div role="status"><Empty icon="search" title={t.table.nothingFound} buttons={clear}>
         {options.q && <NotSearched collections={[collection]}/>}
       </Empty></div>
       : <>
-        {props.children?.(rows) ?? <Table rows={rows} columns={columns}
+        {props.children?.(rows) ?? <Table rows={rows} columns={columns} scrolls={props.scrolls}
           sorting={{sort: view.sort, onSort: (sort) => change({sort})}}
           selection={bulk && {keys: ticked, onChange: setTicked}}/>}
         <Pager offset={view.offset} total={total} size={PAGE_SIZE}
@@ -209,7 +224,7 @@ export function RecordTable<V>(props: RecordTableProps<V>) {
     </Loaded>
     {ticked.length > 0 && <div class="bulk">
       <p role="status">{t.table.selected(ticked.length)}</p>
-      {bulk?.(ticked)}
+      {bulk?.(ticked, setTicked)}
       {exportButton({key: ticked})}
       <Button class="quiet" icon="close" label={t.table.selectNone} onClick={() => setTicked([])}/>
     </div>}

@@ -11,10 +11,10 @@
 
 #include "api/status/change_warnings.hpp"
 #include "chain/follow_up.hpp"
+#include "client/changes/rule_changes.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/records.hpp"
-#include "client/rule_changes.hpp"
 #include "client/transactions.hpp"
 #include "client/wallets/members.hpp"
 #include "ledger/limits.hpp"

@@ -4,17 +4,19 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <ctime>
 #include <filesystem>
 
+#include "client/changes/node_records.hpp"
 #include "client/client.hpp"
 #include "client/clock.hpp"
 #include "client/contract_source.hpp"
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
+#include "contract/formats.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
-#include "programs/jotchain/commands/development/node_records.hpp"
-#include "workbench/private_values.hpp"
+#include "workbench/given.hpp"
 
 namespace programs {
 
@@ -23,26 +25,45 @@ using base::Json;
 
 namespace {
 
-workbench::Records read_records(const std::string& file, const lang::File& contract,
-                                workbench::PrivateValues& values) {
-    auto records = workbench::Records::from_json(read_json(file, text::kRecordsLimit));
+bool is_hidden(const lang::Contract& contract, const std::string& name) {
+    return std::ranges::any_of(contract.file.collections, [&](const lang::Collection& collection) {
+        return collection.is_hidden && collection.name == name;
+    });
+}
+
+void read_records(const std::string& file, workbench::Session& session) {
+    const auto records = workbench::Records::from_json(read_json(file, text::kRecordsLimit));
     if (!records)
         throw RefusedError{
             file + " does not contain records in the form {\"collection\": {\"key\": value}}."};
     for (const auto& key : records->keys())
-        records->put(key, values.seal_record(contract, key.collection,
-                                             *base::parse_json(*records->get(key))));
-    return std::move(*records);
+        if (!is_hidden(session.contract(), key.collection))
+            workbench::put_given(session, key, *base::parse_json(*records->get(key)));
+}
+
+/// Reads `2027-03-01` or `2027-03-01T08:30:00Z`.
+base::Time parse_call_time(const std::string& text) {
+    if (text.empty()) return now();
+    const auto days = contract::parse_date(text.substr(0, 10));
+    const auto clock = text.size() > 10 ? text.substr(10) : "T00:00:00Z";
+    std::tm parts{};
+    const char* end = ::strptime(clock.c_str(), "T%H:%M:%SZ", &parts);
+    if (!days || *days < 0 || end == nullptr || *end != '\0')
+        throw UsageError{"--at must be a date from 1970 on, such as 2027-03-01, or a time in UTC, "
+                         "such as 2027-03-01T08:30:00Z."};
+    const std::int64_t seconds = (((parts.tm_hour * 60) + parts.tm_min) * 60) + parts.tm_sec;
+    return {(*days * contract::kSecondsPerDay) + seconds};
 }
 
 workbench::Trace trace_action(const CallOptions& options, const Source& source,
-                              workbench::Detail detail, workbench::PrivateValues& values) {
+                              workbench::Detail detail, workbench::Session& session) {
+    session.block.time = parse_call_time(options.time);
     const auto& action = find_action(source, options.action);
     auto json = parse_user_json(options.arguments.empty() ? "{}" : options.arguments, "arguments");
     if (json.members() == nullptr)
         throw UsageError{"The arguments must be a JSON object, for example {\"id\":\"B1\"}."};
     json.set("action", action.name);
-    const auto sealed = values.seal_arguments(action, json);
+    const auto sealed = session.values.seal_arguments(action, json);
     if (!sealed) throw RefusedError{sealed.error().detail};
     workbench::Caller caller{workbench::test_wallet_id(options.caller), options.roles,
                              options.organisation};
@@ -50,11 +71,13 @@ workbench::Trace trace_action(const CallOptions& options, const Source& source,
     std::ranges::sort(caller.roles);
     const auto run = [&](const contract::RecordView& records) {
         return workbench::trace(action, source.text, workbench::make_function(action), *sealed,
-                                caller, {{1}, now()}, records, detail);
+                                caller, session.block, records, detail);
     };
     const auto& common = options.common;
-    if (!options.records.empty())
-        return run(read_records(options.records, source.contract.file, values));
+    if (!options.records.empty()) {
+        read_records(options.records, session);
+        return run(session.records);
+    }
     if (common.node_url.empty() && !std::filesystem::exists(common.home + "/api.url"))
         return run(workbench::Records{});
     return run(NodeRecords{node_url(common)});
@@ -73,6 +96,9 @@ void add_call_options(Command& command, CallOptions& options) {
                      "id of the organisation of this wallet");
     command.add_list("--role ROLE", options.roles,
                      "role of this wallet. Repeat the option for each role.");
+    command.add_text(
+        "--at TIME", options.time,
+        "time of the block in UTC, as 2027-03-01 or 2027-03-01T08:30:00Z (default: now)");
     command.add_text("--state FILE", options.records,
                      "file with the records, as {\"collection\": {\"key\": value}} (default: the "
                      "records of the node, or none without a node)");
@@ -81,20 +107,24 @@ void add_call_options(Command& command, CallOptions& options) {
 
 void call_contract(const CallOptions& options, workbench::Detail detail) {
     const auto source = compile_file(options.file);
-    workbench::PrivateValues values;
-    const auto trace = trace_action(options, source, detail, values);
+    const workbench::Functions none;  // the trace makes the call
+    workbench::Session session{source.contract, none};
+    const auto trace = trace_action(options, source, detail, session);
+    const auto& values = session.values;
     for (const auto& line : trace.lines) print(line);
     const auto& [result, refusal] = trace.report;
     if (!refusal.empty()) {
         const int line =
             result.pc == 0 ? 0 : find_action(source, options.action).line_of(result.pc);
         throw RefusedError{line == 0 ? refusal
-                                     : fmt::format("{}:{}: {}", options.file, line, refusal)};
+                                     : fmt::format("{}:{}: {}", options.file, line,
+                                                   workbench::describe_trap(trace.report))};
     }
     auto records = Json::object();
     for (const auto& [key, text] : result.diff)
-        records.set(key.collection + '/' + key.key,
-                    text ? values.reveal(*base::parse_json(*text)) : Json{});
+        if (!is_hidden(source.contract, key.collection))
+            records.set(key.collection + '/' + key.key,
+                        text ? values.reveal(*base::parse_json(*text)) : Json{});
     if (options.common.json) {
         Json::Array events;
         for (const auto& event : result.events)

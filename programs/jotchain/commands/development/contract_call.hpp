@@ -18,6 +18,7 @@ struct CallOptions {
     std::string caller = "me";  // a name as in tests, or the id of a wallet
     std::string organisation;   // of the caller
     std::vector<std::string> roles;
+    std::string time;     // a date, or a date and time in UTC; empty: now
     std::string records;  // file; empty: the records of the node
 };
 

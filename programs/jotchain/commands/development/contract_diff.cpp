@@ -3,6 +3,7 @@
 #include "client/errors.hpp"
 #include "ledger/organisations/record_lists.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/exit_code.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/development/contract_registration.hpp"
 
@@ -16,41 +17,53 @@ namespace {
 struct ContractDiffOptions {
     CommonOptions common;
     std::string file;
+    std::string from;
 };
+
+void print_difference_as_text(const ComparedContract& contract) {
+    const auto& difference = contract.difference;
+    if (contract.is_registered) return print("This version of the contract is registered already.");
+    print(contract.heading);
+    for (const auto& sentence : difference.sentences) print("  " + sentence);
+    if (difference.sentences.empty()) print("  Its actions and collections stay as they are.");
+    for (const auto& sentence : difference.obstacles) print("It cannot be registered: " + sentence);
+    if (difference.obstacles.empty() && !difference.takeovers.empty())
+        print("`jotchain contract register` needs --adopt for this.");
+}
 
 void print_contract_difference(const ContractDiffOptions& options) {
     const auto source = compile_file(options.file);
     if (source.contract.file.name.empty())
         throw UsageError{options.file +
                          " declares no contract. Begin it with `contract NAME version N;`."};
-    const ComparedContract contract{node_url(options.common), source};
-    const auto& difference = contract.difference;
-    const auto obstacles =
-        contract.is_registered ? std::vector<std::string>{} : difference.obstacles;
+    auto contract = options.from.empty() ? ComparedContract{node_url(options.common), source}
+                                         : ComparedContract{compile_file(options.from), source};
+    auto& difference = contract.difference;
+    if (contract.is_registered) difference.obstacles.clear();
     if (options.common.json)
-        return print_json(
-            Json::object({{"needs_adopt", !difference.takeovers.empty()},
-                          {"obstacles", ledger::strings_to_json(obstacles)},
-                          {"registered", contract.is_registered},
-                          {"sentences", ledger::strings_to_json(difference.sentences)}}));
-    if (contract.is_registered) return print("This version of the contract is registered already.");
-    print(contract.heading);
-    for (const auto& sentence : difference.sentences) print("  " + sentence);
-    if (difference.sentences.empty()) print("  Its actions and collections stay as they are.");
-    for (const auto& sentence : obstacles) print("It cannot be registered: " + sentence);
-    if (obstacles.empty() && !difference.takeovers.empty())
-        print("`jotchain contract register` needs --adopt for this.");
+        print_json(Json::object({{"needs_adopt", !difference.takeovers.empty()},
+                                 {"obstacles", ledger::strings_to_json(difference.obstacles)},
+                                 {"registered", contract.is_registered},
+                                 {"sentences", ledger::strings_to_json(difference.sentences)}}));
+    else
+        print_difference_as_text(contract);
+    if (!difference.obstacles.empty()) throw ExitCode{1};
 }
 
 }  // namespace
 
 void add_contract_diff(CommandLine& line) {
-    auto& command = line.add({.name = "contract diff",
-                              .summary = "Say what the registration of a contract would change.",
-                              .details = "Admins read the same sentences before they approve it.",
-                              .example = "jotchain contract diff library.jot"});
+    auto& command = line.add(
+        {.name = "contract diff",
+         .summary = "Say what the registration of a contract would change.",
+         .details =
+             "Admins read the same sentences before they approve it. The exit status is 1 if the "
+             "contract cannot be registered, for example because it could break records.",
+         .example = "jotchain contract diff library.jot"});
     auto& options = command.make_options<ContractDiffOptions>();
     command.add_text("file", options.file, "source of the contract").required();
+    command.add_text("--from FILE", options.from,
+                     "compare with this earlier source, without a node");
     add_common_options(command, options.common, {.node = true});
     command.set_action([&options] { print_contract_difference(options); });
 }

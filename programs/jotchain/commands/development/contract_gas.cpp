@@ -132,7 +132,8 @@ void check_costs(const Source& source, const std::vector<CallCost>& calls) {
     print(fmt::format("The costs of all {} calls match {}.", calls.size(), file));
 }
 
-void show_highest_costs(const ContractGasOptions& options, const std::vector<CallCost>& calls) {
+void show_highest_costs(const ContractGasOptions& options, const Source& source) {
+    const auto calls = workbench::measure(source.contract, workbench::run_tests(source.contract));
     struct Highest {
         std::int64_t calls = 0;
         std::int64_t gas = 0;
@@ -156,15 +157,17 @@ void show_highest_costs(const ContractGasOptions& options, const std::vector<Cal
                               name, highest.gas, highest.instructions, highest.calls,
                               highest.calls == 1 ? "" : "s"));
     }
-    if (options.json) print_json(all);
+    if (options.json) return print_json(all);
+    for (const auto& action : source.contract.actions)
+        if (!actions.contains(action.name))
+            print(fmt::format("{:<24} no test applies it", action.name));
 }
 
 void run_contract_gas(const ContractGasOptions& options) {
     const auto source = compile_file(options.file);
     if (options.write) return write_costs(source, measure_calls(source));
     if (options.check) return check_costs(source, measure_calls(source));
-    show_highest_costs(options,
-                       workbench::measure(source.contract, workbench::run_tests(source.contract)));
+    show_highest_costs(options, source);
 }
 
 }  // namespace

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include <filesystem>
-
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
 #include "contract/contract.hpp"
 #include "programs/jotchain/cli/command_line.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/commands/development/contract_from_file.hpp"
 
 namespace programs {
 
@@ -44,14 +43,21 @@ test "only the owner can change an item" {
 }
 )";
 
-void create_contract(const std::string& name) {
-    if (!contract::is_name(name))
+struct ContractNewOptions {
+    std::string name;
+    ProposalOptions proposal;
+};
+
+void create_contract(const ContractNewOptions& options) {
+    const auto& [name, proposal] = options;
+    if (name.empty() && proposal.file.empty())
+        throw UsageError{"Pass the name of the contract, or a spreadsheet with --from FILE."};
+    if (!name.empty() && !contract::is_name(name))
         throw UsageError{name +
                          " cannot be the name of a contract. Use lowercase letters, digits and "
                          "underscores, and begin with a letter."};
-    const std::string file = name + ".jot";
-    if (std::filesystem::exists(file))
-        throw RefusedError{file + " already exists. Choose another name."};
+    if (!proposal.file.empty()) return create_contract_from_file(name, proposal);
+    const auto file = choose_source_file(name);
     std::string text = kTemplate;
     for (auto at = text.find('@'); at != std::string::npos; at = text.find('@', at))
         text.replace(at, 1, name);
@@ -62,12 +68,37 @@ void create_contract(const std::string& name) {
 }  // namespace
 
 void add_contract_new(CommandLine& line) {
-    auto& command = line.add({.name = "contract new",
-                              .summary = "Create a contract from a template.",
-                              .example = "jotchain contract new library"});
-    auto& name = command.make_options<std::string>();
-    command.add_text("name", name, "name of the contract; its file is NAME.jot").required();
-    command.set_action([&name] { create_contract(name); });
+    auto& command = line.add(
+        {.name = "contract new",
+         .summary = "Create a contract from a template, or from a spreadsheet.",
+         .details = "With --from, it proposes a collection for each sheet, shows which columns "
+                    "become public, and asks. Columns are private, except for keys and references. "
+                    "A COLUMN is a header, a member of the proposal, or COLLECTION.MEMBER. Repeat "
+                    "an option for each column.",
+         .example = "jotchain contract new workshop --from tools.xlsx --public maker"});
+    auto& options = command.make_options<ContractNewOptions>();
+    auto& from = options.proposal;
+    command.add_text(
+        "name", options.name,
+        "name of the contract; its file is NAME.jot (default: that of the spreadsheet)");
+    command.add_text("--from FILE", from.file, "CSV, .xlsx or .ods file");
+    command.add_list("--sheet NAME", from.sheets, "sheet to use (default: all visible ones)");
+    command.add_list("--public COLUMN", from.public_columns,
+                     "column that all members can read, and nobody can erase");
+    command.add_list("--private COLUMN", from.private_columns,
+                     "column that must not become a key or a reference");
+    command.add_list("--key COLUMN", from.keys, "column that is the key, or a part of it");
+    command.add_list("--type COLUMN=TYPE", from.types,
+                     "string, text, int, decimal, date, bool, choice or ref:COLLECTION");
+    command.add_list("--omit COLUMN", from.omitted, "column to leave out");
+    command.add_text("--role NAME", from.role, "role that may write (default: clerk)");
+    command.add_text("--encoding NAME", from.encoding, "as for `jotchain import`");
+    command.add_text("--date-order ORDER", from.date_order, "dmy, mdy or ymd");
+    command.add_text("--decimal-mark MARK", from.decimal_mark, "point or comma");
+    command.add_number("--header-row NUMBER", from.header_row, {1, 1'048'576},
+                       "row that names the columns (default: the first that is not a title)");
+    command.add_flag("--yes", from.yes, "accept the public columns without a question");
+    command.set_action([&options] { create_contract(options); });
 }
 
 }  // namespace programs

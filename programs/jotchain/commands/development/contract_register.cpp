@@ -1,6 +1,4 @@
 // SPDX-License-Identifier: Apache-2.0
-#include <algorithm>
-
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/open_changes.hpp"
@@ -25,12 +23,6 @@ struct ContractRegisterOptions {
     bool adopt = false;
 };
 
-bool needs_organisations(const lang::Contract& contract) {
-    return std::ranges::any_of(contract.file.collections, &lang::Collection::is_owned) ||
-           std::ranges::any_of(contract.actions,
-                               [](const auto& action) { return action.image.ports > 1; });
-}
-
 void register_single_functions(const ContractRegisterOptions& options, const Source& source) {
     if (options.adopt)
         throw UsageError{
@@ -38,6 +30,8 @@ void register_single_functions(const ContractRegisterOptions& options, const Sou
     if (!source.contract.file.name.empty())
         print_error("note: Protocol version 1 has no contracts, so the actions become single "
                     "functions. After the switch, register a higher version with --adopt.");
+    for (const auto& hazard : find_single_function_hazards(node_url(options.common), source))
+        print_error("warning: Calls can fail on existing records. " + hazard);
     std::vector<Json> payloads;
     payloads.reserve(source.contract.actions.size());
     for (const auto& action : source.contract.actions)
@@ -109,8 +103,8 @@ void register_contract(const ContractRegisterOptions& options) {
     (common.json ? print_error : print)(tests.text);
     if (tests.failed > 0) throw RefusedError{"Nothing was registered, because tests failed."};
     const auto url = node_url(common);
-    if (needs_organisations(source.contract))
-        require_version_2(url, "This contract uses organisations, and so it");
+    if (const auto feature = find_version_2_feature(source.contract); !feature.empty())
+        require_version_2(url, "This contract uses " + feature + ", and so it");
     if (!source.contract.file.name.empty() && has_version_2(url))
         register_as_unit(options, source);
     else

@@ -7,6 +7,8 @@
 #include <map>
 #include <ranges>
 
+#include "api/request.hpp"
+#include "client/client.hpp"
 #include "client/clock.hpp"
 #include "client/errors.hpp"
 #include "client/organisations/staff.hpp"
@@ -16,7 +18,6 @@
 #include "ledger/contracts/uploads.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
 #include "programs/jotchain/commands/development/function_registration.hpp"
-#include "programs/jotchain/commands/development/node_records.hpp"
 
 namespace programs {
 
@@ -56,20 +57,6 @@ Json make_upload_action(const jose::PublicKey& key, const char* kind, const std:
 }
 
 }  // namespace
-
-ComparedContract::ComparedContract(const std::string& url, const Source& source)
-    : draft{lang::contract_payload(source.contract, source.text, {}), {}} {
-    for (const auto& action : source.contract.actions)
-        draft.functions.push_back(lang::payload(action, {}));
-    NodeRecords records{url};
-    auto names = records.load("functions");
-    std::erase_if(names, [](const std::string& key) { return key.contains('@'); });
-    difference = api::compare_contract(draft, records, names);
-    heading = api::announce_contract(draft.payload, records);
-    const auto registered = ledger::find_contract(records, source.contract.file.name);
-    is_registered = registered && !registered->find("retired") && difference.sentences.empty() &&
-                    member_of(*registered, "source") == member_of(draft.payload, "source");
-}
 
 Json::Array upload_contract(const std::string& url, jose::Signer& signer, const Source& source,
                             const ComparedContract& contract) {

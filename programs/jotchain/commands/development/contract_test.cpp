@@ -28,31 +28,40 @@ struct ContractTestOptions {
     bool coverage = false;
 };
 
-/// Makes random calls.  Returns false if one of them stopped its program, instead of being applied
-/// or refused.
+/// Makes random calls.  Returns false if one of them stopped its program or broke an invariant.
 bool run_fuzz(const Source& source, const ContractTestOptions& options) {
-    const auto failure =
+    const auto [failure, applied, never_applied] =
         workbench::fuzz(source.contract, options.fuzz, static_cast<std::uint64_t>(options.seed));
     if (!failure) {
-        print(fmt::format("{} random calls with seed {}: each was applied or refused", options.fuzz,
-                          options.seed));
+        print(fmt::format("{} random calls with seed {}: each was applied or refused; {} applied",
+                          options.fuzz, options.seed, applied));
+        if (!never_applied.empty())
+            print("  Never applied: " + join({never_applied.begin(), never_applied.end()}));
         return true;
     }
-    const auto& name = *failure->action.find("action")->string();
-    print(fmt::format("FAILED  random call {} with seed {} stopped the program: {}\n  {}:{}: {}",
-                      failure->number, options.seed, failure->report.refusal, source.file,
-                      find_action(source, name).line_of(failure->report.result.pc),
-                      base::write_json(failure->action)));
-    print("  Records before the call: " + base::write_json(failure->before.to_json()));
-    for (const auto& line : trace_call(source, failure->action, failure->caller, failure->before))
-        print("  " + line);
+    print(fmt::format("FAILED  random call {} with seed {} {}", failure->number, options.seed,
+                      failure->reason));
+    print("  Statements of the last call, " + base::write_json(failure->last.action) + ':');
+    for (const auto& line : trace_call(source, failure->last)) print("  " + line);
+    print("To repeat it, add this test to " + source.file + ":\n\n" + failure->test + '\n');
     return false;
+}
+
+void print_line(const Source& source, int number, const std::string& remark) {
+    auto text = lang::line_of(source.text, number);
+    text.remove_prefix(std::min(text.find_first_not_of(" \t"), text.size()));
+    print(fmt::format("  {}:{}: {:<8}  {}", source.file, number, remark, text));
 }
 
 /// Prints how much of each action the tests executed, and the lines that they missed.
 void print_coverage(const Source& source) {
     const auto calls = workbench::measure(source.contract, workbench::run_tests(source.contract));
     for (const auto& action : workbench::compute_coverage(source.contract, calls)) {
+        if (action.is_generated) {
+            print(fmt::format("{}: generated; the tests applied {} call{}", action.action,
+                              action.applied_calls, action.applied_calls == 1 ? "" : "s"));
+            continue;
+        }
         const auto missed =
             std::ranges::count(action.missed, 0U, &workbench::ActionCoverage::Line::reached);
         const auto partly = std::ssize(action.missed) - missed;
@@ -63,14 +72,15 @@ void print_coverage(const Source& source) {
                               : fmt::format("; they missed {} line{}, and parts of {}", missed,
                                             missed == 1 ? "" : "s", partly)));
         for (const auto& line : action.missed) {
-            auto text = lang::line_of(source.text, line.number);
-            text.remove_prefix(std::min(text.find_first_not_of(" \t"), text.size()));
             const auto reached = line.reached == 0
                                      ? std::string{"missed"}
                                      : fmt::format("{} of {}", line.reached, line.instructions);
-            print(fmt::format("  {}:{}: {:<8}  {}", source.file, line.number, reached, text));
+            print_line(source, line.number, reached);
         }
     }
+    const auto rules = workbench::find_untested_rules(source.contract, calls);
+    if (!rules.empty()) print("These rules refused no call of the tests:");
+    for (const auto& rule : rules) print_line(source, rule.line, rule.word);
 }
 
 /// Returns false if a test or a random call failed.
@@ -110,12 +120,14 @@ void add_contract_test(CommandLine& line) {
     auto& options = command.make_options<ContractTestOptions>();
     constexpr Range kCounts{0, std::numeric_limits<std::int64_t>::max()};
     command.add_text("file", options.file, "source of the contract").required();
-    command.add_number("--fuzz NUMBER", options.fuzz, kCounts,
-                       "also make this many calls with random arguments");
+    command.add_number(
+        "--fuzz NUMBER", options.fuzz, kCounts,
+        "also make this many calls with random arguments, and print a failure as a short test");
     command.add_number("--seed NUMBER", options.seed, kCounts,
                        "seed of the random arguments; the same seed gives the same calls");
     command.add_flag("--coverage", options.coverage,
-                     "also show the lines that the tests did not execute");
+                     "also show the lines that the tests did not execute, and the rules that they "
+                     "did not break");
     command.add_flag("--watch", options.watch, "run the tests again whenever the file changes");
     command.set_action([&options] {
         if (options.watch) watch(options);

@@ -5,10 +5,12 @@
 #include <map>
 
 #include "client/client.hpp"
+#include "client/errors.hpp"
 #include "contracts.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/development/function_registration.hpp"
+#include "templates/catalog.hpp"
 
 namespace programs {
 
@@ -44,6 +46,12 @@ std::vector<Json> find_newer(const std::string& url, const std::vector<Json>& co
 
 void upgrade_contracts(const CommonOptions& common) {
     const auto url = node_url(common);
+    // In another network, functions with the same names are not ours.
+    for (const auto& name : templates::find_built_in(templates::kDefaultName)->recognised_by)
+        if (!find(url, "/v1/state/functions/" + name))
+            throw RefusedError{std::string{"This network was not created with the template "} +
+                               templates::kDefaultName +
+                               ". Change its contracts with `jotchain contract register FILE`."};
     std::map<std::string, std::vector<Json>> contracts;  // by source
     for (const auto& text : contract_payloads()) {
         const auto payload = *base::parse_json(text);

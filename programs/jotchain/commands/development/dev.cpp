@@ -72,7 +72,8 @@ class DevSession {
 
     void add_sample() const {
         log_.write("importing", "Importing the sample data.");
-        log_.write("imported", import_sample(network_.common(), *signer_));
+        log_.write("imported",
+                   import_sample(network_.common(), *signer_, *network_.contracts().built_in()));
     }
 
     void print_instructions() const {
@@ -181,7 +182,10 @@ class DevSession {
         source.contract = lang::compile(source.text).value();
         const ComparedContract contract{url, source};
         if (!contract.difference.obstacles.empty())
-            throw RefusedError{join(contract.difference.obstacles, " ")};
+            throw RefusedError{join(contract.difference.obstacles, " ") +
+                               (contract.difference.hazards.empty()
+                                    ? ""
+                                    : " To begin without records, restart `jotchain dev`.")};
         const auto id =
             submit_or_propose(*signer_, url, upload_contract(url, *signer_, source, contract)).id;
         for (const auto& action : source.contract.actions)
@@ -211,6 +215,8 @@ class DevSession {
         };
         const auto begin = Clock::now();
         const auto functions = get(network_.url(), "/v1/state/functions");
+        for (const auto& hazard : find_single_function_hazards(network_.url(), source))
+            log_.write("warning", "calls can fail on existing records: " + hazard);
         std::vector<Registration> submitted;
         for (auto action : source.contract.actions) {
             if (!raise_version(action, functions)) continue;
@@ -271,6 +277,10 @@ class DevSession {
 void run_dev(const DevOptions& options) {
     for (const auto& file : options.files)
         (void)read_bytes(file, text::kContractLimit);  // report a wrong name at once
+    if (const auto* built_in = templates::find_built_in(options.network.template_name);
+        options.sample && (built_in == nullptr || built_in->sample.empty()))
+        throw UsageError{"The template " + options.network.template_name +
+                         " has no sample data. Leave out --sample, and use `jotchain import`."};
     const StopSignals signals;
     DevNetwork network{options.network};
     if (!network.start(signals)) return;
@@ -300,11 +310,14 @@ void add_dev(CommandLine& line) {
     command.add_list(
         "--wallet NAME[=ROLE,…]", options.network.wallets,
         "wallet to create, with its roles. Repeat the option for each wallet. The wallet admin "
-        "always exists. (default: alice, a registrar who may read private values, and bob)");
+        "always exists. (default: alice, who has the roles that the template needs, and bob)");
+    command.add_text("--template NAME|FILE", options.network.template_name,
+                     "contracts with which the network begins: " + setup::list_template_names() +
+                         ", or a source file");
     command.add_text(
         "--home DIR", options.network.home,
         "new data directory, which remains (default: a temporary one, which is deleted)");
-    command.add_flag("--sample", options.sample, "begin with the records of a small university");
+    command.add_flag("--sample", options.sample, "begin with the sample data of the template");
     command.add_flag("--keep", options.network.keep, "do not delete the temporary data directory");
     command.add_number("--api-port PORT", options.network.api_port, {0, 65'535},
                        "port of the HTTP API and the web page (default: any free port)");

@@ -3,7 +3,6 @@
 
 #include "client/errors.hpp"
 #include "client/wallets/wallet_files.hpp"
-#include "contracts.hpp"
 #include "ledger/tx.hpp"
 #include "ledger/witnesses.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
@@ -22,6 +21,8 @@ struct NetworkCreateOptions {
     CommonOptions common;
     setup::NewNetwork network;         // empty `founder`: the name of the wallet, or "founder"
     std::vector<std::string> wallets;  // FILE[=ROLE,…]
+    std::string template_name = templates::kDefaultName;
+    std::string organisation;  // ID[=NAME]
     bool single_admin = false;
 };
 
@@ -74,6 +75,35 @@ std::string describe(std::size_t witnesses, const FaultTolerance& tolerance) {
            " may be malicious, and blocks still become final.";
 }
 
+setup::FirstOrganisation read_organisation_option(const std::string& option) {
+    const auto equals = option.find('=');
+    if (equals == 0) throw UsageError{"--organisation needs an id, as in alpha=\"Alpha Labs\"."};
+    return {option.substr(0, equals),
+            equals == std::string::npos ? option : option.substr(equals + 1)};
+}
+
+/// Says what the founder can do with the template, and what is still missing.
+void print_template_advice(const setup::NewNetwork& network, const std::string& home) {
+    const auto& contracts = network.contracts;
+    const auto list = [](const std::set<std::string>& roles, const char* separator) {
+        return join({roles.begin(), roles.end()}, separator);
+    };
+    if (contracts.admin_roles() != contracts.reader_roles())
+        print("For the template, your wallet has the roles " + list(contracts.admin_roles(), ", ") +
+              '.');
+    if (!contracts.surplus_roles().empty())
+        print("A wallet can have 16 roles, so give these to others with `jotchain roles`: " +
+              list(contracts.surplus_roles(), ", "));
+    if (const auto& id = network.organisation.id; !id.empty())
+        return print("You are the manager of the organisation " + id +
+                     ". `jotchain organisation invite` adds staff and other organisations.");
+    if (!contracts.needs_organisation()) return;
+    const auto roles = list(contracts.all_roles(), ",");
+    print("The records of this template belong to organisations. When the node runs, create yours "
+          "with: jotchain organisation create ID --name NAME" +
+          (roles.empty() ? "" : " --role " + roles) + " --home " + home);
+}
+
 void create_network(NetworkCreateOptions options) {
     const auto& common = options.common;
     setup::refuse_existing_network(common.home);
@@ -90,6 +120,8 @@ void create_network(NetworkCreateOptions options) {
     if (network.founder.empty()) network.founder = "founder";
     check_name(network.name);
     check_name(network.founder);
+    network.contracts = setup::NetworkTemplate{options.template_name};
+    network.organisation = read_organisation_option(options.organisation);
     if (const auto params = setup::params_of(network); network.protocol_version >= 2) {
         if (params.miner_spacing > 1)
             print_error("warning: With three or more miners, a miner_spacing above 1 excludes "
@@ -106,7 +138,6 @@ void create_network(NetworkCreateOptions options) {
                 jose::parse_jws(*wallet.find("token")->string(), jose::Typ::wallet)->kid);
     const auto admins = count_with_role(wallets, "admin") + 1;       // and the founder
     const auto witnesses = count_with_role(wallets, "witness") + 1;  // and the founder
-    network.functions = contract_payloads();
     if (!common.json) network.report_block = print;
     const auto genesis =
         setup::write_genesis_file(network, *signer, common.home, store::DataDir{common.home});
@@ -127,6 +158,7 @@ void create_network(NetworkCreateOptions options) {
     if (admins == 2)
         print("2 admins: both must approve important changes, so neither can be replaced against "
               "their will. Use 3 admins, so that any 2 can approve.");
+    print_template_advice(network, common.home);
     print("Start the node with: jotchain node --mine --home " + common.home);
 }
 
@@ -152,6 +184,12 @@ void add_network_create(CommandLine& line) {
     command.add_flag("--closed", options.network.is_closed,
                      "let only registered wallets read the network. This cannot be changed later. "
                      "Without it, anyone who has the link can read all but the private values.");
+    command.add_text("--template NAME|FILE", options.template_name,
+                     "contracts with which the network begins: " + setup::list_template_names() +
+                         ", or a source file");
+    command.add_text("--organisation ID[=NAME]", options.organisation,
+                     "create this organisation, with your wallet as its manager. A wallet never "
+                     "leaves its organisation.");
     command.add_text("--founder NAME", options.network.founder,
                      "name of your wallet in the network (default: the name from `jotchain wallet "
                      "new`)");

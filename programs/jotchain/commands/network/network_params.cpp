@@ -5,10 +5,10 @@
 #include <iterator>
 
 #include "api/status/change_warnings.hpp"
+#include "client/changes/rule_changes.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/open_changes.hpp"
-#include "client/rule_changes.hpp"
 #include "client/transactions.hpp"
 #include "ledger/limits.hpp"
 #include "programs/jotchain/cli/common_options.hpp"

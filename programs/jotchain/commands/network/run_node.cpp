@@ -16,6 +16,7 @@
 #include "client/user_files.hpp"
 #include "client/wallets/key_files.hpp"
 #include "client/wallets/wallet_files.hpp"
+#include "design/service.hpp"
 #include "log/log_text.hpp"
 #include "node/files/file_versions.hpp"
 #include "node/files/genesis_file.hpp"
@@ -23,7 +24,6 @@
 #include "programs/jotchain/cli/exit_code.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/network/background.hpp"
-#include "tables/table_service.hpp"
 #include "wallet/random.hpp"
 
 namespace programs {
@@ -362,7 +362,7 @@ void run_node(NodeOptions options, const wire::Magnet* link) {
     const auto& common = options.common;
     check_node_options(options);
     options.node.home = common.home;
-    options.node.serve_table = tables::serve_table;
+    options.node.serve_table = design::serve;
     if (common.json) options.node.log = logging::Logger::Style::json;
     if (options.node.log == logging::Logger::Style::text && !options.configuration.file.empty())
         print_error("Configuration file: " + options.configuration.file);

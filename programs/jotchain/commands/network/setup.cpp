@@ -10,11 +10,10 @@
 #include <utility>
 
 #include "api/json_response.hpp"
+#include "client/client.hpp"
 #include "client/errors.hpp"
-#include "client/sealing.hpp"
 #include "client/wallets/key_files.hpp"
 #include "client/wallets/wallet_files.hpp"
-#include "contracts.hpp"
 #include "http/addresses.hpp"
 #include "ledger/tx.hpp"
 #include "programs/jotchain/cli/io.hpp"
@@ -39,8 +38,48 @@ struct SetupOptions {
     NodeOptions node;
     setup::NewNetwork network;
     SheetOptions sheet;
+    std::string template_name;  // empty: the page offers the built-in ones
     bool no_open = false;
 };
+
+/// The templates that the page offers, with their names.  The first is the default.
+using TemplateOffers = std::vector<std::pair<std::string, setup::NetworkTemplate>>;
+
+TemplateOffers list_template_offers(const SetupOptions& options) {
+    if (!options.template_name.empty()) return {{options.template_name, options.network.contracts}};
+    TemplateOffers offers;
+    for (const auto& built_in : templates::list_built_in())
+        if (setup::NetworkTemplate contracts{built_in.name};
+            options.network.protocol_version >= 2 || !contracts.needs_version_2())
+            offers.emplace_back(built_in.name, std::move(contracts));
+    return offers;
+}
+
+Json describe_setup_choices(const SetupOptions& options, const TemplateOffers& offers) {
+    Json::Array listed;
+    for (const auto& [name, contracts] : offers) {
+        const auto* built_in = contracts.built_in();
+        listed.push_back(Json::object({{"name", name},
+                                       {"needs_organisation", contracts.needs_organisation()},
+                                       {"summary", built_in ? built_in->summary : Json::object()},
+                                       {"title", built_in ? built_in->title : Json::object()}}));
+    }
+    return Json::object(
+        {{"may_close", options.network.protocol_version >= 2}, {"templates", std::move(listed)}});
+}
+
+const setup::NetworkTemplate& choose_template(const TemplateOffers& offers, const Json* chosen) {
+    for (const auto& [name, contracts] : offers)
+        if (chosen == nullptr || *chosen == Json{name}) return contracts;
+    throw UsageError{"The member template must be one of the names that GET /setup lists."};
+}
+
+setup::FirstOrganisation read_first_organisation(const Json& organisation, std::string token) {
+    if (!base::has_members(organisation, {"id", "name"}) || !organisation.find("id")->string() ||
+        !organisation.find("name")->string() || text_of(organisation, "id").empty())
+        throw UsageError{"The member organisation must be an object with the strings id and name."};
+    return {text_of(organisation, "id"), text_of(organisation, "name"), std::move(token)};
+}
 
 /// The wallet exists if the command was interrupted before, or if the operator has prepared it.
 UnlockedKey open_or_create_node_wallet(const SetupOptions& options) {
@@ -54,10 +93,13 @@ UnlockedKey open_or_create_node_wallet(const SetupOptions& options) {
 }
 
 /// Adds what the page has sent: {"name": NAME OF THE NETWORK, "token": WALLET TOKEN OF THE ADMIN},
-/// and optionally "closed": BOOLEAN.  Throws UsageError.
-setup::NewNetwork read_setup_request(setup::NewNetwork network, const std::string& body) {
+/// and optionally "closed": BOOLEAN, "template": NAME and "organisation": {"id", "name"}.  With the
+/// last, the token must be for its staff.  Throws UsageError.
+setup::NewNetwork read_setup_request(setup::NewNetwork network, const TemplateOffers& offers,
+                                     const std::string& body) {
     const auto json = base::parse_json(body);
-    if (!json || !base::has_members(*json, {"name", "token"}, {"closed"}) ||
+    if (!json ||
+        !base::has_members(*json, {"name", "token"}, {"closed", "organisation", "template"}) ||
         !json->find("name")->string() || !json->find("token")->string())
         throw UsageError{"The body must be a JSON object with the strings name and token."};
     if (const auto* closed = json->find("closed")) {
@@ -66,12 +108,17 @@ setup::NewNetwork read_setup_request(setup::NewNetwork network, const std::strin
     }
     network.name = *json->find("name")->string();
     check_name(network.name);
-    auto roles = find_bundled_reader_roles(contract_payloads());
+    network.contracts = choose_template(offers, json->find("template"));
+    auto roles = network.contracts.admin_roles();
     roles.insert("admin");
-    network.wallets = {ledger::register_wallet_action(*json->find("token")->string(),
-                                                      {roles.begin(), roles.end()})};
+    if (const Json* organisation = json->find("organisation"))
+        network.organisation = read_first_organisation(*organisation, text_of(*json, "token"));
+    else
+        network.wallets = {
+            ledger::register_wallet_action(text_of(*json, "token"), {roles.begin(), roles.end()})};
     network.founder_remains_admin = false;
-    network.founder_roles = {"publisher"};  // for `jotchain site`
+    if (const auto* built_in = network.contracts.built_in())
+        network.founder_roles = {built_in->node_roles.begin(), built_in->node_roles.end()};
     return network;
 }
 
@@ -96,7 +143,7 @@ http::Respond create_network_in_browser(SetupOptions& options,
     options.node.passphrase = key.passphrase;
     options.network.founder = wallet_name(common);
     if (options.network.founder.empty()) options.network.founder = "Node 1";
-    options.network.functions = contract_payloads();
+    const auto offers = list_template_offers(options);
 
     // If the port of the node is in use, the command must fail before it creates the network.
     const http::HttpServer reservation{
@@ -107,7 +154,7 @@ http::Respond create_network_in_browser(SetupOptions& options,
                              "This node has no network yet. Open the link of `jotchain setup`."));
         }};
     settings.api_port = reservation.port();
-    const auto link = server.emplace(options.network.protocol_version >= 2).link();
+    const auto link = server.emplace(describe_setup_choices(options, offers)).link();
     RedirectFile redirect{common.home + "/setup.html", link};
     if (common.json)
         print_json(Json::object({{"event", "setup"}, {"link", link}}));
@@ -120,8 +167,8 @@ http::Respond create_network_in_browser(SetupOptions& options,
     for (;;) {
         const auto [body, respond] = server->wait_for_request();
         try {
-            setup::write_genesis_file(read_setup_request(options.network, body), *key.signer,
-                                      common.home, dir);
+            setup::write_genesis_file(read_setup_request(options.network, offers, body),
+                                      *key.signer, common.home, dir);
             return respond;
         } catch (const UsageError& error) {
             respond(api::problem(400, "Bad Request", error.what()));
@@ -173,6 +220,8 @@ void create_and_run(SetupOptions options, const std::function<void()>& when_read
 
 void set_up_network(SetupOptions options) {
     check_node_options(options.node);
+    if (!options.template_name.empty())
+        options.network.contracts = setup::NetworkTemplate{options.template_name};
     static_cast<void>(
         setup::params_of(options.network));  // reports a mistake before the page opens
     const auto& common = options.node.common;
@@ -196,7 +245,8 @@ void add_setup(CommandLine& line) {
     auto& command = line.add(
         {.name = "setup",
          .summary = "Create a network in a browser, and run its node.",
-         .details = "The command opens a page on which you name the network, choose whether only "
+         .details = "The command opens a page on which you name the network, choose its template "
+                    "and whether only "
                     "members can read it, and make your wallet. "
                     "You become the only admin. The node gets a wallet of its own, which mines "
                     "and votes. The command then continues as `jotchain node --mine`, and takes "
@@ -204,6 +254,9 @@ void add_setup(CommandLine& line) {
          .example = "jotchain setup --api-port 8001 --detach"});
     auto& options = command.make_options<SetupOptions>();
     command.add_flag("--no-open", options.no_open, "only print the link to the page");
+    command.add_text("--template NAME|FILE", options.template_name,
+                     "contracts with which the network begins: " + setup::list_template_names() +
+                         ", or a source file (default: the page asks)");
     add_network_options(command, options.network);
     add_sheet_options(command, options.sheet);
     add_node_options(command, options.node);

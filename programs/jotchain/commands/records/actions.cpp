@@ -2,12 +2,15 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 
+#include "api/request.hpp"
 #include "client/argument_fields.hpp"
 #include "client/client.hpp"
 #include "contract/disclosure.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "tables/registers/correction.hpp"
 
 namespace programs {
 
@@ -30,36 +33,67 @@ void list_actions(const std::string& url, bool json) {
     const auto answer = get(url, "/v1/functions");
     const auto& functions = list_of(answer, "functions");
     if (json) return print_json(answer);
+    std::map<std::string, Json> contracts;  // by name; single functions have none
     for (const Json& function : functions) {
-        const ArgumentFields fields{text_of(function, "name"), member_of(function, "params")};
+        const Json* about = function.find("contract");
+        const auto owner = about && about->find("name") ? text_of(*about, "name") : "";
+        if (!owner.empty() && !contracts.contains(owner))
+            contracts[owner] = get(url, "/v1/contracts/" + api::percent_encode(owner));
+        const auto name = text_of(function, "name");
+        const auto fields = tables::require_only_key(
+            {name, member_of(function, "params"), {contracts[owner], name}});
         print(fields.action() + ", for " + describe_action_roles(function));
         std::string line = " ";
         for (const auto& field : fields.fields())
-            line += field.is_required ? ' ' + field.path : " [" + field.path + ']';
+            line += field.is_required ? ' ' + field.short_path() : " [" + field.short_path() + ']';
         if (!fields.fields().empty()) print(line);
     }
     print("");
     print("Fields in brackets are optional. `jotchain actions NAME` shows their types.");
 }
 
-void print_action_fields(const std::vector<ArgumentField>& fields) {
+/// Returns the fields of the items, if the field is a list of records.
+std::vector<ArgumentField> list_item_fields(const ArgumentField& list) {
+    const Json* items = list.schema.find("items");
+    if (items == nullptr || items->find("properties") == nullptr) return {};
+    return ArgumentFields{{}, *items}.fields();
+}
+
+std::string describe_action_field(const ArgumentField& field) {
+    return field.describe() + (field.is_required ? "" : "; optional") +
+           (field.is_private ? "; private" : "");
+}
+
+void print_action_fields(const ArgumentFields& all) {
+    const auto& fields = all.fields();
     std::size_t width = 0;
-    for (const auto& field : fields) width = std::max(width, field.path.size());
+    for (const auto& field : fields) width = std::max(width, field.short_path().size());
     print(fields.empty() ? "Fields: none" : "Fields:");
-    for (const auto& field : fields)
-        print(fmt::format("  {:{}}  {}{}{}", field.path, width, field.describe(),
-                          field.is_required ? "" : "; optional",
-                          field.is_private ? "; private" : ""));
+    for (const auto& field : fields) {
+        auto text = describe_action_field(field);
+        if (field.about.is_key) text += "; key";
+        if (all.description().verb() == "create" && !field.about.default_value.is_null())
+            text += "; by default " + base::write_json(field.about.default_value);
+        print(fmt::format("  {:{}}  {}", field.short_path(), width, text));
+        if (!field.about.hint.empty())
+            print(fmt::format("  {:{}}  {}", "", width, field.about.hint));
+        for (const auto& inner : list_item_fields(field))
+            print(fmt::format("  {:{}}    {}: {}", "", width, inner.path,
+                              describe_action_field(inner)));
+    }
+    if (all.description().verb() == "update")
+        print("Fields that you leave out keep their values, and FIELD= removes an optional one. "
+              "With revision, the action is refused if the record has another.");
 }
 
 void show_action(const std::string& url, const ActionsOptions& options) {
-    const auto fields = ArgumentFields::request(url, options.name);
+    const auto fields = tables::require_only_key(ArgumentFields::request(url, options.name));
     const auto function = get(url, "/v1/functions/" + options.name);
     if (options.common.json) return print_json(function);
     print(fmt::format("{}, version {}, for {}", options.name, number_of(function, "version"),
                       describe_action_roles(function)));
     if (function.find("description")) print(text_of(function, "description"));
-    print_action_fields(fields.fields());
+    print_action_fields(fields);
     if (contract::has_readers_argument(fields.schema().document()))
         print("The private fields are only for your organisation, and for those that you name with "
               "--readers.");

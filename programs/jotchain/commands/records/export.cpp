@@ -30,6 +30,7 @@ struct TableExportOptions {
     std::string collection;
     std::string in;  // COLLECTION or COLLECTION.MEMBER
     std::vector<std::string> where;
+    std::string view;
     std::optional<std::int64_t> at;
     std::string columns;
     std::string sort;
@@ -75,8 +76,8 @@ std::vector<std::string> read_linked_keys(const TableExportOptions& options,
                                      "that has keys of {2}: --in {0}.MEMBER.",
                                      links.name, member, name)};
     RecordSelection linking{.at = selection.at};
-    for (const auto& filter : std::exchange(selection.where, {}))
-        (links.find(filter.first) ? linking : selection).where.push_back(filter);
+    for (const auto& filter : std::exchange(selection.conditions, {}))
+        (links.find(filter.member) ? linking : selection).conditions.push_back(filter);
     std::vector<std::string> keys;
     RecordReader{options.common, links}.read(linking, [&](const ListedRecord& record) {
         if (const Json* key = record.value.find(member)) keys.push_back(tables::write_cell(*key));
@@ -85,10 +86,13 @@ std::vector<std::string> read_linked_keys(const TableExportOptions& options,
 }
 
 tables::ExportTable read_export_table(const TableExportOptions& options, std::int64_t height) {
-    RecordReader reader{options.common,
-                        request_collection(node_url(options.common), options.collection)};
-    tables::ExportTable table{reader.collection()};
-    RecordSelection selection{.where = parse_where_options(options.where), .at = height};
+    const auto url = node_url(options.common);
+    RecordReader reader{options.common, request_collection(url, options.collection)};
+    tables::ExportTable table{
+        reader.collection(),
+        api::CollectionDescription::parse(request_collection_entry(url, options.collection))};
+    RecordSelection selection{
+        .at = height, .conditions = parse_where_options(options.where), .view = options.view};
     if (!options.in.empty()) {
         selection.keys = read_linked_keys(options, selection);
         if (selection.keys.empty()) return table;
@@ -142,7 +146,10 @@ void export_records(const TableExportOptions& options) {
     auto table = read_export_table(options, height);
     if (request_block_id(url, height) != block)
         throw RefusedError{"Another chain has replaced blocks during the export. Run it again."};
-    if (!options.sort.empty()) table.sort(options.sort);
+    const auto sort = options.sort.empty() && !options.view.empty()
+                          ? request_view(url, options.collection, options.view).sort
+                          : options.sort;
+    if (!sort.empty()) table.sort(sort);
     if (table.size() == 0)
         print_error(options.where.empty()
                         ? "note: The export has no rows, because no records were found."
@@ -169,9 +176,12 @@ void add_export(CommandLine& line) {
     command.add_text("--in COLLECTION[.MEMBER]", options.in,
                      "only records that COLLECTION refers to, such as the students in enrolments. "
                      "MEMBER has their keys (default: student for students).");
-    command.add_list("--where MEMBER=VALUE", options.where,
-                     "only records with this value. It applies to the collection of --in if that "
-                     "has the member. Repeat the option for each condition.");
+    command.add_list("--where CONDITION", options.where,
+                     std::string{"only records that meet this condition: "} + kWhereForms +
+                         ". It applies to the collection of --in if that has the member. You can "
+                         "repeat the option.");
+    command.add_text("--view NAME", options.view,
+                     "only the records of this view of the contract, in its order");
     command.add_number("--at HEIGHT", options.at, {0, base::kJsonIntegerMax},
                        "the records after this block (default: the last block)");
     command.add_text("--columns NAME,…", options.columns, "columns to write (default: all)");
@@ -183,8 +193,8 @@ void add_export(CommandLine& line) {
     command.add_text("-o,--out FILE", options.out, "file to write (default: stdout)");
     command.add_flag("--csv", options.csv, "write CSV, which is the default");
     command.add_flag("--xlsx", options.xlsx,
-                     "write a workbook, which keeps ids such as 007 as text. This is the default "
-                     "if FILE ends with .xlsx.");
+                     "write a workbook, which keeps ids such as 007 as text, and has dates and "
+                     "decimals as such. This is the default if FILE ends with .xlsx.");
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { export_records(options); });
 }

@@ -50,7 +50,8 @@ tables::ImportFile read_import_file(const TableImportOptions& options) {
                                      sheets::kFileBytesMax >> 20)};
     const auto bytes = read_bytes(path, text::kTableLimit);
     try {
-        return {bytes, ArgumentFields::request(node_url(options.common), options.settings.action),
+        return {bytes,
+                tables::request_import_fields(node_url(options.common), options.settings.action),
                 options.choices};
     } catch (const tables::ImportError& error) {
         throw UsageError{path + ": " + error.what()};
@@ -177,7 +178,10 @@ void add_import(CommandLine& line) {
          .example = "jotchain import students.csv --action register_student"});
     auto& options = command.make_options<TableImportOptions>();
     command.add_text("file", options.file, "CSV, .xlsx or .ods file").required();
-    command.add_text("--action NAME", options.settings.action, "action for each row").required();
+    command
+        .add_text("--action NAME", options.settings.action,
+                  "action for each row, or a collection that declares its members")
+        .required();
     command.add_list("--map COLUMN=FIELD", options.choices.maps,
                      "column whose name is not that of its field; COLUMN= ignores it. Repeat the "
                      "option for each column.");
@@ -213,8 +217,9 @@ void add_import(CommandLine& line) {
         options.choices.header_row = static_cast<int>(options.header_row.value_or(0));
         options.settings.readers = options.readers.choice().further;
         const auto file = read_import_file(options);
+        options.settings.action = file.columns().fields().action();
         auto result = choose_result_path(options, file.format());
-        require_answers(file);
+        require_answers(file.questions());
         ImportCommand{options, file, std::move(result)}.run();
     });
 }

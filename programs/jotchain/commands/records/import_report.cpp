@@ -61,14 +61,6 @@ std::string join_warnings(const tables::ImportRow& row) {
     return text;
 }
 
-std::string quote_option_value(const std::string& value) {
-    const auto is_plain = [](unsigned char c) { return std::isalnum(c) != 0 || c == '-'; };
-    if (std::ranges::all_of(value, is_plain)) return value;
-    std::string word = "'";
-    for (const char c : value) word += c == '\'' ? "'\\''" : std::string{c};
-    return word + '\'';
-}
-
 std::string describe_file_format(const tables::FileFormat& format) {
     if (format.kind != "csv") return fmt::format("The sheet \"{}\" is read.", format.sheet);
     const auto separators = format.separator == ','    ? "commas"
@@ -106,9 +98,17 @@ std::vector<std::string> make_result_cells(const tables::ImportRow& row) {
 
 }  // namespace
 
-void require_answers(const tables::ImportFile& file) {
+std::string quote_option_value(const std::string& value) {
+    const auto is_plain = [](unsigned char c) { return std::isalnum(c) != 0 || c == '-'; };
+    if (std::ranges::all_of(value, is_plain)) return value;
+    std::string word = "'";
+    for (const char c : value) word += c == '\'' ? "'\\''" : std::string{c};
+    return word + '\'';
+}
+
+void require_answers(const std::vector<tables::Question>& questions) {
     std::string messages;
-    for (const auto& question : file.questions()) {
+    for (const auto& question : questions) {
         if (!question.is_open()) continue;
         // The messages about columns name them, and one is enough to show what is wrong.
         if (question.option == "map") {

@@ -7,7 +7,10 @@
 namespace programs {
 
 /// Prints the open questions with their choices to stderr.  Throws UsageError if there are any.
-void require_answers(const tables::ImportFile& file);
+void require_answers(const std::vector<tables::Question>& questions);
+
+/// Returns the value as one word for a shell.
+std::string quote_option_value(const std::string& value);
 
 /// Describes the current state of an import.
 class ImportReport {

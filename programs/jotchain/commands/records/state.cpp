@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "api/records/collection_description.hpp"
 #include "api/request.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
@@ -26,7 +27,7 @@ struct StateOptions {
 
     [[nodiscard]] bool has_selection() const {
         return !where.empty() || !selection.search.empty() || !selection.sort.empty() ||
-               selection.limit;
+               selection.limit || !selection.view.empty();
     }
 };
 
@@ -50,9 +51,11 @@ Json mark_erased_members(const std::string& url, const std::string& collection, 
 void show_one_record(const std::string& url, const StateOptions& options) {
     const auto& collection = options.collection;
     const auto key = resolve_key(url, collection, options.key);
-    const auto record =
+    const auto stored =
         get(url, "/v1/state/" + api::percent_encode(collection) + '/' + api::percent_encode(key));
-    if (options.digests || contract::is_protocol_collection(collection)) return print_json(record);
+    if (options.digests || contract::is_protocol_collection(collection)) return print_json(stored);
+    const auto record = api::CollectionDescription::parse(request_collection_entry(url, collection))
+                            .current_form(stored);
     PrivateValues values;
     auto note = try_private_request(collection, [&] {
         if (has_digests(record)) values = PrivateValues::request(options.common, collection, key);
@@ -65,7 +68,7 @@ void show_one_record(const std::string& url, const StateOptions& options) {
 /// Prints one JSON object, with a line for each record in the order of the list.
 void show_record_list(const std::string& url, const StateOptions& options) {
     auto selection = options.selection;
-    selection.where = parse_where_options(options.where);
+    selection.conditions = parse_where_options(options.where);
     RecordReader reader{options.common, request_collection(url, options.collection)};
     if (options.digests) reader.skip_private_values();
     std::string line;  // it is printed when it is known whether a comma must follow
@@ -83,8 +86,8 @@ void show_record_list(const std::string& url, const StateOptions& options) {
 
 void show_state(const StateOptions& options) {
     if (options.has_selection() && (options.collection.empty() || !options.key.empty()))
-        throw UsageError{"--search, --sort, --where and --limit need a collection without a key, "
-                         "for example: jotchain state students --search zoe"};
+        throw UsageError{"--search, --sort, --view, --where and --limit need a collection without "
+                         "a key, for example: jotchain state students --search zoe"};
     const auto url = node_url(options.common);
     if (options.collection.empty()) return show_record_counts(url);
     if (!options.key.empty()) return show_one_record(url, options);
@@ -111,15 +114,20 @@ void add_state(CommandLine& line) {
     command.add_text("key", options.key, "key of the record (default: all records)");
     command.add_text("--search WORDS", options.selection.search,
                      "show records with words that begin like these, ignoring case and accents");
-    command.add_list("--where MEMBER=VALUE", options.where,
-                     "show records whose member has this value. You can repeat the option.");
+    command.add_list("--where CONDITION", options.where,
+                     std::string{"show records that meet this condition: "} + kWhereForms +
+                         ". You can repeat the option.");
+    command.add_text("--view NAME", options.selection.view,
+                     "show the records of this view of the contract, in its order");
     command.add_text("--sort MEMBER", options.selection.sort,
                      "sort by this member or by `key`, with numbers by value; --sort=-MEMBER "
                      "reverses the order (default: the bytes of the key)");
     command.add_number("--limit NUMBER", options.selection.limit, {1, 1'000'000'000},
                        "show at most this many records (default: all)");
-    command.add_flag("--digests", options.digests,
-                     "show the digests of private values, as the ledger contains them");
+    command.add_flag(
+        "--digests", options.digests,
+        "show the digests of private values. With a key, show the record as the ledger contains "
+        "it, without the renamed members and defaults of a later contract.");
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { show_state(options); });
 }

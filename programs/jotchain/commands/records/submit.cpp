@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <algorithm>
+#include <optional>
+#include <set>
 
 #include "client/argument_fields.hpp"
 #include "client/attempt_log.hpp"
@@ -18,6 +20,8 @@
 #include "programs/jotchain/cli/submit_actions.hpp"
 #include "programs/jotchain/commands/records/record_changes.hpp"
 #include "programs/jotchain/commands/records/typed_actions.hpp"
+#include "tables/field_reader.hpp"
+#include "tables/registers/correction.hpp"
 #include "text/saved_text.hpp"
 
 namespace programs {
@@ -38,8 +42,14 @@ struct SubmitOptions {
     ReaderOptions readers;
 };
 
+/// A generated `update` that has only the fields that the user has given.
+struct PartialUpdate {
+    ArgumentFields fields;
+    std::set<std::string> blank = {};  // paths of the fields that were given as FIELD=
+};
+
 /// Makes an action of its name and the arguments FIELD=VALUE.
-Json read_named_action(const SubmitOptions& options) {
+Json read_named_action(const SubmitOptions& options, std::optional<PartialUpdate>& update) {
     const auto& name = options.action;
     if (ledger::find_protocol_action(name))
         throw UsageError{name + " is an action of the protocol. Use its command, which `jotchain "
@@ -53,21 +63,51 @@ Json read_named_action(const SubmitOptions& options) {
         texts.emplace_back(field.substr(0, equals), field.substr(equals + 1));
     }
     const auto fields = ArgumentFields::request(node_url(options.common), name);
-    // A text that fits its field as it is may be a stored key, so it is normalised later.
-    for (auto& [path, text] : texts)
-        if (const auto* field = fields.find(path);
-            field && !options.verbatim && !field->parse(text))
-            text = normal_text(*field, text);
-    auto action = fields.make_action(texts);
+    if (fields.description().verb() == "update") update = PartialUpdate{fields};
+    ArgumentFields::Texts values;
+    for (auto& [path, text] : texts) {
+        const auto* field = fields.find(path);
+        if (field && update && text.empty() && !field->is_required) {
+            if (field->is_private || field->about.is_always_stored)
+                refuse_arguments(name, path + " cannot be removed by an update. Give it a value, " +
+                                           "or leave it out.");
+            update->blank.insert(field->path);
+            continue;
+        }
+        // A text that fits its field as it is may be a stored key, so it is normalised later.
+        if (field && !options.verbatim && !field->parse(text))
+            text = tables::read_local_spelling(*field, normal_text(*field, text));
+        values.emplace_back(path, text);
+    }
+    auto action = tables::require_only_key(fields).make_action(values);
     if (!action) refuse_arguments(name, action.error());
     return std::move(*action);
 }
 
-Json read_actions(const SubmitOptions& options) {
+/// Adds the other members and the revision of the record.
+Json complete_update(const SubmitOptions& options, jose::Signer& signer,
+                     const PartialUpdate& update, const Json& given) {
+    if (!options.keys.empty() && given.find(api::kRevisionArgument) == nullptr)
+        throw UsageError{"With --idempotency-key, pass revision=NUMBER too. Otherwise a second "
+                         "attempt would be another action."};
+    const auto& collection = update.fields.description().collection();
+    RecordReader reader{options.common, request_collection(node_url(options.common), collection),
+                        &signer};
+    const auto key = tables::find_record_key(update.fields, given);
+    const auto records = tables::read_current_records(reader, {key});
+    if (!records.contains(key))
+        throw RefusedError{"There is no record " + base::quote_json(key) + " in " + collection +
+                           ". `jotchain state " + collection + "` lists its records."};
+    auto correction = tables::make_correction(update.fields, records.at(key), given, update.blank);
+    if (!correction) refuse_arguments(update.fields.action(), correction.error());
+    return std::move(correction->action);
+}
+
+Json read_actions(const SubmitOptions& options, std::optional<PartialUpdate>& update) {
     const auto& text = options.action;
     // A file with the name of an action must not decide what the wallet signs.
     if (contract::is_name(text) || ledger::find_protocol_action(text))
-        return read_named_action(options);
+        return read_named_action(options, update);
     if (!options.fields.empty())
         throw UsageError{"FIELD=VALUE can only follow the name of an action, as `jotchain actions` "
                          "lists it. JSON must be one argument, in single quotes."};
@@ -125,7 +165,8 @@ void show_dry_run(const CommonOptions& common, const jose::Signer& signer,
 void submit(const SubmitOptions& options) {
     if (options.keys.size() > 1) throw UsageError{"Pass --idempotency-key only once."};
     for (const auto& key : options.keys) AttemptLog::check_key(key);
-    const auto json = read_actions(options);
+    std::optional<PartialUpdate> update;
+    const auto json = read_actions(options, update);
     auto actions = json.array() != nullptr ? *json.array() : std::vector<Json>{json};
     for (const Json& action : actions)
         if (action.find("action") == nullptr)
@@ -138,6 +179,7 @@ void submit(const SubmitOptions& options) {
     const auto url =
         node_url(options.common);  // if there is no node, do not ask for the passphrase
     const auto signer = open_wallet(options.common);
+    if (update) actions.front() = complete_update(options, *signer, *update, actions.front());
     for (const auto& sentence : choose_readers(url, *signer, options.readers.choice(), actions))
         print_error("note: " + sentence);
     if (options.dry_run) return show_dry_run(options.common, *signer, actions);
@@ -152,7 +194,9 @@ void add_submit(CommandLine& line) {
         {.name = "submit",
          .summary = "Sign and submit a transaction, and wait until it is saved.",
          .details =
-             "Name an action and its fields; `jotchain actions` lists them. You can also write an "
+             "Name an action and its fields; `jotchain actions` lists them. A generated update_… "
+             "needs only the key and the fields that change; FIELD= removes an optional one. You "
+             "can also write an "
              "action as JSON, such as '{\"action\":\"erase_student\",\"student\":\"S001\"}', or a "
              "list of them, of which all apply or none. Write private values, such as the name "
              "of a student, like all others. The command signs only their digests, and gives the "

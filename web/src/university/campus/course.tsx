@@ -7,6 +7,7 @@ import {History} from "../../records/history";
 import {mayCall} from "../../state/network";
 import {linkTo} from "../../state/router";
 import {t} from "../../texts";
+import "../texts/en_pages";
 import {formatNumber, labelOf} from "../../texts/format";
 import {Button, Empty, Facts, Heading} from "../../ui/basics";
 import {ExportButtons} from "../../ui/record_table";
@@ -32,7 +33,7 @@ const exportClass = ({row, seats}: ClassProps, format: ExportFormat) => download
 ], format);
 
 function ClassList({row, seats}: ClassProps) {
-  if (seats.length === 0) return <Empty icon="student" title={t.campus.nobodyEnrolled}/>;
+  if (seats.length === 0) return <Empty icon="person" title={t.campus.nobodyEnrolled}/>;
   return <section>
     <div class="between">
       <h2>{t.campus.classList}</h2>
@@ -57,7 +58,7 @@ const Overview = ({row, seats}: ClassProps) => <>
     </CallButton>
     {seats.length > 0 &&
       <CallButton needs="issue_grade" class="main" href={linkTo("courses", row.key, "grades")}>
-        {t.campus.enterGrades}
+        {t.university.enterGrades}
       </CallButton>}
   </EntryHeading>
   <HiddenSeatsNote/>
@@ -75,7 +76,7 @@ const Overview = ({row, seats}: ClassProps) => <>
 </>;
 
 const Grading = ({row, seats}: ClassProps) => <>
-  <Heading title={t.campus.enterGrades}
+  <Heading title={t.university.enterGrades}
     back={[linkTo("courses", row.key), readText(row.value.name)]}/>
   <HiddenSeatsNote/>
   <OutdatedNote course={row.key}/>

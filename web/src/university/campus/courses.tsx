@@ -4,6 +4,7 @@ import {useQuery} from "../../state/query";
 import {readRecords} from "../../state/records";
 import type {PageProps} from "../../state/router";
 import {t} from "../../texts";
+import "../texts/en_pages";
 import {formatNumber, labelOf} from "../../texts/format";
 import {Empty, Heading, Meter} from "../../ui/basics";
 import {type Column, RecordTable} from "../../ui/record_table";
@@ -38,13 +39,13 @@ function CourseList() {
     <Heading title={labelOf("courses")}>
       <ImportButton name="add_course"/>
       <CallButton needs="add_course" class="main" icon="plus" onClick={() => addEntry("courses")}>
-        {t.campus.add.courses}
+        {t.university.add.courses}
       </CallButton>
     </Heading>
     <RecordTable<ListedCourse> collection="courses" columns={columns}
       filter="department" sort="name"
       searchLabel={t.campus.searchByName} extend={addSeatsTaken} topics={["enrolled"]}
-      empty={<Empty icon="course" title={t.campus.noCourses}>{t.campus.importOrAdd}</Empty>}/>
+      empty={<Empty icon="book" title={t.campus.noCourses}>{t.university.importOrAdd}</Empty>}/>
   </>;
 }
 

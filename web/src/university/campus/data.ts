@@ -27,7 +27,7 @@ export const readText = (value: unknown) => typeof value === "string" ? value : 
 
 /** The ID stands for a name that cannot be shown. */
 export const titleOf = (collection: string, id: string, name: unknown) =>
-  readText(name) || (collection === "students" ? t.campus.student(id) : id);
+  readText(name) || (collection === "students" ? t.university.student(id) : id);
 
 export const countRecords = async (collection: string, options: ListOptions) =>
   (await client.list(collection, {...options, limit: 0})).total ?? 0;

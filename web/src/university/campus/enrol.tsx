@@ -5,13 +5,14 @@ import {useQuery} from "../../state/query";
 import {listRecords, readRecords} from "../../state/records";
 import {linkTo} from "../../state/router";
 import {t} from "../../texts";
+import "../texts/en_pages";
 import {Empty, Loaded, Note} from "../../ui/basics";
 import {SearchField} from "../../ui/record_table";
 import {Sheet} from "../../ui/sheet";
 import {
   type Enrolment, type Entry, type Registry, keysOfEnrolment, readText, titleOf,
 } from "./data";
-import {saveEach} from "./save_each";
+import {saveEach} from "../../records/save_each";
 
 const CHOICES_MAX = 12;
 
@@ -102,7 +103,7 @@ export function EnrolSheet(props: EnrolProps) {
     </label>;
   }
   const title = props.collection === "students" ? t.campus.enrolStudents : t.campus.enrolInCourses;
-  return <Sheet title={title} action={t.campus.enrol} onSubmit={submit}>
+  return <Sheet title={title} action={t.university.enrol} onSubmit={submit}>
     {result && <Refusals {...result}/>}
     <SearchField label={t.common.search} value={q} onInput={setQ}/>
     <Loaded query={found}>{({choices, more}) => <div class="after">

@@ -14,7 +14,7 @@ import {findFunction} from "../../state/network";
 import {readRecords} from "../../state/records";
 import {walletId} from "../../state/session";
 import {type Grade, type Seat, readText} from "./data";
-import {type Outcome, saveEach} from "./save_each";
+import {type Outcome, saveEach} from "../../records/save_each";
 import {cleanText} from "../../texts/unicode";
 
 type Draft = Outcome & {text: string; seen?: Row<Grade>};

@@ -6,6 +6,7 @@ import {describeError} from "../../state/errors";
 import {nameOf} from "../../state/network";
 import {linkTo, useLeaveWarning} from "../../state/router";
 import {t} from "../../texts";
+import "../texts/en_pages";
 import {labelOf} from "../../texts/format";
 import {Button} from "../../ui/basics";
 import {Value} from "../../ui/values";

@@ -4,6 +4,7 @@ import type {Row} from "jotchain/types";
 import {useQuery} from "../../state/query";
 import {listRecords} from "../../state/records";
 import {t} from "../../texts";
+import "../texts/en_pages";
 import {type Grade, type Seat, readText} from "./data";
 
 const SAMPLE_SIZE = 200;

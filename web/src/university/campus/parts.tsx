@@ -75,17 +75,17 @@ export const EntryHeading = ({collection, row, children}: EntryHeadingProps) =>
 
 export const ImportButton = ({name}: {name: string}) =>
   <CallButton needs={name} icon="import" href={linkTo("import", name)}>
-    {t.campus.importList}
+    {t.university.importList}
   </CallButton>;
 
 export const AddStudentButton = (props: {class?: string}) =>
   <CallButton needs="register_student" icon="plus" class={props.class}
     onClick={async () => (await loadSheets()).addEntry("students")}>
-    {t.campus.add.students}
+    {t.university.add.students}
   </CallButton>;
 
 export const EnrolButton = ({students}: {students: string[]}) =>
   <CallButton needs="enrol_student"
     onClick={async () => (await loadSheets()).enrol({collection: "courses", given: students})}>
-    {t.campus.enrol}
+    {t.university.enrol}
   </CallButton>;

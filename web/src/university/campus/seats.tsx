@@ -5,6 +5,7 @@ import {useState} from "preact/hooks";
 import {findChange} from "../../state/changes";
 import {mayCall, mayRead} from "../../state/network";
 import {t} from "../../texts";
+import "../texts/en_pages";
 import {labelOf} from "../../texts/format";
 import {compareTexts} from "../../texts/unicode";
 import {Button} from "../../ui/basics";

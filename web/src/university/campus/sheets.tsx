@@ -8,6 +8,7 @@ import {offlineSince} from "../../state/events";
 import {linkToRecord, navigate} from "../../state/router";
 import {client} from "../../state/session";
 import {t} from "../../texts";
+import "../texts/en_pages";
 import {showDialog} from "../../ui/sheet";
 import {CancelSheet, ChangeIdSheet} from "./corrections";
 import {type Entry, type Registry, type Seat, titleOf} from "./data";
@@ -44,7 +45,7 @@ export async function addEntry(collection: Kind) {
       link: collection === "nfts" ? "#nfts" : linkToRecord(collection, key),
       records: [{collection, key}]};
   }
-  showDialog(<CallSheet name={add} title={t.campus.add[collection]} values={{[argument]: {id}}}
+  showDialog(<CallSheet name={add} title={t.university.add[collection]} values={{[argument]: {id}}}
     describe={describe} onSaved={({description}) => navigate(description.link!)}/>);
 }
 

@@ -5,6 +5,8 @@ import {History} from "../../records/history";
 import {mayCall, mayRead} from "../../state/network";
 import {type PageProps, linkTo, linkToRecord} from "../../state/router";
 import {t} from "../../texts";
+import "../../texts/en_forms";
+import "../texts/en_pages";
 import {labelOf} from "../../texts/format";
 import {Button, Empty, Facts, Loaded} from "../../ui/basics";
 import type {Column} from "../../ui/record_table";
@@ -35,7 +37,7 @@ function CoursesOf({student}: {student: string}) {
   return <section>
     <h2>{t.campus.coursesAndGrades}</h2>
     <Loaded query={useSeats("student", student)}>{(seats) => seats.length === 0
-      ? <Empty icon="course" title={t.campus.noCourses}/>
+      ? <Empty icon="book" title={t.campus.noCourses}/>
       : <SeatTable seats={seats}
         columns={[nameColumn("course"), gradeColumn(), gradedBy, ...cancelColumns()]}/>}
     </Loaded>

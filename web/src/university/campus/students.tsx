@@ -2,6 +2,7 @@
 import {IssueButton} from "../certificates/notices";
 import {mayRead} from "../../state/network";
 import {t} from "../../texts";
+import "../texts/en_pages";
 import {labelOf} from "../../texts/format";
 import {Empty, Heading} from "../../ui/basics";
 import {type Column, RecordTable} from "../../ui/record_table";
@@ -23,6 +24,6 @@ export function StudentsPage() {
       columns={[...entryColumns("students", hasNames), changedBy]}
       searchLabel={hasNames ? t.campus.searchByName : t.campus.searchById}
       bulk={(keys) => <><EnrolButton students={keys}/><IssueButton students={keys}/></>}
-      empty={<Empty icon="student" title={t.campus.noStudents}>{t.campus.importOrAdd}</Empty>}/>
+      empty={<Empty icon="person" title={t.campus.noStudents}>{t.university.importOrAdd}</Empty>}/>
   </>;
 }

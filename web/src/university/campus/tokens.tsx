@@ -5,6 +5,7 @@ import {CallSheet} from "../../forms/call";
 import {linkToRecord} from "../../state/router";
 import {walletId} from "../../state/session";
 import {t} from "../../texts";
+import "../texts/en_pages";
 import {labelOf} from "../../texts/format";
 import {Empty, Heading} from "../../ui/basics";
 import {RecordTable} from "../../ui/record_table";
@@ -42,7 +43,7 @@ function TokenCard({row: {key, value, height}}: {row: Row<Token>}) {
 export const TokensPage = () => <>
   <Heading title={labelOf("nfts")} under={t.campus.tokensAdvice}>
     <CallButton needs="generate_nft" class="main" icon="plus" onClick={() => addEntry("nfts")}>
-      {t.campus.add.nfts}
+      {t.university.add.nfts}
     </CallButton>
   </Heading>
   <RecordTable<Token> collection="nfts" empty={<Empty icon="token" title={t.campus.noTokens}/>}>

@@ -6,6 +6,7 @@ import {findChange, save} from "../../state/changes";
 import {members} from "../../state/network";
 import {walletId} from "../../state/session";
 import {t} from "../../texts";
+import "../texts/en_pages";
 import {formatNumber, labelOf, showDirections} from "../../texts/format";
 import {Empty, Heading, Meter} from "../../ui/basics";
 import {RecordTable} from "../../ui/record_table";

@@ -4,6 +4,7 @@ import {useState} from "preact/hooks";
 import {collections, network} from "../../state/network";
 import {type PageProps, linkTo} from "../../state/router";
 import {t} from "../../texts";
+import "../texts/en_pages";
 import {Button, Empty, Heading, Loaded, Note, NotFound} from "../../ui/basics";
 import {HeightBadge} from "../../ui/values";
 import {Locked, type Sources, canCertify, describeDelay, useIssuing, useSources} from "./issuing";

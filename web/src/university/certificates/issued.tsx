@@ -11,6 +11,7 @@ import {readRecords} from "../../state/records";
 import {linkTo} from "../../state/router";
 import {client} from "../../state/session";
 import {t} from "../../texts";
+import "../texts/en_pages";
 import {formatDay, labelOf} from "../../texts/format";
 import {Button, Empty, Facts, Heading, Loaded, Loading, Note, NotFound} from "../../ui/basics";
 import {Sheet, showDialog} from "../../ui/sheet";

@@ -13,6 +13,7 @@ import {listAllRecords, readRecord, readRecords} from "../../state/records";
 import {linkTo, navigate, route} from "../../state/router";
 import {client} from "../../state/session";
 import {t} from "../../texts";
+import "../texts/en_pages";
 import {labelOf} from "../../texts/format";
 import {Empty, Heading, Note} from "../../ui/basics";
 import {HiddenNote} from "../../ui/values";

@@ -3,13 +3,15 @@
 import {mayCall, mayRead} from "../../state/network";
 import {useQuery} from "../../state/query";
 import {linkTo} from "../../state/router";
+import {template} from "../../state/template";
 import {t} from "../../texts";
 import {labelOf} from "../../texts/format";
 import {Button, Note} from "../../ui/basics";
 
 /** The collections whose private values a certificate needs. */
 export const SOURCES = ["certificates", "students", "grades"];
-export const mayReadCertificates = () => SOURCES.every(mayRead);
+export const mayReadCertificates = () =>
+  template.value.lists.has("certificates") && SOURCES.every(mayRead);
 export const mayIssue = () => mayReadCertificates() && mayCall("issue_certificate");
 
 export type Scope = {student?: string; course?: string};
@@ -24,7 +26,7 @@ export function useOutdated(scope: Scope = {}) {
 export function OutdatedNote(scope: Scope) {
   const notice = useOutdated(scope);
   if (!notice) return null;
-  const look = <Button href={notice.link}>{t.certificates.look}</Button>;
+  const look = <Button href={notice.link}>{t.home.look}</Button>;
   return <Note kind="warn" title={notice.title} buttons={look}>{notice.text}</Note>;
 }
 
@@ -37,5 +39,5 @@ export function StudentCertificates({student}: {student: string}) {
 
 export const IssueButton = ({students, ...rest}: {students: string[]; class?: string}) =>
   !mayIssue() ? null : <Button icon="paper" href={linkTo("issue", ...students)} {...rest}>
-    {students.length > 1 ? labelOf("certificates") : t.certificates.certificate}
+    {labelOf(students.length > 1 ? "certificates" : "certificate")}
   </Button>;

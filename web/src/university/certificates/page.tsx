@@ -7,6 +7,7 @@ import {useQuery} from "../../state/query";
 import {listRecords} from "../../state/records";
 import {type PageProps, linkTo} from "../../state/router";
 import {t} from "../../texts";
+import "../texts/en_pages";
 import {formatDay, formatNumber, labelOf} from "../../texts/format";
 import {Button, Empty, Heading, Loaded, NotFound} from "../../ui/basics";
 import {type Column, RecordTable, Table} from "../../ui/record_table";

@@ -2,6 +2,7 @@
 // A certificate as it is printed.
 import type {CertificateFacts} from "jotchain/types";
 import {t} from "../../texts";
+import "../texts/en_pages";
 import {formatDay} from "../../texts/format";
 import {QrCode} from "../../ui/qr_code";
 import {Rosette} from "../../ui/rosette";

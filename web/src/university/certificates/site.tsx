@@ -9,6 +9,7 @@ import {mayCall, network} from "../../state/network";
 import {useQuery} from "../../state/query";
 import {readRecord} from "../../state/records";
 import {t} from "../../texts";
+import "../texts/en_pages";
 import {formatTime} from "../../texts/format";
 import {cleanText} from "../../texts/unicode";
 import {Button, Copyable, Note} from "../../ui/basics";

@@ -8,6 +8,7 @@ import {listAllRecords, listRecords, readRecords} from "../../state/records";
 import {linkTo} from "../../state/router";
 import {client} from "../../state/session";
 import {t} from "../../texts";
+import "../texts/en_pages";
 import {formatList, labelOf} from "../../texts/format";
 import {SOURCES, type Scope} from "./notices";
 import {SITE, readSite} from "./site";

@@ -5,6 +5,7 @@ import {useLayoutEffect, useState} from "preact/hooks";
 import {useQuery} from "../../state/query";
 import {linkTo, useLeaveWarning} from "../../state/router";
 import {t} from "../../texts";
+import "../texts/en_pages";
 import {labelOf} from "../../texts/format";
 import {Button, Heading, Loaded, Meter} from "../../ui/basics";
 import {Badge} from "../../ui/values";

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 import {ArgumentError, RefusedError} from "jotchain";
-import type {Action} from "jotchain/types";
-import {type Change, type Description, save} from "../../state/changes";
-import {describeError} from "../../state/errors";
+import type {Action, LedgerFunction} from "jotchain/types";
+import {describeFailure} from "../forms/refusals";
+import {type Change, type Description, save} from "../state/changes";
 
 /** This many actions also fit into one request to `jotchain login --browser`. */
 const ACTIONS_PER_TRANSACTION = 48;
@@ -21,6 +21,7 @@ function findRefusedAction(error: unknown) {
  */
 export async function saveEach(
   collection: string, actions: Map<string, Action>, describe: (count: number) => Description,
+  seen?: LedgerFunction[],
 ) {
   const outcomes = new Map<string, Outcome>();
   while (outcomes.size < actions.size) {
@@ -28,12 +29,12 @@ export async function saveEach(
     const keys = open.slice(0, ACTIONS_PER_TRANSACTION);
     const description = {...describe(keys.length), records: keys.map((key) => ({collection, key}))};
     try {
-      const change = await save(keys.map((key) => actions.get(key)!), description);
+      const change = await save(keys.map((key) => actions.get(key)!), description, seen);
       for (const key of keys) outcomes.set(key, {change});
     } catch (error) {
       const refused = keys[findRefusedAction(error) ?? -1];
       for (const key of refused ? [refused] : open)
-        outcomes.set(key, {refusal: describeError(error)});
+        outcomes.set(key, {refusal: describeFailure(error)});
     }
   }
   return outcomes;

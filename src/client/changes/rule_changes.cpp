@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "client/rule_changes.hpp"
+#include "client/changes/rule_changes.hpp"
 
 #include <fmt/core.h>
 

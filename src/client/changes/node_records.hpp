@@ -4,12 +4,13 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "api/request.hpp"
 #include "client/client.hpp"
 #include "contract/contract.hpp"
 
-namespace programs {
+namespace client {
 
 /// The records of a node.  Requests each record only once.
 class NodeRecords final : public contract::RecordView {
@@ -26,7 +27,7 @@ class NodeRecords final : public contract::RecordView {
     std::vector<std::string> load(const std::string& collection) {
         const auto records = client::get(url_, "/v1/state/" + collection);
         std::vector<std::string> keys;
-        for (const auto& [key, value] : client::members_of(records)) {
+        for (const auto& [key, value] : members_of(records)) {
             known_[{collection, key}] = base::write_json(value);
             keys.push_back(key);
         }
@@ -35,8 +36,8 @@ class NodeRecords final : public contract::RecordView {
 
   private:
     [[nodiscard]] std::optional<std::string> fetch(const contract::RecordKey& key) const {
-        const auto record = client::find(url_, "/v1/state/" + api::percent_encode(key.collection) +
-                                                   '/' + api::percent_encode(key.key));
+        const auto record = find(url_, "/v1/state/" + api::percent_encode(key.collection) + '/' +
+                                           api::percent_encode(key.key));
         return record ? std::optional{base::write_json(*record)} : std::nullopt;
     }
 
@@ -44,4 +45,4 @@ class NodeRecords final : public contract::RecordView {
     mutable std::map<contract::RecordKey, std::optional<std::string>> known_;
 };
 
-}  // namespace programs
+}  // namespace client

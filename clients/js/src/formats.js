@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// The keyword `format` of a schema (docs/SPEC.md, section 5).
+import {toBytes} from "./encoding.js";
+
+/** @param {string} text */
+function isDate(text) {
+  if (!/^(?!0000)\d{4}-\d\d-\d\d$/.test(text)) return false;
+  return new Date(text).toJSON()?.startsWith(text) ?? false;
+}
+
+/** @param {string} text @param {number} decimals */
+function isDecimal(text, decimals) {
+  const pattern = `^(?!-[0.]*$)-?(0|[1-9]\\d{0,${17 - decimals}})\\.\\d{${decimals}}$`;
+  return new RegExp(pattern).test(text);
+}
+
+/**
+ * Returns the reason if the text does not have the format.  The node checks unknown formats.
+ * @param {string} format @param {string} text @returns {string | undefined}
+ */
+export function findFormatMismatch(format, text) {
+  if (format === "date" && !isDate(text)) return "must be a date such as 2027-03-01";
+  const decimals = Number(/^decimal:([1-9])$/.exec(format)?.[1]);
+  if (decimals && !isDecimal(text, decimals))
+    return `must be a number such as 12.${"5".padEnd(decimals, "0")}, with at most 18 digits`;
+  if (/^(key$|ref:)/.test(format) && (!/^\P{Cc}+$/u.test(text) || toBytes(text).length > 128))
+    return "must have 1 to 128 bytes and no control characters";
+}

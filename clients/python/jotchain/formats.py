@@ -1,0 +1,30 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The keyword `format` of a schema (docs/SPEC.md, section 5)."""
+import datetime
+import re
+
+
+def _is_date(text: str) -> bool:
+    try:
+        return datetime.date.fromisoformat(text).isoformat() == text
+    except ValueError:
+        return False
+
+
+def _is_decimal(text: str, decimals: int) -> bool:
+    return bool(re.fullmatch(rf"(?!-[0.]*$)-?(0|[1-9][0-9]{{0,{17 - decimals}}})\.[0-9]{{{decimals}}}", text))
+
+
+def _is_key(text: str) -> bool:
+    return 1 <= len(text.encode(errors="replace")) <= 128 and not re.search("[\0-\x1f\x7f-\x9f]", text)
+
+
+def find_format_mismatch(name: str, text: str) -> str | None:
+    """Returns the reason if the text does not have the format.  The node checks unknown formats."""
+    if name == "date" and not _is_date(text):
+        return "must be a date such as 2027-03-01"
+    if (decimal := re.fullmatch("decimal:([1-9])", name)) and not _is_decimal(text, int(decimal[1])):
+        return f"must be a number such as 12.{'5':0<{decimal[1]}}, with at most 18 digits"
+    if (name == "key" or name.startswith("ref:")) and not _is_key(text):
+        return "must have 1 to 128 bytes and no control characters"
+    return None

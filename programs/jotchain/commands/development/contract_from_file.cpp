@@ -1,0 +1,247 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/commands/development/contract_from_file.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <iostream>
+#include <ranges>
+
+#include "client/contract_source.hpp"
+#include "client/user_files.hpp"
+#include "design/proposal.hpp"
+#include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/commands/records/import_report.hpp"
+#include "tables/import_file.hpp"
+
+namespace programs {
+
+using namespace client;
+
+namespace {
+
+constexpr std::ptrdiff_t kPrintedLayoutNotesMax = 5;
+
+class ProposalCommand {
+  public:
+    ProposalCommand(const std::string& name, const ProposalOptions& options)
+        : options_{options}, bytes_{read_bytes(options.file, text::kTableLimit)} {
+        choices_.title = name.empty() ? std::filesystem::path{options.file}.stem().string() : name;
+        choices_.role = options.role;
+        choices_.encoding = options.encoding;
+        choices_.other_sheets = {.header_row = static_cast<int>(options.header_row.value_or(0)),
+                                 .date_order = options.date_order,
+                                 .decimal_mark = options.decimal_mark};
+        for (const auto& sheet : options.sheets)
+            (choices_.sheets[sheet] = choices_.other_sheets).is_left_out = false;
+        if (!options.sheets.empty()) choices_.other_sheets.is_left_out = true;
+    }
+
+    void run() {
+        surveys_ = design::survey_file(bytes_, choices_, [] {});
+        for (const auto& sheet : options_.sheets)
+            if (std::ranges::count(surveys_, sheet, &design::SheetSurvey::name) == 0)
+                throw UsageError{"The file has no sheet " + sheet + ". Correct --sheet."};
+        proposal_ = design::propose(surveys_, choices_);
+        const auto path = choose_source_file(proposal_.contract);
+        apply_column_options();
+        for (const auto sheet : proposal_.order) require_complete(sheet);
+        const auto compiled = compile_proposal();
+        for (const auto& survey : surveys_)
+            if (survey.is_left_out) print("The sheet " + survey.name + " is left out.");
+        for (const auto sheet : proposal_.order) print_sheet(sheet);
+        confirm(path);
+        write_text(path, proposal_.source);
+        print_next_steps(path, compiled);
+    }
+
+  private:
+    /// Returns the sheet and the index of each column that the user means.
+    [[nodiscard]] std::vector<std::pair<std::size_t, std::size_t>> find_columns(
+        const std::string& given) const {
+        std::vector<std::pair<std::size_t, std::size_t>> found;
+        for (const auto index : proposal_.order) {
+            const auto& sheet = proposal_.sheets[index];
+            for (std::size_t column = 0; column < sheet.columns.size(); ++column) {
+                const auto& name = sheet.columns[column].member.name;
+                if (given == name || given == sheet.collection + '.' + name ||
+                    given == surveys_[index].columns[column].header)
+                    found.emplace_back(index, column);
+            }
+        }
+        return found;
+    }
+
+    design::ColumnChoices& choose(const std::string& given) {
+        const auto found = find_columns(given);
+        if (found.size() != 1)
+            throw UsageError{fmt::format(
+                "{} {}. Name it as the proposal does, with its collection: COLLECTION.MEMBER.",
+                found.empty() ? "The file has no column" : "Several columns are called", given)};
+        const auto& name = surveys_[found[0].first].name;
+        return choices_.sheets.try_emplace(name, choices_.other_sheets)
+            .first->second.columns[found[0].second];
+    }
+
+    void apply_column_options() {
+        for (const auto& given : options_.public_columns) choose(given).is_public = true;
+        for (const auto& given : options_.private_columns) choose(given).is_public = false;
+        for (const auto& given : options_.keys) choose(given).is_key = true;
+        for (const auto& given : options_.omitted) choose(given).is_left_out = true;
+        for (const auto& given : options_.types) {
+            const auto equals = given.rfind('=');
+            if (equals == std::string::npos)
+                throw UsageError{"--type needs COLUMN=TYPE, for example --type year=string."};
+            auto& type = choose(given.substr(0, equals)).type = given.substr(equals + 1);
+            for (const auto index : proposal_.order)
+                if (type == "ref:" + proposal_.sheets[index].collection)
+                    type = design::PossibleType{design::Kind::ref, 0, index}.name();
+        }
+        proposal_ = design::propose(surveys_, choices_);
+        for (const auto index : proposal_.order)
+            for (const auto& [column, chosen] : choices_.of(surveys_[index].name).columns)
+                check_choice(chosen, proposal_.sheets[index].columns[column]);
+    }
+
+    void check_choice(const design::ColumnChoices& chosen,
+                      const design::ProposedColumn& column) const {
+        const auto& member = column.member;
+        if (column.is_left_out) return;
+        if (chosen.is_public == false && !member.is_private)
+            throw UsageError{member.name +
+                             " cannot be private, because keys and references are public."};
+        if (chosen.type.empty() || chosen.type == column.type.name()) return;
+        std::vector<std::string> names;
+        names.reserve(column.types.size());
+        for (const auto& type : column.types)
+            names.push_back(type.kind == design::Kind::ref
+                                ? "ref:" + proposal_.sheets[type.target].collection
+                                : type.name());
+        throw UsageError{fmt::format("The type of {} can be one of: {}.{}", member.name,
+                                     join(names),
+                                     chosen.type == "choice" && member.is_private
+                                         ? " Choices stand in the source, so they need --public."
+                                         : "")};
+    }
+
+    void require_complete(std::size_t index) const {
+        const auto& sheet = proposal_.sheets[index];
+        require_answers(sheet.questions);
+        if (sheet.key.empty())
+            throw UsageError{fmt::format(
+                "No columns tell the rows of {} apart, so it has no key. Add a column that gives "
+                "each row its own number, or choose columns with --key. If the sheet is no table, "
+                "choose the others with --sheet.",
+                sheet.label)};
+    }
+
+    [[nodiscard]] lang::Contract compile_proposal() const {
+        auto compiled = lang::compile(proposal_.source);
+        if (compiled) return std::move(*compiled);
+        throw RefusedError{fmt::format(
+            "The file gives no valid register: {}. Choose fewer sheets with --sheet, or leave out "
+            "columns with --omit.",
+            proposal_.order.empty() ? "all sheets are hidden" : compiled.error().front().message)};
+    }
+
+    void print_sheet(std::size_t index) const {
+        const auto& sheet = proposal_.sheets[index];
+        const auto& survey = surveys_[index];
+        print(fmt::format("{}: {} rows below row {} become the collection {}.", sheet.label,
+                          survey.rows, survey.header_row, sheet.collection));
+        for (const auto& [member, is_left_out, types, type] : sheet.columns)
+            if (!is_left_out)
+                print(fmt::format(
+                    "  {:<8}{}{}", member.is_private ? "" : "PUBLIC", design::write_member(member),
+                    type.misfits == 0 ? ""
+                                      : fmt::format(" Cells that do not fit: {}.", type.misfits)));
+        if (sheet.key_faults > 0)
+            print(fmt::format("  Rows without a key of their own: {}.", sheet.key_faults));
+        for (const auto& question : sheet.questions) print("  " + question.remark.message);
+        for (const auto& [row, remark] : survey.notes | std::views::take(kPrintedLayoutNotesMax))
+            print(fmt::format("  row {}: {}", row, remark.message));
+    }
+
+    void confirm(const std::string& path) const {
+        print(
+            "The import publishes the PUBLIC columns permanently. Keys and references must be "
+            "public; --key and --private choose others. The names of all columns are public too.");
+        if (options_.yes) return;
+        std::cerr << "Write " << path << " with these public columns? [y/N] ";
+        const auto answer = read_answer();
+        if (!answer)
+            throw UsageError{
+                "There was no answer, so nothing was written. In a script, pass --yes."};
+        if (answer != "y" && answer != "Y" && answer != "yes")
+            throw RefusedError{"The answer was not yes, so nothing was written."};
+    }
+
+    /// Has `--map` only if the importer does not find the fields by the names of the columns.
+    [[nodiscard]] std::string write_import_command(const design::ProposedSheet& sheet,
+                                                   const lang::Contract& compiled) const {
+        const auto& action = *std::ranges::find(compiled.actions, "create_" + sheet.singular,
+                                                &lang::CompiledAction::name);
+        const ArgumentFields fields{
+            action.name,
+            action.params,
+            {lang::contract_payload(compiled, proposal_.source, {}), action.name}};
+        auto unguided = sheet.import;
+        unguided.maps.clear();
+        unguided.header_row = 0;
+        const tables::ImportFile guessed{bytes_, fields, unguided};
+        const tables::ImportFile guided{bytes_, fields, sheet.import};
+        auto command = fmt::format("jotchain import {} --action {}",
+                                   quote_option_value(options_.file), action.name);
+        const auto add = [&command](const char* option, const std::string& value) {
+            if (!value.empty())
+                command += fmt::format(" --{} {}", option, quote_option_value(value));
+        };
+        if (surveys_.size() > 1) add("sheet", unguided.sheet);
+        add("encoding", unguided.encoding);
+        add("date-order", unguided.date_order);
+        add("decimal-mark", unguided.decimal_mark);
+        if (guessed.header_row() != guided.header_row())
+            add("header-row", std::to_string(guided.header_row()));
+        if (guessed.has_open_questions() || guessed.columns().paths() != guided.columns().paths())
+            for (const auto& map : sheet.import.maps) add("map", map);
+        return command;
+    }
+
+    void print_next_steps(const std::string& path, const lang::Contract& compiled) const {
+        std::vector roles{options_.role};
+        for (const auto index : proposal_.order)
+            if (proposal_.sheets[index].has_private_members())
+                roles.push_back("reads_" + proposal_.sheets[index].collection);
+        print("Created " + path + ". An admin registers it, gives its roles and imports the rows:");
+        print("  jotchain contract register " + path);
+        print("  jotchain roles WALLET --give " + join(roles, ","));
+        for (const auto index : proposal_.order)
+            print("  " + write_import_command(proposal_.sheets[index], compiled));
+    }
+
+    const ProposalOptions& options_;
+    std::string bytes_;
+    design::Choices choices_;
+    std::vector<design::SheetSurvey> surveys_;
+    design::Proposal proposal_;
+};
+
+}  // namespace
+
+void create_contract_from_file(const std::string& name, const ProposalOptions& options) {
+    try {
+        ProposalCommand{name, options}.run();
+    } catch (const tables::ImportError& error) {
+        throw UsageError{options.file + ": " + error.what()};
+    }
+}
+
+std::string choose_source_file(const std::string& name) {
+    auto file = name + ".jot";
+    if (std::filesystem::exists(file))
+        throw RefusedError{file + " already exists. Choose another name."};
+    return file;
+}
+
+}  // namespace programs

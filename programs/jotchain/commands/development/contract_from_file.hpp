@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+// `jotchain contract new --from FILE`
+#pragma once
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace programs {
+
+struct ProposalOptions {
+    std::string file;
+    std::string role = "clerk";
+    std::vector<std::string> sheets;
+    std::vector<std::string> public_columns;
+    std::vector<std::string> private_columns;
+    std::vector<std::string> keys;
+    std::vector<std::string> types;
+    std::vector<std::string> omitted;
+    std::string encoding;
+    std::string date_order;
+    std::string decimal_mark;
+    std::optional<std::int64_t> header_row;
+    bool yes = false;
+};
+
+/// Shows the proposal, asks, and writes its source.  Without a name, it takes that of the file.
+void create_contract_from_file(const std::string& name, const ProposalOptions& options);
+
+/// Returns NAME.jot.  Throws RefusedError if this file exists.
+std::string choose_source_file(const std::string& name);
+
+}  // namespace programs

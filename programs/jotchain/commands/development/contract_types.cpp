@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <filesystem>
+
+#include "api/contracts/library_types.hpp"
+#include "api/request.hpp"
+#include "client/client.hpp"
+#include "client/contract_source.hpp"
+#include "client/errors.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
+
+namespace programs {
+
+using namespace client;
+using base::Json;
+
+namespace {
+
+struct ContractTypesOptions {
+    CommonOptions common;
+    std::string contract;
+    bool typescript = false;
+    bool python = false;
+};
+
+std::string write_types_of_file(const std::string& file, api::TypeLanguage language) {
+    const auto source = compile_file(file);
+    if (source.contract.collections.is_null())
+        print_error(
+            "note: The source does not begin with `contract NAME`, so only its actions have "
+            "types.");
+    std::map<std::string, Json> actions;
+    for (const auto& action : source.contract.actions) actions[action.name] = action.params;
+    return api::write_library_types(language, source.contract.collections, actions);
+}
+
+std::string write_registered_types(const ContractTypesOptions& options,
+                                   api::TypeLanguage language) {
+    const auto url = node_url(options.common);
+    const auto contract = find(url, "/v1/contracts/" + api::percent_encode(options.contract));
+    if (!contract)
+        throw RefusedError{"There is no file and no contract called " + options.contract +
+                           ". `jotchain contract list` shows the contracts."};
+    std::map<std::string, Json> actions;
+    for (const auto& name : texts_of(*contract, "functions")) {
+        const auto key = name + '@' + std::to_string(number_of(*contract, "version"));
+        actions[name] =
+            member_of(get(url, "/v1/state/functions/" + api::percent_encode(key)), "params");
+    }
+    return api::write_library_types(language, member_of(*contract, "collections"), actions);
+}
+
+void print_contract_types(const ContractTypesOptions& options) {
+    if (options.typescript == options.python)
+        throw UsageError{"Use either --typescript or --python."};
+    const auto language =
+        options.python ? api::TypeLanguage::python : api::TypeLanguage::typescript;
+    std::error_code ignored;
+    const bool is_file = !contract::is_name(options.contract) ||
+                         std::filesystem::is_regular_file(options.contract, ignored);
+    auto text = is_file ? write_types_of_file(options.contract, language)
+                        : write_registered_types(options, language);
+    text.pop_back();  // `print` ends the line
+    print(text);
+}
+
+}  // namespace
+
+void add_contract_types(CommandLine& line) {
+    auto& command = line.add(
+        {.name = "contract types",
+         .summary = "Print the types of a contract's records and actions for the libraries.",
+         .details = "`Records` has the type of each collection, and `Action` is any action.",
+         .example = "jotchain contract types library.jot --typescript"});
+    auto& options = command.make_options<ContractTypesOptions>();
+    command.add_text("contract", options.contract, "source file, or name of a registered contract")
+        .required();
+    command.add_flag("--typescript", options.typescript, "print a module for TypeScript");
+    command.add_flag("--python", options.python, "print a module for Python 3.11");
+    add_common_options(command, options.common, {.node = true});
+    command.set_action([&options] { print_contract_types(options); });
+}
+
+}  // namespace programs

@@ -1,0 +1,231 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/records/record_filters.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "base/nearest.hpp"
+#include "contract/formats.hpp"
+
+namespace api {
+
+using base::Json;
+
+namespace {
+
+using QueryFilter = RecordQuery::Filter;
+
+constexpr std::size_t kFiltersOfOneKindMax = 8;
+constexpr std::size_t kFiltersMax = 16;
+constexpr std::size_t kViewConditionsMax = 64;
+
+struct OperatorName {
+    FilterOperator op;
+    std::string_view parameter;
+    std::string_view in_view;
+};
+constexpr std::array<OperatorName, 9> kOperatorNames{
+    {{FilterOperator::eq, "where", "eq"},
+     {FilterOperator::ne, "ne", "ne"},
+     {FilterOperator::lt, "lt", "lt"},
+     {FilterOperator::le, "le", "le"},
+     {FilterOperator::gt, "gt", "gt"},
+     {FilterOperator::ge, "ge", "ge"},
+     {FilterOperator::in, "in", "in"},
+     {FilterOperator::empty, "empty", "empty"},
+     {FilterOperator::refers, "refers", "refers"}}};
+
+std::string write_filter_value(const Json& value) {
+    return value.string() != nullptr ? *value.string() : base::write_json(value);
+}
+
+/// Returns a sentence after a space, or an empty text.
+std::string suggest_one_of(const std::string& typed, const std::vector<std::string>& known) {
+    if (const auto meant = base::closest_match(typed, known); !meant.empty())
+        return " Did you mean `" + meant + "`?";
+    return known.empty() ? "" : fmt::format(" Use one of these: {}.", fmt::join(known, ", "));
+}
+
+/// Checks what does not depend on the collection.
+std::optional<std::string> find_form_mistake(const QueryFilter& filter) {
+    if (filter.op == FilterOperator::empty && filter.value != "true" && filter.value != "false")
+        return "`empty." + filter.member + "` must be true or false.";
+    if (list_filter_values(filter)) return std::nullopt;
+    return "`in." + filter.member + R"(` must be a list in JSON, such as ["a","b"] or [1,2].)";
+}
+
+std::optional<std::string> find_value_mistake(const std::string& member, const MemberType& type,
+                                              const std::string& value) {
+    const auto refuse = [&](const char* what, const std::string& advice) {
+        return fmt::format("`{}` is {}, so it cannot be compared with `{}`. {}", member, what,
+                           value, advice);
+    };
+    const auto json = base::parse_json(value).value_or(Json{});
+    switch (type.kind) {
+        case ValueKind::integer:
+            if (json.integer() != nullptr) break;
+            return refuse("a whole number", "Write only digits, such as 42 or -7.");
+        case ValueKind::boolean:
+            if (json.boolean() != nullptr) break;
+            return refuse("a Boolean", "Write true or false.");
+        case ValueKind::date:
+            if (contract::parse_date(value)) break;
+            return refuse("a date", "Write a day that exists as YYYY-MM-DD, such as 2027-01-25.");
+        case ValueKind::decimal:
+            if (parse_decimal_value(value)) break;
+            return refuse("a decimal", "Write at most 18 digits with a point, such as 1.5 or -20.");
+        case ValueKind::list: return refuse("a list", "Ask what it refers to, or if it is empty.");
+        case ValueKind::object: return refuse("an object", "You can only ask if it is empty.");
+        case ValueKind::text:
+        case ValueKind::other: break;
+    }
+    return std::nullopt;
+}
+
+std::string describe_unknown_member(const std::string& collection, const std::string& member,
+                                    const CollectionDescription& description) {
+    for (const auto& [name, former] : description.former_names)
+        if (std::ranges::count(former, member) > 0)
+            return fmt::format("The member `{}` of {} is now called `{}`.", member, collection,
+                               name);
+    if (description.types.contains(member))
+        return fmt::format("`{}` is nested. Lists can only ask what a public nested member refers "
+                           "to.",
+                           member);
+    return fmt::format("{} has no member `{}`.{}", collection, member,
+                       suggest_one_of(member, description.members));
+}
+
+std::optional<std::string> find_filter_mistake(const std::string& collection,
+                                               const QueryFilter& filter,
+                                               const CollectionDescription& description) {
+    using enum FilterOperator;
+    const auto& [member, text, op] = filter;
+    const auto& type = description.type_of(member);
+    if (op == refers && description.types.contains(member) && !type.is_private) return std::nullopt;
+    if (std::ranges::count(description.members, member) == 0)
+        return describe_unknown_member(collection, member, description);
+    if (op == empty || op == refers) return std::nullopt;
+    const bool has_choices = !type.choices.empty() && (op == eq || op == ne || op == in);
+    for (const auto& value : list_filter_values(filter).value_or(std::vector<std::string>{})) {
+        if (auto mistake = find_value_mistake(member, type, value)) return mistake;
+        if (has_choices && description.is_declared && std::ranges::count(type.choices, value) == 0)
+            return fmt::format("`{}` is never `{}`.{}", member, value,
+                               suggest_one_of(value, type.choices));
+    }
+    return std::nullopt;
+}
+
+std::string view_text(const Json& object, const char* member) {
+    const Json* value = object.find(member);
+    return value != nullptr && value->string() != nullptr ? *value->string() : "";
+}
+
+const Json::Array& view_list(const Json* object, const char* member) {
+    static const Json::Array kNone;
+    const Json* list = object != nullptr ? object->find(member) : nullptr;
+    return list != nullptr && list->array() != nullptr ? *list->array() : kNone;
+}
+
+/// Requires: there is a caller if the condition names it.
+std::optional<std::string> find_condition_value(const Json& condition, base::Time now,
+                                                const std::optional<ledger::Wallet>& caller) {
+    const auto variable = view_text(condition, "variable");
+    if (variable == "caller") return base::text(caller.value().id);
+    if (variable == "organisation") return std::string{caller.value().organisation()};
+    if (variable == "today") {
+        const Json* days = condition.find("days");
+        return contract::write_date(now.seconds / contract::kSecondsPerDay +
+                                    (days != nullptr && days->integer() ? *days->integer() : 0));
+    }
+    const Json* value = condition.find("value");
+    return value != nullptr ? std::optional{write_filter_value(*value)} : std::nullopt;
+}
+
+}  // namespace
+
+std::vector<QueryFilter> take_filters(ListParameters& parameters) {
+    std::vector<QueryFilter> filters;
+    for (const auto& name : kOperatorNames)
+        for (auto& [member, value] :
+             parameters.take_prefixed(std::string{name.parameter} + '.', kFiltersOfOneKindMax)) {
+            filters.push_back({std::move(member), std::move(value), name.op});
+            if (auto mistake = find_form_mistake(filters.back())) parameters.report(*mistake);
+        }
+    if (filters.size() > kFiltersMax)
+        parameters.report(
+            fmt::format("The list has {} filters; the limit is {}.", filters.size(), kFiltersMax));
+    return filters;
+}
+
+std::optional<std::vector<std::string>> list_filter_values(const QueryFilter& filter) {
+    if (filter.op != FilterOperator::in) return std::vector{filter.value};
+    const auto list = base::parse_json(filter.value).value_or(Json{});
+    if (list.array() == nullptr) return std::nullopt;
+    std::vector<std::string> values;
+    for (const Json& item : *list.array()) {
+        if (!item.string() && !item.integer() && !item.boolean()) return std::nullopt;
+        values.push_back(write_filter_value(item));
+    }
+    return values;
+}
+
+std::optional<std::string> find_query_mistake(const RecordQuery& query,
+                                              const CollectionDescription& description) {
+    if (description.members.empty()) return std::nullopt;
+    for (const auto& filter : query.filters)
+        if (description.is_declared || filter.op != FilterOperator::eq)
+            if (auto mistake = find_filter_mistake(query.collection, filter, description))
+                return mistake;
+    if (!description.is_declared || query.sort.empty() || query.sort == "key" ||
+        std::ranges::count(description.members, query.sort) > 0)
+        return std::nullopt;
+    return describe_unknown_member(query.collection, query.sort, description);
+}
+
+std::expected<ContractView, std::string> ContractView::find(const Json::Array& contracts,
+                                                            const std::string& collection,
+                                                            const std::string& name) {
+    std::vector<std::string> names;
+    for (const Json& contract : contracts)
+        for (const Json& view : view_list(contract.find("description"), "views")) {
+            if (contract.find("retired") || view_text(view, "collection") != collection) continue;
+            if (names.emplace_back(view_text(view, "name")) == name) return ContractView{view};
+        }
+    return std::unexpected{
+        fmt::format("{} has no view `{}`.{}", collection, name, suggest_one_of(name, names))};
+}
+
+std::string ContractView::sort() const { return view_text(view_, "sort"); }
+
+bool ContractView::needs_caller() const {
+    return std::ranges::any_of(view_list(&view_, "where"), [](const Json& condition) {
+        const auto variable = view_text(condition, "variable");
+        return variable == "caller" || variable == "organisation";
+    });
+}
+
+std::expected<std::vector<QueryFilter>, std::string> ContractView::filters(
+    base::Time now, const std::optional<ledger::Wallet>& caller) const {
+    const auto start = "The view `" + view_text(view_, "name");
+    if (needs_caller() && !caller)
+        return std::unexpected{start + "` depends on who asks. Sign in with a wallet."};
+    std::vector<QueryFilter> filters;
+    for (const Json& condition : view_list(&view_, "where")) {
+        const auto* name =
+            std::ranges::find(kOperatorNames, view_text(condition, "op"), &OperatorName::in_view);
+        const auto value = find_condition_value(condition, now, caller);
+        const bool is_complete = name != kOperatorNames.end() && value;
+        if (is_complete) filters.push_back({view_text(condition, "member"), *value, name->op});
+        if (!is_complete || find_form_mistake(filters.back()) ||
+            filters.size() > kViewConditionsMax)
+            return std::unexpected{start + "` has an invalid condition, or more than 64. An admin "
+                                           "must correct its contract."};
+    }
+    return filters;
+}
+
+}  // namespace api

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+// The conditions of a list of records: its parameters, and the views of contracts.
+#pragma once
+#include <expected>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "api/records/collection_description.hpp"
+#include "api/records/list_parameters.hpp"
+#include "api/records/queries.hpp"
+
+namespace api {
+
+std::vector<RecordQuery::Filter> take_filters(ListParameters& parameters);
+/// Returns the items of an `in` as texts, and otherwise the one value.  Returns nullopt unless an
+/// `in` has a list of texts, numbers and Booleans.
+std::optional<std::vector<std::string>> list_filter_values(const RecordQuery::Filter& filter);
+
+/// Says why a filter or the order does not fit the collection.  `where` and `sort` are checked only
+/// for a declared collection, because the records of others can have any member and type.
+std::optional<std::string> find_query_mistake(const RecordQuery& query,
+                                              const CollectionDescription& description);
+
+/// A `view` in the description of a contract.
+class ContractView {
+  public:
+    /// `contracts` are the records of all contracts.  The error names similar views.
+    static std::expected<ContractView, std::string> find(const base::Json::Array& contracts,
+                                                         const std::string& collection,
+                                                         const std::string& name);
+    /// MEMBER, -MEMBER or an empty text.
+    [[nodiscard]] std::string sort() const;
+    /// Whether it compares with `caller` or `organisation`.
+    [[nodiscard]] bool needs_caller() const;
+    [[nodiscard]] std::expected<std::vector<RecordQuery::Filter>, std::string> filters(
+        base::Time now, const std::optional<ledger::Wallet>& caller) const;
+
+  private:
+    explicit ContractView(base::Json view) : view_{std::move(view)} {}
+    base::Json view_;
+};
+
+}  // namespace api

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <string>
+#include <vector>
+
+#include "api/contracts/contract_difference.hpp"
+#include "client/contract_source.hpp"
+
+namespace client {
+
+struct ComparedContract {
+    /// Compares the source with the contracts and functions of the node.
+    ComparedContract(const std::string& url, const Source& source);
+    /// Compares it with a network that has registered only `earlier`.
+    ComparedContract(const Source& earlier, const Source& source);
+
+    api::ContractDraft draft;
+    api::ContractDifference difference;
+    std::string heading;         // a sentence
+    bool is_registered = false;  // from exactly this source
+};
+
+/// For a source whose actions become single functions.  Returns how they could fail on the records
+/// of the registered ones.
+std::vector<std::string> find_single_function_hazards(const std::string& url, const Source& source);
+
+/// Names something in the contract that protocol version 1 lacks, or returns an empty text.
+std::string find_version_2_feature(const lang::Contract& contract);
+
+}  // namespace client

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the user has decided about a proposal.  An empty value leaves the decision to the cells.
+#pragma once
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <string>
+
+namespace design {
+
+struct ColumnChoices {
+    std::string label = {};
+    std::string type = {};  // one of `ProposedColumn::types`; another one is ignored
+    std::optional<bool> is_public = {};
+    std::optional<bool> is_optional = {};
+    bool is_key = false;  // if no column of the sheet is, the key is proposed
+    bool is_left_out = false;
+};
+
+struct SheetChoices {
+    std::string label = {};
+    std::optional<bool> is_left_out = {};
+    int header_row = 0;
+    std::string date_order = {};
+    std::string decimal_mark = {};
+    std::map<std::size_t, ColumnChoices> columns = {};  // by index
+
+    [[nodiscard]] ColumnChoices of(std::size_t column) const {
+        const auto found = columns.find(column);
+        return found == columns.end() ? ColumnChoices{} : found->second;
+    }
+};
+
+struct Choices {
+    std::string title = {};      // of the register, from which the contract gets its name
+    std::string role = "clerk";  // that may write
+    std::string encoding = {};
+    std::map<std::string, SheetChoices> sheets = {};  // by name, which is empty for CSV
+    SheetChoices other_sheets = {};
+
+    [[nodiscard]] const SheetChoices& of(const std::string& sheet) const {
+        const auto found = sheets.find(sheet);
+        return found == sheets.end() ? other_sheets : found->second;
+    }
+};
+
+}  // namespace design

@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "design/column_survey.hpp"
+
+#include <algorithm>
+#include <functional>
+
+#include "contract/formats.hpp"
+#include "design/names.hpp"
+#include "tables/cell_checks.hpp"
+#include "text/normal_form.hpp"
+
+namespace design {
+
+using sheets::CellType;
+
+namespace {
+
+constexpr std::size_t kColumnExamples = 3;
+constexpr std::size_t kChoicesMax = 20;
+constexpr std::size_t kTextCharactersMax = 10'000;
+constexpr std::size_t kWholeDigitsMax = 15;  // spreadsheet programs keep no more
+/// If most of these first cells do not have a type, the others are not tried.
+constexpr std::size_t kProbedCells = 200;
+/// Only the import decides the century of a year with two digits.
+constexpr int kSurveyedYearMax = 2068;
+
+struct FilledCell {
+    sheets::Cell cell;
+    std::string clean;
+    std::size_t row = 0;
+};
+using FilledCells = std::span<const FilledCell>;
+
+std::size_t hash_cell_value(const std::string& value) {
+    return std::hash<std::string>{}(value) | 1U;
+}
+
+/// A member of the type `date` would drop it.
+bool has_time_of_day(const FilledCell& one) {
+    if (one.cell.type == CellType::date) return one.cell.value.size() > 10;
+    const auto colon = one.clean.find(':');
+    if (colon == std::string::npos) return false;
+    const auto hour = one.clean.find_last_not_of("0123456789", colon - 1) + 1;
+    return one.clean.find_first_of("123456789", hour) != std::string::npos;
+}
+
+std::size_t survey_dates(ColumnSurvey& survey, FilledCells cells, const Spellings& spellings) {
+    tables::DateColumn column{{kSurveyedYearMax, spellings.date_order}};
+    for (const auto& one : cells)
+        if (one.cell.type != CellType::date) column.add(one.clean);
+    std::vector<std::size_t> hashes;
+    for (const auto& one : cells) {
+        const auto date = column.read(
+            one.cell.type == CellType::date ? one.cell.value : std::string_view{one.clean});
+        if (date && date->exists && contract::parse_date(date->iso) && !has_time_of_day(one))
+            hashes.push_back(hash_cell_value(date->iso));
+    }
+    survey.date_orders = column.list_choices();
+    if (hashes.size() == survey.filled)  // two spellings of a day are one key
+        for (std::size_t i = 0; i < hashes.size(); ++i) survey.hashes[cells[i].row] = hashes[i];
+    return survey.fitting.at(static_cast<std::size_t>(Kind::date)) = hashes.size();
+}
+
+/// Counts the zeros at the end too: 12.50 has two decimals.
+std::size_t count_shown_decimals(const std::string& shown, std::size_t whole_digits) {
+    const auto mark = shown.find_last_of(".,");
+    if (mark == std::string::npos || !tables::has_only_digits(shown.substr(mark + 1))) return 0;
+    const auto digits =
+        std::ranges::count_if(shown.substr(0, mark), [](char c) { return c >= '0' && c <= '9'; });
+    return static_cast<std::size_t>(digits) == whole_digits ? shown.size() - mark - 1 : 0;
+}
+
+std::size_t survey_numbers(ColumnSurvey& survey, FilledCells cells, const Spellings& spellings) {
+    constexpr std::size_t kDecimalsMax = contract::kDeclaredDecimalsMax;
+    tables::NumberColumn column{spellings.decimal_mark};
+    for (const auto& one : cells)
+        if (one.cell.type == CellType::text) column.add(one.clean);
+    std::size_t integers = 0;
+    std::size_t numbers = 0;
+    std::size_t widest = 0;
+    for (const auto& [cell, clean, row] : cells) {
+        if (cell.type != CellType::number && cell.type != CellType::text) continue;
+        const auto number =
+            cell.type == CellType::number ? std::string{cell.value} : column.read(clean);
+        if (!number) continue;
+        const auto point = std::min(number->find('.'), number->size());
+        const auto whole = point - (number->starts_with('-') ? 1 : 0);
+        const auto decimals = number->size() - std::min(point + 1, number->size());
+        if (whole > kWholeDigitsMax || decimals > kDecimalsMax) continue;
+        ++numbers;
+        if (decimals == 0) ++integers;
+        widest = std::max(widest, whole);
+        survey.decimals = std::max({survey.decimals, decimals,
+                                    std::min(count_shown_decimals(clean, whole), kDecimalsMax)});
+    }
+    survey.decimal_marks = column.list_choices();
+    survey.fitting.at(static_cast<std::size_t>(Kind::integer)) = integers;
+    survey.fitting.at(static_cast<std::size_t>(Kind::decimal)) =
+        widest + std::max<std::size_t>(survey.decimals, 2) <= contract::kDecimalDigitsMax ? numbers
+                                                                                          : 0;
+    return numbers;
+}
+
+std::size_t survey_truth_values(ColumnSurvey& survey, FilledCells cells, const Spellings&) {
+    std::size_t count = 0;
+    std::array<bool, 2> has_letter{};  // by value; F alone may be a grade
+    for (const auto& [cell, clean, row] : cells) {
+        const auto written = cell.type == CellType::text ? std::string_view{clean} : cell.value;
+        const auto value = tables::read_truth_value(written);
+        if (!value) continue;
+        ++count;
+        if (written.find_first_of("01") != std::string_view::npos) continue;
+        has_letter.at(*value ? 1 : 0) = true;
+        if (written.size() > 1 || (has_letter[0] && has_letter[1])) survey.has_truth_word = true;
+    }
+    return survey.fitting.at(static_cast<std::size_t>(Kind::boolean)) = count;
+}
+
+void survey_texts(ColumnSurvey& survey, FilledCells cells) {
+    bool may_be_choice = true;
+    for (const auto& [cell, clean, row] : cells) {
+        const auto characters = base::code_points(clean);
+        survey.hashes[row] = hash_cell_value(clean);
+        survey.longest = std::max(survey.longest, characters);
+        if (characters <= kLineCharactersMax && !tables::has_line_break(clean))
+            ++survey.fitting.at(static_cast<std::size_t>(Kind::string));
+        if (characters <= kTextCharactersMax)
+            ++survey.fitting.at(static_cast<std::size_t>(Kind::text));
+        if (contract::is_record_key(clean) && !tables::has_exponent(clean)) ++survey.valid_keys;
+        if (!tables::has_only_digits(clean)) survey.has_only_digits = false;
+        if (clean[0] == '+' ||
+            (clean[0] == '0' && clean.find_first_not_of(".,", 1) == 1 && !clean.ends_with('%')))
+            survey.has_code = true;
+        if (survey.examples.size() < kColumnExamples)
+            if (auto example = make_label(clean); std::ranges::count(survey.examples, example) == 0)
+                survey.examples.push_back(std::move(example));
+        if (tables::has_line_break(cell.shown)) may_be_choice = false;
+        if (!may_be_choice || std::ranges::count(survey.choices, clean) > 0) continue;
+        survey.choices.push_back(clean);
+        may_be_choice = survey.choices.size() <= kChoicesMax && make_label(clean) == clean;
+    }
+    if (!may_be_choice) survey.choices.clear();
+    std::ranges::sort(survey.choices);
+    survey.fitting.at(static_cast<std::size_t>(Kind::choice)) = may_be_choice ? cells.size() : 0;
+}
+
+}  // namespace
+
+ColumnSurvey survey_column(std::string header, std::span<const sheets::Cell> cells,
+                           const Spellings& spellings) {
+    ColumnSurvey survey{std::move(header)};
+    survey.hashes.resize(cells.size());
+    std::vector<FilledCell> filled;
+    for (std::size_t row = 0; row < cells.size(); ++row) {
+        const auto& cell = cells[row];
+        auto clean = text::clean(cell.shown);
+        if (cell.type == CellType::error || cell.type == CellType::formula ||
+            tables::is_spreadsheet_error(clean))
+            ++survey.errors;
+        else if (!clean.empty())
+            filled.push_back({cell, std::move(clean), row});
+    }
+    survey.filled = filled.size();
+    survey_texts(survey, filled);
+    const auto first = FilledCells{filled}.first(std::min(filled.size(), kProbedCells));
+    for (const auto survey_kind : {survey_dates, survey_numbers, survey_truth_values})
+        if (survey_kind(survey, first, spellings) * 2 >= first.size() &&
+            first.size() < filled.size())
+            survey_kind(survey, filled, spellings);
+    return survey;
+}
+
+}  // namespace design

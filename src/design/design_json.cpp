@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "design/design_json.hpp"
+
+#include <algorithm>
+#include <array>
+#include <ranges>
+
+#include "client/client.hpp"
+#include "contract/formats.hpp"
+#include "design/names.hpp"
+#include "tables/preview_json.hpp"
+
+namespace design {
+
+using base::Json;
+
+namespace {
+
+constexpr std::ptrdiff_t kDescribedNotesMax = 20;
+constexpr std::int64_t kSheetRowNumberMax = 1'048'576;
+
+/// An object whose members are all optional.
+class OptionalMembers {
+  public:
+    OptionalMembers(const Json& json, std::initializer_list<std::string_view> known) : json_{json} {
+        if (!base::has_members(json, {}, known)) throw client::RefusedError{"A member is unknown."};
+    }
+    [[nodiscard]] std::string text(const char* name) const {
+        return has(name) ? client::text_of(json_, name) : "";
+    }
+    [[nodiscard]] std::optional<bool> flag(const char* name) const {
+        return has(name) ? std::optional{client::flag_of(json_, name)} : std::nullopt;
+    }
+    [[nodiscard]] std::size_t number(const char* name, std::int64_t max) const {
+        const auto value = has(name) ? client::number_of(json_, name) : 0;
+        if (value < 0 || value > max) throw client::RefusedError{"A number is out of range."};
+        return static_cast<std::size_t>(value);
+    }
+    [[nodiscard]] std::span<const Json> list(const char* name) const {
+        return has(name) ? std::span{client::list_of(json_, name)} : std::span<const Json>{};
+    }
+
+  private:
+    [[nodiscard]] bool has(const char* name) const { return json_.find(name) != nullptr; }
+
+    const Json& json_;
+};
+
+Json to_json_count(std::size_t count) { return static_cast<std::int64_t>(count); }
+
+Json to_json_list(const std::vector<std::string>& texts) {
+    return Json::Array(texts.begin(), texts.end());
+}
+
+Json describe_proposed_column(const ColumnSurvey& survey, const ProposedColumn& column) {
+    Json::Array types;
+    for (const auto& type : column.types)
+        types.push_back(
+            Json::object({{"misfits", to_json_count(type.misfits)}, {"type", type.name()}}));
+    const auto& member = column.member;
+    return Json::object({{"blanks", to_json_count(survey.count_blanks())},
+                         {"examples", to_json_list(survey.examples)},
+                         {"header", survey.header},
+                         {"key", member.is_key},
+                         {"label", member.label},
+                         {"left_out", column.is_left_out},
+                         {"member", member.name},
+                         {"optional", member.is_optional},
+                         {"public", !member.is_private},
+                         {"type", column.type.name()},
+                         {"types", std::move(types)}});
+}
+
+Json describe_import_options(const tables::ImportChoices& choices) {
+    return Json::object({{"date_order", choices.date_order},
+                         {"decimal_mark", choices.decimal_mark},
+                         {"encoding", choices.encoding},
+                         {"header_row", choices.header_row},
+                         {"maps", to_json_list(choices.maps)},
+                         {"sheet", choices.sheet}});
+}
+
+Json describe_proposed_sheet(const SheetSurvey& survey, const ProposedSheet& sheet) {
+    Json::Array columns;
+    Json::Array notes;
+    Json::Array questions;
+    for (std::size_t index = 0; index < sheet.columns.size(); ++index)
+        columns.push_back(describe_proposed_column(survey.columns[index], sheet.columns[index]));
+    for (const auto& [row, remark] : survey.notes | std::views::take(kDescribedNotesMax))
+        notes.push_back(Json::object({{"remark", tables::describe_remark(remark)}, {"row", row}}));
+    for (const auto& question : sheet.questions)
+        questions.push_back(tables::describe_question(question));
+    return Json::object({{"action", survey.is_left_out ? "" : "create_" + sheet.singular},
+                         {"collection", sheet.collection},
+                         {"columns", std::move(columns)},
+                         {"import", describe_import_options(sheet.import)},
+                         {"key_faults", to_json_count(sheet.key_faults)},
+                         {"label", sheet.label},
+                         {"left_out", survey.is_left_out},
+                         {"name", survey.name},
+                         {"notes", std::move(notes)},
+                         {"questions", std::move(questions)},
+                         {"rows", to_json_count(survey.rows)}});
+}
+
+}  // namespace
+
+Choices parse_choices(const Json& json) {
+    const OptionalMembers all{json, {"encoding", "role", "sheets", "title"}};
+    Choices choices{.title = all.text("title"), .encoding = all.text("encoding")};
+    if (json.find("role") != nullptr) choices.role = all.text("role");
+    for (const Json& item : all.list("sheets")) {
+        const OptionalMembers sheet{
+            item,
+            {"columns", "date_order", "decimal_mark", "header_row", "label", "left_out", "name"}};
+        auto& chosen = choices.sheets[sheet.text("name")];
+        chosen = {sheet.text("label"), sheet.flag("left_out"),
+                  static_cast<int>(sheet.number("header_row", kSheetRowNumberMax)),
+                  sheet.text("date_order"), sheet.text("decimal_mark")};
+        for (const Json& inner : sheet.list("columns")) {
+            const OptionalMembers column{
+                inner, {"index", "key", "label", "left_out", "optional", "public", "type"}};
+            chosen.columns[column.number("index", sheets::kColumnsMax - 1)] = {
+                column.text("label"),       column.text("type"),
+                column.flag("public"),      column.flag("optional"),
+                column.flag("key") == true, column.flag("left_out") == true};
+        }
+    }
+    return choices;
+}
+
+Edit parse_edit(const Json& json) {
+    constexpr std::array<std::string_view, 3> kVerbs{"rename", "add", "remove"};
+    const OptionalMembers given{json,
+                                {"choices", "collection", "decimals", "label", "language", "member",
+                                 "public", "target", "type", "value", "verb"}};
+    const auto* verb = std::ranges::find(kVerbs, given.text("verb"));
+    const auto kind = parse_kind(json.find("type") != nullptr ? given.text("type") : "string");
+    if (verb == kVerbs.end() || !kind) throw client::RefusedError{"A verb or a type is unknown."};
+    Member member{.name = given.text("member"),
+                  .label = given.text("label"),
+                  .kind = *kind,
+                  .target = given.text("target"),
+                  .is_private = *kind != Kind::ref && given.flag("public") != true};
+    if (const auto decimals = given.number("decimals", contract::kDeclaredDecimalsMax))
+        member.decimals = decimals;
+    if (json.find("choices") != nullptr)
+        for (const auto& written : client::texts_of(json, "choices"))
+            if (auto choice = make_label(written);
+                !choice.empty() && std::ranges::count(member.choices, choice) == 0)
+                member.choices.push_back(std::move(choice));
+    return {static_cast<Edit::Verb>(verb - kVerbs.begin()), given.text("collection"),
+            std::move(member), given.text("value"), given.text("language")};
+}
+
+Json describe_proposal(const std::vector<SheetSurvey>& surveys, const Proposal& proposal) {
+    Json::Array described;
+    Json::Array order;
+    for (std::size_t index = 0; index < surveys.size(); ++index)
+        described.push_back(describe_proposed_sheet(surveys[index], proposal.sheets[index]));
+    for (const auto index : proposal.order) order.push_back(to_json_count(index));
+    return Json::object({{"contract", proposal.contract},
+                         {"order", std::move(order)},
+                         {"sheets", std::move(described)},
+                         {"source", proposal.source}});
+}
+
+}  // namespace design

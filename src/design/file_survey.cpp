@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "design/file_survey.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "tables/sheet_choice.hpp"
+#include "text/normal_form.hpp"
+
+namespace design {
+
+using base::Json;
+
+namespace {
+
+constexpr std::size_t kHeaderSearchRows = 100;
+
+/// Returns an action with a required text for each column, since the true one does not exist yet.
+client::ArgumentFields make_provisional_fields(std::size_t columns) {
+    auto properties = Json::object();
+    Json::Array required;
+    for (std::size_t column = 0; column < columns; ++column) {
+        required.emplace_back(fmt::format("c{:03}", column));
+        properties.set(*required.back().string(),
+                       Json::object({{"maxLength", 10'000}, {"type", "string"}}));
+    }
+    return {"create", Json::object({{"additionalProperties", false},
+                                    {"properties", std::move(properties)},
+                                    {"required", std::move(required)},
+                                    {"type", "object"}})};
+}
+
+/// A title has fewer cells than the table below it, or is a line such as `Date:,2027-03-01`.
+std::size_t guess_header_index(const sheets::Rows& rows) {
+    std::vector<std::size_t> widths;
+    for (std::size_t index = 0; index < std::min(rows.size(), kHeaderSearchRows); ++index) {
+        const auto cells = rows[index].to_texts();
+        const auto width = std::ranges::count_if(
+            cells, [](const std::string& cell) { return !text::clean(cell).empty(); });
+        const bool is_remark =
+            width == 2 && cells[0].ends_with(':') && !cells.back().ends_with(':');
+        widths.push_back(is_remark ? 1 : static_cast<std::size_t>(width));
+    }
+    const auto widest = std::ranges::max(widths);
+    const auto found =
+        std::ranges::find_if(widths, [widest](auto one) { return one * 2 > widest; });
+    return found == widths.end() ? 0 : static_cast<std::size_t>(found - widths.begin());
+}
+
+template <class Enum>
+std::optional<Enum> parse_spelling(const char* option, const std::string& value,
+                                   const auto& names) {
+    if (value.empty()) return std::nullopt;
+    const auto found = std::ranges::find(names, value);
+    if (found == names.end())
+        refuse("bad_choice", fmt::format("--{} must be {}.", option, fmt::join(names, " or ")));
+    return static_cast<Enum>(found - names.begin());
+}
+
+/// Finds the header and the rows of data, and returns the latter.
+std::vector<sheets::Row> survey_layout(const sheets::Sheet& sheet, int header_row,
+                                       SheetSurvey& survey) {
+    const auto header = header_row == 0
+                            ? guess_header_index(sheet.rows)
+                            : tables::find_header(sheet.rows, make_provisional_fields(1),
+                                                  {.header_row = header_row})
+                                  .index;
+    survey.header_row = sheet.rows[header].number();
+    auto names = sheet.rows[header].to_texts();
+    while (!names.empty() && text::clean(names.back()).empty()) names.pop_back();
+    tables::ImportChoices choices;
+    for (const auto& name : names) {
+        choices.maps.push_back(
+            fmt::format("#{}=c{:03}", choices.maps.size() + 1, choices.maps.size()));
+        survey.columns.push_back({text::clean(name)});
+    }
+    const tables::ImportColumns columns{make_provisional_fields(names.size()), sheet.rows, header,
+                                        choices};
+    const tables::SheetLayout layout{sheet, header, columns};
+    survey.notes = layout.notes();
+    std::vector<sheets::Row> body;
+    for (const auto index : layout.body()) {
+        const auto row = sheet.rows[index];
+        if (auto fault = layout.find_fault(row))
+            survey.notes.push_back({row.number(), std::move(*fault)});
+        else
+            body.push_back(row);
+    }
+    return body;
+}
+
+class FileSurveyor {
+  public:
+    FileSurveyor(std::string_view bytes, const Choices& choices, const std::function<void()>& tick)
+        : bytes_{bytes}, choices_{choices}, tick_{tick} {}
+
+    std::vector<SheetSurvey> run() {
+        std::vector<SheetSurvey> surveys;
+        std::size_t included = 0;
+        for (const auto& sheet : list_sheets()) {
+            auto& survey = surveys.emplace_back(SheetSurvey{sheet.name});
+            survey.is_left_out =
+                choices_.of(sheet.name)
+                    .is_left_out.value_or(sheet.is_hidden || included == kSheetsMax);
+            if (survey.is_left_out) continue;
+            if (++included > kSheetsMax)
+                refuse("too_many_sheets",
+                       fmt::format("A register can have {} sheets. Leave some out.", kSheetsMax));
+            survey_sheet(survey);
+        }
+        return surveys;
+    }
+
+  private:
+    /// If the file is unreadable, `survey_sheet` says why.
+    [[nodiscard]] std::vector<sheets::SheetChoice> list_sheets() const {
+        auto first = sheets::read_sheet(bytes_, {.encoding = choices_.encoding});
+        if (first && !first->sheets.empty()) return std::move(first->sheets);
+        return std::vector<sheets::SheetChoice>(1);
+    }
+
+    void survey_sheet(SheetSurvey& survey) {
+        tick_();
+        const auto& choices = choices_.of(survey.name);
+        const Spellings spellings{
+            parse_spelling<tables::DateOrder>("date-order", choices.date_order,
+                                              tables::kDateOrderNames),
+            parse_spelling<tables::DecimalMark>("decimal-mark", choices.decimal_mark,
+                                                tables::kDecimalMarkNames)};
+        auto chosen = tables::choose_sheet(bytes_, make_provisional_fields(1),
+                                           {.sheet = survey.name, .encoding = choices_.encoding});
+        survey.questions = std::move(chosen.questions);
+        const auto body = survey_layout(chosen.sheet, choices.header_row, survey);
+        survey.rows = body.size();
+        cells_ += body.size() * survey.columns.size();
+        if (body.size() > sheets::kRowsMax || cells_ > kSurveyedCellsMax)
+            refuse("too_many_cells", "A sheet can have 100,000 rows, and all sheets 10 million "
+                                     "cells. Design the register from a part of the file.");
+        std::vector<sheets::Cell> cells(body.size());
+        for (std::size_t index = 0; auto& column : survey.columns) {
+            tick_();
+            std::ranges::transform(body, cells.begin(), [index](auto row) { return row[index]; });
+            column = survey_column(std::move(column.header), cells, spellings);
+            ++index;
+        }
+    }
+
+    std::string_view bytes_;
+    const Choices& choices_;
+    const std::function<void()>& tick_;
+    std::size_t cells_ = 0;
+};
+
+}  // namespace
+
+std::vector<SheetSurvey> survey_file(std::string_view bytes, const Choices& choices,
+                                     const std::function<void()>& tick) {
+    return FileSurveyor{bytes, choices, tick}.run();
+}
+
+void refuse(const char* code, std::string message) {
+    throw tables::ImportError{{code, std::move(message)}};
+}
+
+}  // namespace design

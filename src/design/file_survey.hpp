@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+// Reads all sheets of a file as the importer would, and keeps only what a proposal needs.
+#pragma once
+#include <cstddef>
+#include <functional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "design/choices.hpp"
+#include "design/column_survey.hpp"
+#include "tables/sheet_layout.hpp"
+
+namespace design {
+
+/// A contract has at most 64 actions, and an action at most 16 collections.
+inline constexpr std::size_t kSheetsMax = 15;
+inline constexpr std::size_t kSurveyedCellsMax = 10'000'000;
+
+struct SheetSurvey {
+    std::string name;  // empty for CSV
+    bool is_left_out = false;
+    int header_row = 0;
+    std::size_t rows = 0;  // of data, without those that have a note
+    std::vector<ColumnSurvey> columns = {};
+    std::vector<tables::RowNote> notes = {};       // titles, totals and faulty rows
+    std::vector<tables::Question> questions = {};  // about the encoding
+};
+
+/// Hidden sheets, and those after the first kSheetsMax, are left out unless the user chooses them.
+/// It calls `tick` for each column, which may throw to stop it.  Throws tables::ImportError.
+std::vector<SheetSurvey> survey_file(std::string_view bytes, const Choices& choices,
+                                     const std::function<void()>& tick);
+
+/// Throws tables::ImportError.
+[[noreturn]] void refuse(const char* code, std::string message);
+
+}  // namespace design

@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "design/member_uses.hpp"
+
+#include "base/json.hpp"
+
+namespace design {
+
+namespace {
+
+class UseRenamer {
+  public:
+    UseRenamer(SourceText& text, const Renaming& renaming) : text_{text}, renaming_{renaming} {}
+
+    void run() {
+        const auto declarations = text_.list_declarations();
+        for (const auto [first, last] : declarations) {
+            const bool has_body = text_.is(first, "action") || text_.is(first, "function");
+            if (has_body || text_.is(first, "type") || text_.is(first, "collection"))
+                count_declarations({first, has_body ? text_.find_partner(last) : last});
+        }
+        for (const auto declaration : declarations) {
+            const auto [first, last] = declaration;
+            if (text_.is(first, "collection") && text_.is(first + 1, renaming_.collection))
+                rename_in_rules(declaration);
+            else if (text_.is(first, "view") && text_.is(first + 3, renaming_.collection))
+                rename_in_condition({first + 4, last});
+            else if (text_.is(first, "action") || text_.is(first, "function") ||
+                     text_.is(first, "test"))
+                rename_in_code({text_.find_partner(last), last});
+        }
+    }
+
+  private:
+    /// Counts members, and not parameters, which follow `(` or `,`.
+    void count_declarations(TokenRange range) {
+        for (auto index = range.first + 1; index < range.last; ++index)
+            if (text_.is(index, renaming_.from) &&
+                (text_.is(index + 1, ":") || text_.is(index + 1, "?")) &&
+                !text_.is(index - 1, "(") && !text_.is(index - 1, ","))
+                ++declarations_;
+    }
+
+    void rename_in_rules(TokenRange collection) {
+        for (const auto item : text_.list_items(collection)) {
+            if (find_member_name(text_, item) != 0) continue;
+            const auto word = text_.is(item.first, "check") ? item.first : text_.find(item, "if");
+            if (word != 0) rename_in_condition({word + 1, item.last});
+        }
+    }
+
+    void rename_in_condition(TokenRange range) {
+        for (auto index = range.first; index < range.last; ++index)
+            if (text_.is(index, renaming_.from) && !text_.is(index - 1, ".") &&
+                !text_.is(index + 1, "(") && text_.at(index - 1).kind != lang::Token::Kind::integer)
+                text_.replace(index, renaming_.to);
+    }
+
+    void rename_in_code(TokenRange body) {
+        bool has_record = false;  // the statement names the collection or one of its actions
+        std::vector<std::size_t> brackets;
+        for (auto index = body.first + 1; index < body.last; ++index) {
+            const auto& token = text_.at(index);
+            if (text_.find_partner(index) > index) brackets.push_back(index);
+            if (text_.find_partner(index) < index) brackets.pop_back();
+            if (text_.is(index, ";") || text_.is(index, "emit")) has_record = false;
+            if (names_record(index)) has_record = true;
+            if (token.kind == lang::Token::Kind::text && has_record) rename_in_string(index);
+            if (!text_.is(index, renaming_.from)) continue;
+            if (text_.is(index - 1, "."))
+                rename_access(index);
+            else if (has_record && !brackets.empty() && text_.is(brackets.back(), "{"))
+                rename_in_object(index);
+        }
+    }
+
+    [[nodiscard]] bool names_record(std::size_t index) const {
+        for (const char* verb : {"create_", "update_", "delete_", "erase_"})
+            if (text_.is(index, verb + renaming_.singular)) return true;
+        return text_.is(index, renaming_.collection);
+    }
+
+    /// Without the type of a variable, `x.member` is certain only if no other type has this member.
+    void rename_access(std::size_t index) {
+        const bool is_of_record = text_.is(index - 2, "]") &&
+                                  text_.is(text_.find_partner(index - 2) - 1, renaming_.collection);
+        if (is_of_record || declarations_ == 1) text_.replace(index, renaming_.to);
+    }
+
+    void rename_in_object(std::size_t index) {
+        if (!text_.is(index - 1, "{") && !text_.is(index - 1, ",")) return;
+        if (text_.is(index + 1, ":")) text_.replace(index, renaming_.to);
+        if (text_.is(index + 1, ",") || text_.is(index + 1, "}"))
+            text_.insert_before(index, renaming_.to + ": ");
+    }
+
+    /// A test names members in the refusals that it expects, and in the list of `erase_…`.
+    void rename_in_string(std::size_t index) {
+        auto value = text_.at(index).text;
+        auto start = index;
+        while (!names_record(start)) --start;
+        const auto at = value.find("]." + renaming_.from + ' ');
+        if (text_.is(index - 1, "fails") && at != std::string::npos)
+            value.replace(at + 2, renaming_.from.size(), renaming_.to);
+        else if (value == renaming_.from && text_.at(start).text.starts_with("erase_"))
+            value = renaming_.to;
+        else
+            return;
+        text_.replace(index, base::quote_json(value));
+    }
+
+    SourceText& text_;
+    const Renaming& renaming_;
+    int declarations_ = 0;  // of members with the old name, in the whole source
+};
+
+}  // namespace
+
+std::size_t find_member_name(const SourceText& text, TokenRange item) {
+    if (text.is(item.first + 1, ":") || text.is(item.first + 1, "?")) return item.first;
+    return text.is(item.first, "key") ? item.first + 1 : 0;
+}
+
+void rename_uses(SourceText& text, const Renaming& renaming) { UseRenamer{text, renaming}.run(); }
+
+}  // namespace design

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+// Proposes a register for the sheets of a file.  The command and the node's endpoint both use it.
+//
+// Without choices, each member gets a type that all its cells fit, so the register takes every row.
+// The source becomes public.  So it has no value of a private column, not even as a choice, and its
+// limits are round numbers.
+#pragma once
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "design/file_survey.hpp"
+#include "design/member.hpp"
+#include "tables/import_choices.hpp"
+
+namespace design {
+
+/// A type that at least half of the cells of a column fit.
+struct PossibleType {
+    Kind kind = Kind::string;
+    std::size_t misfits = 0;
+    std::size_t target = 0;  // of a ref: the index of its sheet
+
+    /// Returns the name of the kind, or `ref:2` for a reference to the second sheet.
+    [[nodiscard]] std::string name() const;
+};
+
+struct ProposedColumn {
+    Member member = {};
+    bool is_left_out = false;
+    std::vector<PossibleType> types = {};
+    PossibleType type = {};
+};
+
+/// It has the same index and columns as its survey.
+struct ProposedSheet {
+    std::string collection = {};  // empty if the sheet is left out
+    std::string singular = {};
+    std::string label = {};
+    std::vector<ProposedColumn> columns = {};
+    std::vector<std::size_t> key = {};  // empty if no columns can be one
+    std::size_t key_faults = 0;         // rows that a key of the user's choice does not tell apart
+    std::vector<tables::Question> questions = {};
+    tables::ImportChoices import = {};  // for the action `create_SINGULAR`
+
+    [[nodiscard]] bool has_private_members() const;
+};
+
+struct Proposal {
+    std::string contract;
+    std::vector<ProposedSheet> sheets;
+    std::vector<std::size_t> order;  // of the import: a sheet follows those to which it refers
+    /// It is empty while a question is open or a sheet lacks a key, or if all sheets are left out.
+    std::string source;
+};
+
+/// `choices` must read the file as they did for the surveys.  Throws tables::ImportError.
+Proposal propose(const std::vector<SheetSurvey>& surveys, const Choices& choices);
+
+}  // namespace design

@@ -1,0 +1,314 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "design/proposal.hpp"
+
+#include <fmt/format.h>
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <random>
+
+#include "lang/compiler.hpp"
+#include "sheets/zip_file.hpp"
+#include "tables/import_file.hpp"
+#include "workbench/calls.hpp"
+
+namespace design {
+
+namespace {
+
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::Not;
+using Table = std::vector<std::vector<std::string>>;
+using NamedTables = std::vector<std::pair<std::string, Table>>;
+
+std::string escape_for_xml(const std::string& text) {
+    std::string escaped;
+    for (const char c : text)
+        escaped +=
+            std::string_view{"<&'\n\t"}.contains(c) ? fmt::format("&#{};", int{c}) : std::string{c};
+    return escaped;
+}
+
+/// A cell `=12.5` is a number.
+std::string make_workbook(const NamedTables& named) {
+    std::vector<std::pair<std::string, std::string>> files{
+        {"_rels/.rels", "<Relationships><Relationship Id='0' Type='x/officeDocument' "
+                        "Target='book.xml'/></Relationships>"}};
+    std::string links;
+    std::string list;
+    for (const auto& [name, table] : named) {
+        const auto id = files.size();
+        links += fmt::format("<Relationship Id='{0}' Type='x/worksheet' Target='{0}.xml'/>", id);
+        list += fmt::format("<sheet name='{}' r:id='{}'/>", escape_for_xml(name), id);
+        std::string rows;
+        for (const auto& row : table) {
+            rows += "<row>";
+            for (const auto& cell : row)
+                rows += cell.starts_with('=')
+                            ? "<c><v>" + cell.substr(1) + "</v></c>"
+                            : "<c t='inlineStr'><is><t>" + escape_for_xml(cell) + "</t></is></c>";
+            rows += "</row>";
+        }
+        files.emplace_back(fmt::format("{}.xml", id),
+                           "<worksheet><sheetData>" + rows + "</sheetData></worksheet>");
+    }
+    files.emplace_back("_rels/book.xml.rels", "<Relationships>" + links + "</Relationships>");
+    files.emplace_back("book.xml", "<workbook><sheets>" + list + "</sheets></workbook>");
+    return sheets::write_zip(files);
+}
+
+Proposal propose_for(std::string_view file, const Choices& choices = {.title = "Tools"}) {
+    return propose(survey_file(file, choices, [] {}), choices);
+}
+
+/// Returns the declaration that a column with these cells gets.
+std::string declare(const std::string& header, const std::vector<std::string>& cells,
+                    const ColumnChoices& chosen = {}) {
+    Table table{{"Id", header}};
+    for (const auto& cell : cells) table.push_back({fmt::format("T{}", table.size()), cell});
+    Choices choices;
+    choices.other_sheets.columns[1] = chosen;
+    return write_member(
+        propose_for(make_workbook({{"Tools", table}}), choices).sheets[0].columns[1].member);
+}
+
+/// Imports all sheets as the command would.  Returns the first fault, or an empty text.
+std::string import_own_rows(std::string_view file, const Proposal& proposal, std::size_t& saved) {
+    const auto compiled = lang::compile(proposal.source);
+    if (!compiled) return lang::format_diagnostic(compiled.error()[0], proposal.source, "proposal");
+    const auto payload = lang::contract_payload(*compiled, proposal.source, {});
+    workbench::Records records;
+    for (const auto index : proposal.order) {
+        const auto& sheet = proposal.sheets[index];
+        const auto& action = *std::ranges::find(compiled->actions, "create_" + sheet.singular,
+                                                &lang::CompiledAction::name);
+        const client::ArgumentFields fields{action.name, action.params, {payload, action.name}};
+        const tables::ImportFile read{file, fields, sheet.import};
+        client::NormalTexts texts{[](const auto&) { return client::StoredKeys{}; }};
+        const auto function = workbench::make_function(action);
+        for (auto& row : read.read_rows(texts)) {
+            if (row.fault) return row.fault->message;
+            // The importer has checked the private values, and a contract cannot.
+            for (const auto& field : fields.fields())
+                if (field.is_private) field.set_in(row.action, base::Json::Array{});
+            const auto report = workbench::call(function, row.action, {{}, {"clerk"}}, {}, records);
+            if (!report.refusal.empty()) return report.refusal;
+            records.apply(report.result.diff);
+            ++saved;
+        }
+    }
+    return {};
+}
+
+TEST(Proposal, has_a_collection_for_each_sheet_and_puts_referenced_ones_first) {
+    const auto file = make_workbook(
+        {{"Loans",
+          {{"Loans of March"},
+           {"Loan no.", "Tool", "Due", "Fee", "Notes"},
+           {"1", "T1", "25.01.2027", "12,50", ""},
+           {"2", "T1", "03.02.2027", "8,00", "Scratched"},
+           {"Total", "", "", "20,50"}}},
+         {"Tools", {{"Id", "Größe", "Type"}, {"T1", "=12", "Saw"}, {"T2", "=3", "Drill"}}}});
+    Choices choices{.title = "Workshop 2027"};
+    choices.sheets["Tools"].columns[2].is_public = true;
+    EXPECT_EQ(propose_for(file, choices).source, R"(contract workshop_2027 version 1;
+
+collection tools title "{id} {tool_type}" {
+    key id: string(1..64);
+    grosse: private int label "Größe";
+    tool_type: string(1..100) label "Type";
+    create, update, delete by clerk;
+}
+
+collection loans {
+    key loan_no: string(1..64) label "Loan no.";
+    tool: ref tools;
+    due: private date;
+    fee: private decimal(2);
+    notes?: private string(1..100);
+    create, update, delete by clerk;
+}
+)");
+}
+
+TEST(Proposal, takes_a_type_only_if_it_keeps_every_value) {
+    EXPECT_EQ(declare("A", {"1 200", "-3"}), "a: private int;");
+    EXPECT_EQ(declare("A", {"=1.25", "=0.125"}), "a: private decimal(3);");
+    EXPECT_EQ(declare("A", {"Ja", "nein", ""}), "a?: private bool;");
+    EXPECT_EQ(declare("A", {"0", "1"}), "a: private int;");
+    EXPECT_EQ(declare("A", {"29 févr. 2004", "2004-03-01 00:00"}), "a: private date;");
+    EXPECT_EQ(declare("A", {"one\ntwo", "three"}), "a: private text;");
+    EXPECT_EQ(declare("A", {"#N/A", "3"}), "a: private int;");
+    for (const char* cell : {"007", "+4930123", "12345678901234567", "=0.33333333333333", "many"})
+        EXPECT_EQ(declare("A", {"12", cell}), "a: private string(1..100);") << cell;
+    for (const char* cell : {"2004-03-01 13:45", "2003-02-29", "soon"})
+        EXPECT_EQ(declare("A", {"2004-02-29", cell}), "a: private string(1..100);") << cell;
+    EXPECT_EQ(declare("Zip", {"12345", "54321"}), "zip: private string(1..100);");
+    EXPECT_EQ(declare("A", {"F", "F"}), "a: private string(1..100);");
+    EXPECT_EQ(declare("A", {"2004-02-29", "soon"}, {.type = "date"}), "a: private date;");
+}
+
+TEST(Proposal, never_writes_the_values_of_a_private_column_into_the_source) {
+    const std::vector<std::string> cells{"flu", "gout", "flu", "gout", "flu", "flu"};
+    EXPECT_EQ(declare("A", cells, {.type = "choice"}), "a: private string(1..100);");
+    EXPECT_EQ(declare("A", cells, {.is_public = true}), R"(a: string("flu", "gout");)");
+}
+
+TEST(Proposal, makes_names_of_any_header) {
+    const auto proposal = propose_for(
+        "Id;Имя;owner;revision;for;;2027;a\"};b;Name;name;🙂\nT1;a;a;a;a;a;a;a;a;a;a;a\n");
+    std::vector<std::string> names;
+    for (const auto& column : proposal.sheets[0].columns) names.push_back(column.member.name);
+    EXPECT_THAT(names,
+                ElementsAre("id", "ima", "tool_owner", "tool_revision", "tool_for", "column_6",
+                            "tool_2027", "a", "b", "name", "name_2", "column_12"));
+    EXPECT_EQ(declare("a\n\u202eB", {"x"}), R"(a_b: private string(1..100) label "a B";)");
+}
+
+TEST(Proposal, finds_a_key_of_several_columns_or_none) {
+    EXPECT_THAT(propose_for("Name,Code\na,x\nb,y\n").sheets[0].key, ElementsAre(1));
+    EXPECT_THAT(propose_for("Course,Student,Grade\nA,s,1\nA,t,2\nB,s,3\n").sheets[0].key,
+                ElementsAre(0, 1));
+    const char* repeated = "Name,Fee\na,1.5\na,2.5\n";
+    EXPECT_THAT(propose_for(repeated).sheets[0].key, ElementsAre());
+    EXPECT_EQ(propose_for(repeated).source, "");
+    Choices choices;
+    choices.other_sheets.columns[0].is_key = true;
+    EXPECT_EQ(propose_for(repeated, choices).sheets[0].key_faults, 1U);
+}
+
+TEST(Proposal, takes_numbers_for_references_only_if_the_header_agrees) {
+    const auto file = make_workbook(
+        {{"Tools", {{"Id"}, {"1"}, {"2"}}}, {"Loans", {{"Id", "Tool", "Days"}, {"1", "2", "2"}}}});
+    const auto source = propose_for(file).source;
+    EXPECT_THAT(source,
+                HasSubstr("key id: string(1..64);\n    tool: ref tools;\n    days: private int;"));
+    Choices choices;
+    choices.sheets["Loans"].columns[1].is_public = false;
+    EXPECT_THAT(propose_for(file, choices).source, Not(HasSubstr("ref")));
+}
+
+TEST(Proposal, asks_what_the_cells_leave_open) {
+    const char* file = "Id;Day;Weight\nT1;03/04/2027;1.200\n";
+    const auto open = propose_for(file);
+    ASSERT_EQ(open.sheets[0].questions.size(), 2U);
+    EXPECT_EQ(open.sheets[0].questions[0].option, "date-order");
+    EXPECT_EQ(open.source, "");
+    Choices choices{.other_sheets = {.date_order = "dmy", .decimal_mark = "point"}};
+    EXPECT_THAT(propose_for(file, choices).source, HasSubstr("weight: private decimal(3);"));
+    choices.other_sheets.decimal_mark = "comma";
+    EXPECT_THAT(propose_for(file, choices).source, HasSubstr("weight: private int;"));
+}
+
+TEST(Proposal, refuses_bad_files_and_choices) {
+    EXPECT_THROW(propose_for(""), tables::ImportError);
+    EXPECT_THROW(propose_for("PK\3\4 damaged"), tables::ImportError);
+    EXPECT_THROW(propose_for("Id\n1\n", {.role = "a; }"}), tables::ImportError);
+    EXPECT_THROW(propose_for("Id\n1\n", {.other_sheets = {.header_row = 9}}), tables::ImportError);
+}
+
+TEST(Proposal, leaves_out_the_sheets_that_a_contract_cannot_have) {
+    NamedTables named;
+    for (std::size_t i = 0; i <= kSheetsMax; ++i)
+        named.push_back({fmt::format("S{}", i),
+                         {{"Id", "Name"}, {fmt::format("K{}", i), named.size() % 2 ? "a" : "b"}}});
+    const auto file = make_workbook(named);
+    std::size_t saved = 0;
+    EXPECT_EQ(import_own_rows(file, propose_for(file), saved), "");
+    EXPECT_EQ(saved, kSheetsMax);
+    EXPECT_THROW(propose_for(file, {.other_sheets = {.is_left_out = false}}), tables::ImportError);
+}
+
+/// Makes workbooks with hostile headers and cells.
+class RandomWorkbook {
+  public:
+    explicit RandomWorkbook(unsigned seed) : random_{seed} {
+        choices.title = pick(kHeaders);
+        for (auto count = 1 + below(3); named.size() < count;) add_sheet();
+    }
+
+    NamedTables named;
+    Choices choices;
+    std::size_t rows = 0;
+
+  private:
+    static inline const std::vector<std::string> kHeaders{"",           "Name",
+                                                          "name",       "First name",
+                                                          "Surname",    "revision",
+                                                          "Owner",      "key",
+                                                          "type",       "action",
+                                                          "record",     "erased",
+                                                          "today",      "check",
+                                                          "int",        "date",
+                                                          "text",       "len",
+                                                          "ref",        "label",
+                                                          "was",        "exists",
+                                                          "roles",      "wallets",
+                                                          "index",      "records",
+                                                          "Tools",      "tool",
+                                                          "Born",       "Цена",
+                                                          "名前",       "اسم",
+                                                          "🙂",       "2027",
+                                                          "_sd",        "...",
+                                                          "a\"; }",     "// x",
+                                                          "{id}",       "back\\slash",
+                                                          "two\nlines", "\u202eevil",
+                                                          "a=b+c",      "#1",
+                                                          "Total",      std::string(300, 'x')};
+    static inline const std::vector<std::vector<std::string>> kCells{
+        {"1", "-7", "1 200", "=42", "0"},
+        {"12,50", "0,5", "-3,125", "=2.75", "7"},
+        {"25.01.2027", "2027-03-01", "29 févr. 2004", "2004年2月29日"},
+        {"yes", "Nein", "✓", "0"},
+        {"007", "12", "+49 30", "1E5", "=0.333333333333333"},
+        {"open", "a \"b\"", "c\\d", "Größe", "e\u0301"},
+        {"<b>", "'; }", " padded ", "名前", "\u202ex", "a\tb", "NULL"},
+        {"one\ntwo", std::string(400, 'y'), "short"}};
+
+    std::size_t below(std::size_t end) { return random_() % end; }
+    const std::string& pick(const std::vector<std::string>& texts) {
+        return texts[below(texts.size())];
+    }
+
+    void add_sheet() {
+        const auto number = named.size();
+        auto name = pick(kHeaders).substr(0, 31);
+        while (name.empty() || choices.sheets.contains(name)) name += 's';
+        auto& chosen = choices.sheets[name] = {.header_row = 1, .decimal_mark = "comma"};
+        Table table(2 + below(7));
+        for (std::size_t row = 0; row < table.size(); ++row)
+            table[row].push_back(row == 0 ? pick(kHeaders) : fmt::format("K{}-{}", number, row));
+        for (std::size_t column = 1, end = 2 + below(6); column < end; ++column) {
+            const auto kind = below(kCells.size() + (number > 0 ? 3 : 0));
+            const bool has_blanks = below(3) == 0;
+            if (below(2) == 0) chosen.columns[column].is_public = true;
+            table[0].push_back(pick(kHeaders));
+            for (std::size_t row = 1; row < table.size(); ++row)
+                table[row].push_back(has_blanks && below(2) == 0 ? ""
+                                     : kind < kCells.size()      ? pick(kCells[kind])
+                                                            : fmt::format("K{}-1", number - 1));
+        }
+        if (table[0].back().empty()) table[0].back() = "Last";  // the importer needs this name
+        rows += table.size() - 1;
+        named.emplace_back(name, std::move(table));
+    }
+
+    std::mt19937 random_;
+};
+
+TEST(Proposal, always_compiles_and_takes_its_own_rows) {
+    for (unsigned seed = 0; seed < 60; ++seed) {
+        const RandomWorkbook workbook{seed};
+        const auto file = make_workbook(workbook.named);
+        const auto proposal = propose_for(file, workbook.choices);
+        std::size_t saved = 0;
+        EXPECT_EQ(import_own_rows(file, proposal, saved), "") << "seed " << seed << '\n'
+                                                              << proposal.source;
+        EXPECT_EQ(saved, workbook.rows) << "seed " << seed;
+    }
+}
+
+}  // namespace
+
+}  // namespace design

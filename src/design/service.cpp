@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "design/service.hpp"
+
+#include <chrono>
+
+#include "api/json_response.hpp"
+#include "client/changes/compared_contract.hpp"
+#include "client/client.hpp"
+#include "design/design_json.hpp"
+#include "http/in_process.hpp"
+#include "lang/parser.hpp"
+#include "ledger/organisations/record_lists.hpp"
+#include "tables/preview_json.hpp"
+#include "tables/table_service.hpp"
+
+namespace design {
+
+using base::Json;
+
+namespace {
+
+constexpr std::size_t kChoicesBytesMax = 1 << 20;
+constexpr std::chrono::seconds kDesignTimeMax{120};
+
+/// The result sends a sign of life, and throws once the time is up.  It also throws if the client
+/// has left.  Reading a sheet and compiling are not interrupted: the limits of size bound them.
+std::function<void()> start_time_limit(const node::TableCall& call) {
+    call.stream("{}\n");
+    return [&call, end = std::chrono::steady_clock::now() + kDesignTimeMax] {
+        if (std::chrono::steady_clock::now() > end)
+            refuse("too_slow", "The node has given up after 2 minutes. Use a smaller file, or "
+                               "`jotchain contract new --from FILE`.");
+        call.stream("{}\n");
+    };
+}
+
+api::Response refuse_design_body(const std::string& expected) {
+    return api::problem(400, "Bad Request",
+                        "The body must be " + expected + ", which /v1/openapi.json describes.");
+}
+
+api::Response serve_proposal(const node::TableCall& call) {
+    const std::string_view body = call.body;
+    const auto end = body.find('\n');
+    Choices choices;
+    try {
+        choices = parse_choices(
+            base::parse_json(end <= kChoicesBytesMax ? body.substr(0, end) : "").value_or(Json{}));
+    } catch (const client::RefusedError&) {
+        return refuse_design_body("a line of at most 1 MiB, and then the file. The line has "
+                                  "DesignChoices");
+    }
+    const auto surveys = survey_file(body.substr(end + 1), choices, start_time_limit(call));
+    return api::json_response(
+        Json::object({{"proposal", describe_proposal(surveys, propose(surveys, choices))}}));
+}
+
+Json describe_diagnostics(const std::vector<lang::Diagnostic>& diagnostics,
+                          const std::string& source) {
+    Json::Array list;
+    for (const auto& one : diagnostics)
+        list.push_back(Json::object({{"hint", one.hint},
+                                     {"line", one.position.line},
+                                     {"message", one.message},
+                                     {"text", lang::line_of(source, one.position.line)}}));
+    return list;
+}
+
+/// Does what `jotchain contract register` does before it signs, except that it runs no tests.
+Json compile_draft(const std::string& source, const std::function<void()>& tick) {
+    auto answer = Json::object({{"source", source}});
+    auto compiled = lang::compile(source);
+    tick();
+    if (!compiled) {
+        answer.set("errors", describe_diagnostics(compiled.error(), source));
+        return answer;
+    }
+    if (compiled->file.name.empty())
+        refuse("no_contract", "The source must begin with `contract NAME`.");
+    const client::ComparedContract contract{http::kInProcessUrl,
+                                            {"", source, std::move(*compiled)}};
+    const auto& difference = contract.difference;
+    answer.set("draft",
+               Json::object({{"contract", contract.draft.payload},
+                             {"functions", contract.draft.functions},
+                             {"new_readers", ledger::strings_to_json(difference.new_readers)},
+                             {"obstacles", ledger::strings_to_json(difference.obstacles)},
+                             {"sentences", ledger::strings_to_json(difference.sentences)},
+                             {"takeovers", ledger::strings_to_json(difference.takeovers)}}));
+    return answer;
+}
+
+api::Response serve_compiler(const node::TableCall& call) {
+    const auto json = base::parse_json(call.body).value_or(Json{});
+    std::string source;
+    std::vector<Edit> edits;
+    try {
+        if (!base::has_members(json, {"source"}, {"edits"}))
+            return refuse_design_body("a DesignSource");
+        source = client::text_of(json, "source");
+        if (json.find("edits") != nullptr)
+            for (const Json& edit : client::list_of(json, "edits"))
+                edits.push_back(parse_edit(edit));
+    } catch (const client::RefusedError&) {
+        return refuse_design_body("a DesignSource");
+    }
+    if (source.size() > lang::kSourceBytesMax)
+        return api::problem(413, "Payload Too Large",
+                            "The source is larger than 32 KiB. Split the contract.");
+    const auto tick = start_time_limit(call);
+    if (!edits.empty()) source = edit_source(std::move(source), edits);
+    tick();
+    return api::json_response(Json::object({{"compiled", compile_draft(source, tick)}}));
+}
+
+}  // namespace
+
+api::Response serve(node::TableCall& call) {
+    if (!call.route.starts_with("/v1/design/")) return tables::serve_table(call);
+    try {
+        return call.route == "/v1/design/proposal" ? serve_proposal(call) : serve_compiler(call);
+    } catch (const tables::ImportError& error) {
+        return api::json_response(
+            Json::object({{"refusal", tables::describe_remark(error.remark())}}));
+    }
+}
+
+}  // namespace design

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "design/source_edits.hpp"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "lang/compiler.hpp"
+#include "tables/remark.hpp"
+
+namespace design {
+
+namespace {
+
+using testing::HasSubstr;
+using testing::Not;
+using Verb = Edit::Verb;
+
+constexpr const char* kEditedSource = R"(// Tools of the maker space.
+contract workshop version 4;
+
+collection tools title "{maker} {serial}" {
+    key id: string(1..32);
+    // Who has made it.
+    maker: string(1..60);   // as on its plate
+    // See the plate.
+    serial: string(1..60) was number label "Serial no.";
+    notes?: private text;  // the last member
+    check maker != "maker", "name the maker";
+    create, update, erase by clerk;
+    delete by clerk if maker != "Kern";
+}
+collection parts { key id: string(1..32); maker: string(1..60); create; }
+view "Kern" = tools where maker == "Kern" sort maker;
+labels "de" {
+    tools.maker: "Hersteller";
+    tools.serial: "Nummer";
+    parts.maker: "Hersteller";
+}
+
+action copy(id: ref tools, part: ref parts) {
+    tools[id].maker = parts[part].maker;
+    emit("Copied", { maker: tools[id].maker });
+}
+
+test "a tool has a maker" {
+    create_tool({ id: "T1", maker: "Kern", serial: "7" }) by "ann" as clerk;
+    erase_tool("T1", ["notes"]) by "ann" as clerk;
+}
+)";
+
+/// The result must compile.
+std::string edit_workshop(const std::vector<Edit>& edits,
+                          const std::string& source = kEditedSource) {
+    auto edited = edit_source(source, edits);
+    const auto compiled = lang::compile(edited);
+    EXPECT_TRUE(compiled) << lang::format_diagnostic(compiled.error()[0], edited, "edited");
+    return edited;
+}
+
+std::string replace_once(std::string text,
+                         const std::vector<std::pair<std::string, std::string>>& pairs) {
+    for (const auto& [from, to] : pairs) text.replace(text.find(from), from.size(), to);
+    return text;
+}
+
+TEST(SourceEdits, rename_a_member_where_it_is_used_and_keep_all_other_bytes) {
+    EXPECT_EQ(
+        edit_workshop({{Verb::rename, "tools", {"maker", "Brand"}}}),
+        replace_once(kEditedSource, {{"version 4", "version 5"},
+                                     {"{maker}", "{brand}"},
+                                     {"maker: string(1..60);", "brand: string(1..60) was maker;"},
+                                     {"check maker", "check brand"},
+                                     {"if maker", "if brand"},
+                                     {"where maker", "where brand"},
+                                     {"sort maker", "sort brand"},
+                                     {"tools.maker", "tools.brand"},
+                                     {"tools[id].maker", "tools[id].brand"},
+                                     {"tools[id].maker", "tools[id].brand"},
+                                     {"maker: \"Kern\"", "brand: \"Kern\""}}));
+    EXPECT_THAT(edit_workshop({{Verb::rename, "tools", {"notes", "Remarks"}}}),
+                HasSubstr(R"(["remarks"])"));
+}
+
+TEST(SourceEdits, never_use_a_former_name_again) {
+    const auto edited = edit_workshop({{Verb::rename, "tools", {"serial", "Number"}, "", "de"}});
+    EXPECT_THAT(edited, HasSubstr(R"(number_2: string(1..60) was serial, number label "Number";)"));
+    EXPECT_THAT(edited, HasSubstr(R"(tools.number_2: "Number";)"));
+}
+
+TEST(SourceEdits, change_only_the_label_if_the_name_stays) {
+    EXPECT_THAT(edit_workshop({{Verb::rename, "tools", {"maker", "\"Maker\";"}}}),
+                HasSubstr(R"(maker: string(1..60) label "\"Maker\";";)"));
+}
+
+TEST(SourceEdits, add_a_member_that_old_records_can_lack) {
+    const auto edited = edit_workshop(
+        {{Verb::add, "tools", {.label = "Price", .kind = Kind::decimal}, "1.5"},
+         {Verb::add, "tools", {.label = "Owner", .kind = Kind::date, .is_private = true}},
+         {Verb::add, "parts", {.label = "Tool", .kind = Kind::ref, .target = "tools"}}});
+    EXPECT_THAT(edited, HasSubstr("// the last member\n    price: decimal(2) default 1.50;\n"
+                                  "    tool_owner?: private date label \"Owner\";\n    check"));
+    EXPECT_THAT(edited, HasSubstr("maker: string(1..60); tool?: ref tools; create; }"));
+}
+
+TEST(SourceEdits, remove_a_member_with_its_hint_its_labels_and_its_former_names) {
+    const auto source =
+        replace_once(kEditedSource, {{", serial: \"7\"", ""}, {"serial:", "serial?:"}});
+    const auto edited = edit_workshop({{Verb::remove, "tools", {"serial"}}}, source);
+    EXPECT_THAT(edited, HasSubstr("// as on its plate\n    notes?"));
+    EXPECT_THAT(edited, HasSubstr("\n    removed serial, number;\n}"));
+    EXPECT_THAT(edited, HasSubstr(R"(title "{maker}")"));
+    EXPECT_THAT(edited, Not(HasSubstr("Nummer")));
+    EXPECT_THAT(edit_source(edited, std::vector<Edit>{{Verb::remove, "tools", {"notes"}}}),
+                HasSubstr("removed serial, number, notes;"));
+}
+
+TEST(SourceEdits, are_refused_if_they_make_no_sense) {
+    const std::vector<Edit> edits{
+        {Verb::rename, "others", {"maker", "Brand"}},
+        {Verb::rename, "tools", {"colour", "Brand"}},
+        {Verb::rename, "tools", {"maker", " "}},
+        {Verb::remove, "tools", {"id"}},
+        {Verb::add, "tools", {.label = "A", .kind = Kind::integer}, "1; b: int"},
+        {Verb::add, "tools", {.label = "A", .kind = Kind::decimal}, "1.255"},
+        {Verb::add, "tools", {.label = "A", .is_private = true}, "secret"},
+        {Verb::add, "tools", {.label = "A", .kind = Kind::ref, .target = "tools; b?: int"}},
+        {Verb::add, "tools", {.label = "A", .kind = Kind::choice}}};
+    for (const auto& edit : edits)
+        EXPECT_THROW(edit_source(kEditedSource, {&edit, 1}), tables::ImportError) << edit.value;
+    EXPECT_THROW(edit_source("contract {", edits), tables::ImportError);
+}
+
+}  // namespace
+
+}  // namespace design

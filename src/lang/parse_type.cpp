@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+// Parses types and the members of records.
+#include "contract/formats.hpp"
+#include "lang/cursor.hpp"
+
+namespace lang {
+
+namespace {
+
+void parse_limits(Cursor& cursor, TypeExpr& type) {
+    if (cursor.peek().kind == Token::Kind::text) {
+        do type.choices.push_back(cursor.expect_string("an allowed value"));
+        while (cursor.accept(","));
+    } else {
+        const Position position = cursor.peek().position;
+        type.min = cursor.expect_integer("the lower limit");
+        cursor.expect("..", "write limits as 1..20");
+        type.max = cursor.expect_integer("the upper limit");
+        if (*type.min > *type.max)
+            cursor.fail(position, "the lower limit is greater than the upper limit");
+    }
+    cursor.expect(")");
+}
+
+void parse_format_argument(Cursor& cursor, TypeExpr& type) {
+    if (type.name == "ref") type.target = cursor.expect_name("the collection after `ref`").text;
+    if (type.name != "decimal") return;
+    constexpr const char* kHint = "write decimal(2) for a number with two decimals";
+    cursor.expect("(", kHint);
+    const auto decimals = cursor.expect_integer("the number of decimals");
+    if (decimals < 1 || decimals > contract::kDeclaredDecimalsMax)
+        cursor.fail(type.position, "a decimal has 1 to 9 decimals", "use int for whole numbers");
+    type.decimals = static_cast<int>(decimals);
+    cursor.expect(")", kHint);
+}
+
+}  // namespace
+
+TypeExpr::Member parse_member(Cursor& cursor) {
+    const Token name = cursor.expect_member_name();
+    const bool optional = cursor.accept("?");
+    cursor.expect(":", name.text == "private" ? kPrivateHint : "");
+    return {name.position, name.text, parse_type(cursor), optional};
+}
+
+std::vector<TypeExpr::Member> parse_members(Cursor& cursor) {
+    std::vector<TypeExpr::Member> members;
+    cursor.expect("{");
+    while (!cursor.peek_is("}")) {
+        members.push_back(parse_member(cursor));
+        if (!cursor.accept(";") && !cursor.accept(",")) break;
+    }
+    cursor.expect("}");
+    return members;
+}
+
+TypeExpr parse_type(Cursor& cursor) {
+    const Cursor::NestingLevel level{cursor};
+    TypeExpr type;
+    type.position = cursor.peek().position;
+    if (cursor.accept("private")) {
+        type.name = "private";
+        type.is_for_owner = cursor.accept("(");
+        if (type.is_for_owner)
+            for (const char* word : {"owner", ")"})
+                cursor.expect(word, "write `private(owner)` before the type");
+        type.item.push_back(parse_type(cursor));
+        return type;
+    }
+    if (cursor.accept("[")) {
+        type.name = "[]";
+        type.item.push_back(parse_type(cursor));
+        cursor.expect("]");
+    } else if (cursor.peek_is("{")) {
+        type.name = "{}";
+        type.members = parse_members(cursor);
+    } else {
+        if (cursor.peek().kind != Token::Kind::name)
+            cursor.fail_missing("a type",
+                                "types are int, bool, string, value, declared types, [T] and "
+                                "{ name: T; }");
+        type.name = cursor.next().text;
+        if (cursor.is_contract()) parse_format_argument(cursor, type);
+    }
+    if (cursor.accept("(")) parse_limits(cursor, type);
+    return type;
+}
+
+}  // namespace lang

@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "lang/registers/declarations.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "lang/cursor.hpp"
+#include "lang/registers/literals.hpp"
+#include "lang/registers/parse_register.hpp"
+#include "lang/types.hpp"
+
+namespace lang {
+
+namespace {
+
+/// A refusal has at most 256 bytes.
+constexpr std::size_t kConditionMessageBytesMax = 256;
+
+class DeclarationChecker {
+  public:
+    DeclarationChecker(const Collection& collection, const File& file,
+                       std::vector<Diagnostic>& diagnostics)
+        : collection_{collection},
+          declared_{*collection.declared},
+          file_{file},
+          diagnostics_{diagnostics} {}
+
+    void run() {
+        for (const auto& member : declared_.members) {
+            check_member(member, *find_field(collection_.type, member.name));
+            for (const auto& name : member.former_names) add_former_name(name, member.position);
+        }
+        for (const auto& name : declared_.removed) add_former_name(name.text, name.position);
+        for (const auto& check : declared_.checks) check_message(check);
+        check_rights();
+        check_title();
+    }
+
+  private:
+    void report(Position position, std::string message, std::string hint = {}) {
+        diagnostics_.push_back({position, std::move(message), std::move(hint)});
+    }
+
+    void check_member(const MemberRules& member, const Field& field) {
+        const auto at = member.position;
+        const Type& type = field.type;
+        const bool is_simple = type.is_word() || type.is(Type::Kind::text);
+        if (type.has_private && (member.is_key || member.is_unique || member.value))
+            return report(
+                at, "a private member cannot be a key, be `unique`, or have a value in the source",
+                "a contract cannot read a private value; make the member public, or remove the "
+                "rule");
+        if (member.is_key &&
+            (!is_simple || type.is(Type::Kind::decimal) || type.is(Type::Kind::boolean)))
+            report(at, "a key must be a string, a ref, an int or a date");
+        if (member.is_key && (field.optional || member.value || member.is_initial))
+            report(at, "a key cannot be optional, or have a `default` or `initial` value");
+        if (member.is_key && (is_keyword(member.name) || member.name == "erased"))
+            report(at, quoted(member.name) + " cannot be the name of a key", "choose another name");
+        if (member.is_unique && !is_simple) report(at, "a list or a record cannot be `unique`");
+        if (member.is_initial && !member.value && !field.optional)
+            report(at, "only an optional member can begin as `none`",
+                   "write " + quoted(member.name + "?:"));
+        if (member.value && field.optional)
+            report(at, "a member with a `default` or `initial` value is never absent",
+                   "remove the `?`");
+        if (!member.value) return;
+        if (auto misfit = find_misfit(resolve_constant(*member.value, file_), type, true))
+            diagnostics_.push_back(std::move(*misfit));
+    }
+
+    void add_former_name(const std::string& name, Position position) {
+        if (find_field(collection_.type, name) != nullptr || !former_names_.insert(name).second)
+            report(position, "the former name " + quoted(name) + " is used again",
+                   "old records still have it, so choose another name for the new member");
+    }
+
+    void check_message(const Condition& condition) {
+        if (condition.message.size() > kConditionMessageBytesMax)
+            report(condition.tokens.front().position, "this message has more than 256 bytes");
+    }
+
+    void check_rights() {
+        std::set<std::string> verbs;
+        for (const auto& right : declared_.rights) {
+            if (std::ranges::none_of(declared_.members, &MemberRules::is_key))
+                return report(right.position, "generated actions need a key",
+                              "add one, as in `key id: string(1..32);`");
+            if (!verbs.insert(right.verb).second)
+                report(right.position, quoted(right.verb) + " is declared twice");
+            if (right.verb == "erase" && list_erasable_members(collection_).empty())
+                report(right.position,
+                       quoted(collection_.name) + " has no private member to erase");
+            if (right.condition) check_message(*right.condition);
+        }
+    }
+
+    void check_title() {
+        const auto& title = declared_.title;
+        for (auto open = title.find('{'); open != std::string::npos;
+             open = title.find('{', open + 1)) {
+            const auto close = title.find('}', open);
+            const auto name = title.substr(open + 1, close - open - 1);
+            if (close == std::string::npos)
+                return report(collection_.position, "a `}` is missing in the title");
+            if (find_field(collection_.type, name) == nullptr)
+                return report(collection_.position,
+                              "the title names " + quoted(name) + ", which is not a member",
+                              suggest_name(name, list_field_names(collection_.type)));
+        }
+    }
+
+    const Collection& collection_;
+    const Declaration& declared_;
+    const File& file_;
+    std::vector<Diagnostic>& diagnostics_;
+    std::set<std::string> former_names_;
+};
+
+}  // namespace
+
+const MemberRules* find_rules(const Collection& collection, const std::string& member) {
+    if (!collection.declared) return nullptr;
+    const auto& members = collection.declared->members;
+    const auto found = std::ranges::find(members, member, &MemberRules::name);
+    return found == members.end() ? nullptr : &*found;
+}
+
+void check_declaration(const Collection& collection, const File& file,
+                       std::vector<Diagnostic>& diagnostics) {
+    DeclarationChecker{collection, file, diagnostics}.run();
+}
+
+base::Json list_defaults(const Collection& collection, const File& file) {
+    auto defaults = base::Json::object({{kRevisionMember, 0}});
+    for (const auto& member : collection.declared->members) {
+        if (!member.value) continue;
+        if (auto value = read_typed_literal(*member.value,
+                                            find_field(collection.type, member.name)->type, file))
+            defaults.set(member.name, std::move(*value));
+    }
+    return defaults;
+}
+
+std::vector<std::string> list_erasable_members(const Collection& collection) {
+    std::vector<std::string> names;
+    for (const auto& member : collection.declared->members)
+        if (find_field(collection.type, member.name)->type.is(Type::Kind::sealed))
+            names.push_back(member.name);
+    return names;
+}
+
+void add_erase_right(Collection& collection) {
+    auto& rights = collection.declared->rights;
+    if (list_erasable_members(collection).empty() ||
+        std::ranges::count(rights, "erase", &Right::verb) > 0)
+        return;
+    for (const char* verb : {"delete", "update", "create"})
+        if (const auto model = std::ranges::find(rights, verb, &Right::verb); model != rights.end())
+            return rights.push_back({model->position, "erase", model->roles, model->for_any_owner});
+}
+
+Type type_of_any_version(const Collection& collection, const File& file) {
+    const auto defaults = list_defaults(collection, file);
+    std::vector<Field> fields;
+    for (Field field : *collection.type.fields) {
+        if (const auto* rules = find_rules(collection, field.name))
+            for (const auto& name : rules->former_names) {
+                fields.push_back({name, field.type, true});
+                field.optional = true;
+            }
+        field.optional = field.optional || defaults.find(field.name) != nullptr;
+        fields.push_back(std::move(field));
+    }
+    for (const auto& name : collection.declared->removed)
+        fields.push_back({name.text, basic_type(Type::Kind::value), true});
+    return make_record_type(std::move(fields), collection.type.name);
+}
+
+}  // namespace lang

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "lang/registers/expansion.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <iterator>
+
+#include "lang/ownership.hpp"
+#include "lang/registers/declarations.hpp"
+#include "lang/registers/generated_actions.hpp"
+#include "lang/registers/storage_functions.hpp"
+
+namespace lang {
+
+namespace {
+
+/// Makes the action begin with a refusal for each `ref` in its arguments that has no record.
+void require_referenced_records(Function& action, const File& file, TypeTable& types,
+                                std::vector<Diagnostic>& diagnostics) {
+    SourceWriter out;
+    out.set_origin(action.position);
+    out.open_function("function arguments()", "");
+    for (const auto& parameter : action.parameters) {
+        out.set_origin(parameter.position);
+        const Field field{parameter.name, types.resolve(parameter.type_expr)};
+        out.walk(parameter.name, "", field, is_ref, [&](auto& value, auto&, const Type& type) {
+            const auto target =
+                std::ranges::find(file.collections, type.limits->target, &Collection::name);
+            if (target == file.collections.end()) return;  // `resolve` has reported it
+            out.add(fmt::format(R"(require(exists({0}[{1}]), "there is no {2} " + {1});)",
+                                target->name, value, name_record(*target)));
+        });
+    }
+    out.close();
+    for (auto& function : out.parse(diagnostics))
+        action.body.insert(action.body.begin(), function.body.begin(), function.body.end());
+}
+
+}  // namespace
+
+std::string expand(File& file, TypeTable& types, std::vector<Diagnostic>& diagnostics) try {
+    for (auto& collection : file.collections) {
+        collection.type = types.resolve(collection.type_expr);
+        if (collection.is_owned) collection.type = with_owner(collection.type);
+    }
+    if (file.name.empty() || !diagnostics.empty()) return {};
+    for (const auto& collection : file.collections)
+        if (collection.declared) check_declaration(collection, file, diagnostics);
+    for (auto& function : file.functions)
+        if (function.is_action && diagnostics.empty())
+            require_referenced_records(function, file, types, diagnostics);
+    if (!diagnostics.empty()) return {};
+    SourceWriter out;
+    for (auto& collection : file.collections) {
+        if (!collection.declared) continue;
+        add_erase_right(collection);
+        write_actions(collection, types, out);
+    }
+    write_storage_functions(file, types, out);
+    // The generated actions come first, as their collections usually do.
+    auto functions = out.parse(diagnostics);
+    std::ranges::move(file.functions, std::back_inserter(functions));
+    file.functions = std::move(functions);
+    return out.text();
+} catch (const SourceWriter::TooLong& error) {
+    diagnostics.push_back({error.position, "the rules of this contract need too much code",
+                           "use fewer or smaller types with limits"});
+    return {};
+}
+
+}  // namespace lang

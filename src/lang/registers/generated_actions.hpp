@@ -1,0 +1,11 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include "lang/registers/source_writer.hpp"
+#include "lang/types.hpp"
+
+namespace lang {
+
+/// Writes an action for each right of a declared collection.  Requires: the declaration is valid.
+void write_actions(const Collection& collection, const TypeTable& types, SourceWriter& out);
+
+}  // namespace lang

@@ -1,0 +1,296 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "lang/registers/parse_register.hpp"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "lang/ownership.hpp"
+
+namespace lang {
+
+namespace {
+
+constexpr std::array<std::string_view, 4> kVerbs{"create", "update", "delete", "erase"};
+constexpr std::array<std::pair<std::string_view, const char*>, 7> kRelations{{{"==", "eq"},
+                                                                              {"!=", "ne"},
+                                                                              {"<", "lt"},
+                                                                              {"<=", "le"},
+                                                                              {">", "gt"},
+                                                                              {">=", "ge"},
+                                                                              {"in", "in"}}};
+
+void refuse_outside_contract(Cursor& cursor, const std::string& what) {
+    if (!cursor.is_contract())
+        cursor.fail(cursor.peek().position, "only a contract can have " + what, kContractHint);
+}
+
+class CollectionParser {
+  public:
+    CollectionParser(Cursor& cursor, File& file)
+        : cursor_{cursor},
+          file_{file},
+          name_{cursor.expect_name("a collection")},
+          collection_{name_.position, name_.text, {}} {}
+
+    void run() {
+        while (parse_option()) cursor_.accept(",");
+        if (cursor_.peek_is("{") || !declaration_.singular.empty() || !declaration_.title.empty()) {
+            parse_body();
+        } else {
+            cursor_.expect(":", "add the type of its records, as in `collection books: Book;`");
+            collection_.type_expr = parse_type(cursor_);
+            cursor_.expect(";");
+        }
+        file_.collections.push_back(std::move(collection_));
+    }
+
+  private:
+    bool parse_option() {
+        if (cursor_.accept("owned"))
+            collection_.is_owned = true;
+        else if (cursor_.accept("shared"))
+            collection_.is_shared = true;
+        else if (cursor_.accept("foreign"))
+            collection_.is_foreign = true;
+        else if (cursor_.accept("title"))
+            declaration_.title = cursor_.expect_string("the title");
+        else if (cursor_.accept("singular"))
+            declaration_.singular = cursor_.expect_member_name().text;
+        else if (cursor_.accept("label"))
+            parse_label({name_});
+        else
+            return false;
+        return true;
+    }
+
+    void parse_label(std::vector<Token> path) {
+        refuse_outside_contract(cursor_, "labels");
+        file_.labels.push_back({"", std::move(path), cursor_.expect_string("a label")});
+    }
+
+    /// The members become a type with the name of the collection.
+    void parse_body() {
+        refuse_outside_contract(cursor_, "a collection that declares its members");
+        cursor_.expect(
+            "{",
+            "the options of a collection are owned, shared, foreign, title, singular and label");
+        while (!cursor_.peek_is("}") && !cursor_.at_end() && !cursor_.at_declaration()) {
+            try {
+                parse_item();
+                cursor_.expect(";");
+            } catch (const ParseFailure&) {
+                cursor_.recover();
+            }
+        }
+        cursor_.expect("}");
+        mark_single_key();
+        add_implicit_member(kRevisionMember, "int");
+        if (collection_.is_owned) add_implicit_member(kOwnerMember, "string");
+        if (declaration_.singular.empty()) declaration_.singular = guess_singular(name_.text);
+        collection_.type_expr.position = name_.position;
+        collection_.type_expr.name = name_.text;
+        collection_.declared = std::move(declaration_);
+        file_.types.push_back({name_.position, name_.text, {}, std::move(members_)});
+    }
+
+    void add_implicit_member(const char* name, const char* type) {
+        members_.push_back({name_.position, name, {}, true});
+        members_.back().type_expr.name = type;
+    }
+
+    /// A string that is the whole key must be valid as one.
+    void mark_single_key() {
+        const auto& rules = declaration_.members;
+        if (std::ranges::count_if(rules, &MemberRules::is_key) != 1) return;
+        const auto& name = std::ranges::find_if(rules, &MemberRules::is_key)->name;
+        auto& type = std::ranges::find(members_, name, &TypeExpr::Member::name)->type_expr;
+        if (type.name == "string" && type.choices.empty()) type.name = "key";
+    }
+
+    [[nodiscard]] bool is_at_member() const {
+        return cursor_.peek_is(":", 1) || cursor_.peek_is("?", 1);
+    }
+
+    void parse_item() {
+        const bool is_member = is_at_member();
+        if (is_member || cursor_.accept("key")) return parse_declared_member(!is_member);
+        if (cursor_.accept("check")) return declaration_.checks.push_back(parse_condition());
+        if (cursor_.accept("removed")) {
+            do declaration_.removed.push_back(cursor_.expect_member_name());
+            while (cursor_.accept(","));
+            return;
+        }
+        parse_rights();
+    }
+
+    void parse_declared_member(bool is_key) {
+        const Token name = cursor_.peek();
+        if (name.text == kRevisionMember || (name.text == kOwnerMember && collection_.is_owned))
+            cursor_.fail(name.position,
+                         "each record of this collection has the member " + quoted(name.text) +
+                             " already",
+                         "choose another name");
+        auto member = parse_member(cursor_);
+        MemberRules rules{name.position, name.text, is_key};
+        // A name before `:` or `?` is the next member, so the `;` is missing.
+        while (cursor_.peek().kind == Token::Kind::name && !is_at_member()) parse_rule(name, rules);
+        members_.push_back(std::move(member));
+        declaration_.members.push_back(std::move(rules));
+    }
+
+    void parse_rule(const Token& name, MemberRules& rules) {
+        const Token word = cursor_.next();
+        if (word.text == "label") return parse_label({name_, name});
+        if (word.text == "unique") {
+            rules.is_unique = true;
+        } else if (word.text == "was") {
+            do rules.former_names.push_back(cursor_.expect_member_name().text);
+            while (cursor_.accept(","));
+        } else if (word.text == "default" || word.text == "initial") {
+            if (rules.value || rules.is_initial)
+                cursor_.fail(word.position,
+                             "a member has either a `default` or an `initial` value");
+            rules.is_initial = word.text == "initial";
+            if (rules.is_initial && cursor_.accept("none")) return;
+            const auto first = cursor_.consumed();
+            rules.value = parse_expression(cursor_);
+            rules.value_source = spell(cursor_.consumed_since(first));
+        } else {
+            const auto hint =
+                suggest_name(word.text, {"default", "initial", "label", "unique", "was"});
+            cursor_.fail(word.position, "a member has no rule " + quoted(word.text),
+                         hint.empty() ? "the rules are unique, default, initial, was and label"
+                                      : hint);
+        }
+    }
+
+    void parse_rights() {
+        Right right{cursor_.peek().position, ""};
+        std::vector<std::string> verbs;
+        do {
+            if (std::ranges::none_of(kVerbs, [&](auto verb) { return cursor_.peek_is(verb); }))
+                cursor_.fail(cursor_.peek().position,
+                             "a member, `check`, `removed` or a right must begin here",
+                             "write `name: string(1..60);`, or `create, update, delete by clerk;`");
+            verbs.push_back(cursor_.next().text);
+        } while (cursor_.accept(","));
+        right.roles = parse_roles(cursor_);
+        right.for_any_owner = parse_any_owner(cursor_);
+        if (cursor_.accept("if")) right.condition = parse_condition();
+        for (auto& verb : verbs) {
+            right.verb = std::move(verb);
+            declaration_.rights.push_back(right);
+        }
+    }
+
+    /// The expression is parsed later, with the generated code, because a member can have the name
+    /// of a keyword.
+    Condition parse_condition() {
+        Condition condition;
+        for (int depth = 0; !cursor_.at_end() && !cursor_.peek_is(";");) {
+            if (depth == 0 && (cursor_.peek_is(",") || cursor_.peek_is("}"))) break;
+            if (cursor_.peek_is("(") || cursor_.peek_is("[") || cursor_.peek_is("{")) ++depth;
+            if (cursor_.peek_is(")") || cursor_.peek_is("]") || cursor_.peek_is("}")) --depth;
+            if (depth < 0) break;
+            condition.tokens.push_back(cursor_.next());
+        }
+        if (condition.tokens.empty()) cursor_.fail_missing("a condition");
+        if (cursor_.accept(",")) condition.message = cursor_.expect_string("the message");
+        return condition;
+    }
+
+    Cursor& cursor_;
+    File& file_;
+    Token name_;
+    Collection collection_;
+    Declaration declaration_;
+    std::vector<TypeExpr::Member> members_;
+};
+
+View::Filter parse_filter(Cursor& cursor) {
+    const auto flag = [&](bool value) {
+        Expr literal;
+        literal.kind = Expr::Kind::boolean;
+        literal.position = cursor.peek().position;
+        literal.number = value ? 1 : 0;
+        return literal;
+    };
+    const bool is_negated = cursor.accept("!");
+    const bool tests_presence =
+        cursor.peek_is("(", 1) && cursor.accept("exists") && cursor.accept("(");
+    Token member = cursor.expect_member_name();
+    if (tests_presence) {
+        cursor.expect(")");
+        return {std::move(member), "empty", flag(is_negated)};
+    }
+    for (const auto& [symbol, relation] : kRelations)
+        if (!is_negated && cursor.accept(symbol))
+            return {std::move(member), relation, parse_sum(cursor)};
+    return {std::move(member), "eq", flag(!is_negated)};
+}
+
+}  // namespace
+
+std::string guess_singular(const std::string& name) {
+    if (name.ends_with("ies")) return name.substr(0, name.size() - 3) + 'y';
+    for (const char* ending : {"sses", "xes", "ches", "shes"})
+        if (name.ends_with(ending)) return name.substr(0, name.size() - 2);
+    const bool is_plural = name.size() > 1 && name.ends_with('s') && !name.ends_with("ss");
+    return is_plural ? name.substr(0, name.size() - 1) : name;
+}
+
+void parse_collection(Cursor& cursor, File& file) {
+    cursor.next();
+    CollectionParser{cursor, file}.run();
+}
+
+void parse_view(Cursor& cursor, File& file) {
+    constexpr const char* kHint =
+        R"(write `view "Name" = books where CONDITION && CONDITION sort member;`)";
+    refuse_outside_contract(cursor, "views");
+    View view{cursor.next().position, cursor.expect_string("the name of a view"), {}};
+    cursor.expect("=", kHint);
+    view.collection = cursor.expect_name("a collection");
+    if (cursor.accept("where")) {
+        do view.filters.push_back(parse_filter(cursor));
+        while (cursor.accept("&&"));
+    }
+    if (cursor.accept("sort")) {
+        view.is_descending = cursor.accept("-");
+        view.sort = cursor.expect_member_name();
+    }
+    cursor.expect(";",
+                  cursor.peek_is("||") ? "a view has no `||`; write `member in [a, b]`" : kHint);
+    file.views.push_back(std::move(view));
+}
+
+void parse_labels(Cursor& cursor, File& file) {
+    refuse_outside_contract(cursor, "labels");
+    cursor.next();
+    const auto is_string = [&] { return cursor.peek().kind == Token::Kind::text; };
+    const std::string language = is_string() ? cursor.next().text : "";
+    const auto is_tag_character = [](char c) {
+        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+               c == '-';
+    };
+    if (language.size() > 35 || !std::ranges::all_of(language, is_tag_character))
+        cursor.fail(cursor.peek().position, "this is not the code of a language",
+                    R"(write "de" or "pt-BR")");
+    cursor.expect("{");
+    while (!cursor.peek_is("}") && !cursor.at_end() && !cursor.at_declaration()) {
+        try {
+            std::vector<Token> path;
+            do path.push_back(is_string() ? cursor.next() : cursor.expect_member_name());
+            while (cursor.accept("."));
+            cursor.expect(":", R"(write `books.title: "Titel";`)");
+            file.labels.push_back({language, std::move(path), cursor.expect_string("a label")});
+            cursor.expect(";");
+        } catch (const ParseFailure&) {
+            cursor.recover();
+        }
+    }
+    cursor.expect("}");
+}
+
+}  // namespace lang

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+// Parses what describes a register: collections, views and labels (docs/REGISTERS.md).  Each
+// function begins at the keyword, and adds to the file.
+#pragma once
+#include "lang/cursor.hpp"
+
+namespace lang {
+
+/// Counts the writes of a record in a declared collection.
+inline constexpr const char* kRevisionMember = "revision";
+
+/// Knows only the regular English plurals.
+std::string guess_singular(const std::string& name);
+
+void parse_collection(Cursor& cursor, File& file);
+void parse_view(Cursor& cursor, File& file);
+void parse_labels(Cursor& cursor, File& file);
+
+}  // namespace lang

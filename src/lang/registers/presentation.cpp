@@ -1,0 +1,240 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "lang/registers/presentation.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <expected>
+#include <map>
+
+#include "lang/cursor.hpp"
+#include "lang/registers/literals.hpp"
+
+namespace lang {
+
+using base::Json;
+
+namespace {
+
+template <class T>
+using OrDiagnostic = std::expected<T, Diagnostic>;
+
+std::unexpected<Diagnostic> make_error(Position position, std::string message,
+                                       std::string hint = {}) {
+    return std::unexpected{Diagnostic{position, std::move(message), std::move(hint)}};
+}
+
+/// Returns the type of the items of a list, or of the plain value of a private one.
+const Type& innermost_type(const Type& type) {
+    return type.item ? innermost_type(*type.item) : type;
+}
+
+OrDiagnostic<Type> find_member_type(const Type& record, const Token& member) {
+    if (!record.is(Type::Kind::record))
+        return make_error(member.position, record.name + " has no members");
+    if (const Field* field = find_field(record, member.text)) return field->type;
+    return make_error(member.position, record.name + " has no member " + quoted(member.text),
+                      suggest_name(member.text, list_field_names(record)));
+}
+
+/// Reads `caller`, `organisation`, `today` and `today + 30 days`.
+std::optional<Json> describe_variable(const Expr& value, const Type& type, const File& file) {
+    const auto is_name = [](const Expr& expr, const char* name) {
+        return expr.kind == Expr::Kind::name && expr.text == name;
+    };
+    if (type.is(Type::Kind::date) ? is_name(value, "today")
+                                  : type.is(Type::Kind::text) && (is_name(value, "caller") ||
+                                                                  is_name(value, "organisation")))
+        return Json::object({{"variable", value.text}});
+    const bool is_sum =
+        value.kind == Expr::Kind::binary && (value.text == "+" || value.text == "-");
+    if (!is_sum || !type.is(Type::Kind::date) || !is_name(value.parts[0], "today"))
+        return std::nullopt;
+    const auto days = read_typed_literal(value.parts[1], basic_type(Type::Kind::integer), file);
+    if (!days) return std::nullopt;
+    return Json::object({{"days", value.text == "+" ? *days->integer() : -*days->integer()},
+                         {"variable", "today"}});
+}
+
+OrDiagnostic<Json> describe_comparison(const View::Filter& filter, Type type, const File& file) {
+    const auto& [member, relation, value] = filter;
+    if (relation == "empty") return Json::object({{"value", value.number != 0}});
+    if (type.is(Type::Kind::sealed)) type = Type{*type.item};
+    const bool is_range = relation != "eq" && relation != "ne" && relation != "in";
+    if (is_range ? !type.is_quantity() && !type.is(Type::Kind::integer)
+                 : !type.is_word() && !type.is(Type::Kind::text))
+        return make_error(member.position, "a view cannot compare " + type.name + " in this way");
+    if (is_range) type.limits = nullptr;
+    if (relation == "in") type = make_list_type(type);
+    if (auto misfit = find_misfit(resolve_constant(value, file), type, true))
+        return std::unexpected{*misfit};
+    if (auto literal = read_typed_literal(value, type, file))
+        return Json::object({{"value", *literal}});
+    if (auto variable = describe_variable(value, type, file)) return *variable;
+    return make_error(value.position,
+                      "a view cannot compare " + quoted(member.text) + " with this value",
+                      "use a literal, `today + 30 days`, `caller` or `organisation`");
+}
+
+OrDiagnostic<Json> describe_view(const View& view, const File& file) {
+    const auto& name = view.collection.text;
+    const auto collection = std::ranges::find(file.collections, name, &Collection::name);
+    if (collection == file.collections.end() || collection->is_hidden)
+        return make_error(view.collection.position,
+                          "this contract has no collection " + quoted(name));
+    if (view.name.empty() || &*std::ranges::find(file.views, view.name, &View::name) != &view)
+        return make_error(view.position, "each view needs a name of its own");
+    Json::Array filters;
+    for (const auto& filter : view.filters) {
+        const auto type = find_member_type(collection->type, filter.member);
+        if (!type) return std::unexpected{type.error()};
+        auto entry = describe_comparison(filter, *type, file);
+        if (!entry) return entry;
+        entry->set("member", filter.member.text);
+        entry->set("op", filter.relation);
+        filters.push_back(std::move(*entry));
+    }
+    auto entry =
+        Json::object({{"collection", name}, {"name", view.name}, {"where", std::move(filters)}});
+    if (!view.sort) return entry;
+    if (const auto type = find_member_type(collection->type, *view.sort); !type)
+        return std::unexpected{type.error()};
+    entry.set("sort", (view.is_descending ? "-" : "") + view.sort->text);
+    return entry;
+}
+
+/// Returns the name of a label in the description, and the type whose members can follow.
+OrDiagnostic<std::pair<std::string, Type>> resolve_label_root(const Token& root, const File& file) {
+    std::vector<std::string> known;
+    const auto is_root = [&](const std::string& name) {
+        return known.emplace_back(name) == root.text;
+    };
+    if (root.kind == Token::Kind::text) {
+        if (std::ranges::any_of(file.views, is_root, &View::name))
+            return std::pair{"view:" + root.text, Type{}};
+        return make_error(root.position, "this contract has no view " + quoted(root.text),
+                          suggest_name(root.text, known));
+    }
+    for (const auto& collection : file.collections)
+        if (is_root(collection.name)) return std::pair{root.text, collection.type};
+    for (const auto& action : file.functions) {
+        if (!action.is_action || !is_root(action.name)) continue;
+        std::vector<Field> fields;
+        for (std::size_t i = 0; i < action.parameters.size(); ++i)
+            fields.push_back({action.variables[i].name, action.variables[i].type});
+        return std::pair{root.text, make_record_type(std::move(fields), action.name)};
+    }
+    for (const auto& collection : file.collections)
+        if (collection.declared && is_root(collection.declared->singular))
+            return std::pair{"singular:" + collection.name, Type{}};
+    return make_error(root.position,
+                      "this contract has no collection or action " + quoted(root.text),
+                      suggest_name(root.text, known));
+}
+
+OrDiagnostic<std::string> resolve_label(const Label& label, const File& file) {
+    auto root = resolve_label_root(label.path.front(), file);
+    if (!root) return std::unexpected{root.error()};
+    auto [name, type] = std::move(*root);
+    for (const Token& step : std::span{label.path}.subspan(1)) {
+        const Type outer = innermost_type(type);
+        if (step.kind == Token::Kind::text) {
+            const auto choices = outer.limits ? outer.limits->choices : std::vector<std::string>{};
+            if (std::ranges::count(choices, step.text) == 0)
+                return make_error(step.position,
+                                  quoted(step.text) + " is not one of the allowed values",
+                                  suggest_name(step.text, choices));
+            name += '=' + step.text;
+            type = {};
+        } else if (const auto member = find_member_type(outer, step)) {
+            name += '.' + step.text;
+            type = *member;
+        } else {
+            return std::unexpected{member.error()};
+        }
+    }
+    return name;
+}
+
+/// The names of members are ASCII, so `%` and all other bytes are written as in a URL.
+std::string escape_label_name(std::string_view name) {
+    std::string escaped;
+    for (const char c : name) {
+        const auto byte = static_cast<unsigned char>(c);
+        escaped += byte >= 0x80U || c == '%' ? fmt::format("%{:02X}", byte) : std::string(1, c);
+    }
+    return escaped;
+}
+
+Json describe_labels(const File& file, std::vector<Diagnostic>& diagnostics) {
+    std::map<std::string, Json> languages;
+    for (const auto& label : file.labels) {
+        if (diagnostics.size() >= kDiagnosticsMax) break;
+        auto& texts = languages.try_emplace(label.language, Json::object()).first->second;
+        const auto name = resolve_label(label, file);
+        if (!name)
+            diagnostics.push_back(name.error());
+        else if (texts.find(escape_label_name(*name)) != nullptr)
+            diagnostics.push_back({label.path.back().position, "this has a label already", ""});
+        else
+            texts.set(escape_label_name(*name), label.text);
+    }
+    auto all = Json::object();
+    for (auto& [language, texts] : languages) all.set(language, std::move(texts));
+    return all;
+}
+
+Json describe_actions(const File& file, const TypeTable& types) {
+    auto actions = Json::object();
+    for (const auto& action : file.functions) {
+        if (!action.is_action || !action.generated_for.empty()) continue;
+        std::vector<TypeExpr::Member> parameters;
+        for (const auto& [position, name, type] : action.parameters)
+            parameters.push_back({position, name, type});
+        auto entry = Json::object({{"order", list_member_paths(parameters, types)}});
+        if (action.for_any_owner) entry.set("any_owner", true);
+        actions.set(action.name, std::move(entry));
+    }
+    for (const auto& collection : file.collections) {
+        if (!collection.declared) continue;
+        for (const auto& right : collection.declared->rights) {
+            auto entry = Json::object({{"collection", collection.name}, {"verb", right.verb}});
+            if (right.condition) entry.set("condition", spell(right.condition->tokens));
+            if (right.for_any_owner) entry.set("any_owner", true);
+            actions.set(right.verb + '_' + collection.declared->singular, std::move(entry));
+        }
+    }
+    return actions;
+}
+
+}  // namespace
+
+Json::Array list_member_paths(const std::vector<TypeExpr::Member>& members,
+                              const TypeTable& types) {
+    Json::Array paths;
+    for (const auto& member : members) {
+        paths.emplace_back(member.name);
+        const TypeExpr* inner = &member.type_expr;
+        while (!inner->item.empty()) inner = &inner->item.front();
+        for (const auto& path : list_member_paths(types.members_of(*inner), types))
+            paths.emplace_back(member.name + '.' + *path.string());
+    }
+    return paths;
+}
+
+Json describe_presentation(const File& file, const TypeTable& types,
+                           std::vector<Diagnostic>& diagnostics) {
+    auto description = Json::object({{"actions", describe_actions(file, types)}});
+    Json::Array views;
+    for (const auto& view : file.views) {
+        if (auto entry = describe_view(view, file))
+            views.push_back(std::move(*entry));
+        else
+            diagnostics.push_back(entry.error());
+    }
+    if (!views.empty()) description.set("views", std::move(views));
+    if (!file.labels.empty()) description.set("labels", describe_labels(file, diagnostics));
+    return description;
+}
+
+}  // namespace lang

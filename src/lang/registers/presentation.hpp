@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+// What a contract tells pages and clients about its actions, views and labels (SPEC, section 5,
+// "Contracts").
+#pragma once
+#include <vector>
+
+#include "base/json.hpp"
+#include "lang/types.hpp"
+
+namespace lang {
+
+/// Returns the member `description` of the contract token.  Reports views and labels that name
+/// nothing.  Requires: the checker has accepted the file.
+base::Json describe_presentation(const File& file, const TypeTable& types,
+                                 std::vector<Diagnostic>& diagnostics);
+
+/// Returns the paths of the members and of all nested ones, in the order of the source.
+base::Json::Array list_member_paths(const std::vector<TypeExpr::Member>& members,
+                                    const TypeTable& types);
+
+}  // namespace lang

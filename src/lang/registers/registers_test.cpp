@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the compiler says about declarations.  workbench/registers_test.cpp runs them.
+#include <gtest/gtest.h>
+
+#include "lang/compiler.hpp"
+
+namespace lang {
+
+namespace {
+
+std::string to_text(const Diagnostic& diagnostic) {
+    return std::to_string(diagnostic.position.line) + ": " + diagnostic.message + " | " +
+           diagnostic.hint;
+}
+
+/// The declarations begin in line 2.
+std::string find_first_error(const std::string& declarations) {
+    const auto contract = compile("contract c; action other() {}\n" + declarations);
+    return contract ? "none" : to_text(contract.error().front());
+}
+
+using Cases = std::vector<std::pair<std::string, std::string>>;
+
+}  // namespace
+
+TEST(Declarations, name_the_line_the_cause_and_the_correction) {
+    for (const auto& [body, expected] : Cases{
+             {"a: string uniqe;", "3: a member has no rule `uniqe` | did you mean `unique`?"},
+             {"a: string\nb: int;", "3: `;` is missing"},
+             {"creat by clerk;", "3: a member, `check`, `removed` or a right must begin here"},
+             {"a: dat;", "3: unknown type `dat` | did you mean `date`?"},
+             {"a: decimal;", "3: `(` is missing before `;` | write decimal(2)"},
+             {"a: decimal(0);", "3: a decimal has 1 to 9 decimals"},
+             {"a: ref thing;",
+              "3: this contract has no collection `thing` | did you mean `things`?"},
+             {"a: private ref things;", "3: a `ref` cannot be private"},
+             {"a: private string unique;", "3: a private member cannot"},
+             {"a: [int] unique;", "3: a list or a record cannot be `unique`"},
+             {"key a?: int;", "3: a key cannot be optional"},
+             {"key a: bool;", "3: a key must be"},
+             {"revision: int;", "3: each record of this collection has the member `revision`"},
+             {"a: int(0..5) default 6;", "3: this value must be from 0 to 5"},
+             {"a: decimal(1) default 1.25;", "3: this value must be decimal(1)"},
+             {"a: date default 2027-02-29;", "3: `2027-02-29` is not a date"},
+             {"a: date default caller;", "3: the assigned value must be date, not string"},
+             {"a?: int default 1;", "3: a member with a `default`"},
+             {"a: int initial none;", "3: only an optional member"},
+             {"a: int was id;", "3: the former name `id` is used again"},
+             {"a: int was b; removed b;", "3: the former name `b` is used again"},
+             {"amount: int;\ncheck amout > 0;", "4: unknown name `amout` | did you mean `amount`?"},
+             {"a: private int;\ncheck a > 0;", "4: a contract cannot read a private value"},
+             {"check id >;", "3: a value is missing"},
+             {"check id;", "3: the condition must be bool"},
+             {"a: string(\"draft\");\nupdate if a == \"drafft\";",
+              "4: `drafft` is not one of the allowed values | did you mean `draft`?"},
+             {"create;", "3: `create` is declared twice"},
+             {"erase;", "3: `things` has no private member to erase"},
+         }) {
+        const auto error =
+            find_first_error("collection things { key id: string; create;\n" + body + "\n}");
+        EXPECT_TRUE(error.starts_with(expected)) << body << "\n" << error;
+    }
+}
+
+TEST(Declarations, are_checked_together_with_views_labels_and_actions) {
+    for (const auto& [source, expected] : Cases{
+             {"collection a { n: int; create; }", "3: generated actions need a key"},
+             {"collection a title \"{nme}\" { name: string; }", "3: the title names `nme`"},
+             {"action create_thing() {}", "3: `create_thing` is declared twice"},
+             {"view \"V\" = things where dy < today;",
+              "3: things has no member `dy` | did you mean `day`?"},
+             {"view \"V\" = things where day < 5;", "3: this value must be date"},
+             {"view \"V\" = things where id < \"a\";", "3: a view cannot compare string"},
+             {"view \"V\" = things where id == today;", "3: a view cannot compare `id`"},
+             {"view \"V\" = things; view \"V\" = things;", "3: each view needs a name of its own"},
+             {"labels { things.dy: \"x\"; }", "3: things has no member `dy`"},
+             {"labels { thing: \"x\"; thing: \"y\"; }", "3: this has a label already"},
+             {"labels \"ü\" { }", "3: this is not the code of a language"},
+             {"action a() { delete things[\"k\"].day; }",
+              "3: only an optional member can be deleted"},
+             {"action a() { c_index[\"k\"] = 1; }", "3: `c_index` has the counts"},
+             {"action a() { __count(\"k\", 1); }", "3: unknown function `__count`"},
+             {"action a(d: date) { emit(\"x\", d + d); }",
+              "3: `+` cannot be used with date and date"},
+             {"action a(d: decimal(2)) { d = d * d; }",
+              "3: the assigned value must be decimal(2), not decimal(4) | write round(x, 2)"},
+             {"collection a { n: int; check f(); } function f(): bool { a[\"k\"] = { n: 1 }; "
+              "return true; }",
+              "3: `__write_a` calls itself"},
+         }) {
+        const auto error = find_first_error(
+            "collection things { key id: string; day: date unique; create; }\n" + source);
+        EXPECT_TRUE(error.starts_with(expected)) << source << "\n" << error;
+    }
+}
+
+TEST(Types, are_errors_in_a_contract_and_warnings_in_an_older_source) {
+    const std::string types = "collection c1: { state: string(\"draft\"); n: int(0..5); };\n";
+    for (const auto& [rest, expected] : Cases{
+             {R"(action a() { require(c1["k"].state == "drafft", ""); })",
+              "`drafft` is not one of"},
+             {R"(action a() { c1["k"].n = 99; })", "this value must be from 0 to 5"},
+             {R"(action a() { c1["k"] = c1["k"] with { n: 99 }; })", "must be from 0 to 5"},
+             {R"(action a() { c1["k"] = c1["k"] with { stat: "x" }; })", "did you mean `state`?"},
+             {R"(action a() { let list = [1, "a"]; })", "have different types"},
+             {R"(action a() {} test "t" { given c1["k"] = { state: "draft", n: "1" }; })",
+              "must be int"},
+             {R"(action a() {} test "t" { given c1["k"] = { n: 1 }; })", "`state` is missing"},
+         }) {
+        const auto error = find_first_error(types + rest);
+        EXPECT_TRUE(error.starts_with("3: ") && error.contains(expected)) << rest << "\n" << error;
+        const auto older = compile(types + rest);
+        ASSERT_TRUE(older && older->warnings.size() == 1) << rest;
+        EXPECT_TRUE(older->warnings[0].is_warning &&
+                    to_text(older->warnings[0]).contains(expected));
+    }
+    EXPECT_EQ(
+        find_first_error(
+            types +
+            R"(action a() { let s = c1[json([1, "a"])].state; s = "x"; require(s == "x", ""); })"),
+        "none");
+}
+
+TEST(NewWords, mean_nothing_in_an_older_source) {
+    const auto older = compile(R"(type date { today: int; }
+function round(key: int): int { return key; }
+action view(labels: date, days: int) { let today = 2027-03-01; emit("x", round(today - days)); })");
+    ASSERT_TRUE(older);
+    EXPECT_EQ(older->actions[0].image.ports, 1);
+    EXPECT_TRUE(compile("action a(d: date) {}").error()[0].message.starts_with("only a contract"));
+}
+
+TEST(Description, has_the_rules_views_and_labels) {
+    const auto contract = compile(R"(contract c;
+collection things label "Items", title "{id}" {
+    key id: string(1..3);
+    // What it costs.
+    price: decimal(2) default 1.5 was cost;
+    parts: [{ z: date; a: string("ü"); }];
+    removed fax;
+    check price > 0;
+    delete if price < 2;
+}
+action a(z: int, a: ref things) {}
+view "Cheap" = things where price in [1, 2.5] && !exists(id) && id == caller sort -price;
+labels "de" { thing: "Ding"; things.parts.a."ü": "Ü"; a.z: "Z"; "Cheap": "Billig"; })");
+    ASSERT_TRUE(contract) << to_text(contract.error().front());
+    auto things = *contract->collections.find("things");
+    EXPECT_EQ(base::write_json(*things.find("schema")->find("properties")->find("price")),
+              R"({"format":"decimal:2","type":"string"})");
+    things.erase("schema");
+    EXPECT_EQ(things, *base::parse_json(R"({"checks":["price > 0"],"key":["id"],"removed":["fax"],
+        "defaults":{"price":"1.50","revision":0},"hints":{"price":"What it costs."},
+        "members":["id","price","parts","revision"],"singular":"thing","title":"{id}",
+        "order":["id","price","parts","parts.z","parts.a","revision"],"was":{"price":["cost"]}})"));
+    EXPECT_EQ(contract->description, *base::parse_json(R"({"actions":{"a":{"order":["z","a"]},
+        "delete_thing":{"collection":"things","condition":"price < 2","verb":"delete"}},
+        "labels":{"":{"things":"Items"},"de":{"singular:things":"Ding","things.parts.a=%C3%BC":"Ü",
+                                              "a.z":"Z","view:Cheap":"Billig"}},
+        "views":[{"name":"Cheap","collection":"things","sort":"-price","where":[
+            {"member":"price","op":"in","value":["1.00","2.50"]},
+            {"member":"id","op":"empty","value":true},
+            {"member":"id","op":"eq","variable":"caller"}]}]})"));
+}
+
+TEST(Expansion, refuses_a_short_source_that_needs_too_much_code) {
+    std::string source = "type T0 { a: int(0..1); }";
+    for (int i = 1; i < 9; ++i)
+        source += "type T" + std::to_string(i) + " { a: T" + std::to_string(i - 1) + "; b: T" +
+                  std::to_string(i - 1) + "; }";
+    for (int i = 0; i < 60; ++i) source += "collection c" + std::to_string(i) + ": T8;";
+    EXPECT_TRUE(find_first_error(source).contains("need too much code"));
+}
+
+}  // namespace lang

@@ -1,0 +1,304 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "lang/registers/storage_functions.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "lang/cursor.hpp"
+#include "lang/registers/declarations.hpp"
+#include "lang/registers/literals.hpp"
+
+namespace lang {
+
+namespace {
+
+using base::quote_json;
+
+bool has_limits(const Type& type) {
+    return type.limits && (type.limits->min || !type.limits->choices.empty());
+}
+
+/// A member of a collection's records.  Values that are not records have one without a name.
+struct StoredMember {
+    Position position;
+    Field field;
+    std::string path;     // such as `.serial`
+    std::string counted;  // COLLECTION.MEMBER in the index
+    bool is_unique = false;
+
+    [[nodiscard]] bool is_counted() const { return is_unique || has_part(field.type, is_ref); }
+};
+
+std::vector<StoredMember> list_stored_members(const Collection& collection,
+                                              const TypeTable& types) {
+    if (!collection.type.is(Type::Kind::record))
+        return {{collection.position, {"", collection.type}, "", collection.name}};
+    std::vector<StoredMember> members;
+    for (const auto& member : types.members_of(collection.type_expr)) {
+        const auto* rules = find_rules(collection, member.name);
+        const bool is_renamed = rules != nullptr && !rules->former_names.empty();
+        members.push_back(
+            {member.position, *find_field(collection.type, member.name), '.' + member.name,
+             collection.name + '.' + (is_renamed ? rules->former_names.back() : member.name),
+             rules != nullptr && rules->is_unique});
+    }
+    return members;
+}
+
+std::string write_limit_test(const std::string& value, const Type& type) {
+    const auto& [min, max, choices, target] = *type.limits;
+    std::string test;
+    for (const auto& choice : choices)
+        test += (test.empty() ? "" : " || ") + value + " == " + quote_json(choice);
+    if (!min || !max) return test;
+    if (type.is(Type::Kind::integer))
+        return fmt::format("{0} >= {1} && {0} <= {2}", value, *min, *max);
+    // A string that is not empty needs no second count of its characters.
+    if (*min == 1 && type.is(Type::Kind::text))
+        return fmt::format(R"({0} != "" && len({0}) <= {1})", value, *max);
+    // A list of private values can always be cleared.
+    if (*min > 0 && type.has_private) test = fmt::format("len({}) == 0 || ", value);
+    return test + (*min > 0 ? fmt::format("len({}) >= {} && ", value, *min) : "") +
+           fmt::format("len({}) <= {}", value, *max);
+}
+
+/// By the name of the target: the texts in the index, and the collections that refer to it.
+using Referrers = std::map<std::string, std::map<std::string, std::string>>;
+
+class StorageWriter {
+  public:
+    StorageWriter(const File& file, Collection& collection, TypeTable& types, SourceWriter& out)
+        : file_{file},
+          collection_{collection},
+          name_{collection.name},
+          out_{out},
+          members_{list_stored_members(collection, types)},
+          // A name has at most 64 characters.
+          suffix_{name_.size() <= 50 ? name_
+                                     : std::to_string(&collection - file.collections.data())} {
+        types.add_alias("__" + suffix_, collection.type);
+    }
+
+    void write_reader() {
+        if (!collection_.declared) return;
+        collection_.reader = open("__read_", "(record: value): value");
+        for (const auto& member : collection_.declared->members) {
+            out_.set_origin(member.position);
+            for (const auto& former : member.former_names)
+                out_.add(fmt::format(
+                    "if (exists(record.{0})) {{ record.{1} = record.{0}; delete record.{0}; }}",
+                    former, member.name));
+        }
+        out_.set_origin(collection_.position);
+        for (const auto& removed : collection_.declared->removed)
+            out_.add(fmt::format("if (exists(record.{0})) {{ delete record.{0}; }}", removed.text));
+        const auto defaults = list_defaults(collection_, file_);
+        for (const auto& [name, value] : *defaults.members())
+            out_.add(fmt::format("if (!exists(record.{0})) {{ record.{0} = {1}; }}", name,
+                                 base::write_json(value)));
+        out_.add("return record;");
+        out_.close();
+    }
+
+    void write_writer(Referrers& referrers) {
+        if (!collection_.declared && !is_counted() && !has_part(collection_.type, has_limits))
+            return;
+        collection_.writer = open("__write_", "(key: string, record: __" + suffix_ + ')');
+        for (const auto& member : members_) {
+            out_.set_origin(member.position);
+            walk("record", member, has_limits, [&](auto& value, auto& path, const Type& type) {
+                require(write_limit_test(value, type),
+                        member.path + path + ' ' + describe_limits(type));
+            });
+        }
+        out_.set_origin(collection_.position);
+        if (collection_.declared || is_counted()) read_old_record();
+        out_.add(name_ + "[key] = record;");  // first, so that a record can refer to itself
+        for (const auto& member : members_)
+            if (member.is_counted()) move_counts(member, referrers);
+        if (collection_.declared)
+            for (const auto& check : collection_.declared->checks) write_check(check);
+        out_.close();
+    }
+
+    void write_deleter(const std::map<std::string, std::string>& referrers,
+                       const std::string& index) {
+        if (!is_counted() && referrers.empty()) return;
+        collection_.deleter = open("__delete_", "(key: string)");
+        if (is_counted()) {
+            out_.add(fmt::format("if (!exists({}[key])) {{ return; }}", name_));
+            out_.add(fmt::format("let old = {}[key];", name_));
+            read_owner("old");
+            for (const auto& member : members_) subtract_counts(member);
+        }
+        for (const auto& [counted, referrer] : referrers)
+            require(fmt::format(R"(!exists({}[sha256("{}/" + key)]))", index, counted),
+                    " cannot be deleted while a record of " + referrer + " refers to it");
+        out_.add(fmt::format("delete {}[key];", name_));
+        out_.close();
+    }
+
+    [[nodiscard]] bool is_counted() const {
+        return std::ranges::any_of(members_, &StoredMember::is_counted);
+    }
+
+  private:
+    std::string open(const std::string& prefix, const std::string& signature) {
+        out_.set_origin(collection_.position);
+        out_.open_function("function " + prefix + suffix_ + signature, name_, true);
+        return prefix + suffix_;
+    }
+
+    /// The paths that `visit` gets begin below the member.
+    void walk(const std::string& record, const StoredMember& member, bool (*is_wanted)(const Type&),
+              const SourceWriter::Visitor& visit) {
+        out_.walk(record + member.path, "", member.field, is_wanted, visit);
+    }
+
+    /// The message follows the name of the record.
+    void require(const std::string& test, const std::string& message) {
+        out_.add(fmt::format("require({}, {} + key + {});", test, quote_json(name_ + "[\""),
+                             quote_json("\"]" + message)));
+    }
+
+    void read_old_record() {
+        out_.add(fmt::format("let existed = exists({}[key]);", name_));
+        out_.add("let old = record;");
+        out_.add(fmt::format("if (existed) {{ old = {}[key]; }}", name_));
+        if (!collection_.declared) return;
+        if (const auto key = write_key(collection_, "record."); !key.empty())
+            require("key == " + key, " would have another key in its members");
+        out_.add(
+            "if (existed) { record.revision = old.revision + 1; } else { record.revision = 1; }");
+        read_owner("old");
+        read_owner("record");
+    }
+
+    void read_owner(const std::string& record) {
+        if (std::ranges::none_of(members_, &StoredMember::is_unique)) return;
+        out_.add(fmt::format(R"(let {}_owner = "";)", record));
+        if (collection_.is_owned)
+            out_.add(fmt::format("if (exists({0}.owner)) {{ {0}_owner = {0}.owner; }}", record));
+    }
+
+    void visit_unique(const std::string& record, const StoredMember& member,
+                      const std::function<void(const std::string&)>& visit) {
+        if (!member.is_unique) return;
+        walk(
+            record, member, [](const Type&) { return true; },
+            [&](auto& value, auto&, auto&) {
+                visit(
+                    fmt::format(R"("{}=" + json([{}_owner, {}]))", member.counted, record, value));
+            });
+    }
+
+    void subtract_counts(const StoredMember& member) {
+        walk("old", member, is_ref, [&](auto& value, auto& path, auto&) {
+            out_.add(fmt::format(R"(__count("{}{}/" + {}, -1);)", member.counted, path, value));
+        });
+        visit_unique("old", member, [&](auto& text) { out_.add("__count(" + text + ", -1);"); });
+    }
+
+    static std::string write_change_test(const StoredMember& member) {
+        if (member.field.type.has_private) return "true";
+        return fmt::format(fmt::runtime(member.field.optional
+                                            ? "exists(old{0}) != exists(record{0}) || "
+                                              "exists(old{0}) && old{0} != record{0}"
+                                            : "old{0} != record{0}"),
+                           member.path) +
+               (member.is_unique ? " || old_owner != record_owner" : "");
+    }
+
+    void move_counts(const StoredMember& member, Referrers& referrers) {
+        out_.set_origin(member.position);
+        out_.open("if (!existed || " + write_change_test(member) + ')');
+        out_.open("if (existed)");
+        subtract_counts(member);
+        out_.close();
+        walk("record", member, is_ref, [&](auto& value, auto& path, const Type& type) {
+            const auto& target = type.limits->target;
+            referrers[target][member.counted + path] = name_;
+            require(fmt::format("exists({}[{}])", target, value),
+                    member.path + path + " refers to no record of " + target);
+            out_.add(fmt::format(R"(__count("{}{}/" + {}, 1);)", member.counted, path, value));
+        });
+        visit_unique("record", member, [&](auto& text) {
+            require("__count(" + text + ", 1) == 1",
+                    member.path + " is already used by another record");
+        });
+        out_.close();
+    }
+
+    /// As in SQL, a check holds if it needs a member that is absent.
+    void write_check(const Condition& check) {
+        out_.set_origin(check.tokens.front().position);
+        std::set<std::string> optional;
+        std::set<std::string> tested;
+        for (std::size_t i = 0; i < check.tokens.size(); ++i) {
+            const auto& name = check.tokens[i].text;
+            const Field* field = check.tokens[i].kind == Token::Kind::name
+                                     ? find_field(collection_.type, name)
+                                     : nullptr;
+            if (field == nullptr || !field->optional || (i > 0 && check.tokens[i - 1].text == "."))
+                continue;
+            (i > 1 && check.tokens[i - 2].text == "exists" ? tested : optional).insert(name);
+        }
+        std::string test;
+        for (const auto& name : optional)
+            if (!tested.contains(name)) test += "!exists(record." + name + ") || ";
+        const auto condition = write_condition(check, collection_, "record");
+        test += test.empty() ? condition : '(' + condition + ')';
+        if (check.message.empty())
+            return require(test, " must satisfy " + quoted(spell(check.tokens)));
+        out_.add(fmt::format("require({}, {});", test, quote_json(check.message)));
+    }
+
+    const File& file_;
+    Collection& collection_;
+    std::string name_;
+    SourceWriter& out_;
+    std::vector<StoredMember> members_;
+    std::string suffix_;  // of generated names
+};
+
+void write_counter(const std::string& index, SourceWriter& out) {
+    out.open_function("function __count(counted: string, step: int): int", index, true);
+    out.add("let key = sha256(counted);");
+    out.add("let count = step;");
+    out.add(fmt::format("if (exists({0}[key])) {{ count = count + {0}[key]; }}", index));
+    out.add(
+        fmt::format("if (count > 0) {{ {0}[key] = count; }} else {{ delete {0}[key]; }}", index));
+    out.add("return count;");
+    out.close();
+}
+
+}  // namespace
+
+void write_storage_functions(File& file, TypeTable& types, SourceWriter& out) {
+    Collection index{{}, file.name + "_index", {}, basic_type(Type::Kind::integer)};
+    index.type_expr.name = "int";
+    index.is_hidden = true;
+    Referrers referrers;
+    std::vector<std::pair<StorageWriter, std::string>> writers;
+    bool needs_index = false;
+    for (auto& collection : file.collections) {
+        StorageWriter writer{file, collection, types, out};
+        writer.write_reader();
+        if (collection.is_foreign) continue;
+        writer.write_writer(referrers);
+        if (writer.is_counted() && !std::exchange(needs_index, true))
+            index.position = collection.position;
+        writers.emplace_back(writer, collection.name);
+    }
+    for (auto& [writer, name] : writers) writer.write_deleter(referrers[name], index.name);
+    if (!needs_index) return;
+    out.set_origin(index.position);
+    write_counter(index.name, out);
+    file.collections.push_back(std::move(index));
+}
+
+}  // namespace lang

@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "read_model/filters.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "api/records/record_filters.hpp"
+#include "read_model/similar_keys.hpp"
+
+namespace read_model {
+
+using api::FilterOperator;
+using api::ValueKind;
+
+namespace {
+
+SortKeyRanges invert_ranges(SortKeyRanges ranges) {
+    std::ranges::sort(ranges, {}, &SortKeyRange::first);
+    ranges.push_back({kAfterSortKeys, kAfterSortKeys});
+    SortKeyRanges gaps;
+    std::string next;
+    for (const auto& [first, end] : ranges) {
+        if (first >= end && first != kAfterSortKeys) continue;
+        if (next < first) gaps.push_back({next, first});
+        next = std::max(next, end);
+    }
+    return gaps;
+}
+
+/// Returns the keys that are in both lists, as ranges that are in order and do not overlap.
+SortKeyRanges intersect_ranges(SortKeyRanges a, SortKeyRanges b) {
+    auto outside = invert_ranges(std::move(a));
+    for (auto& range : invert_ranges(std::move(b))) outside.push_back(std::move(range));
+    return invert_ranges(std::move(outside));
+}
+
+/// A comparison accepts only values of the same type.
+SortKeyRanges compare_with(SortKeyRanges equal, FilterOperator op) {
+    for (auto& range : equal) {
+        const auto type = sort_keys_like(range.first);
+        if (op == FilterOperator::lt) range = {type.first, range.first};
+        if (op == FilterOperator::le) range = {type.first, range.end};
+        if (op == FilterOperator::gt) range = {range.end, type.end};
+        if (op == FilterOperator::ge) range = {range.first, type.end};
+    }
+    return equal;
+}
+
+SortKeyRanges find_ranges(Database& database, const api::RecordQuery::Filter& filter,
+                          ValueKind kind) {
+    SortKeyRanges equal;
+    for (const auto& value : api::list_filter_values(filter).value_or(std::vector<std::string>{})) {
+        const bool is_exact =
+            filter.op == FilterOperator::refers || is_one_of_two_keys(database, value);
+        for (auto& range : sort_keys_of_filter(value, kind, is_exact))
+            equal.push_back(std::move(range));
+    }
+    switch (filter.op) {
+        case FilterOperator::eq:
+        case FilterOperator::in:
+        case FilterOperator::refers: return equal;
+        case FilterOperator::ne: return invert_ranges(equal);
+        case FilterOperator::empty:
+            return filter.value == "true" ? sort_keys_of_empty()
+                                          : invert_ranges(sort_keys_of_empty());
+        case FilterOperator::lt:
+        case FilterOperator::le:
+        case FilterOperator::gt:
+        case FilterOperator::ge: break;
+    }
+    if (kind == ValueKind::text) equal = {equal.front()};
+    if (kind == ValueKind::integer || kind == ValueKind::boolean) equal = {equal.back()};
+    return compare_with(std::move(equal), filter.op);
+}
+
+}  // namespace
+
+bool Filter::accepts(std::string_view sort_key) const {
+    return std::ranges::any_of(ranges, [sort_key](const SortKeyRange& range) {
+        return sort_key >= range.first && sort_key < range.end;
+    });
+}
+
+bool Filter::passes(const base::Json& record, const api::CollectionDescription& description) const {
+    return std::ranges::any_of(sort_keys_of(index, {}, record, description),
+                               [this](const std::string& sort_key) { return accepts(sort_key); });
+}
+
+std::vector<Filter> make_filters(Database& database, const api::RecordQuery& query,
+                                 const api::CollectionDescription& description) {
+    std::vector<Filter> filters;
+    for (const auto& wanted : query.filters) {
+        Filter filter{wanted.member, wanted.member, {{"", kAfterSortKeys}}};
+        auto kind = description.type_of(wanted.member).kind;
+        if (wanted.op == FilterOperator::refers && description.types.contains(wanted.member))
+            filter.member = wanted.member.substr(0, wanted.member.find('.'));
+        // A member that is one text needs no second index.
+        const bool has_items = wanted.op == FilterOperator::refers &&
+                               (kind != ValueKind::text || filter.member != wanted.member);
+        if (has_items) {
+            filter.index = std::string{kItemsPrefix} + wanted.member;
+            kind = ValueKind::other;
+        }
+        auto same = std::ranges::find(filters, filter.index, &Filter::index);
+        if (has_items || same == filters.end()) same = filters.insert(filters.end(), filter);
+        same->ranges = intersect_ranges(same->ranges, find_ranges(database, wanted, kind));
+    }
+    return filters;
+}
+
+}  // namespace read_model

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+// Turns the filters of a query into ranges of sort keys.
+#pragma once
+#include <string>
+#include <vector>
+
+#include "api/records/queries.hpp"
+#include "read_model/sqlite.hpp"
+#include "read_model/terms.hpp"
+
+namespace read_model {
+
+/// A record passes if one of its sort keys is in a range.
+struct Filter {
+    std::string member;  // of the record itself, also if the filter names a nested one
+    std::string index;   // the name of the row of `members` that has the sort keys
+    SortKeyRanges ranges;
+
+    [[nodiscard]] bool accepts(std::string_view sort_key) const;
+    /// Requires: the record is in its current form.
+    [[nodiscard]] bool passes(const base::Json& record,
+                              const api::CollectionDescription& description) const;
+};
+
+/// Joins the filters of one member, such as the two ends of a range.  A filter accepts all forms of
+/// a text, unless they are the keys of different records.
+std::vector<Filter> make_filters(Database& database, const api::RecordQuery& query,
+                                 const api::CollectionDescription& description);
+
+}  // namespace read_model

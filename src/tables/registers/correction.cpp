@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tables/registers/correction.hpp"
+
+#include <algorithm>
+#include <span>
+
+#include "client/client.hpp"
+#include "client/private_values.hpp"
+#include "contract/disclosure.hpp"
+#include "contract/formats.hpp"
+#include "tables/record_comparison.hpp"
+
+namespace tables {
+
+using namespace client;
+using api::kRecordArgument;
+using api::kRevisionArgument;
+using base::Json;
+
+namespace {
+
+Json require_only(Json schema, const std::vector<std::string>& names) {
+    if (schema.find("properties") == nullptr) return schema;
+    auto properties = Json::object();
+    Json::Array required;
+    for (const auto& [name, property] : members_of(member_of(schema, "properties"))) {
+        properties.set(name, require_only(property, {}));
+        if (std::ranges::count(names, name) > 0) required.emplace_back(name);
+    }
+    schema.set("properties", std::move(properties));
+    schema.set("required", std::move(required));
+    return schema;
+}
+
+const Json& find_record_schema(const ArgumentFields& fields) {
+    return member_of(member_of(fields.schema().document(), "properties"), kRecordArgument);
+}
+
+/// An update keeps such a member if its action lacks it.
+bool holds_private_values(const Json& schema) {
+    return base::write_json(schema).contains(R"("...":{)");
+}
+
+bool is_unknown_or_erased(const Json& value) {
+    return contract::digest_in(value) != nullptr || value == Json{Json::Array{}};
+}
+
+/// Also removes the objects that become empty.
+void erase_nested_member(Json& object, std::span<const std::string> steps) {
+    const Json* found = object.find(steps.front());
+    if (found == nullptr) return;
+    Json inner = *found;
+    if (steps.size() > 1) erase_nested_member(inner, steps.subspan(1));
+    if (steps.size() == 1 || (inner != *found && inner == Json::object()))
+        object.erase(steps.front());
+    else
+        object.set(steps.front(), std::move(inner));
+}
+
+/// An empty cell for an erased value has become `[]`, which must not erase anything.
+const Json* find_given_value(const ArgumentField& field, const Json& given) {
+    const Json* value = field.find_in(given);
+    return value != nullptr && field.is_private && *value == Json{Json::Array{}} ? nullptr : value;
+}
+
+/// Leaves out the private members that the update keeps by itself.
+Json copy_stored_members(const ArgumentFields& update, const Json& current, const Json& given,
+                         const std::set<std::string>& blank) {
+    const Json& schema = find_record_schema(update);
+    const auto required =
+        schema.find("required") != nullptr ? list_of(schema, "required") : Json::Array{};
+    auto record = Json::object();
+    for (const auto& member : members_of(member_of(schema, "properties"))) {
+        const Json* stored = current.find(member.name);
+        if (stored == nullptr) continue;
+        const bool is_given = std::ranges::any_of(update.fields(), [&](const auto& field) {
+            return field.steps.size() > 1 && field.steps[1] == member.name &&
+                   (find_given_value(field, given) != nullptr ||
+                    (!field.is_private && field.steps.size() > 2 && blank.contains(field.path)));
+        });
+        if (!holds_private_values(member.value) ||
+            (is_given ? !is_unknown_or_erased(*stored)
+                      : std::ranges::count(required, Json{member.name}) > 0))
+            record.set(member.name, *stored);
+    }
+    return record;
+}
+
+Json predict_record(const ArgumentFields& update, Json current, const Json& record) {
+    for (const auto& [name, schema] :
+         members_of(member_of(find_record_schema(update), "properties"))) {
+        if (const Json* value = record.find(name))
+            current.set(name, *value);
+        else if (!holds_private_values(schema))
+            current.erase(name);
+    }
+    return current;
+}
+
+}  // namespace
+
+ArgumentFields require_only_key(const ArgumentFields& fields) {
+    const auto& description = fields.description();
+    if (description.verb() != "update") return fields;
+    auto schema = require_only(fields.schema().document(), {kRecordArgument});
+    auto properties = member_of(schema, "properties");
+    properties.set(kRecordArgument, require_only(find_record_schema(fields), description.key()));
+    schema.set("properties", std::move(properties));
+    return {fields.action(), schema, description};
+}
+
+std::string find_record_key(const ArgumentFields& fields, const Json& action) {
+    Json::Array parts;
+    for (const auto& name : fields.description().key())
+        parts.push_back(member_of(member_of(action, kRecordArgument), name));
+    return parts.size() == 1 ? write_cell(parts.front()) : contract::key_of_parts(parts);
+}
+
+std::map<std::string, Json> read_current_records(RecordReader& reader,
+                                                 const std::vector<std::string>& keys) {
+    std::map<std::string, Json> records;
+    RecordSelection selection;
+    std::ranges::copy_if(keys, std::back_inserter(selection.keys), contract::is_record_key);
+    if (selection.keys.empty()) return records;
+    reader.read(selection, [&records](ListedRecord record) {
+        for (const auto& [name, stored] : members_of(record.stored))
+            if (member_of(record.value, name).find("...") != nullptr)
+                record.value.set(name, stored);
+        records.emplace(std::move(record.key), std::move(record.value));
+    });
+    return records;
+}
+
+std::expected<Correction, std::string> make_correction(const ArgumentFields& update,
+                                                       const Json& current, const Json& given,
+                                                       const std::set<std::string>& blank) {
+    auto action =
+        Json::object({{"action", update.action()},
+                      {kRecordArgument, copy_stored_members(update, current, given, blank)}});
+    if (const Json* revision = current.find(kRevisionArgument);
+        revision != nullptr && update.find(kRevisionArgument) != nullptr)
+        action.set(kRevisionArgument, *revision);
+    for (const auto& field : update.fields()) {
+        if (const Json* value = find_given_value(field, given)) {
+            field.set_in(action, *value);
+            continue;
+        }
+        const Json* stored = field.find_in(action);
+        const bool has_default = field.about.is_always_stored && !field.is_required;
+        if (!blank.contains(field.path) || field.steps.size() == 1 || field.is_private ||
+            has_default || stored == nullptr || *stored == Json{""})
+            continue;
+        if (field.is_required)
+            field.set_in(action, "");
+        else
+            erase_nested_member(action, field.steps);
+    }
+    for (const auto& field : update.fields())
+        if (const Json* value = field.find_in(action); value != nullptr && has_digests(*value))
+            return std::unexpected{field.path + " is private, and you cannot read it. So a " +
+                                   "correction needs its value."};
+    if (auto mistake = update.find_mistake(action)) return std::unexpected{std::move(*mistake)};
+    auto after = predict_record(update, current, member_of(action, kRecordArgument));
+    return Correction{std::move(action), std::move(after)};
+}
+
+}  // namespace tables

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+// A generated `update` takes the whole record and its revision, but people give only what changes.
+// `import` and `submit` take the rest from the record, in the current form that lists give.
+#pragma once
+#include <expected>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "client/argument_fields.hpp"
+#include "client/records.hpp"
+
+namespace tables {
+
+/// Returns the fields of a generated `update`, of which only the key is required.  Returns the
+/// fields of any other action as they are.
+client::ArgumentFields require_only_key(const client::ArgumentFields& fields);
+
+/// Returns the key of the record in a generated `create` or `update`.
+std::string find_record_key(const client::ArgumentFields& fields, const base::Json& action);
+
+/// Returns those of the records that exist, by key.  A private value is in plain, a digest if the
+/// reader cannot show it, or `[]` if it was erased.
+std::map<std::string, base::Json> read_current_records(client::RecordReader& reader,
+                                                       const std::vector<std::string>& keys);
+
+struct Correction {
+    base::Json action;
+    base::Json after;  // the record as the action would leave it, but with the old revision
+};
+
+/// Makes an action of `update` that writes the values in `given` to the record `current`.  The
+/// fields in `blank` are removed, unless they are private or have a default.  A revision in
+/// `given` remains.  The error names the field.
+std::expected<Correction, std::string> make_correction(const client::ArgumentFields& update,
+                                                       const base::Json& current,
+                                                       const base::Json& given,
+                                                       const std::set<std::string>& blank);
+
+}  // namespace tables

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tables/registers/register_checker.hpp"
+
+#include "client/client.hpp"
+#include "tables/registers/correction.hpp"
+
+namespace tables {
+
+using namespace client;
+using base::Json;
+
+namespace {
+
+ArgumentFields request_update_fields(const std::string& url, const ArgumentFields& fields) {
+    const auto& description = fields.description();
+    const auto name = description.find_action(description.collection(), "update");
+    return name.empty() ? fields : ArgumentFields::request(url, name);
+}
+
+}  // namespace
+
+RegisterChecker::RegisterChecker(DryRunner& runner, const ImportColumns& columns,
+                                 const std::string& url)
+    : runner_{runner}, columns_{columns}, update_{request_update_fields(url, columns.fields())} {}
+
+void RegisterChecker::check(const RowList& rows) {
+    const auto& collection = columns_.fields().description().collection();
+    std::vector<std::string> keys;
+    for (const auto* row : rows) keys.push_back(find_record_key(columns_.fields(), row->action));
+    const auto records = read_current_records(runner_.reader(collection), keys);
+    RowList unsaved;
+    Json::Array actions;
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+        auto& row = *rows[i];
+        row.record = collection + '/' + keys[i];
+        if (const auto found = records.find(keys[i]); found != records.end())
+            compare(row, found->second);
+        else
+            check_new(row);
+        if (!row.is_unsaved()) continue;
+        unsaved.push_back(&row);
+        actions.push_back(row.action);
+    }
+    const auto effects = runner_.run(actions);
+    for (std::size_t i = 0; i < unsaved.size(); ++i) {
+        unsaved[i]->gas = effects[i].gas;
+        if (const auto& why = effects[i].refusal) refuse(*unsaved[i], *why);
+    }
+}
+
+void RegisterChecker::check_new(ImportRow& row) const {
+    if (columns_.fields().description().verb() == "update")
+        return refuse(row, "There is no record " + row.record + " to correct.");
+    if (const auto mistake = columns_.fields().find_mistake(row.action)) refuse(row, *mistake);
+}
+
+void RegisterChecker::compare(ImportRow& row, const Json& current) const {
+    const auto& paths = columns_.paths();
+    auto correction = make_correction(update_, current, row.action, {paths.begin(), paths.end()});
+    if (!correction) return refuse(row, correction.error());
+    auto difference = compare_records(current, correction->after, correction->after);
+    if (difference.changes.empty()) return row.set_status(RowStatus::unchanged, {});
+    if (update_.description().verb() != "update")
+        return refuse(row, row.record + " exists with other values, and its contract allows no " +
+                               "corrections. The row changes " + difference.members + '.');
+    row.set_status(RowStatus::corrected, "changes " + difference.members);
+    row.action = std::move(correction->action);
+    row.empty_field.clear();
+    row.changes = std::move(difference.changes);
+    row.only_assigns = difference.is_certain;
+    row.restores_erased = restores_erased_value(current, correction->after);
+}
+
+void RegisterChecker::refuse(ImportRow& row, const std::string& why) const {
+    Remark remark{why == kRowTooLong ? "too_long" : "refused", why};
+    for (const auto& field : columns_.fields().fields()) {
+        const auto columns = columns_.columns_of(field.path);
+        if (!columns.empty() &&
+            (why.starts_with(field.path + ' ') || why.contains("\"]." + field.short_path() + ' ')))
+            remark.column = columns.front();
+    }
+    row.refuse(std::move(remark));
+}
+
+}  // namespace tables

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <string>
+
+#include "tables/columns.hpp"
+#include "tables/dry_runner.hpp"
+
+namespace tables {
+
+/// Does the work of RowChecker for a generated `create` or `update`.  The description says which
+/// record a row means, so it compares first, and needs a dry run only for what would change.
+class RegisterChecker {
+  public:
+    /// `url` is that of the runner's node.
+    RegisterChecker(DryRunner& runner, const ImportColumns& columns, const std::string& url);
+
+    /// Checks about as many rows as fit into a transaction.
+    void check(const RowList& rows);
+
+  private:
+    void check_new(ImportRow& row) const;
+    void compare(ImportRow& row, const base::Json& current) const;
+    /// Finds the cell that the text is about.
+    void refuse(ImportRow& row, const std::string& why) const;
+
+    DryRunner& runner_;
+    const ImportColumns& columns_;
+    client::ArgumentFields update_;  // those of `create` if the collection has no `update`
+};
+
+}  // namespace tables

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+// The templates that are built into the program.  Each has a file contracts/NAME/template.json,
+// which docs/TEMPLATES.md describes.  Other modules know of a template only what it says there.
+#pragma once
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/json.hpp"
+
+namespace templates {
+
+inline constexpr const char* kDefaultName = "university";
+
+struct SourceFile {
+    std::string path;  // below contracts/
+    std::string_view text;
+};
+
+struct SampleTable {
+    std::string action;
+    std::string noun;  // for its rows
+    std::string_view csv;
+};
+
+/// A fault of an earlier version, which networks may still have.
+struct KnownFault {
+    std::vector<std::string> functions;
+    std::int64_t version = 0;
+    std::string notice;
+};
+
+struct BuiltIn {
+    std::string name;
+    base::Json title;    // by language
+    base::Json summary;  // by language
+    std::vector<SourceFile> sources = {};
+    std::vector<SampleTable> sample = {};       // in the order of the import
+    std::vector<std::string> clerk_roles = {};  // if admins can do without them
+    std::vector<std::string> node_roles = {};
+    /// A network that has or had all these functions was created with this template.
+    std::vector<std::string> recognised_by = {};
+    std::vector<KnownFault> faults = {};
+};
+
+/// The default one is first.
+const std::vector<BuiltIn>& list_built_in();
+/// Returns null if there is none with this name.
+const BuiltIn* find_built_in(std::string_view name);
+
+/// What the name of an argument means, for sources that cannot declare types and labels.
+struct Word {
+    bool is_birth_date = false;
+    bool is_score = false;                       // spreadsheets turn values such as 1.3 into dates
+    bool is_person = false;                      // the name of a column may begin with the word
+    std::vector<std::string> synonyms = {};      // in English, folded
+    std::vector<std::string> translations = {};  // folded
+};
+
+/// Returns an empty word if no template knows this one.
+const Word& find_word(std::string_view name);
+/// Returns the words that have `is_person`.
+const std::vector<std::string>& list_person_words();
+
+}  // namespace templates

@@ -1,0 +1,26 @@
+"""The page of `jotchain setup` offers the templates, and asks for an organisation if one needs it."""
+from browser.devtools import Browser
+from browser.office import PASSPHRASE, Page
+from browser.terminal import Setup
+
+node = Setup("office", "--no-open")
+page = Page(Browser(), node, node.address)
+page.fill("Name of the network", "Laboratories")
+page.see("Nothing yet")
+page.click("Calibration laboratories")
+page.fill("Full name", "Alpha Labs")
+page.fill("Short ID", "Alpha")
+page.click("Continue")
+page.see("Begin with a small letter")
+page.check_accessibility("setup_template")
+page.fill("Short ID", "alpha")
+page.click("Continue")
+for label, text in ("Your name", "Ada Example"), ("Passphrase", PASSPHRASE), ("Repeat", PASSPHRASE):
+    page.fill(label, text)
+page.download("Make it and save the file")
+page.click("Create the network")
+page.see("Your network is ready")
+node.api = (node.home / "api.url").read_text().strip()
+wallets = {one["name"]: (one["organisation"], one["roles"]) for one in node.get("/v1/state/wallets").values()}
+assert wallets == {"Ada Example": ("alpha", ["admin", "clerk", "reads_instruments"]),
+                   "Node 1": ("alpha", ["miner", "reads_instruments", "witness"])}, wallets

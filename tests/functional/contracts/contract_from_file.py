@@ -1,0 +1,70 @@
+"""`contract new --from` proposes a register, and the commands that it prints import the rows.  A node proposes the
+same source, and compiles only for members, within its limits."""
+import shlex
+import subprocess
+
+from harness import ENV, FOLDER, JOTCHAIN, create_network
+from previews import request_design
+from workbook_files import write_xlsx
+
+WORKBOOK = write_xlsx(FOLDER / "maker's space.xlsx", {
+    "Loans": ["Loans of March", "Loan no.;Tool;Due;Owner;;Owner", "L1;T1;03/04/2027;Zoë;x;Voss",
+              "L2;T2;05/06/2027;Tom;;"],
+    "Tools": ["Id;Maker;Fee", "T1;Kern;1,50", "T2;Sauter;0,25"],
+    "Read me": ["Note", "Ask first", "Ask first"]})
+SHEETS = ("--sheet", "Loans", "--sheet", "Tools")
+SOURCE = FOLDER / "makers_space.jot"
+
+
+def propose(*options: str, answer: str = "", code: int = 0) -> str:
+    result = subprocess.run([JOTCHAIN, "contract", "new", "--from", WORKBOOK, *options], cwd=FOLDER, env=ENV,
+                            input=answer, capture_output=True, text=True, check=False)
+    assert result.returncode == code, result
+    return result.stdout + result.stderr
+
+
+assert "--date-order dmy: 03/04/2027 = 2027-04-03" in propose("--yes", code=2)
+ANSWERS = ("--date-order", "dmy", *SHEETS)
+for given, message in [(ANSWERS[:2], "No columns tell the rows of Read me apart"),
+                       ((*ANSWERS, "--sheet", "Other"), "has no sheet Other"),
+                       ((*ANSWERS, "--public", "colour"), "has no column colour"),
+                       ((*ANSWERS, "--public", "Owner"), "Several columns are called Owner"),
+                       ((*ANSWERS, "--type", "maker=int"), "can be one of: string, text."),
+                       ((*ANSWERS, "--key", "id", "--private", "id"), "id cannot be private"),
+                       (ANSWERS, "In a script, pass --yes.")]:
+    assert message in propose(*given, code=2), given
+assert "PUBLIC  tool: ref tools;" in propose(*ANSWERS, answer="n\n", code=1) and not SOURCE.exists()
+printed = propose(*ANSWERS, "--public", "tools.maker", answer="y\n")
+assert "already exists" in propose(*ANSWERS, "--yes", code=1)
+
+node = create_network("tools", 1, "--template", "none")[0].start("--alone", "--log-level", "trace")
+register, roles, *imports = [shlex.split(line)[1:] for line in printed.splitlines() if line.startswith("  jotchain ")]
+node.cli(*register[:-1], FOLDER / register[-1])
+node.cli(*("founder" if word == "WALLET" else word for word in roles))
+assert ["--map" in command for command in imports] == [False, True], imports
+for command in imports:
+    node.cli(*command, "--yes")
+assert node.get("/v1/state/tools/T1")["maker"] == "Kern" and node.get("/v1/state/loans/L2")["tool"] == "T2"
+
+key = node.api_key()
+choices = {"title": WORKBOOK.stem, "sheets": [
+    {"name": "Loans", "date_order": "dmy"}, {"name": "Read me", "left_out": True},
+    {"name": "Tools", "columns": [{"index": 1, "public": True}]}]}
+source = request_design(node, key, choices, WORKBOOK.read_bytes())["proposal"]["source"]
+assert source == SOURCE.read_text()
+assert request_design(node, key, {}, b"Id,Name\n1," + b"Hidden Name" * 20_000)["proposal"]["source"]
+assert request_design(node, key, {}, b"PK\3\4")["refusal"]["code"] == "unreadable"
+assert request_design(node, key, {"colour": 1}, b"Id\n1\n")["status"] == 400
+assert [request_design(node, "", {"source": source}, file)["status"] for file in (None, b"Id\n1\n")] == [401, 401]
+assert [request_design(node, key, {"source": " " * size})["status"] for size in (33 << 10, 200 << 10)] == [413, 413]
+
+rename = {"verb": "rename", "collection": "tools", "member": "maker", "label": "Brand"}
+draft = request_design(node, key, {"source": source, "edits": [rename]})["compiled"]["draft"]
+assert not draft["obstacles"] and any("brand" in sentence for sentence in draft["sentences"]), draft["sentences"]
+answer = request_design(node, key, {"source": source, "edits": [rename | {"member": "x"}]})
+assert answer["refusal"]["code"] == "no_member"
+breaking = source.replace("version 1", "version 2").replace("    maker:", "    room: int;\n    maker:")
+assert "room" in " ".join(request_design(node, key, {"source": breaking})["compiled"]["draft"]["obstacles"])
+[error] = request_design(node, key, {"source": source.replace("private date", "private dat")})["compiled"]["errors"]
+assert "due: private dat;" in error["text"], error
+assert "Hidden Name" not in (FOLDER / f"{node.name}.log").read_text()

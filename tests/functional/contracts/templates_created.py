@@ -1,0 +1,105 @@
+"""A network begins with a built-in template, a file or nothing, and its founder can use that at once."""
+import json
+import subprocess
+import urllib.error
+import urllib.request
+
+from harness import ENV, FOLDER, JOTCHAIN, TESTS, Node, cache_passphrase_keys, claims_of, jotchain, wait_for
+from previews import request_preview
+from signin import Wallet
+
+CONTRACTS = TESTS.parent / "contracts"
+cache_passphrase_keys()
+first = Node("first")
+first.cli("wallet", "import", TESTS / "keys/founder.pem")
+
+
+def create(name: str, *options: object, code: int = 0) -> tuple[Node, str]:
+    node = Node(name).with_wallet_of(first)
+    return node, node.cli("network", "create", "--name", name, "--single-admin", "--difficulty", 256, *options,
+                          code=code)
+
+
+def list_first_actions(node: Node) -> list[dict]:
+    lines = (node.home / "registration_blocks.txt").read_text().splitlines()
+    return [action for line in lines for action in claims_of(line).get("actions", [])]
+
+
+# Without the option, a network gets the functions of contracts/*.jot, and its founder reads their private values.
+*functions, roles = list_first_actions(create("default")[0])
+assert [claims_of(action["token"]) | {"iat": 0} for action in functions] == [
+    payload | {"iat": 0} for source in sorted(CONTRACTS.glob("*.jot"))
+    for payload in json.loads(jotchain("contract", "build", source, "--json"))]
+assert roles["give"] == ["reads_certificates", "reads_grades", "reads_students"]
+assert [action["action"] for action in list_first_actions(create("empty", "--template", "none")[0])] == ["set_roles"]
+old, output = create("old", "--template", "calibration", "--protocol-version", 1, code=2)
+assert "needs protocol version 2" in output and not (old.home / "registration_blocks.txt").exists()
+
+# The output says how the founder gets an organisation.
+lab, output = create("lab", "--template", CONTRACTS / "calibration/calibration.jot")
+lab.start("--alone")
+command = output.partition("with: jotchain organisation create ")[2].partition(" --home")[0]
+lab.cli("organisation", "create", *command.replace("ID", "alpha").split())
+lab.cli("submit", "create_instrument", "id=A1", "manufacturer=Acme", "serial=7", "customer=Example Ltd")
+assert "Example Ltd" in lab.cli("state", "instruments", "A1")
+rows = request_preview(lab, Wallet("founder").log_in(lab), "create_instrument", check=True,
+                       content="id,manufacturer,serial,customer\nA1,Acme,8,Example Ltd\nA2,Acme,8,X\n").rows
+assert rows[0]["action"] == {"action": "update_instrument", "revision": 1, "record": {
+    "id": "A1", "manufacturer": "Acme", "serial": "8", "location": "unknown", "customer": "Example Ltd"}}, rows
+assert [change["member"] for change in rows[0]["changes"]] == ["serial"] and rows[1]["fault"]["column"] == 2, rows
+
+# A function of its own is not taken for that of the university.
+(FOLDER / "own.jot").write_text("action enrol_student() {}")
+lab.cli("contract", "register", FOLDER / "own.jot")
+assert lab.get("/v1/network")["contract_notices"] == []
+assert "not created with the template university" in lab.cli("contract", "upgrade", code=1)
+lab.kill()
+
+club, output = create("club", "--template", "membership", "--closed")
+assert "secretary, treasurer" in output and "organisation" not in output
+club.start("--alone")
+assert club.get("/v1/state/functions/create_member")["contract"] == "membership"
+for outcome in "new", "unchanged":
+    for table in json.loads((CONTRACTS / "membership/template.json").read_text())["sample"][:4]:
+        report = json.loads(club.cli("import", CONTRACTS / "membership/sample" / table["file"], "--yes", "--json",
+                                     "--action", table["action"], "--result", FOLDER / f"{outcome}{table['file']}"))
+        assert [name for name, value in report.items() if value] == [outcome], (table, report)
+club.cli("import", CONTRACTS / "membership/sample/closed.csv", "--action", "close_decision", "--yes",
+         "--result", FOLDER / "closed.csv")
+assert [decision["state"] for decision in club.records("decisions").values()] == ["accepted", "rejected", "open"]
+club.cli("submit", "update_fee", "member=M103", "year=2026", "amount=50,5", "paid_on=24.12.2026")
+assert club.records("fees")['["M103",2026]'] == {
+    "member": "M103", "year": 2026, "amount": "50.50", "due": "2026-12-15", "paid_on": "2026-12-24", "revision": 2}
+club.kill()
+
+# With `setup`, the person manages an organisation to which the node belongs.
+office = Node("office").with_wallet_of(first)
+office.log = (FOLDER / "office.log").open("a")
+office.process = subprocess.Popen([JOTCHAIN, "setup", "--no-open", "--json", "--home", office.home, "--port", "-1",
+                                   "--alone", "--difficulty", "256"], env=ENV, stdout=office.log, stderr=office.log)
+origin, secret = wait_for("the link", lambda: office.event("setup"), 300)["link"].split("/#welcome/setup/")
+
+
+def ask_setup(body: dict | None = None) -> dict:
+    headers = {"Authorization": f"Bearer {secret}", "Content-Type": "application/json"}
+    request = urllib.request.Request(origin + "/setup", body and json.dumps(body).encode(), headers)
+    try:
+        return json.load(urllib.request.urlopen(request, timeout=300))
+    except urllib.error.HTTPError as error:
+        return json.load(error)
+
+
+assert [(one["name"], one["needs_organisation"]) for one in ask_setup()["templates"]] == [
+    ("university", False), ("calibration", True), ("membership", False), ("none", False)]
+choices = {"name": "labs", "token": Wallet("alice").wallet_token(sub="organisation.alpha"), "template": "calibration",
+           "organisation": {"id": "alpha", "name": "Alpha Labs"}}
+for change, text in (({"template": str(CONTRACTS / "nfts.jot")}, "GET /setup lists"),
+                     ({"organisation": 1}, "id and name"),
+                     ({"organisation": {"id": "beta", "name": "Beta"}}, "rule"), ({"token": "x"}, "rule")):
+    assert text in ask_setup(choices | change)["detail"], change
+assert "link" in ask_setup(choices)
+office.cli("wallet", "import", TESTS / "keys/alice.pem", "--wallet", "alice")
+office.cli("submit", "--wallet", "alice", "create_instrument", "id=A1", "manufacturer=Acme", "serial=7", "customer=X")
+organisation = json.loads(office.cli("organisation", "show", "alpha", "--json"))
+assert organisation["managers"] == [Wallet("alice").id], organisation
+assert json.loads(office.cli("state", "roles", "admin"))["wallets"] == [Wallet("alice").id]

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+// tests/contracts/sources_of_eab3a6f.jsonl has each source in the tree of that release which
+// compiles to an action: its .jot files, and the sources in its documents, tests and fuzz corpus.
+// The compiler of that release has written the lines, so never change them.
+//
+//     file     where the release has the source
+//     sha256   of the payloads of all its functions, one after the other
+//     passed   the names of its tests that passed
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <sstream>
+
+#include "base/hash.hpp"
+#include "lang/compiler.hpp"
+#include "tests/source_tree.hpp"
+#include "workbench/testing.hpp"
+
+namespace {
+
+void expect_same_result(const base::Json& released) {
+    const auto& source = *released.find("source")->string();
+    SCOPED_TRACE(*released.find("file")->string() + ":\n" + source.substr(0, 400));
+    const auto contract = lang::compile(source);
+    ASSERT_TRUE(contract) << lang::format_diagnostic(contract.error().front(), source, "source");
+    std::string payloads;
+    for (const auto& action : contract->actions)
+        payloads += base::write_json(lang::payload(action, source));
+    EXPECT_EQ(base::hex(base::sha256(payloads)), *released.find("sha256")->string());
+    std::vector<std::string> passed;
+    for (const auto& test : workbench::run_tests(*contract))
+        if (!test.failure) passed.push_back(test.name);
+    for (const auto& name : *released.find("passed")->array())
+        EXPECT_THAT(passed, testing::Contains(*name.string()));
+}
+
+TEST(ReleasedSources, compile_to_the_same_bytes_and_pass_the_same_tests) {
+    std::istringstream lines{source_tree::read("tests/contracts/sources_of_eab3a6f.jsonl")};
+    int count = 0;
+    for (std::string line; std::getline(lines, line); ++count)
+        expect_same_result(*base::parse_json(line));
+    EXPECT_EQ(count, 118);
+}
+
+}  // namespace

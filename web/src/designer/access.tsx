@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+// Who may write a register, and read its private values.  The admins give roles to organisations
+// and to members outside them.  Only its managers give them to the staff of an organisation.
+import {setRoles} from "jotchain/actions";
+import type {Action} from "jotchain/types";
+import type {ComponentChildren as Children, JSX} from "preact";
+import {nameMember, showOrganisation, sortedMembers} from "../members/common";
+import {isManager, me, members, organisations, status} from "../state/network";
+import {t} from "../texts";
+
+/** A list is empty if the register needs no such role. */
+export type Roles = {write: string[]; read: string[]};
+/** The user's ticks, by the right and the id of the party. */
+export type Ticks = Record<string, boolean>;
+
+type Right = keyof Roles;
+type Party = {id: string; name: string; hint: string; roles: string[]; isOrganisation?: boolean};
+
+const listRights = (roles: Roles): Right[] =>
+  (["write", "read"] as const).filter((right) => roles[right].length > 0);
+
+function listParties(): Party[] {
+  const describe = (id: string): string => [id === me.value?.id && t.designer.you,
+    id === status.value.wallet && t.designer.thisNode].filter(Boolean).join(", ");
+  return [
+    ...sortedMembers.value.filter(({organisation, revoked}) => !organisation && !revoked)
+      .map(({id, roles}) => ({id, roles, name: nameMember(id), hint: describe(id)})),
+    ...[...organisations.value.values()].filter(({suspended}) => !suspended).map(({id, roles}) =>
+      ({id, roles, name: showOrganisation(id), hint: t.designer.organisation,
+        isOrganisation: true})),
+  ];
+}
+
+const hasAll = (party: Party, roles: string[]): boolean =>
+  roles.length > 0 && roles.every((role) => party.roles.includes(role));
+
+/** Without a tick, the user and the organisations write.  Writers read, and so does this node. */
+function gets(party: Party, right: Right, roles: Roles, ticks: Ticks): boolean {
+  return hasAll(party, roles[right]) || (ticks[`${right} ${party.id}`] ?? (right === "write"
+    ? !!party.isOrganisation || party.id === me.value?.id
+    : party.id === status.value.wallet || gets(party, "write", roles, ticks)));
+}
+
+/** Returns the actions that belong into the same change as the contract. */
+export function listGrants(roles: Roles, ticks: Ticks): Action[] {
+  return listParties().flatMap((party): Action[] => {
+    const give = listRights(roles).filter((right) => gets(party, right, roles, ticks))
+      .flatMap((right) => roles[right]).filter((role) => !party.roles.includes(role)).toSorted();
+    if (give.length === 0) return [];
+    return [party.isOrganisation
+      ? {action: "organisation.grant", organisation: party.id, give, take: []}
+      : setRoles(party.id, {give, take: []})];
+  });
+}
+
+/** Once the roles are granted, a manager takes them, and lets this node of theirs read. */
+export function listOwnGrants({write, read}: Roles): Action[] {
+  const own = me.value?.organisation;
+  if (!isManager(own)) return [];
+  const granted = organisations.value.get(own!)!.roles;
+  return [...new Map([[status.value.wallet, read], [me.value!.id, [...write, ...read]]])]
+    .flatMap(([wallet, roles]) => {
+      const member = members.value.get(wallet);
+      const give = roles.filter((role) => granted.includes(role) && !member?.roles.includes(role));
+      return member?.organisation === own && give.length > 0
+        ? [{action: "staff.set_roles", wallet, give: give.toSorted(), take: []}] : [];
+    });
+}
+
+type Props = {roles: Roles; ticks: Ticks; onChange: (ticks: Ticks) => void; children?: Children};
+
+export function Access({roles, ticks, onChange, children}: Props): JSX.Element {
+  const rights = listRights(roles);
+  return <section>
+    <h2>{t.designer.access}</h2>
+    <p class="under">{t.designer.everyoneReads}</p>
+    {children}
+    <table class="grid access">
+      <thead><tr>
+        <th>{t.designer.who}</th>{rights.map((right) => <th>{t.designer.rights[right]}</th>)}
+      </tr></thead>
+      <tbody>{listParties().map((party) => <tr key={party.id}>
+        <th scope="row"><bdi>{party.name}</bdi> <small class="under">{party.hint}</small></th>
+        {rights.map((right) => <td>
+          <input type="checkbox" aria-label={`${t.designer.rights[right]}: ${party.name}`}
+            checked={gets(party, right, roles, ticks)} disabled={hasAll(party, roles[right])}
+            onChange={({currentTarget}) =>
+              onChange({...ticks, [`${right} ${party.id}`]: currentTarget.checked})}/>
+        </td>)}
+      </tr>)}</tbody>
+    </table>
+    {organisations.value.size > 0 && <p class="under after">{t.designer.managersGive}</p>}
+  </section>;
+}

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+import type {JSX} from "preact";
+import {useState} from "preact/hooks";
+import type {ChosenFile} from "../import/file_drop";
+import {describeFailure} from "../import/remarks";
+import {contracts} from "../state/descriptions";
+import {useLeaveWarning} from "../state/router";
+import {t} from "../texts";
+import {Button, Loading, Note} from "../ui/basics";
+import {Access, type Roles, type Ticks, listGrants} from "./access";
+import {type Plan, planSheets} from "./plan";
+import {register} from "./registration";
+import {
+  type Answer, type Choices, type Compiled, type Proposal, type SheetChoices, compile, propose,
+  useAnswer,
+} from "./requests";
+import {SheetForm, nameColumn} from "./sheet_form";
+import {Submit} from "./submit";
+
+type Design = {proposal: Proposal; compiled?: Compiled};
+type Props = {file: ChosenFile; onBack: () => void; onProposed: (plan: Plan) => void};
+type FormProps = Props & {
+  answer: Answer<Design>; choices: Choices; onChange: (choices: Choices) => void;
+};
+
+function listPublicColumns({order, sheets}: Proposal): string[] {
+  return order.map((index) => sheets[index]).map(({label, columns}) => `${label}: ` + columns
+    .flatMap((one, at) => one.public && !one.left_out ? nameColumn(one, at) : []).join(", "));
+}
+
+const listReadingRoles = ({sheets}: Proposal): string[] => sheets
+  .filter(({columns}) => columns.some((one) => !one.public && !one.left_out))
+  .map(({collection}) => `reads_${collection}`);
+
+function Form({answer, choices, onChange, onBack, onProposed}: FormProps): JSX.Element {
+  const {proposal, compiled} = answer.last!;
+  const [ticks, setTicks] = useState<Ticks>({});
+  const [confirmed, setConfirmed] = useState("");
+  useLeaveWarning(choices.sheets.length > 0 && t.designer.leave);
+  const published = listPublicColumns(proposal);
+  const isConfirmed = confirmed === JSON.stringify(published);
+  const roles: Roles = {write: [choices.role], read: listReadingRoles(proposal)};
+  const isTaken = contracts.value.some(({name}) => name === proposal.contract);
+  const findChoices = (name: string): SheetChoices =>
+    choices.sheets.find((one) => one.name === name) ?? {name, columns: []};
+  const changeSheet = (chosen: SheetChoices): void => onChange(
+    {...choices, sheets: [...choices.sheets.filter(({name}) => name !== chosen.name), chosen]});
+  async function submit(version: Compiled): Promise<void> {
+    const {title} = choices;
+    const sheets = await planSheets(proposal);
+    const change =
+      await register(version, listGrants(roles, ticks), `${t.designer.title}: ${title}`);
+    onProposed({title, roles, sheets, contract: proposal.contract,
+      sourceId: version.draft!.contract.source, change: change.accepted.value!.id});
+  }
+  return <>
+    <label class="field">{t.designer.registerName}
+      <input dir="auto" value={choices.title}
+        onInput={({currentTarget}) => onChange({...choices, title: currentTarget.value})}/>
+    </label>
+    <Note kind="lock" title={t.designer.privateByDefault}>{t.designer.privateAdvice}</Note>
+    {proposal.sheets.map((sheet) => <SheetForm key={sheet.name} sheet={sheet}
+      sheets={proposal.sheets} chosen={findChoices(sheet.name)}
+      onChange={changeSheet} onEncoding={(encoding) => onChange({...choices, encoding})}/>)}
+    <Access roles={roles} ticks={ticks} onChange={setTicks}>
+      <label class="field">{t.designer.role}
+        <input value={choices.role} autocapitalize="off" spellcheck={false}
+          onInput={({currentTarget}) => onChange({...choices, role: currentTarget.value})}/>
+      </label>
+    </Access>
+    <section>
+      <h2>{t.designer.whatIsPublic}</h2>
+      <p class="under">{t.import.publicAdvice} {t.designer.keysArePublic}</p>
+      <ul class="sentences after">{published.map((line) => <li dir="auto">{line}</li>)}</ul>
+      <label class="tickbox after">
+        <input type="checkbox" checked={isConfirmed}
+          onChange={() => setConfirmed(isConfirmed ? "" : JSON.stringify(published))}/>
+        {t.designer.confirmPublic}
+      </label>
+      {!compiled && <Note kind="warn" title={t.designer.incomplete}/>}
+      {isTaken && <Note kind="bad" title={t.designer.nameTaken}/>}
+    </section>
+    <Submit name={proposal.contract} compiled={isTaken ? undefined : compiled} error={answer.error}
+      isReady={!answer.isLoading && !answer.error && isConfirmed} onSubmit={submit}
+      labels={[t.designer.create, t.designer.propose]} advice={t.designer.cannotCreate}>
+      <Button onClick={onBack}>{t.common.back}</Button>
+    </Submit>
+  </>;
+}
+
+export function DesignStep(props: Props): JSX.Element {
+  const {name, bytes} = props.file;
+  const [choices, setChoices] =
+    useState<Choices>({title: name.replace(/\.[^.]*$/, ""), role: "clerk", sheets: []});
+  const answer = useAnswer(choices, async (signal): Promise<Design> => {
+    const proposal = await propose(bytes, choices, signal);
+    return proposal.source ? {proposal, compiled: await compile(proposal.source, [], signal)}
+      : {proposal};
+  });
+  if (answer.last)
+    return <Form {...props} answer={answer} choices={choices} onChange={setChoices}/>;
+  if (!answer.error) return <Loading/>;
+  return <Note kind="bad" title={describeFailure(answer.error)}
+    buttons={<Button onClick={props.onBack}>{t.common.back}</Button>}/>;
+}

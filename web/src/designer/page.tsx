@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+// The page #design.  Only its components have the file, so a sign-out forgets it.
+import type {JSX} from "preact";
+import {useState} from "preact/hooks";
+import {type ChosenFile, FileDrop} from "../import/file_drop";
+import {Steps} from "../import/progress";
+import {contracts} from "../state/descriptions";
+import {linkTo} from "../state/router";
+import {t} from "../texts";
+import {Button, Heading} from "../ui/basics";
+import {Approval, OwnGrants} from "./approval";
+import {DesignStep} from "./design_step";
+import {ImportStep} from "./import_step";
+import {type Plan, loadPlan, storePlan} from "./plan";
+import {findObstacle} from "./submit";
+
+function findStep(file?: ChosenFile, plan?: Plan): number {
+  if (!plan) return file ? 1 : 0;
+  if (plan.sheets.every(({result}) => result)) return 4;
+  // Another source with this name could publish other columns.
+  return contracts.value.some((one) => one.source_id === plan.sourceId && !one.retired) ? 3 : 2;
+}
+
+function Designer(): JSX.Element {
+  const [file, setFile] = useState<ChosenFile>();
+  const [plan, setPlan] = useState(loadPlan);
+  const step = findStep(file, plan);
+  function changePlan(changed?: Plan): void {
+    storePlan(changed);
+    setPlan(changed);
+    if (!changed) setFile(undefined);
+  }
+  const {designer} = t;
+  return <div class="import designer">
+    <Heading title={designer.title}
+      under={<bdi>{plan?.title ?? file?.name ?? designer.purpose}</bdi>}/>
+    <Steps names={designer.steps} current={step}/>
+    {step === 0 &&
+      <FileDrop title={designer.drop} advice={designer.dropAdvice} onChoose={setFile}/>}
+    {step === 1 && <DesignStep file={file!} onBack={() => changePlan()} onProposed={changePlan}/>}
+    {step === 2 && <Approval id={plan!.change} advice={designer.comeBack}/>}
+    {step > 2 && <>
+      <OwnGrants roles={plan!.roles}/>
+      <ImportStep plan={plan!} file={file} onFile={setFile} onChange={changePlan}/>
+    </>}
+    {plan && <div class="buttons after">
+      {step === 4 && <Button href={linkTo("design", plan.contract)}>{designer.change}</Button>}
+      <Button onClick={() => changePlan()}>
+        {step === 4 ? designer.another : designer.giveUp}
+      </Button>
+    </div>}
+  </div>;
+}
+
+export function DesignPage(): JSX.Element {
+  const obstacle = findObstacle();
+  return obstacle ? <><Heading title={t.designer.title}/>{obstacle}</> : <Designer/>;
+}

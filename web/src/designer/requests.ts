@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+// The node proposes, edits and compiles sources, and keeps nothing.  /v1/openapi.json describes
+// these types, under names that begin with `Design`.
+import {sleep} from "jotchain/time";
+import {useRef} from "preact/hooks";
+import {
+  type LastLine, type NodeRemark, type Options, type Question, readLines, throwIfRefused,
+  withOptions,
+} from "../import/preview";
+import {type Query, useQuery} from "../state/query";
+import {rethrow, upload} from "../state/upload";
+
+const TYPING_PAUSE_SECONDS = 0.4;
+
+export type ColumnChoices = {
+  index: number; label?: string; type?: string;
+  key?: boolean; optional?: boolean; public?: boolean; left_out?: boolean;
+};
+export type SheetChoices = {
+  name: string; columns: ColumnChoices[]; label?: string; left_out?: boolean;
+  header_row?: number; date_order?: string; decimal_mark?: string;
+};
+export type Choices = {title: string; role: string; encoding?: string; sheets: SheetChoices[]};
+
+export type Column = Required<Omit<ColumnChoices, "index">> & {
+  header: string; examples: string[]; blanks: number; types: {type: string; misfits: number}[];
+};
+export type Sheet = {
+  name: string; label: string; left_out: boolean; collection: string; action: string;
+  import: Options; rows: number; key_faults: number; columns: Column[]; questions: Question[];
+  notes: {row: number; remark: NodeRemark}[];
+};
+export type Proposal = {contract: string; sheets: Sheet[]; order: number[]; source: string};
+
+export type Edit = {
+  verb: "rename" | "add" | "remove"; collection: string; member?: string; label?: string;
+  language?: string; type?: string; decimals?: number; choices?: string[]; target?: string;
+  public?: boolean; value?: string;
+};
+export type Draft = {
+  contract: {name: string; source: string; collections: Record<string, {private?: unknown}>};
+  functions: object[];
+  sentences: string[]; takeovers: string[]; new_readers: string[]; obstacles: string[];
+};
+export type Compiled = {
+  source: string; draft?: Draft; errors?: {line: number; text: string; message: string}[];
+};
+
+type Line = LastLine & {proposal?: Proposal; compiled?: Compiled};
+
+async function ask(name: string, body: Blob, signal: AbortSignal): Promise<Line> {
+  let last: Line = {};
+  const response = await upload(`/v1/design/${name}`, body, signal);
+  for await (const line of readLines<Line>(response, signal)) last = line;
+  throwIfRefused(last);
+  return last.proposal || last.compiled ? last : rethrow("The answer is incomplete.", signal);
+}
+
+export async function propose(
+  file: Blob, choices: Choices, signal: AbortSignal,
+): Promise<Proposal> {
+  return (await ask("proposal", withOptions(choices, file), signal)).proposal!;
+}
+
+export async function compile(
+  source: string, edits: Edit[], signal: AbortSignal,
+): Promise<Compiled> {
+  const body = new Blob([JSON.stringify({source, edits})], {type: "application/json"});
+  return (await ask("compile", body, signal)).compiled!;
+}
+
+/** `last` outlasts a refusal, so that the user can correct the form that it shows. */
+export type Answer<T> = Query<T> & {last?: T};
+
+/** Asks again whenever the user has changed the input and pauses. */
+export function useAnswer<T>(input: unknown, load: (signal: AbortSignal) => Promise<T>): Answer<T> {
+  const last = useRef<T | undefined>(undefined);
+  const query = useQuery([], async (signal) => {
+    if (last.current) await sleep(TYPING_PAUSE_SECONDS, signal);
+    return load(signal);
+  }, [input]);
+  last.current = query.data ?? last.current;
+  return {...query, last: last.current};
+}

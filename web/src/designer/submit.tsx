@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+// The end of both forms: what stands against the version, and the button that proposes it.
+import type {ComponentChildren as Children, JSX} from "preact";
+import {useState} from "preact/hooks";
+import {describeFailure} from "../import/remarks";
+import {TerminalNote, mayAdminister, neededApprovals} from "../members/common";
+import {showInvisible} from "../members/names";
+import {hasRole, me, network} from "../state/network";
+import {t} from "../texts";
+import "../texts/en_designer";
+import "../texts/en_pages";
+import {asSentence} from "../texts/format";
+import {Button, Empty, Note, downloadFile} from "../ui/basics";
+import type {Compiled} from "./requests";
+
+/** Says why the user cannot register a contract, or returns null. */
+export function findObstacle(): JSX.Element | null {
+  const signIn = <Button class="main" href="#sign-in">{t.common.signIn}</Button>;
+  if (!hasRole("admin"))
+    return <Empty icon="lock" title={t.designer.onlyAdmins} buttons={!me.value && signIn}/>;
+  if (!mayAdminister()) return <TerminalNote/>;
+  return network.value.protocol_version < 2
+    ? <Note kind="warn" title={t.designer.needsVersion2}/> : null;
+}
+
+export const SourceButton = ({name, source}: {name: string; source: string}): JSX.Element =>
+  <Button icon="export" onClick={() => downloadFile(`${name}.jot`, source)}>
+    {t.designer.download}
+  </Button>;
+
+/** The page never takes functions or collections from others.  `--adopt` of the command does. */
+function listObstacles({draft, errors = []}: Compiled): string[] {
+  return [...draft?.obstacles ?? [], ...draft?.takeovers ?? [], ...errors.map((error) =>
+    t.designer.error(error.line, asSentence(error.message), error.text.trim()))];
+}
+
+type Props = {
+  name: string; compiled?: Compiled;
+  /** Why the node has not answered. */
+  error: unknown;
+  /** The compiled source is that of the form, and the user has confirmed what it asks. */
+  isReady: boolean;
+  labels: [alone: string, withOthers: string];
+  advice: string;
+  onSubmit: (compiled: Compiled) => Promise<void>;
+  children?: Children;
+};
+
+export function Submit(props: Props): JSX.Element {
+  const {compiled, error} = props;
+  const [isBusy, setBusy] = useState(false);
+  const [refusal, setRefusal] = useState<unknown>();
+  const obstacles = compiled ? listObstacles(compiled) : [];
+  const others = neededApprovals.value - 1;
+  const canSubmit = props.isReady && !!compiled && obstacles.length === 0 && !isBusy;
+  function submit(): void {
+    if (!canSubmit) return;
+    setBusy(true);
+    setRefusal(undefined);
+    props.onSubmit(compiled).catch(setRefusal).finally(() => setBusy(false));
+  }
+  return <section>
+    {[error, refusal].map((one) => !!one && <Note kind="bad" title={describeFailure(one)}/>)}
+    {obstacles.length > 0 && <Note kind="bad" title={props.advice}>
+      {showInvisible(obstacles.join(" "))}
+    </Note>}
+    <div class="buttons">
+      <button class="main" aria-disabled={!canSubmit} onClick={submit}>
+        {props.labels[others > 0 ? 1 : 0]}
+      </button>
+      {compiled && <SourceButton name={props.name} source={compiled.source}/>}
+      {props.children}
+    </div>
+    <p class="under after" role="status">
+      {isBusy ? t.designer.signing : others > 0 && t.members.othersApprove(others)}
+    </p>
+  </section>;
+}

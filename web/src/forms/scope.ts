@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+// Finds what a contract says about a member or an argument: its label, its hint and its place.
+import type {LedgerFunction} from "jotchain/types";
+import {
+  type Verb, describeAction, describeCollection, singularOf, textOf,
+} from "../state/descriptions";
+import {givenLabels, inWords, labelOf} from "../texts/format";
+
+/** The members of a collection, or the arguments of an action. */
+export type Scope = {
+  /** The name of the collection or action, with which the keys of its labels begin. */
+  name: string;
+  order: string[];
+  /** Without a description, the page concludes dates and references from names. */
+  isDescribed: boolean;
+  /** For a generated action.  Its argument `record` has the members of the collection. */
+  verb?: Verb;
+};
+
+export const NO_SCOPE: Scope = {name: "", order: [], isDescribed: false};
+
+export function scopeOfCollection(name: string): Scope {
+  const {order, singular} = describeCollection(name);
+  return {name, order, isDescribed: !!singular};
+}
+
+export function scopeOf({name}: LedgerFunction): Scope {
+  const action = describeAction(name);
+  if (action?.verb) return {...scopeOfCollection(action.collection), verb: action.verb};
+  return {name, order: action?.order ?? [], isDescribed: !!action};
+}
+
+/** `path` has the names of the members from the top, without the indexes of lists. */
+export function pathIn({verb}: Scope, path: string[]): string {
+  const isWrapped = (verb === "create" || verb === "update") && path[0] === "record";
+  return path.slice(isWrapped ? 1 : 0).join(".");
+}
+
+/** `target` is the collection that the member refers to. */
+export function labelIn(scope: Scope, path: string[], target?: string): string {
+  const name = path.at(-1) ?? "";
+  const given = givenLabels.value.get(`${scope.name}.${pathIn(scope, path)}`);
+  if (given) return given;
+  if (!scope.isDescribed) return labelOf(name);
+  if (target && describeCollection(target).singular === name) return singularOf(target);
+  return name === target ? labelOf(target) : inWords(name);
+}
+
+export const labelChoice = (scope: Scope, path: string[], choice: string): string =>
+  givenLabels.value.get(`${scope.name}.${pathIn(scope, path)}=${choice}`) ?? choice;
+
+export const hintIn = (scope: Scope, path: string[]): string =>
+  scope.verb ? textOf(describeCollection(scope.name).hints.get(pathIn(scope, path))) : "";
+
+/** Names that the source does not list come last. */
+export function rankIn(scope: Scope, path: string[]): number {
+  const index = scope.order.indexOf(pathIn(scope, path));
+  return index < 0 ? scope.order.length : index;
+}

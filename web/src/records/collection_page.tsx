@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+// The table of a collection, or of one of its views.
+import type {VNode} from "preact";
+import {openCall} from "../forms/call";
+import {type SavedView, describeAction, describeCollection} from "../state/descriptions";
+import {describeError} from "../state/errors";
+import {FIRST_VIEW, type Filter, setView, views} from "../state/list_views";
+import {hasRole, mayCall} from "../state/network";
+import {readRecords} from "../state/records";
+import {linkTo} from "../state/router";
+import {t} from "../texts";
+import "../texts/en_register";
+import {labelOf, labelOfView} from "../texts/format";
+import {Button, Empty, Heading, Note} from "../ui/basics";
+import {RecordTable} from "../ui/record_table";
+import {Sheet, showDialog} from "../ui/sheet";
+import {HiddenNote} from "../ui/values";
+import {openAction} from "./action_sheets";
+import {listAdding} from "./actions";
+import {ColumnsSheet, addTitles, makeColumns} from "./columns";
+import {FilterSheet} from "./filter_sheet";
+import {FilterChips, listConditions, toWhere} from "./filters";
+import {type Member, withInnerReferences} from "./members";
+import {type Offer, listOffers} from "./offers";
+import {findTitles} from "./titles";
+
+type Props = {collection: string; members: Member[]; view?: SavedView};
+
+function HeadButtons({collection}: {collection: string}): VNode {
+  const {singular, contract} = describeCollection(collection);
+  const adding = listAdding(collection).filter(({name}) => mayCall(name));
+  const create = adding.find(({name}) => describeAction(name)?.verb);
+  const main = create ?? (adding.length === 1 ? adding[0] : undefined);
+  return <>
+    {singular && hasRole("admin") &&
+      <Button class="wide" href={linkTo("design", contract)}>{t.register.change}</Button>}
+    {create && <Button class="wide" icon="import" href={linkTo("import", create.name)}>
+      {t.navigation.import}
+    </Button>}
+    {adding.map((called) => <Button class={called === main ? "main" : undefined}
+      icon={called === create ? "plus" : undefined} onClick={() => openCall(called.name)}>
+      {labelOf(called.name)}
+    </Button>)}
+  </>;
+}
+
+type BulkProps = {collection: string; keys: string[]; onDone: (refused: string[]) => void};
+
+function BulkButtons({collection, keys, onDone}: BulkProps): VNode {
+  async function open(offer: Offer): Promise<void> {
+    const [shown, stored] = await Promise.all(
+      [readRecords(collection, keys), readRecords(collection, keys, {private: false})]);
+    const rows = keys.flatMap((key) => shown.get(key) ?? []);
+    if (!rows.length) throw new Error(t.forms.deletedMeanwhile);
+    const titles = await findTitles(collection, rows);
+    openAction({offer, onDone, records: rows.map(({key}, index) =>
+      ({collection, key, stored: stored.get(key)?.value, title: titles[index]}))});
+  }
+  return <>{listOffers(collection).map((offer) =>
+    <Button class={offer.verb === "delete" ? "danger" : undefined}
+      onClick={() => open(offer).catch((error: unknown) => showDialog(
+        <Sheet title={offer.label}><Note kind="bad" title={describeError(error)}/></Sheet>))}>
+      {offer.label}
+    </Button>)}</>;
+}
+
+export function CollectionPage({collection, members, view}: Props): VNode {
+  const {text, isForOwners} = describeCollection(collection);
+  const id = view ? `${collection}/${view.name}` : collection;
+  const chosen = views.value.get(id) ?? {...FIRST_VIEW, sort: view?.sort ?? ""};
+  const filterable = withInnerReferences(members).filter((one) => listConditions(one).length > 0);
+  // A new version of the contract can lack the member of a filter.
+  const filters = chosen.filters.filter(({member}) => filterable.some(({name}) => name === member));
+  const others = ({member}: Filter): Filter[] => filters.filter((one) => one.member !== member);
+  const setFilters = (all: Filter[]): void => setView(id, {...chosen, offset: 0, filters: all});
+  const edit = (first: Member): void => showDialog(<FilterSheet members={filterable} first={first}
+    filters={filters} onApply={(filter) => setFilters([...others(filter), filter])}/>);
+  const chips = <FilterChips members={withInnerReferences(members)} {...{filters, view}}
+    onEdit={edit} onRemove={(filter) => setFilters(others(filter))}/>;
+  const tools = <>
+    {filterable.length > 0 &&
+      <Button icon="filter" onClick={() => edit(filterable[0])}>{t.register.filter}</Button>}
+    <Button icon="columns"
+      onClick={() => showDialog(<ColumnsSheet collection={collection} members={members}/>)}>
+      {t.register.columns}
+    </Button>
+  </>;
+  return <div class="register">
+    <Heading title={view ? labelOfView(view.name) : labelOf(collection)} under={!view && text}
+      back={view && [linkTo("records", collection), labelOf(collection)]}>
+      <HeadButtons collection={collection}/>
+    </Heading>
+    {members.some(({isPrivate}) => isPrivate) &&
+      <HiddenNote collection={collection} isForOwners={isForOwners}/>}
+    <RecordTable id={id} collection={collection} columns={makeColumns(collection, members)}
+      scrolls sort={view?.sort} tools={tools} where={toWhere(filters)} view={view?.name}
+      topics={[...new Set(members.flatMap(({target}) => target ?? []))]}
+      extend={(rows, signal) => addTitles(members, rows, signal)}
+      bulk={(keys, onDone) => <BulkButtons {...{collection, keys, onDone}}/>}
+      chips={chips}
+      empty={view && <>{chips}<Empty icon="filter" title={t.register.emptyView}/></>}/>
+  </div>;
+}

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+// The columns of a table of any collection, and the user's choice of them.
+import {signal} from "@preact/signals";
+import {isSealed} from "jotchain/disclosures";
+import type {Row} from "jotchain/types";
+import type {VNode} from "preact";
+import {formatOf} from "../forms/schema";
+import {describeCollection, memberOf} from "../state/descriptions";
+import {mayRead, network} from "../state/network";
+import {linkToRecord} from "../state/router";
+import {t} from "../texts";
+import "../texts/en_register";
+import {labelOf} from "../texts/format";
+import {Button} from "../ui/basics";
+import type {Column} from "../ui/record_table";
+import {Sheet} from "../ui/sheet";
+import {RecordBadge, Value} from "../ui/values";
+import {membersOf} from "./differences";
+import {MemberValue, alignOf} from "./member_value";
+import {type Member, isRevision} from "./members";
+import {type Titles, readTitles} from "./titles";
+
+type TitledRow = Row<unknown> & {titles?: Titles};
+
+const choiceCount = signal(0);
+const storageKey = (collection: string): string =>
+  `hidden-columns ${network.value.id} ${collection}`;
+
+/** The browser keeps the hidden members, so that a new member appears by itself. */
+function listHidden(collection: string): string[] {
+  void choiceCount.value;
+  return localStorage.getItem(storageKey(collection))?.split(" ") ?? [];
+}
+
+function isShown({name, scope}: Member): boolean {
+  const names = [name, ...describeCollection(scope.name).was.get(name) ?? []];
+  return !listHidden(scope.name).some((hidden) => names.includes(hidden));
+}
+
+function hideColumns(collection: string, names: string[]): void {
+  if (names.length > 0) localStorage.setItem(storageKey(collection), names.join(" "));
+  else localStorage.removeItem(storageKey(collection));
+  ++choiceCount.value;
+}
+
+/** The first column leads to the record, so it is a part of the key, and is always shown. */
+function nameOfFirst(collection: string, leftOut?: string): string {
+  const {key} = describeCollection(collection);
+  return key.find((name) => name !== leftOut) ?? key[0] ?? "id";
+}
+
+const listOthers = (members: Member[], first: string): Member[] =>
+  members.filter((member) => member.name !== first && !isRevision(member));
+
+function Cell({member, row}: {member: Member; row: TitledRow}): VNode {
+  const value = membersOf(row.value).get(member.name);
+  const isCounted = member.scope.isDescribed && member.members.length > 0 &&
+    Array.isArray(value) && value.length > 0 && !isSealed(value);
+  return <div class="cell">
+    {isCounted ? <span class="under">{t.register.entries(value.length)}</span>
+      : <MemberValue member={member} value={value} titles={row.titles}/>}
+  </div>;
+}
+
+function makeFirstColumn(collection: string, first?: Member): Column<unknown> {
+  const {key: parts} = describeCollection(collection);
+  const isByKey = !first || (parts.length === 1 && first.schema.type === "string");
+  return {
+    title: first?.label ?? labelOf("id"), sort: isByKey ? "" : first.name,
+    cell: ({key, value, height, titles}: TitledRow) => <div class="cell">
+      <a href={linkToRecord(collection, key)}>{!first ? <Value value={key}/>
+        : <MemberValue member={first} value={memberOf(value, first.name) ?? key}
+          titles={titles} isPlain/>}
+      </a>{" "}
+      <RecordBadge collection={collection} id={key} height={height}/>
+    </div>,
+  };
+}
+
+/** `leftOut` names a member that is the same in all rows. */
+export function makeColumns(
+  collection: string, members: Member[], leftOut?: string,
+): Column<unknown>[] {
+  const name = nameOfFirst(collection, leftOut);
+  const first = members.find((one) => one.name === name && one.scope.isDescribed);
+  const shown = listOthers(members, name).filter((one) => isShown(one) && one.name !== leftOut);
+  return [makeFirstColumn(collection, first), ...shown.map((member): Column<unknown> => {
+    const isSimple = !member.isList && member.members.length === 0;
+    return {title: member.label, class: formatOf(member.schema).isText ? "prose" : alignOf(member),
+      sort: isSimple && (!member.isPrivate || mayRead(collection)) ? member.name : undefined,
+      cell: (row) => <Cell member={member} row={row}/>};
+  })];
+}
+
+/** Gives the rows the titles that their cells show in place of keys. */
+export async function addTitles(
+  members: Member[], rows: Row<unknown>[], signal: AbortSignal,
+): Promise<TitledRow[]> {
+  const titles = await readTitles(members, rows.map(({value}) => value), {signal});
+  return rows.map((row) => ({...row, titles}));
+}
+
+export function ColumnsSheet(
+  {collection, members}: {collection: string; members: Member[]},
+): VNode {
+  const others = listOthers(members, nameOfFirst(collection));
+  const toggle = (member: Member): void => hideColumns(collection,
+    others.filter((one) => isShown(one) === (one === member)).map(({name}) => name));
+  return <Sheet title={t.register.columns}>
+    <fieldset>
+      <legend>{t.register.whichColumns}</legend>
+      <p class="hint">{t.register.remembered}</p>
+      {others.map((member) => <label class="tickbox" key={member.name}>
+        <input type="checkbox" checked={isShown(member)} onChange={() => toggle(member)}/>
+        {member.label}
+      </label>)}
+    </fieldset>
+    <Button onClick={() => hideColumns(collection, [])}>{t.register.allColumns}</Button>
+  </Sheet>;
+}

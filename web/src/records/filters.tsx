@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+// The filters of a table: what they ask of the node, and how they read.
+import type {ListOptions} from "jotchain/types";
+import type {VNode} from "preact";
+import {formatOf, isDate} from "../forms/schema";
+import {type SavedView, itemsOf, memberOf, textOf} from "../state/descriptions";
+import type {Filter} from "../state/list_views";
+import {mayRead} from "../state/network";
+import {useQuery} from "../state/query";
+import {t} from "../texts";
+import "../texts/en_register";
+import {formatList, showDirections} from "../texts/format";
+import {Button} from "../ui/basics";
+import {type Member, isNumber, isRevision} from "./members";
+import {type Titles, readTitles, showValue} from "./titles";
+
+export type Condition = "range" | "oneOf" | "refers" | "empty" | "notEmpty";
+
+/** Returns the conditions that suit a member, the most useful one first. */
+export function listConditions(member: Member): Condition[] {
+  const {name, schema, scope, isList, members, target} = member;
+  const byPresence: Condition[] = ["empty", "notEmpty"];
+  if ((member.isPrivate && !mayRead(scope.name)) || isRevision(member)) return [];
+  if (target) return member.path.length > 1 ? ["refers"] : ["refers", ...byPresence];
+  // A member of an unknown type can have texts or numbers.
+  if (!schema.type) return ["oneOf", "range", ...byPresence];
+  if (isList || members.length > 0 || formatOf(schema).isText) return byPresence;
+  return [isNumber(member) || isDate(name, schema, scope) ? "range" : "oneOf", ...byPresence];
+}
+
+export function toWhere(filters: Filter[]): ListOptions["where"] {
+  return Object.fromEntries(filters.map(({member, from, to, oneOf, refers, isEmpty}) => [member,
+    Object.fromEntries(Object.entries({ge: from, le: to, in: oneOf, refers, empty: isEmpty})
+      .filter(([, value]) => value !== undefined))]));
+}
+
+function describeFilter(member: Member, filter: Filter, titles?: Titles): string {
+  const {from, to, oneOf, refers, isEmpty} = filter;
+  const show = (value: unknown): string => showValue(member, value, titles);
+  const words = t.register.is;
+  if (isEmpty !== undefined) return isEmpty ? words.empty() : words.notEmpty();
+  if (oneOf) return words.eq(formatList(oneOf.map(show), "disjunction"));
+  if (refers !== undefined) return words.eq(show(refers));
+  if (from === undefined) return words.le(show(to));
+  return to === undefined ? words.ge(show(from)) : words.range(show(from), show(to));
+}
+
+function describeCondition(member: Member, condition: unknown): string {
+  const [op, value, variable, days] =
+    ["op", "value", "variable", "days"].map((name) => memberOf(condition, name));
+  const words = t.register.is;
+  if (op === "empty") return value === false ? words.notEmpty() : words.empty();
+  const values = op === "in" ? itemsOf(value) : [value];
+  const text = variable === "today" ? t.register.today(Number(days) || 0)
+    : variable ? t.register.variables[variable === "caller" ? "caller" : "organisation"]
+    : formatList(values.map((one) => showValue(member, one)), "disjunction");
+  return words[(["ne", "lt", "le", "gt", "ge"] as const).find((one) => one === op) ?? "eq"](text);
+}
+
+const Words = ({member, text}: {member: Member; text: string}): VNode =>
+  <span><b>{member.label}</b> <bdi>{showDirections(text)}</bdi></span>;
+
+type ChipsProps = {
+  members: Member[]; filters: Filter[]; view?: SavedView;
+  onEdit: (member: Member) => void; onRemove: (filter: Filter) => void;
+};
+
+/** Shows the conditions of a view, and the user's filters, which can be changed. */
+export function FilterChips({members, filters, view, onEdit, onRemove}: ChipsProps): VNode | null {
+  const chosen = Object.fromEntries(filters.map(({member, refers}) => [member, refers]));
+  const titles = useQuery([], (signal) => readTitles(members, [chosen], {signal}), [chosen]).data;
+  const find = (name: unknown): Member[] => members.filter((one) => one.name === textOf(name));
+  if (!filters.length && !view?.where.length) return null;
+  return <ul class="chips" aria-label={t.register.filters}>
+    {view?.where.flatMap((condition) => find(memberOf(condition, "member")).map((member) =>
+      <li class="fixed"><Words member={member} text={describeCondition(member, condition)}/></li>))}
+    {filters.flatMap((filter) => find(filter.member).map((member) => <li key={member.name}>
+      <Button onClick={() => onEdit(member)}>
+        <Words member={member} text={describeFilter(member, filter, titles)}/>
+      </Button>
+      <Button icon="close" label={t.register.removeFilter(member.label)}
+        onClick={() => onRemove(filter)}/>
+    </li>))}
+  </ul>;
+}

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+// Shows the value of a member as its type asks for.
+import {isSealed} from "jotchain/disclosures";
+import {isObject} from "jotchain/encoding";
+import type {VNode} from "preact";
+import {formatOf} from "../forms/schema";
+import {entriesOf, memberOf} from "../state/descriptions";
+import {linkToRecord} from "../state/router";
+import {showDirections} from "../texts/format";
+import {Affiliation, Value} from "../ui/values";
+import {type Member, findMember, isNumber} from "./members";
+import {type Titles, showValue} from "./titles";
+
+export type ValueProps = {
+  member: Member; value: unknown; titles?: Titles;
+  /** A reference is not a link. */
+  isPlain?: boolean;
+};
+
+const COLOURS = 6;
+
+/** Returns the members that an object has, in their order. */
+export function listParts(
+  {members, scope, path}: Pick<Member, "members" | "scope" | "path">, value: unknown,
+): Member[] {
+  const names = entriesOf(value).map(([name]) => name);
+  return [...new Set([...members.map(({name}) => name), ...names])]
+    .filter((name) => names.includes(name))
+    .map((name) => findMember(members, scope, [...path, name]));
+}
+
+function SimpleValue({member, value, titles, isPlain}: ValueProps & {value: string}): VNode {
+  const {schema, target, isOwner, isPrivate} = member;
+  const {isDate, decimals} = formatOf(schema);
+  if (isOwner) return <Affiliation id={value}/>;
+  if (!target && !isDate && !decimals && !schema.enum) return <Value value={value}/>;
+  const text = <bdi>{showDirections(showValue(member, value, titles))}</bdi>;
+  if (schema.enum)
+    return <span class="choice" data-colour={schema.enum.indexOf(value) % COLOURS}>{text}</span>;
+  // A private value never becomes a link, because browsers keep addresses.
+  const isLink = target && !isPlain && !isPrivate && titles?.has(`${target}/${value}`);
+  return isLink ? <a href={linkToRecord(target, value)}>{text}</a> : text;
+}
+
+/** Shows any value in one line. */
+export function MemberValue(props: ValueProps): VNode {
+  const {member, value} = props;
+  if (typeof value === "string") return <SimpleValue {...props} value={value}/>;
+  const inner = {...member, isList: false};
+  if (Array.isArray(value) && value.length > 0 && !isSealed(value))
+    return <>{value.map((item, index) => <>
+      {index > 0 && (isObject(item) ? "; " : ", ")}
+      <MemberValue {...props} member={inner} value={item}/>
+    </>)}</>;
+  if (!isObject(value)) return <Value value={value} isPrivate={member.isPrivate}/>;
+  return <>{listParts(member, value).map((part, index) => <>
+    {index > 0 && ", "}{part.label}:{" "}
+    <MemberValue {...props} member={{...part, isPrivate: part.isPrivate || member.isPrivate}}
+      value={memberOf(value, part.name)}/>
+  </>)}</>;
+}
+
+export const alignOf = (member: Member): string | undefined =>
+  isNumber(member) && !member.isList ? "number" : undefined;
+
+/** Like `MemberValue`, but a list of objects becomes a table. */
+export function FullValue(props: ValueProps): VNode {
+  const {member: {members, isPrivate}, value} = props;
+  if (!Array.isArray(value) || isSealed(value) || !value.some(isObject) || !members.length)
+    return <MemberValue {...props}/>;
+  return <div class="scroller" tabIndex={0}><table class="items">
+    <thead><tr>{members.map((one) => <th class={alignOf(one)}>{one.label}</th>)}</tr></thead>
+    <tbody>{value.map((item) => <tr>{members.map((one) => <td class={alignOf(one)}>
+      <MemberValue {...props} member={{...one, isPrivate: isPrivate || one.isPrivate}}
+        value={memberOf(item, one.name)}/>
+    </td>)}</tr>)}</tbody>
+  </table></div>;
+}

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+// The actions that apply to a record.  Only a dry run knows the contract's conditions.
+import {READERS, isRestricted} from "jotchain/schema";
+import type {Action, LedgerFunction, RecordName} from "jotchain/types";
+import {isAboutOwner, isAboutReferences, isAboutRevision} from "../forms/refusals";
+import {makeUpdate} from "../forms/revisions";
+import {type Verb, describeAction, describeCollection, memberOf} from "../state/descriptions";
+import {mayCall, me} from "../state/network";
+import {type Query, useQuery} from "../state/query";
+import {client} from "../state/session";
+import {t} from "../texts";
+import "../texts/en_register";
+import {labelOf} from "../texts/format";
+import {
+  corrects, findKeyArgument, functionsUsing, keyArguments, listErasable, makeCallFor,
+} from "./actions";
+
+/** `stored` has digests in place of private values. */
+export type StoredRecord = RecordName & {stored: unknown};
+
+export type Offer = {
+  called: LedgerFunction; label: string;
+  /** What it does to the record, if that is known. */
+  verb?: Verb;
+  /** The argument that takes the key of the record, unless the action is generated. */
+  argument?: string;
+  /** Why the contract would refuse it now. */
+  refusal?: string;
+};
+
+const ORDER = ["update", undefined, "erase", "delete"];
+
+function makeOffer(called: LedgerFunction, collection: string, value: unknown): Offer | undefined {
+  const described = describeAction(called.name);
+  const label = labelOf(called.name);
+  if (described?.verb) {
+    const {verb} = described;
+    const isUsable = verb !== "update" || called.params.properties?.record?.type === "object";
+    return described.collection === collection && verb !== "create" && isUsable
+      ? {called, verb, label: t.register.verbs[verb]} : undefined;
+  }
+  if (value !== undefined && corrects(called, collection, value))
+    return {called, label, verb: "update"};
+  const argument = findKeyArgument(called, collection);
+  const deletes = !described && /^(delete|remove)_/.test(called.name);
+  return argument ? {called, label, argument, verb: deletes ? "delete" : undefined} : undefined;
+}
+
+/** Returns what the user's roles allow.  A correction of the older form needs the record. */
+export const listOffers = (collection: string, value?: unknown): Offer[] =>
+  functionsUsing(collection).filter(({name}) => mayCall(name))
+    .flatMap((called) => makeOffer(called, collection, value) ?? [])
+    .sort((a, b) => ORDER.indexOf(a.verb) - ORDER.indexOf(b.verb));
+
+/** The arguments that say which record is meant. */
+export const nameRecord = ({argument}: Offer, {collection, key, stored}: StoredRecord): object =>
+  argument ? {[argument]: key} : keyArguments(collection, stored);
+
+export function findOwner({collection, stored}: StoredRecord): string | undefined {
+  const owner = memberOf(stored, "owner");
+  return describeCollection(collection).isOwned && typeof owner === "string" ? owner : undefined;
+}
+
+export const isForeign = (record: StoredRecord): boolean =>
+  ![undefined, me.value?.organisation].includes(findOwner(record));
+
+const FOREIGN = "this record belongs to another organisation";
+
+async function findRefusal(
+  offer: Offer, record: StoredRecord, signal: AbortSignal,
+): Promise<string | undefined> {
+  const {called, verb, argument} = offer;
+  const run = async (action: Action): Promise<string | undefined> =>
+    (await client.dryRun(action, {signal})).failure?.message;
+  const isDescribed = !!describeAction(called.name);
+  // An action that takes values of an organisation is never `for any owner`.
+  if (isForeign(record) && isRestricted(called.params) && (verb === "update" || argument === "id"))
+    return FOREIGN;
+  if (isDescribed && verb === "update") {
+    const update = makeUpdate(called, record.stored, new Map());
+    const refusal = await run(update);
+    if (!refusal || isAboutOwner(refusal)) return refusal;
+    // A correction may be just what a failing check needs.  The contract tests the condition of
+    // the right, then the revision, and then the checks.
+    return isAboutRevision(await run({...update, revision: -1})) ? undefined : refusal;
+  }
+  const complete = makeCallFor(called, record);
+  // The references to a record are on its page, and its form says that they prevent a deletion.
+  if (isDescribed && complete)
+    return run(complete).then((refusal) => isAboutReferences(refusal) ? undefined : refusal);
+  if (!isForeign(record)) return;
+  const example = isDescribed && called.examples[0] && {...called.examples[0], action: called.name,
+    ...nameRecord(offer, record), ...isRestricted(called.params) && {[READERS]: []}};
+  const guess = complete ?? example;
+  const refusal = guess ? await run(guess) : undefined;
+  return isAboutOwner(refusal) ? refusal : undefined;
+}
+
+/** If the node cannot tell, an action is offered.  The contract has the last word. */
+export function useOffers(record: StoredRecord, value: unknown): Offer[] | undefined {
+  const offers = listOffers(record.collection, value).filter(({verb}) =>
+    verb !== "erase" || listErasable(record.stored).length > 0);
+  const topics = [...new Set(offers.flatMap(({called}) => called.collections))];
+  const {data}: Query<Map<string, string | undefined>> = useQuery(topics, async (signal) =>
+    new Map(await Promise.all(offers.map(async (offer) => [offer.called.name,
+      await findRefusal(offer, record, signal).catch(() => undefined)] as const))),
+  [record, offers.map(({called: {name, version}}) => [name, version])]);
+  return data && offers.filter(({called}) => data.has(called.name))
+    .map((offer) => ({...offer, refusal: data.get(offer.called.name)}));
+}

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+// One record of any collection: its members, what refers to it, its actions and its history.
+import type {Collection} from "jotchain/types";
+import type {VNode} from "preact";
+import {CorrectSheet} from "../forms/correct";
+import {StoredReaders, listFurtherReaders} from "../forms/readers";
+import {describeRefusal, isAboutOwner} from "../forms/refusals";
+import {scopeOfCollection} from "../forms/scope";
+import {findChange} from "../state/changes";
+import {describeCollection} from "../state/descriptions";
+import {me, nameOrganisation} from "../state/network";
+import {useQuery} from "../state/query";
+import {listVersions, readRecord} from "../state/records";
+import {linkTo} from "../state/router";
+import {t} from "../texts";
+import "../texts/en_register";
+import {labelOf, showDirections} from "../texts/format";
+import {Button, Facts, Heading, Icon, Loaded, Note} from "../ui/basics";
+import {showDialog} from "../ui/sheet";
+import {Badge, HiddenNote, RecordBadge} from "../ui/values";
+import {type TitledRecord, openActionOn} from "./action_sheets";
+import {membersOf} from "./differences";
+import {History} from "./history";
+import {FullValue} from "./member_value";
+import {type Member, findMember, isRevision} from "./members";
+import {MissingRecord} from "./missing_record";
+import {type Offer, findOwner, isForeign, useOffers} from "./offers";
+import {Referring} from "./referring";
+import {type Titles, makeTitle, readTitles} from "./titles";
+
+type Props = {collection: string; id: string; members: Member[]; listed: Collection[]};
+/** A deleted record has no value. */
+type Found = {value?: unknown; stored?: unknown; height: number; titles?: Titles};
+
+async function readFound(
+  {collection, id, members}: Props, signal: AbortSignal,
+): Promise<Found | null> {
+  const [shown, stored] = await Promise.all(
+    [readRecord(collection, id, {signal}), readRecord(collection, id, {private: false, signal})]);
+  if (shown) return {...shown, stored: stored?.value,
+    titles: await readTitles(members, [shown.value], {signal})};
+  const [last] = (await listVersions(collection, id, {limit: 1, signal})).versions;
+  return last ? {height: last.height} : null;
+}
+
+/** A declared member also has its line while it is empty. */
+function MemberFacts({collection, members, value, titles}: Props & Found): VNode {
+  const scope = scopeOfCollection(collection);
+  const values = membersOf(value);
+  const names = new Set([...members.map(({name}) => name), ...values.keys()]);
+  const shown = [...names].filter((name) => scope.isDescribed || values.has(name))
+    .map((name) => findMember(members, scope, [name])).filter((member) => !isRevision(member));
+  const lock = <span role="img" aria-label={t.forms.private}><Icon name="lock"/></span>;
+  return <Facts class="members" rows={shown.map((member) => [
+    <>{member.label}{member.isPrivate && lock}</>,
+    values.has(member.name)
+      ? <FullValue member={member} value={values.get(member.name)} titles={titles}/>
+      : <span class="under">{t.records.empty}</span>])}/>;
+}
+
+function OfferButton(
+  {offer, record, value}: {offer: Offer; record: TitledRecord; value: unknown},
+): VNode {
+  const {collection, key, title, stored} = record;
+  const correct = (): void =>
+    showDialog(<CorrectSheet name={offer.called.name} collection={collection}
+      id={key} value={value} recordTitle={title} readers={listFurtherReaders(stored)}/>);
+  if (offer.verb === "update") return <Button class="main" onClick={correct}>{offer.label}</Button>;
+  return <Button class={offer.verb === "delete" ? "danger" : undefined}
+    onClick={() => openActionOn(offer, record)}>{offer.label}</Button>;
+}
+
+/** A note already says that a record belongs to another organisation. */
+function Unavailable({offers}: {offers: Offer[]}): VNode | null {
+  const refused = offers.filter(({refusal}) => refusal && !isAboutOwner(refusal));
+  return !refused.length ? null : <details>
+    <summary>{t.register.unavailable}</summary>
+    <dl class="reasons after">{refused.map(({label, refusal}) =>
+      <><dt>{label}</dt><dd>{describeRefusal(refusal!)}</dd></>)}
+    </dl>
+  </details>;
+}
+
+function Record(props: Props & Found): VNode {
+  const {collection, id, members, listed, value, stored, height, titles} = props;
+  const record = {collection, key: id, stored, title: makeTitle(collection, id, value, titles)};
+  const exists = value !== undefined;
+  const all = useOffers(record, value);
+  const offers = exists && all || [];
+  const owner = isForeign(record) && findOwner(record);
+  return <>
+    <Heading title={record.title} back={[linkTo("records", collection), labelOf(collection)]}
+      under={<RecordBadge collection={collection} id={id} height={height}/>}>
+      {me.value && <Button href={linkTo("data", collection, id)}>{t.records.allData}</Button>}
+      {offers.filter(({refusal}) => !refusal).toReversed().map((offer) =>
+        <OfferButton key={offer.called.name} {...{offer, record, value}}/>)}
+    </Heading>
+    {owner &&
+      <Note kind="lock" title={t.readers.belongsTo(showDirections(nameOrganisation(owner)))}/>}
+    {members.some(({isPrivate}) => isPrivate) &&
+      <HiddenNote collection={collection}
+        isForOwners={describeCollection(collection).isForOwners}/>}
+    <StoredReaders stored={stored}/>
+    <div class="split">
+      {!exists ? <Note kind="lock" title={t.records.isDeleted}/> : <div>
+        <section aria-busy={!all}><MemberFacts {...props}/><Unavailable offers={offers}/></section>
+        <Referring record={record} listed={listed}/>
+      </div>}
+      <aside><History collection={collection} id={id}/></aside>
+    </div>
+  </>;
+}
+
+export function RecordPage(props: Props): VNode {
+  const {collection, id, members} = props;
+  const query = useQuery([collection, "epochs", ...members.flatMap(({target}) => target ?? [])],
+    (signal) => readFound(props, signal));
+  const change = findChange(collection, id);
+  const missing = !change?.isOpen ? <MissingRecord collection={collection} id={id}/>
+    : <Heading title={change.description.title} under={<Badge state={change.state.value}/>}/>;
+  return <Loaded query={query}>
+    {(found) => found ? <Record {...props} {...found}/> : missing}
+  </Loaded>;
+}

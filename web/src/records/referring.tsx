@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+// The records that refer to a record, for its page.
+import type {Collection, RecordName} from "jotchain/types";
+import type {VNode} from "preact";
+import {openCall} from "../forms/call";
+import {listCollections} from "../shell/collections";
+import {describeAction} from "../state/descriptions";
+import {FIRST_VIEW, setView} from "../state/list_views";
+import {mayCall} from "../state/network";
+import {useQuery} from "../state/query";
+import {listRecords} from "../state/records";
+import {linkTo, navigate} from "../state/router";
+import {t} from "../texts";
+import "../texts/en_register";
+import {formatNumber, labelOf} from "../texts/format";
+import {Button, Loaded} from "../ui/basics";
+import {Table} from "../ui/record_table";
+import {listAdding} from "./actions";
+import {addTitles, makeColumns} from "./columns";
+import {toWhere} from "./filters";
+import {type Member, listMembers, withInnerReferences} from "./members";
+
+const ROWS_MAX = 10;
+
+type ListProps = {members: Member[]; member: Member; id: string};
+
+/** Returns an object that has only the key, at this path. */
+function fillIn(members: Member[], [name, ...rest]: string[], id: string): object {
+  const member = members.find((one) => one.name === name)!;
+  const value = rest.length > 0 ? fillIn(member.members, rest, id) : id;
+  return {[name]: member.isList ? [value] : value};
+}
+
+function AddButton({members, member, id}: ListProps): VNode | null {
+  const create = listAdding(member.scope.name).find((one) => describeAction(one.name)?.verb);
+  if (!create || !mayCall(create.name)) return null;
+  const record = fillIn(members, member.path, id);
+  return <Button icon="plus" onClick={() => openCall(create.name, {record})}>
+    {labelOf(create.name)}
+  </Button>;
+}
+
+function ReferringList({members, member, id}: ListProps): VNode {
+  const collection = member.scope.name;
+  const filters = [{member: member.name, refers: id}];
+  const topics = [collection, ...members.flatMap(({target}) => target ?? [])];
+  const query = useQuery(topics, async (signal) => {
+    const {records, total = 0} = await listRecords(collection,
+      {where: toWhere(filters), sort: "key", limit: ROWS_MAX, signal});
+    return {rows: await addTitles(members, records, signal), total};
+  }, [filters]);
+  function showAll(): void {
+    setView(collection, {...FIRST_VIEW, filters});
+    navigate(linkTo("records", collection));
+  }
+  const isAmbiguous =
+    withInnerReferences(members).filter(({target}) => target === member.target).length > 1;
+  const columns = makeColumns(collection, members, member.isList ? undefined : member.name);
+  return <section>
+    <div class="between">
+      <h2>
+        {labelOf(collection)}{isAmbiguous && ` (${member.label})`}{" "}
+        {query.data && <small>{formatNumber(query.data.total)}</small>}
+      </h2>
+      <AddButton {...{members, member, id}}/>
+    </div>
+    <Loaded query={query}>{({rows, total}) => <>
+      {total > 0 ? <Table rows={rows} columns={columns} scrolls/>
+        : <p class="under">{t.register.noneRefer}</p>}
+      {total > rows.length &&
+        <Button class="after" onClick={showAll}>{t.home.showAll(total)}</Button>}
+    </>}</Loaded>
+  </section>;
+}
+
+export const Referring = ({record, listed}: {record: RecordName; listed: Collection[]}): VNode =>
+  <>{listCollections().filter(({to}) => to[0] === "records").flatMap(({name}) => {
+    const members = listMembers(name, listed);
+    return withInnerReferences(members).filter(({target}) => target === record.collection)
+      .map((member) =>
+        <ReferringList key={`${name}.${member.name}`} {...{members, member}} id={record.key}/>);
+  })}</>;

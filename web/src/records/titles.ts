@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+// The titles by which people know records, and simple values in words.
+import {hasStatus} from "jotchain/errors";
+import type {ListOptions, Row} from "jotchain/types";
+import {formatOf, titleOf} from "../forms/schema";
+import {labelChoice} from "../forms/scope";
+import {describeCollection, itemsOf, memberOf} from "../state/descriptions";
+import {nameOrganisation} from "../state/network";
+import {readRecords} from "../state/records";
+import {t} from "../texts";
+import {formatDate, formatDecimal} from "../texts/spelling";
+import {type Member, listMembers, listReferences} from "./members";
+
+/** By `COLLECTION/KEY`. */
+export type Titles = Map<string, string>;
+
+const PLACEHOLDER = /\{(\w+)\}/g;
+/** A title can contain the title of another record, and records can refer to each other. */
+const DEPTH_MAX = 2;
+
+/** Is empty for a value that is not simple, such as a private one that the user cannot read. */
+export function showValue(member: Member, value: unknown, titles?: Titles): string {
+  if (typeof value === "boolean") return value ? t.common.yes : t.common.no;
+  if (typeof value === "number") return String(value);
+  if (typeof value !== "string") return "";
+  const {isDate, decimals} = formatOf(member.schema);
+  if (member.target) return titles?.get(`${member.target}/${value}`) ?? value;
+  if (member.isOwner) return nameOrganisation(value);
+  if (member.schema.enum) return labelChoice(member.scope, member.path, value);
+  return isDate ? formatDate(value) : decimals ? formatDecimal(value) : value;
+}
+
+/** A key of several parts is stored as a list in JSON, unless that is too long. */
+export function showKey(collection: string, key: string): string {
+  try {
+    return describeCollection(collection).key.length > 1
+      ? itemsOf(JSON.parse(key)).join(" · ") || key : key;
+  } catch {
+    return key;
+  }
+}
+
+const patternOfKey = (collection: string): string =>
+  describeCollection(collection).key.map((name) => `{${name}}`).join(" · ");
+
+/** If the user can read no member of the title, the key stands for it. */
+export function makeTitle(
+  collection: string, key: string, value: unknown, titles?: Titles,
+): string {
+  const {singular, title} = describeCollection(collection);
+  if (!singular) return titleOf(value) ?? key;
+  const members = listMembers(collection);
+  const show = (name: string): string => {
+    const member = members.find((one) => one.name === name);
+    return member ? showValue(member, memberOf(value, name), titles) : "";
+  };
+  const pattern = [title, patternOfKey(collection)]
+    .find((one) => [...one.matchAll(PLACEHOLDER)].some(([, name]) => show(name)));
+  return pattern?.replace(PLACEHOLDER, (_, name: string) => show(name)).trim() ??
+    showKey(collection, key);
+}
+
+async function titleRows(
+  collection: string, rows: Row<unknown>[], options: ListOptions, depth: number,
+): Promise<string[]> {
+  const pattern = describeCollection(collection).title + patternOfKey(collection);
+  const used = listMembers(collection).filter(({name}) => pattern.includes(`{${name}}`));
+  const titles = await readTitles(used, rows.map(({value}) => value), options, depth);
+  return rows.map(({key, value}) => makeTitle(collection, key, value, titles));
+}
+
+/** Returns the title of each row. */
+export const findTitles = (
+  collection: string, rows: Row<unknown>[], signal?: AbortSignal,
+): Promise<string[]> => titleRows(collection, rows, {signal}, 1);
+
+/** Returns the titles of the records to which these members of some records refer. */
+export async function readTitles(
+  members: Member[], records: unknown[], options: ListOptions = {}, depth = 0,
+): Promise<Titles> {
+  const references = depth > DEPTH_MAX ? [] : records.flatMap((record) =>
+    members.flatMap((member) => listReferences(member, memberOf(record, member.name))));
+  const titles: Titles = new Map();
+  await Promise.all([...new Set(references.map(([target]) => target))].map(async (collection) => {
+    // A member without a description may be a long text, which can be no key.
+    const keys = references.flatMap(([target, key]) =>
+      target === collection && key.length <= 128 ? key : []);
+    const read = await readRecords(collection, keys, options).catch((error: unknown) => {
+      if (!hasStatus(error, 400, 404)) throw error;  // A description can name any collection.
+    });
+    const rows = [...read?.values() ?? []];
+    const found = await titleRows(collection, rows, options, depth + 1);
+    rows.forEach(({key}, index) => titles.set(`${collection}/${key}`, found[index]));
+  }));
+  return titles;
+}

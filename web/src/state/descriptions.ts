@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the contracts say about their collections, actions and views.  No rule checks a description,
+// so each of its parts can have any type.
+import {computed, effect, signal} from "@preact/signals";
+import {isObject} from "jotchain/encoding";
+import type {Contract} from "jotchain/types";
+import {language, t} from "../texts";
+import {givenLabels, inWords} from "../texts/format";
+import {template} from "./template";
+
+export const entriesOf = (value: unknown): [string, unknown][] =>
+  isObject(value) ? Object.entries(value) : [];
+export const memberOf = (value: unknown, name: string): unknown =>
+  isObject(value) && Object.hasOwn(value, name) ? value[name] : undefined;
+export const textOf = (value: unknown): string => typeof value === "string" ? value : "";
+export const itemsOf = (value: unknown): unknown[] => Array.isArray(value) ? value : [];
+export const textsOf = (value: unknown): string[] =>
+  itemsOf(value).filter((item) => typeof item === "string");
+
+export type Description = {
+  name: string; contract: string; text: string; schema: unknown;
+  isOwned: boolean; hasPrivate: boolean; isForOwners: boolean;
+  /** The paths of the members, in the order of the source. */
+  order: string[];
+  /** Is empty unless the collection declares its members.  Only then is the rest known. */
+  singular: string;
+  key: string[]; title: string; removed: string[];
+  hints: Map<string, unknown>; defaults: Map<string, unknown>;
+  /** The former names of each member, the newest first. */
+  was: Map<string, string[]>;
+};
+
+const VERBS = ["create", "update", "delete", "erase"] as const;
+export type Verb = typeof VERBS[number];
+
+export type ActionDescription = {
+  /** Only a generated action has a verb and a collection. */
+  verb?: Verb; collection: string;
+  order: string[];
+};
+
+export type SavedView = {name: string; collection: string; sort: string; where: unknown[]};
+
+/** The newest first, because a contract can take over the collection of a retired one. */
+export const contracts = signal<Contract[]>([]);
+
+/** The compiler keeps counts in this collection.  No other one can be hidden from users. */
+export const isHidden = (contract: string, name: string, collection: unknown): boolean =>
+  name === `${contract}_index` && !!memberOf(collection, "hidden");
+
+function readDescription(contract: string, name: string, collection: unknown): Description {
+  const part = (member: string): unknown => memberOf(collection, member);
+  return {
+    name, contract, text: textOf(part("description")), schema: part("schema"),
+    isOwned: !!part("owned"), hasPrivate: !!part("private"),
+    isForOwners: part("private") === "owner",
+    order: [...textsOf(part("order")), ...textsOf(part("members"))],
+    singular: textOf(part("singular")), key: textsOf(part("key")), title: textOf(part("title")),
+    removed: textsOf(part("removed")), hints: new Map(entriesOf(part("hints"))),
+    defaults: new Map(entriesOf(part("defaults"))),
+    was: new Map(entriesOf(part("was")).map(([member, names]) => [member, textsOf(names)])),
+  };
+}
+
+const descriptions = computed(() => new Map(contracts.value.toReversed().flatMap((contract) =>
+  entriesOf(contract.collections).map(([name, collection]) =>
+    [name, readDescription(contract.name, name, collection)]))));
+
+/** A collection without a contract gets an empty description. */
+export const describeCollection = (name: string): Description =>
+  descriptions.value.get(name) ?? readDescription("", name, {});
+export const isDeclared = (name: string): boolean => !!descriptions.value.get(name)?.singular;
+
+export const isHiddenCollection = (name: string): boolean =>
+  contracts.value.some((one) => isHidden(one.name, name, memberOf(one.collections, name)));
+
+const current = computed(() => contracts.value.filter(({retired}) => retired === undefined));
+const partOf = (contract: Contract, name: string): unknown =>
+  memberOf(memberOf(contract, "description"), name);
+const owns = (contract: Contract, name: string): boolean =>
+  !!memberOf(contract.collections, name);
+
+/** Describes an action of a contract that declares collections.  Others have no description. */
+export function describeAction(name: string): ActionDescription | undefined {
+  const contract = current.value.find(({functions}) => functions.includes(name));
+  if (!contract || !Object.keys(contract.collections).some(isDeclared)) return;
+  const action = memberOf(partOf(contract, "actions"), name);
+  const collection = textOf(memberOf(action, "collection"));
+  const verb = VERBS.find((one) => one === memberOf(action, "verb"));
+  return verb && owns(contract, collection) ? {verb, collection, order: []}
+    : {collection: "", order: textsOf(memberOf(action, "order"))};
+}
+
+export const savedViews = computed(() => current.value.flatMap((contract) =>
+  itemsOf(partOf(contract, "views")).map((view): SavedView => ({
+    name: textOf(memberOf(view, "name")), collection: textOf(memberOf(view, "collection")),
+    sort: textOf(memberOf(view, "sort")), where: itemsOf(memberOf(view, "where")),
+  })).filter(({name, collection}) => name && owns(contract, collection))));
+
+/** The label of one record of a collection. */
+export function singularOf(collection: string, labels = givenLabels.value): string {
+  const name = describeCollection(collection).singular || collection;
+  return labels.get(`singular:${collection}`) ??
+    (name === collection ? labels.get(name) : undefined) ?? inWords(name);
+}
+
+/** The keys of labels are ASCII, with other characters written as in a URL. */
+function decodeKey(key: string): string {
+  try {
+    return decodeURIComponent(key);
+  } catch {
+    return key;
+  }
+}
+
+/** A contract can label only what belongs to it.  Generated actions get the words of the page. */
+function listLabels(contract: Contract): Map<string, string> {
+  const isOwn = (key: string, [name] = key.replace(/^singular:/, "").split(".")): boolean =>
+    key.startsWith("view:") || owns(contract, name) || contract.functions.includes(name);
+  const labels = new Map(["", language.value]
+    .flatMap((code) => entriesOf(memberOf(partOf(contract, "labels"), code)))
+    .map(([key, label]) => [decodeKey(key), textOf(label).trim()] as const)
+    .filter(([key, label]) => label && isOwn(key)));
+  for (const name of contract.functions) {
+    const {verb, collection = ""} = describeAction(name) ?? {};
+    if (verb && !labels.has(name))
+      labels.set(name, t.verbs[verb](t.common.inSentence(singularOf(collection, labels))));
+  }
+  return labels;
+}
+
+effect(() => {
+  void language.value;  // The labels of the template depend on it too.
+  givenLabels.value = new Map([...Object.entries(template.value.labels()),
+    ...contracts.value.toReversed().flatMap((contract) => [...listLabels(contract)])]);
+});

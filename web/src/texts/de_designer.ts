@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+// German texts of the pages that make and change a register.  de.ts includes them.
+import type {DesignerTexts} from "./en_designer";
+
+const texts: DesignerTexts = {
+  designer: {
+    title: "Neues Register",
+    purpose: "Machen Sie aus einer Tabelle ein Register, und importieren Sie ihre Zeilen.",
+    steps: ["Datei", "Entwurf", "Freigabe", "Import"],
+    onlyAdmins: "Nur ein Admin kann ein Register anlegen oder ändern",
+    needsVersion2:
+      "Register brauchen Protokollversion 2. Die Admins müssen das Netzwerk erst umstellen.",
+    drop: "Legen Sie hier eine Arbeitsmappe oder eine CSV-Datei ab",
+    dropAdvice: "Jedes Blatt wird eine Liste. Eine Zeile sollte seine Spalten benennen.",
+    registerName: "Name des Registers",
+    listName: "Name der Liste",
+    privateByDefault: "Eine Spalte ist privat, solange Sie sie nicht öffentlich machen.",
+    privateAdvice: "Private Werte liest nur, wen Sie unten wählen, und sie lassen sich löschen. " +
+      "Lassen Sie persönliche Daten privat. Nur eine öffentliche Spalte kann eine Auswahl " +
+      "anbieten.",
+    leaveSheetOut: "Dieses Blatt auslassen",
+    name: "Name",
+    examples: "Beispiele",
+    type: "Typ",
+    key: "Schlüssel",
+    required: "Pflicht",
+    types: {string: "Text", text: "Langer Text", int: "Ganze Zahl", decimal: "Dezimalzahl",
+      date: "Datum", bool: "Ja oder nein", choice: "Auswahl"},
+    refersTo: (list) => `Eintrag aus ${list}`,
+    misfits: (count) => count === "1" ? "1 Zelle passt nicht." : `${count} Zellen passen nicht.`,
+    noKey: "Keine Spalte unterscheidet die Zeilen.",
+    noKeyAdvice: "Kreuzen Sie die Spalten an, die es gemeinsam tun. Oder ergänzen Sie in Ihrer " +
+      "Datei eine Spalte, die jeder Zeile eine eigene Nummer gibt, und wählen Sie sie erneut.",
+    keyFaults: (count) => (count === "1" ? "1 Zeile hat" : `${count} Zeilen haben`) +
+      " keinen eigenen Schlüssel. Sie können das beim Import korrigieren.",
+    incomplete: "Beantworten Sie die Fragen oben, und geben Sie jedem Blatt einen Schlüssel.",
+    access: "Wer schreiben und lesen darf",
+    everyoneReads: "Die öffentlichen Spalten können alle lesen, die Zugang zum Netzwerk haben.",
+    role: "Rolle derer, die schreiben",
+    who: "Wer",
+    rights: {write: "Schreibt", read: "Liest private Spalten"},
+    you: "Sie",
+    thisNode: "dieser Knoten",
+    organisation: "Organisation",
+    managersGive: "In einer Organisation gibt die Leitung diese Rollen unter „Organisationen“ an " +
+      "ihr Personal und ihren Knoten weiter. Wenn Sie Ihre leiten, erhalten Sie und dieser " +
+      "Knoten sie sofort.",
+    whatIsPublic: "Was öffentlich wird",
+    keysArePublic:
+      "Schlüssel und Verweise müssen öffentlich sein, ebenso die Namen der Listen und Spalten.",
+    confirmPublic: "Diese Spalten dürfen dauerhaft öffentlich sein",
+    create: "Anlegen und importieren",
+    propose: "Register vorschlagen",
+    download: "Quelltext herunterladen",
+    signing: "Das Register wird signiert und gespeichert. Lassen Sie diese Seite offen.",
+    nameTaken: "Ein Register mit diesem Namen gibt es schon. Wählen Sie einen anderen Namen.",
+    cannotCreate: "Dieses Register lässt sich nicht anlegen. Benennen Sie seine Listen um, oder " +
+      "lassen Sie Spalten aus.",
+    tooLarge: "Das Register ist zu groß für eine Transaktion. Lassen Sie Spalten aus.",
+    error: (line, message, text) => `Zeile ${line} des Quelltexts, „${text}“: ${message}`,
+    leave: "Ihr Entwurf ist nicht gespeichert. Seite verlassen?",
+    comeBack: "Danach beginnt der Import. Sie können die Seite schließen und in diesem Browser " +
+      "wiederkommen.",
+    showChange: "Änderung anzeigen",
+    giveUp: "Nicht importieren",
+    takeRoles: "Rollen des Registers übernehmen",
+    needsRole: (role) => `Um die Zeilen zu importieren, brauchen Sie die Rolle ${role}.`,
+    fileAgain: "Wählen Sie die Datei noch einmal",
+    fileAgainAdvice: "Das Register besteht jetzt. Diese Seite hat Ihre Zeilen nicht aufbewahrt.",
+    otherColumns: "Diese Datei hat andere Spalten als die, aus der das Register entstanden ist.",
+    goOn: "Ohne diese Zeilen fortfahren",
+    ready: "Das Register ist fertig.",
+    another: "Weiteres Register anlegen",
+    change: "Register ändern",
+    version: (version) => `Version ${version}`,
+    notDeclared:
+      "Dieser Vertrag deklariert seine Spalten nicht. Er lässt sich nur im Quelltext ändern.",
+    remove: "Entfernen",
+    addColumn: "Spalte hinzufügen",
+    newColumn: "Neue Spalte",
+    newName: "Name der Spalte",
+    decimals: "Stellen",
+    choices: "Auswahl, getrennt durch ;",
+    oldRecordsGet: "Wert in alten Einträgen",
+    noValue: "keiner",
+    differences: "Was sich ändert",
+    recordsStay: "Die Einträge bleiben. Ihr Verlauf behält das Gespeicherte, auch aus einer " +
+      "entfernten Spalte.",
+    cannotChange: "Diese Änderung ist hier nicht möglich, nur im Quelltext.",
+    apply: "Änderung übernehmen",
+    proposeChange: "Änderung vorschlagen",
+    changed: "Das Register ist geändert.",
+  },
+};
+export default texts;

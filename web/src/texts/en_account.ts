@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+// English texts of wallets and settings, which the first page does not load.
+import en from "./en";
+
+const texts = {
+  account: {
+    openWallet: "Open your wallet",
+    file: "Wallet file",
+    passphrase: "Passphrase",
+    remember: "Remember the locked file on this computer",
+    remembered: "Remembered on this computer",
+    otherFile: "Another file",
+    staysHere: "Your wallet is opened on this computer and never leaves it. If it is in an HSM, run",
+    haveNone: "I have no wallet",
+    lost: "I lost my wallet",
+    signedInAs: (name: string) => `Signed in as ${name}`,
+    toOffice: "Go to your office",
+    signOut: "Sign out",
+    chooseFile: "Choose your wallet file.",
+    wrongPassphrase: "This passphrase does not open the wallet. If it is lost, use the " +
+      "recovery sheet with “jotchain wallet recover”, or ask an admin for a new key.",
+    noWallet: "This file is not a wallet.",
+    tooLarge: "This file is not a wallet. A wallet has at most 64 KiB.",
+    inHsm: "This file contains no key. For a wallet in an HSM, use the command below.",
+    replaced: "This key was replaced. Open your newer wallet file.",
+    revoked: (day: string, admins: string) =>
+      `Your wallet was revoked on ${day}. Ask an admin: ${admins}.`,
+    wrongClock: (minutes: number, isFast: boolean) => `This computer’s clock is ${minutes} ` +
+      `minutes ${isFast ? "fast" : "slow"}. Set it right, then try again.`,
+    notices: {
+      idle: "You were signed out, because the page was not used for a while.",
+      ended: "Your session has ended. Sign in again.",
+      linkUsed: "This link has expired or was already used. Run the command again.",
+      signOutFirst: "To use this link, sign out and open it again.",
+    },
+
+    welcome: "Welcome",
+    about: "Several offices keep this registry together, and none can change it alone.",
+    join: "Join this network",
+    joinHint: "A colleague has invited you.",
+    create: "Create a network",
+    createHint: "You are the first and invite the others.",
+    createIntro: "A new network needs its own node. Run this command on its computer:",
+    createNext: "It opens a page on which you name the network and make your wallet.",
+    make: "Make your wallet",
+    makeIntro: "It signs what you do. It is a file, locked with a passphrase.",
+    lostIntro: "Ask the admins to accept a new wallet file. You keep your name and your roles.",
+    notAdmitted: "No admin has let this wallet in yet.",
+    replacesLost: "This file replaces a lost one",
+    name: "Your name",
+    nameHint: "It is public, and cannot be changed later.",
+    wrongName: "Your name needs 1 to 64 characters.",
+    chooseName: "Choose your name.",
+    passphraseHint: "Use four words or more that you can remember.",
+    again: "Repeat the passphrase",
+    shortPassphrase: (min: number) => `Passphrase needs at least ${min} characters.`,
+    otherPassphrase: "The two passphrases differ.",
+    noRestore: "Nobody can restore it.",
+    keepCopy: "Keep a copy of the file, and the passphrase somewhere else.",
+    makeAndSave: "Make it and save the file",
+    askAdmins: "Ask the admins",
+    almost: "Almost there",
+    tellCode: (admins: string) => `Tell this code to ${admins}, in person or on the phone:`,
+    maySendLink: "Admins find your request under Members, or with this link.",
+    mustSendLink: "Also send this link. It contains your request, and no secret.",
+    continues: "This page continues automatically. You can also sign in later with your new file.",
+    saveAgain: "Save the file again",
+    admitted: "Your request was accepted",
+    signInNow: "You can now sign in with your wallet file.",
+    declined: "Your request was declined or has expired",
+    ask: (admins: string) => `Talk to ${admins}. To ask again, sign in with your wallet file.`,
+
+    yourWallet: "Your wallet",
+    saveCopy: "Save a copy",
+    forget: "Forget the file",
+    appearance: "Appearance",
+    themes: {
+      system: "Match the system",
+      light: "Light",
+      dark: "Dark",
+    },
+    language: "Language",
+    idle: "Sign out when not used for",
+    idleTimes: {
+      15: "15 minutes",
+      60: "1 hour",
+      240: "4 hours",
+    },
+  },
+};
+Object.assign(en, texts);
+
+export type AccountTexts = typeof texts;
