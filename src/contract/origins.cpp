@@ -85,14 +85,15 @@ class OriginTracker {
         return is_word ? text : base::quote_json(text);
     }
 
-    /// Returns an empty text for a value that the program has made.
-    [[nodiscard]] std::string name(const Origin& origin) const {
-        if (origin.port == Port::R) return {};
+    /// Returns an empty text for a value that the program has made.  A loop that sets a member and
+    /// reads it can make a path of any length, which no record has.
+    [[nodiscard]] std::string name(const Origin& origin, int depth = 0) const {
+        if (origin.port == Port::R || depth > kDepthMax) return {};
         if (origin.port == Port::GET)
             return *ports_.value(origin.base)->string() + '[' +
                    base::write_json(*ports_.value(origin.step)) + ']';
         if (origin.base == arguments_) return "the argument " + spell_member(origin.step);
-        const auto whole = name(find_origin(origin.base));
+        const auto whole = name(find_origin(origin.base), depth + 1);
         if (whole.empty()) return {};
         return origin.port == Port::ITEM ? whole + '[' + std::to_string(origin.step) + ']'
                                          : whole + '.' + spell_member(origin.step);

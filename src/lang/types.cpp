@@ -165,6 +165,9 @@ TypeTable::TypeTable(const File& file, std::vector<Diagnostic>& diagnostics)
     for (const auto& type : file.types) {
         if (entries_.contains(type.name))
             report(type.position, "type " + quoted(type.name) + " is declared twice");
+        if (!file.name.empty() && names_format(type.name))
+            report(type.position, quoted(type.name) + " is the name of a built-in type",
+                   "choose another name");
         entries_[type.name].declaration = &type;
     }
     for (const auto& type : file.types) resolve_declaration(entries_.at(type.name));

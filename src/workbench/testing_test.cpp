@@ -155,6 +155,9 @@ TEST(Traps, name_the_record_the_member_and_the_line) {
              {R"(delete v[p.q];)", "the argument p has no member q (line 2)"},
              {R"(emit("e", [1][int(v["k"])]);)", "the list has no item 1 (line 2)"},
              {R"(emit("e", 1 / (int(v["k"]) - 1));)", "division by zero (line 2)"},
+             {"v[\"d\"] = {}; let x = v[\"d\"]; let i = 0; "
+              "while (i < 100) { x.a = {}; x = x.a; i = i + 1; } emit(\"e\", { b: x.b });",
+              "the value has no member b (line 2)"},
              // Other values are missing between the read and the use.
              {"let at = c[\"A1\"].at; for (x in [1]) {}\n"
               "if (!exists(c[\"A1\"].o)) { emit(\"e\", { at }); }",

@@ -14,11 +14,12 @@ page = ImportPage(Browser(), node)
 
 
 def test_shared_cases():
-    modules = "".join(f"export * from './src/{name}';" for name in ("forms/schema", "records/export"))
+    modules = "".join(f"export * from './src/{name}';" for name in ("forms/schema", "records/export", "state/template"))
     page.run(subprocess.check_output(["esbuild", "--bundle", "--global-name=tested"], input=modules, text=True,
                                      cwd=TESTS.parent / "web"))
     for case in CASES["write"]:
         assert page.run(f"tested.writeCell({json.dumps(case['cell'])})") == case["text"], case
+    page.run("tested.template.value = {...tested.NO_TEMPLATE, dates: ['born']}")  # as in a university
     for case in CASES["date_fields"]:
         assert page.run(f"tested.isDate(...{json.dumps([case['field'], case['schema']])})") == case["is_date"], case
 

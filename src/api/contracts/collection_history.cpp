@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <set>
 
-#include "api/contracts/loose_json.hpp"
+#include "api/loose_json.hpp"
 #include "lang/compiler.hpp"
 #include "lang/description.hpp"
 #include "ledger/contracts/ownership.hpp"

@@ -9,7 +9,7 @@
 
 #include "api/contracts/collection_history.hpp"
 #include "api/contracts/description_difference.hpp"
-#include "api/contracts/loose_json.hpp"
+#include "api/loose_json.hpp"
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/contracts/registration.hpp"
 #include "ledger/organisations/record_lists.hpp"

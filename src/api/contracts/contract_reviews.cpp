@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "api/contracts/loose_json.hpp"
 #include "api/functions/functions.hpp"
+#include "api/loose_json.hpp"
 #include "api/records/documents.hpp"
 #include "api/status/change_warnings.hpp"
 #include "lang/compiler.hpp"

@@ -7,8 +7,8 @@
 #include <map>
 #include <utility>
 
-#include "api/contracts/loose_json.hpp"
 #include "api/contracts/schema_members.hpp"
+#include "api/loose_json.hpp"
 #include "contract/disclosure.hpp"
 #include "ledger/organisations/record_lists.hpp"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/contracts/offline_registry.hpp"
 
-#include "api/contracts/loose_json.hpp"
+#include "api/loose_json.hpp"
 #include "base/assert.hpp"
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/contracts/registration.hpp"

@@ -7,7 +7,7 @@
 #include <map>
 #include <utility>
 
-#include "api/contracts/loose_json.hpp"
+#include "api/loose_json.hpp"
 #include "base/nearest.hpp"
 #include "contract/disclosure.hpp"
 #include "contract/formats.hpp"

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "api/loose_json.hpp"
 #include "contract/disclosure.hpp"
 #include "contract/formats.hpp"
 #include "ledger/contracts/ownership.hpp"
@@ -15,19 +16,6 @@ using base::Json;
 
 namespace {
 
-std::vector<std::string> described_texts(const Json* list) {
-    std::vector<std::string> texts;
-    if (list != nullptr && list->array() != nullptr)
-        for (const Json& item : *list->array())
-            if (item.string() != nullptr) texts.push_back(*item.string());
-    return texts;
-}
-
-const Json::Object& described_members(const Json* object) {
-    static const Json::Object kNone;
-    return object != nullptr && object->members() != nullptr ? *object->members() : kNone;
-}
-
 /// A list keeps its own type, and the members of its items follow its path.
 void add_member_types(const Json& schema, const std::string& path, bool is_private,
                       std::map<std::string, MemberType>& types) {
@@ -37,7 +25,8 @@ void add_member_types(const Json& schema, const std::string& path, bool is_priva
     type.is_private = is_private;
     types.emplace(path, std::move(type));
     if (const Json* items = schema.find("items")) add_member_types(*items, path, is_private, types);
-    for (const auto& [name, member] : described_members(schema.find("properties")))
+    for (const auto& [name, member] :
+         loose::members_or_none(loose::member_or_null(schema, "properties")))
         add_member_types(member, std::string{path}.append(".").append(name), is_private, types);
 }
 
@@ -50,7 +39,7 @@ void read_described_schema(const Json& schema, std::vector<std::string> order,
         members = {"value"};
         return add_member_types(schema, "value", false, description.types);
     }
-    for (const auto& [name, member] : described_members(properties)) {
+    for (const auto& [name, member] : loose::members_or_none(*properties)) {
         add_member_types(member, name, false, description.types);
         members.push_back(name);
     }
@@ -62,9 +51,7 @@ void read_described_schema(const Json& schema, std::vector<std::string> order,
 
 MemberType read_member_type(const Json& schema) {
     using Format = contract::Format;
-    const auto is = [&](const char* name) {
-        return schema.find("type") != nullptr && *schema.find("type") == Json{name};
-    };
+    const auto is = [&](const char* name) { return loose::text_or_empty(schema, "type") == name; };
     if (is("integer")) return {ValueKind::integer};
     if (is("boolean")) return {ValueKind::boolean};
     if (is("array")) return {ValueKind::list};
@@ -73,21 +60,24 @@ MemberType read_member_type(const Json& schema) {
     const auto format = Format::of_schema(schema).value_or(Format{});
     if (format.kind == Format::Kind::date) return {ValueKind::date};
     if (format.kind == Format::Kind::decimal) return {ValueKind::decimal, format.decimals};
-    return {.kind = ValueKind::text, .choices = described_texts(schema.find("enum"))};
+    return {.kind = ValueKind::text,
+            .choices = loose::list_texts(loose::member_or_null(schema, "enum"))};
 }
 
 CollectionDescription CollectionDescription::parse(const Json& entry) {
     CollectionDescription description;
     if (const Json* schema = entry.find("schema"))
-        read_described_schema(*schema, described_texts(entry.find("members")), description);
+        read_described_schema(*schema, loose::list_texts(loose::member_or_null(entry, "members")),
+                              description);
     description.is_declared = entry.find("singular") != nullptr && !description.members.empty();
-    description.is_hidden = entry.find("hidden") != nullptr && *entry.find("hidden") == Json{true};
+    description.is_hidden = loose::member_or_null(entry, "hidden") == Json{true};
     description.has_private = entry.find("private") != nullptr;
-    description.key = described_texts(entry.find("key"));
-    description.removed = described_texts(entry.find("removed"));
-    for (const auto& [name, former] : described_members(entry.find("was")))
-        description.former_names[name] = described_texts(&former);
-    for (const auto& [name, value] : described_members(entry.find("defaults")))
+    description.key = loose::list_texts(loose::member_or_null(entry, "key"));
+    description.removed = loose::list_texts(loose::member_or_null(entry, "removed"));
+    for (const auto& [name, former] : loose::members_or_none(loose::member_or_null(entry, "was")))
+        description.former_names[name] = loose::list_texts(former);
+    for (const auto& [name, value] :
+         loose::members_or_none(loose::member_or_null(entry, "defaults")))
         description.defaults[name] = value;
     return description;
 }

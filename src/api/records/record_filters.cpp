@@ -7,6 +7,7 @@
 #include <array>
 #include <utility>
 
+#include "api/loose_json.hpp"
 #include "base/nearest.hpp"
 #include "contract/formats.hpp"
 
@@ -119,27 +120,15 @@ std::optional<std::string> find_filter_mistake(const std::string& collection,
     return std::nullopt;
 }
 
-std::string view_text(const Json& object, const char* member) {
-    const Json* value = object.find(member);
-    return value != nullptr && value->string() != nullptr ? *value->string() : "";
-}
-
-const Json::Array& view_list(const Json* object, const char* member) {
-    static const Json::Array kNone;
-    const Json* list = object != nullptr ? object->find(member) : nullptr;
-    return list != nullptr && list->array() != nullptr ? *list->array() : kNone;
-}
-
 /// Requires: there is a caller if the condition names it.
 std::optional<std::string> find_condition_value(const Json& condition, base::Time now,
                                                 const std::optional<ledger::Wallet>& caller) {
-    const auto variable = view_text(condition, "variable");
+    const auto variable = loose::text_or_empty(condition, "variable");
     if (variable == "caller") return base::text(caller.value().id);
     if (variable == "organisation") return std::string{caller.value().organisation()};
     if (variable == "today") {
-        const Json* days = condition.find("days");
         return contract::write_date(now.seconds / contract::kSecondsPerDay +
-                                    (days != nullptr && days->integer() ? *days->integer() : 0));
+                                    loose::number_or(condition, "days", 0));
     }
     const Json* value = condition.find("value");
     return value != nullptr ? std::optional{write_filter_value(*value)} : std::nullopt;
@@ -191,35 +180,40 @@ std::expected<ContractView, std::string> ContractView::find(const Json::Array& c
                                                             const std::string& name) {
     std::vector<std::string> names;
     for (const Json& contract : contracts)
-        for (const Json& view : view_list(contract.find("description"), "views")) {
-            if (contract.find("retired") || view_text(view, "collection") != collection) continue;
-            if (names.emplace_back(view_text(view, "name")) == name) return ContractView{view};
+        for (const Json& view :
+             loose::items_or_none(loose::part_or_null(contract, {"description", "views"}))) {
+            if (contract.find("retired") || loose::text_or_empty(view, "collection") != collection)
+                continue;
+            if (names.emplace_back(loose::text_or_empty(view, "name")) == name)
+                return ContractView{view};
         }
     return std::unexpected{
         fmt::format("{} has no view `{}`.{}", collection, name, suggest_one_of(name, names))};
 }
 
-std::string ContractView::sort() const { return view_text(view_, "sort"); }
+std::string ContractView::sort() const { return loose::text_or_empty(view_, "sort"); }
 
 bool ContractView::needs_caller() const {
-    return std::ranges::any_of(view_list(&view_, "where"), [](const Json& condition) {
-        const auto variable = view_text(condition, "variable");
-        return variable == "caller" || variable == "organisation";
-    });
+    return std::ranges::any_of(
+        loose::items_or_none(loose::member_or_null(view_, "where")), [](const Json& condition) {
+            const auto variable = loose::text_or_empty(condition, "variable");
+            return variable == "caller" || variable == "organisation";
+        });
 }
 
 std::expected<std::vector<QueryFilter>, std::string> ContractView::filters(
     base::Time now, const std::optional<ledger::Wallet>& caller) const {
-    const auto start = "The view `" + view_text(view_, "name");
+    const auto start = "The view `" + loose::text_or_empty(view_, "name");
     if (needs_caller() && !caller)
         return std::unexpected{start + "` depends on who asks. Sign in with a wallet."};
     std::vector<QueryFilter> filters;
-    for (const Json& condition : view_list(&view_, "where")) {
-        const auto* name =
-            std::ranges::find(kOperatorNames, view_text(condition, "op"), &OperatorName::in_view);
+    for (const Json& condition : loose::items_or_none(loose::member_or_null(view_, "where"))) {
+        const auto* name = std::ranges::find(kOperatorNames, loose::text_or_empty(condition, "op"),
+                                             &OperatorName::in_view);
         const auto value = find_condition_value(condition, now, caller);
         const bool is_complete = name != kOperatorNames.end() && value;
-        if (is_complete) filters.push_back({view_text(condition, "member"), *value, name->op});
+        if (is_complete)
+            filters.push_back({loose::text_or_empty(condition, "member"), *value, name->op});
         if (!is_complete || find_form_mistake(filters.back()) ||
             filters.size() > kViewConditionsMax)
             return std::unexpected{start + "` has an invalid condition, or more than 64. An admin "

@@ -66,6 +66,7 @@ TEST(Declarations, are_checked_together_with_views_labels_and_actions) {
     for (const auto& [source, expected] : Cases{
              {"collection a { n: int; create; }", "3: generated actions need a key"},
              {"collection a title \"{nme}\" { name: string; }", "3: the title names `nme`"},
+             {"collection date { n: int; }", "3: `date` is the name of a built-in type"},
              {"action create_thing() {}", "3: `create_thing` is declared twice"},
              {"view \"V\" = things where dy < today;",
               "3: things has no member `dy` | did you mean `day`?"},

@@ -4,7 +4,7 @@ import json
 import stat
 import subprocess
 
-from harness import ENV, FOLDER, JOTCHAIN, create_network, jotchain
+from harness import ENV, FOLDER, JOTCHAIN, TESTS, create_network, jotchain
 
 SOURCE = """contract lab version 1;
 
@@ -50,6 +50,10 @@ assert source.read_bytes() == messy
 jotchain("contract", "fmt", link)
 assert source.read_bytes() == SOURCE.encode() and link.is_symlink() and stat.S_IMODE(source.stat().st_mode) == 0o664
 assert jotchain("contract", "fmt", source, "--check") == ""
+
+example = FOLDER / "workshop.jot"
+example.write_text((TESTS.parent / "docs/REGISTERS.md").read_text().split("```jot\n")[1].split("```")[0])
+assert "a loan costs the fee for each day" in jotchain("contract", "test", example, "--fuzz", 1000)
 
 assert "action create_instrument(record: {" in jotchain("contract", "expand", source)
 assert "locate                   no test applies it" in jotchain("contract", "gas", source)

@@ -3,8 +3,10 @@
 // does not trust.  So these functions assume no member and no type.
 #pragma once
 #include <cstdint>
+#include <initializer_list>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "base/json.hpp"
 #include "contract/contract.hpp"
@@ -15,6 +17,25 @@ inline const base::Json& member_or_null(const base::Json& object, std::string_vi
     static const base::Json null;
     const auto* member = object.find(name);
     return member != nullptr ? *member : null;
+}
+
+inline const base::Json& part_or_null(const base::Json& value,
+                                      std::initializer_list<std::string_view> path) {
+    const base::Json* part = &value;
+    for (const auto name : path) part = &member_or_null(*part, name);
+    return *part;
+}
+
+inline const base::Json::Array& items_or_none(const base::Json& list) {
+    static const base::Json::Array none;
+    return list.array() != nullptr ? *list.array() : none;
+}
+
+inline std::vector<std::string> list_texts(const base::Json& list) {
+    std::vector<std::string> texts;
+    for (const auto& item : items_or_none(list))
+        if (const auto* text = item.string()) texts.push_back(*text);
+    return texts;
 }
 
 inline const base::Json::Object& members_or_none(const base::Json& object) {
