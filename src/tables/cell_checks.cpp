@@ -11,8 +11,6 @@ namespace tables {
 
 namespace {
 
-constexpr std::size_t kSpreadsheetDigits = 15;
-
 /// Two words that differ by one wrong, missing or moved letter have a variant in common.
 std::vector<std::string> list_spelling_variants(const std::string& value) {
     const auto word = text::fold_name(value);

@@ -9,6 +9,9 @@
 
 namespace tables {
 
+/// A spreadsheet program keeps this many digits of a number.
+inline constexpr std::size_t kSpreadsheetDigits = 15;
+
 bool has_line_break(std::string_view cell);
 /// Finds control characters other than line breaks, and in an id also spaces without a width.
 bool has_hidden_character(std::string_view cell, bool is_id);

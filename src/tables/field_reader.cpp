@@ -21,7 +21,6 @@ constexpr int kAgeMax = 115;
 constexpr int kYearsAheadMax = 20;  // for a year of two digits that is no birth
 constexpr std::int64_t kIdCharactersMax = 64;
 constexpr std::int64_t kNameCharactersMax = 200;
-constexpr std::size_t kSpreadsheetDigits = 15;
 
 bool is_birth_field(const client::ArgumentField& field) {
     const auto& name = field.steps.back();
