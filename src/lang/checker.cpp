@@ -374,8 +374,13 @@ class Checker {
             return report(step.position, "only actions can be called by a wallet",
                           "write `action(arguments) by \"alice\";`");
         const auto action = expressions_.functions.find(call.text);
-        if (action == expressions_.functions.end() || !action->second->is_action)
-            return report(step.position, "this file has no action " + quoted(call.text));
+        if (action == expressions_.functions.end() || !action->second->is_action) {
+            std::vector<std::string> actions;
+            for (const auto& [name, function] : expressions_.functions)
+                if (function->is_action) actions.emplace_back(name);
+            return report(step.position, "this file has no action " + quoted(call.text),
+                          suggest_name(call.text, actions));
+        }
         const auto expected = action->second->parameters.size();
         if (call.parts.size() != expected)
             report(step.position, wrong_argument_count(call.text, expected, call.parts.size()));

@@ -72,6 +72,14 @@ void add_readers_argument(Json& params) {
     params.set("properties", std::move(properties));
 }
 
+Diagnostic describe_large_program(const Function& action) {
+    return {action.position, "the program of " + quoted(action.name) + " is too large",
+            action.generated_for.empty()
+                ? "split it into several actions"
+                : "give " + quoted(action.generated_for) +
+                      " fewer members or rules; each `unique` and `ref` adds much"};
+}
+
 std::expected<CompiledAction, Diagnostic> compile_action(const File& file, const Function& action,
                                                          const TypeTable& types) {
     auto params = types.schema(arguments_type(action));
@@ -86,10 +94,7 @@ std::expected<CompiledAction, Diagnostic> compile_action(const File& file, const
             "its type is nested too deeply, or has more than 64 allowed values"}};
     if (action.takes_own_values()) add_readers_argument(*params);
     auto generated = generate(file, action);
-    if (!generated)
-        return std::unexpected{Diagnostic{action.position,
-                                          "the program of " + quoted(action.name) + " is too large",
-                                          "split it into several actions"}};
+    if (!generated) return std::unexpected{describe_large_program(action)};
     CompiledAction compiled;
     compiled.name = action.name;
     compiled.version = file.version;
@@ -120,13 +125,15 @@ int find_invalid_line(std::string_view source) {
 
 /// Returns an error if every network would refuse to register the action.  The language allows some
 /// things that a function token cannot contain, such as very deep nesting.
-std::optional<Diagnostic> check_registration(const CompiledAction& action, Position position) {
+std::optional<Diagnostic> check_registration(const CompiledAction& action, const Function& source) {
+    const auto position = source.position;
     auto token = payload(action, {});
     token.set("iat", 0);
     const auto explain = [&](const base::Refusal& refusal) {
         if (refusal.detail == "collections")
             return Diagnostic{position, quoted(action.name) + " uses too many collections",
                               "split it into several actions"};
+        if (refusal.detail == "image") return describe_large_program(source);
         if (refusal.detail == "roles")
             return Diagnostic{position, quoted(action.name) + " has too many roles", ""};
         return Diagnostic{position, "no network would register " + quoted(action.name),
@@ -153,8 +160,7 @@ void compile_actions(Contract& contract, const TypeTable& types, std::string_vie
                  "move some of them to another file"});
         auto compiled = compile_action(contract.file, function, types);
         if (!compiled) return diagnostics.push_back(std::move(compiled.error()));
-        if (auto error = check_registration(*compiled, function.position))
-            diagnostics.push_back(*error);
+        if (auto error = check_registration(*compiled, function)) diagnostics.push_back(*error);
         contract.actions.push_back(std::move(*compiled));
     }
 }

@@ -46,8 +46,12 @@ std::string spell(std::span<const Token> tokens) {
     return text;
 }
 
-void Cursor::fail(Position position, std::string message, std::string hint) {
+void Cursor::report(Position position, std::string message, std::string hint) {
     diagnostics_.push_back({position, std::move(message), std::move(hint)});
+}
+
+void Cursor::fail(Position position, std::string message, std::string hint) {
+    report(position, std::move(message), std::move(hint));
     throw ParseFailure{};
 }
 
@@ -64,8 +68,16 @@ void Cursor::expect(std::string_view text, std::string_view hint) {
         const Token& before = tokens_[at_ - 1];
         position = {before.position.line, before.position.column + static_cast<int>(before.size)};
     }
+    const auto operator_hint = suggest_operator();
     fail(position, '`' + std::string{text} + "` is missing before " + describe(peek()),
-         std::string{hint});
+         hint.empty() && text == ")" ? operator_hint : std::string{hint});
+}
+
+std::string Cursor::suggest_operator() const {
+    for (const auto& [typed, meant] :
+         {std::pair{"and", "&&"}, {"or", "||"}, {"not", "!"}, {"=", "=="}})
+        if (peek_is(typed)) return "write " + quoted(meant) + " for " + quoted(typed);
+    return {};
 }
 
 Token Cursor::expect_name(std::string_view what) {

@@ -65,6 +65,10 @@ class Cursor {
     std::int64_t expect_integer(std::string_view what);
 
     /// Reports an error and throws ParseFailure.
+    /// Returns the hint for an operator of another language at the cursor, or an empty text.
+    [[nodiscard]] std::string suggest_operator() const;
+    /// Notes an error after which parsing can go on.
+    void report(Position position, std::string message, std::string hint);
     [[noreturn]] void fail(Position position, std::string message, std::string hint = {});
     /// Reports that something is missing before the next token.
     [[noreturn]] void fail_missing(std::string_view what, std::string hint = {});

@@ -10,6 +10,7 @@ namespace lang {
 namespace {
 
 constexpr std::size_t kQuotedBytesMax = 64;
+constexpr std::size_t kShownLineBytesMax = 1000;
 
 /// Whether the byte is in the middle of a UTF-8 character.
 bool is_continuation(char c) { return (static_cast<unsigned char>(c) & 0xC0U) == 0x80U; }
@@ -53,8 +54,9 @@ std::string format_diagnostic(const Diagnostic& diagnostic, std::string_view sou
         if (!is_continuation(c)) caret += c == '\t' ? '\t' : ' ';
     std::string text{file};
     text += ':' + std::to_string(position.line) + ':' + std::to_string(position.column) +
-            (is_warning ? ": warning: " : ": error: ") + message + "\n  " + std::string{line} +
-            "\n  " + caret + "^\n";
+            (is_warning ? ": warning: " : ": error: ") + message + '\n';
+    if (line.size() <= kShownLineBytesMax)
+        text += "  " + std::string{line} + "\n  " + caret + "^\n";
     if (!hint.empty()) text += "  hint: " + hint + '\n';
     return text;
 }

@@ -225,7 +225,10 @@ Type ExpressionChecker::member_type(const Expr& expr) {
     if (base.is(unknown) || base.is(value)) return base;
     if (!base.is(record)) {
         report(expr.position, base.name + " has no members",
-               expr.text == "length" ? "len(x) returns the length" : "");
+               expr.text == "length" ? "len(x) returns the length"
+               : is_ref(base)        ? "a `ref` is only a key; write " +
+                                    quoted(base.limits->target + "[KEY]." + expr.text)
+                              : "");
         return basic_type(unknown);
     }
     if (const Field* field = find_field(base, expr.text)) return field->type;

@@ -40,6 +40,9 @@ class Lexer {
             const char c = rest_.front();
             if (rest_.starts_with("//")) {
                 advance(std::min(rest_.find('\n'), rest_.size()));
+            } else if (rest_.starts_with("/*")) {
+                report("this is not a comment", "begin each line of a comment with `//`");
+                advance(std::min(rest_.find("*/"), rest_.size() - 2) + 2);
             } else if (c == ' ' || c == '\t' || c == '\r' || c == '\n') {
                 advance(1);
             } else {

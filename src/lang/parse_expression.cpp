@@ -222,11 +222,11 @@ std::optional<Expr> parse_quantity(Cursor& cursor) {
                           ? contract::parse_date(literal.text)
                           : contract::parse_decimal(literal.text, std::ssize(cursor.peek(2).text));
     if (!word)
-        cursor.fail(literal.position,
-                    quoted(literal.text) + (is_date ? " is not a date" : " is not a decimal"),
-                    is_date ? "write a day that exists as YYYY-MM-DD"
-                            : "a decimal has at most 18 digits, and no leading zeros");
-    literal.number = *word;
+        cursor.report(literal.position,
+                      quoted(literal.text) + (is_date ? " is not a date" : " is not a decimal"),
+                      is_date ? "write a day that exists as YYYY-MM-DD"
+                              : "a decimal has at most 18 digits, and no leading zeros");
+    literal.number = word.value_or(0);
     for (int i = 0; i < (is_date ? 5 : 3); ++i) cursor.next();
     return make(cursor, is_date ? Expr::Kind::date : Expr::Kind::decimal, literal);
 }

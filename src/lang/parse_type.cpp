@@ -28,6 +28,7 @@ void parse_format_argument(Cursor& cursor, TypeExpr& type) {
     constexpr const char* kHint = "write decimal(2) for a number with two decimals";
     cursor.expect("(", kHint);
     const auto decimals = cursor.expect_integer("the number of decimals");
+    if (cursor.peek_is(",")) cursor.expect(")", kHint);
     if (decimals < 1 || decimals > contract::kDeclaredDecimalsMax)
         cursor.fail(type.position, "a decimal has 1 to 9 decimals", "use int for whole numbers");
     type.decimals = static_cast<int>(decimals);

@@ -210,8 +210,10 @@ Type TypeTable::resolve_name(const TypeExpr& type_expr) {
     if (const auto alias = aliases_.find(type_expr.name); alias != aliases_.end())
         return alias->second;
     if (names_format(type_expr.name)) return resolve_format(type_expr);
-    report(type_expr.position, "unknown type " + quoted(type_expr.name),
-           diagnostics_.size() < kDiagnosticsMax ? suggest_name(type_expr.name, names()) : "");
+    auto hint = diagnostics_.size() < kDiagnosticsMax ? suggest_name(type_expr.name, names()) : "";
+    if (hint.empty() && !file_.name.empty())
+        hint = "the built-in types are string, text, int, decimal(2), date, bool, ref C and value";
+    report(type_expr.position, "unknown type " + quoted(type_expr.name), std::move(hint));
     return basic_type(unknown);
 }
 

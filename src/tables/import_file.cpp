@@ -161,10 +161,14 @@ std::vector<ImportRow> ImportFile::read_rows(client::NormalTexts& texts) const {
             for (const auto index : layout_.body())
                 if (const auto row = sheet_.rows[index]; !find_shape_fault(row))
                     texts.note(source.reader.field(), join_cells(row, source, joined).shown);
+    const auto revision_column = static_cast<std::size_t>(
+        std::ranges::find(header(), std::string{api::kRevisionArgument}) - header().begin());
     std::vector<ImportRow> rows(size());
     for (std::size_t i = 0; i < rows.size(); ++i) {
         const auto source_row = sheet_.rows[layout_.body()[i]];
         rows[i].number = source_row.number();
+        if (columns_.is_export())
+            rows[i].exported_revision = text::clean(find_cell(source_row, revision_column).shown);
         auto fault = find_shape_fault(source_row);
         if (!fault) fault = make_action(source_row, texts, rows[i]);
         if (fault)

@@ -28,6 +28,7 @@ struct ImportRow {
     /// A required private field whose cell is empty.  An export shows an erased value in this way,
     /// so the row is faulty only if it would change something.
     std::string empty_field;
+    std::string exported_revision;  // of its record, if the row comes from an export
     RowStatus status = RowStatus::added;
     std::string record;                // COLLECTION/KEY, if it is known
     std::string note;                  // the fault, or what is corrected

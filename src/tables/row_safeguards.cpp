@@ -69,8 +69,15 @@ void refuse_reverting_row(DryRunner& runner, const ArgumentFields& fields, Impor
         const Json* stored = version.find("value");
         if (std::exchange(is_current, false) || is_certain || !stored) return;
         const auto record = description.current_form(*stored);
-        if (!has_changed_values(record, changes, may_be_same_value)) return;
-        is_certain = has_changed_values(record, changes, std::equal_to<>{});
+        // The user may have edited other cells of an exported row, so one old value is enough.
+        const Json* revision = record.find(api::kRevisionArgument);
+        const bool has_unedited_cell =
+            revision != nullptr && base::write_json(*revision) == row.exported_revision &&
+            std::ranges::any_of(changes, [&](const ValueChange& change) {
+                return has_changed_values(record, {change}, std::equal_to<>{});
+            });
+        if (!has_unedited_cell && !has_changed_values(record, changes, may_be_same_value)) return;
+        is_certain = has_unedited_cell || has_changed_values(record, changes, std::equal_to<>{});
         const char* reason =
             is_certain ? "would undo a correction, because it has the old"
                        : "may undo a correction, but it cannot be compared with the old private";

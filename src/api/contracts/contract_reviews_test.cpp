@@ -94,6 +94,10 @@ TEST_F(ContractReviewsTest, each_change_has_its_sentence) {
     }
 }
 
+TEST_F(ContractReviewsTest, a_removed_private_member_should_be_erased_first) {
+    EXPECT_TRUE(says(compare(edit_lab({{"who:", "whose:"}})).sentences, "Erase them first."));
+}
+
 TEST_F(ContractReviewsTest, further_readers_are_found_under_another_name_too) {
     EXPECT_TRUE(says(compare(edit_lab({{"private(owner)", "private"}})).new_readers,
                      "who of items becomes private, for all readers"));

@@ -65,6 +65,9 @@ void compare_member_sets(const char* kind, const std::string& owner, const Membe
     for (const auto& [path, member] : before.members) {
         if (after.members.contains(path)) continue;
         sentences.push_back(name_member(kind, owner, path) + " is removed.");
+        if (member.is_private && kind == std::string_view{"member"})
+            sentences.back() += " Records keep its private values until their next change, and "
+                                "no action can erase them alone. Erase them first.";
         narrowest_removed = std::min(narrowest_removed, before.audience(member));
     }
     for (const auto& [path, member] : after.members) {

@@ -15,6 +15,10 @@ namespace {
 
 /// A refusal has at most 256 bytes.
 constexpr std::size_t kConditionMessageBytesMax = 256;
+/// The gas of a generated `update` grows with the square of the members.
+constexpr std::size_t kDeclaredMembersMax = 128;
+/// A generated `erase` lists them as the allowed values of a string.
+constexpr std::size_t kPrivateMembersMax = 64;
 
 class DeclarationChecker {
   public:
@@ -32,6 +36,7 @@ class DeclarationChecker {
         }
         for (const auto& name : declared_.removed) add_former_name(name.text, name.position);
         for (const auto& check : declared_.checks) check_message(check);
+        check_size();
         check_rights();
         check_title();
     }
@@ -64,6 +69,10 @@ class DeclarationChecker {
         if (member.value && field.optional)
             report(at, "a member with a `default` or `initial` value is never absent",
                    "remove the `?`");
+        if (const auto target = std::ranges::find(file_.collections, type.name, &Collection::name);
+            type.is(Type::Kind::record) && target != file_.collections.end() && target->declared)
+            report(at, "this member would be a copy of a record of " + quoted(type.name),
+                   "write " + quoted("ref " + type.name));
         if (!member.value) return;
         if (auto misfit = find_misfit(resolve_constant(*member.value, file_), type, true))
             diagnostics_.push_back(std::move(*misfit));
@@ -78,6 +87,14 @@ class DeclarationChecker {
     void check_message(const Condition& condition) {
         if (condition.message.size() > kConditionMessageBytesMax)
             report(condition.tokens.front().position, "this message has more than 256 bytes");
+    }
+
+    void check_size() {
+        if (!declared_.rights.empty() &&
+            (declared_.members.size() > kDeclaredMembersMax ||
+             list_erasable_members(collection_).size() > kPrivateMembersMax))
+            report(collection_.position, quoted(collection_.name) + " has too many members",
+                   "the limit is 128, of which 64 can be private; move some to another collection");
     }
 
     void check_rights() {

@@ -135,6 +135,8 @@ class CollectionParser {
         MemberRules rules{name.position, name.text, is_key};
         // A name before `:` or `?` is the next member, so the `;` is missing.
         while (cursor_.peek().kind == Token::Kind::name && !is_at_member()) parse_rule(name, rules);
+        if (cursor_.peek_is("?")) cursor_.expect(";", "write " + quoted(name.text + "?: TYPE"));
+        if (cursor_.peek_is("=")) cursor_.expect(";", "write `default VALUE`");
         members_.push_back(std::move(member));
         declaration_.members.push_back(std::move(rules));
     }
@@ -156,6 +158,10 @@ class CollectionParser {
             const auto first = cursor_.consumed();
             rules.value = parse_expression(cursor_);
             rules.value_source = spell(cursor_.consumed_since(first));
+        } else if (word.text == "key" || word.text == "private") {
+            cursor_.fail(word.position, quoted(word.text) + " is in the wrong place",
+                         "write " + quoted(word.text == "key" ? "key " + name.text + ": TYPE"
+                                                              : name.text + ": private TYPE"));
         } else {
             const auto hint =
                 suggest_name(word.text, {"default", "initial", "label", "unique", "was"});
@@ -193,6 +199,13 @@ class CollectionParser {
             if (cursor_.peek_is("(") || cursor_.peek_is("[") || cursor_.peek_is("{")) ++depth;
             if (cursor_.peek_is(")") || cursor_.peek_is("]") || cursor_.peek_is("}")) --depth;
             if (depth < 0) break;
+            // After a value, a word can only be an operator.  Elsewhere it can be a member.
+            const bool follows_value =
+                !condition.tokens.empty() && (condition.tokens.back().kind != Token::Kind::symbol ||
+                                              condition.tokens.back().text == ")");
+            if (const auto hint = cursor_.suggest_operator(); follows_value && !hint.empty())
+                cursor_.fail(cursor_.peek().position, "a condition cannot have this operator",
+                             hint);
             condition.tokens.push_back(cursor_.next());
         }
         if (condition.tokens.empty()) cursor_.fail_missing("a condition");

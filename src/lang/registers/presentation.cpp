@@ -71,9 +71,10 @@ OrDiagnostic<Json> describe_comparison(const View::Filter& filter, Type type, co
     if (auto literal = read_typed_literal(value, type, file))
         return Json::object({{"value", *literal}});
     if (auto variable = describe_variable(value, type, file)) return *variable;
-    return make_error(value.position,
-                      "a view cannot compare " + quoted(member.text) + " with this value",
-                      "use a literal, `today + 30 days`, `caller` or `organisation`");
+    return make_error(
+        value.position, "a view cannot compare " + quoted(member.text) + " with this value",
+        value.text == "none" ? "write " + quoted("!exists(" + member.text + ')')
+                             : "use a literal, `today + 30 days`, `caller` or `organisation`");
 }
 
 OrDiagnostic<Json> describe_view(const View& view, const File& file) {

@@ -53,6 +53,15 @@ TEST(Declarations, name_the_line_the_cause_and_the_correction) {
              {"check id;", "3: the condition must be bool"},
              {"a: string(\"draft\");\nupdate if a == \"drafft\";",
               "4: `drafft` is not one of the allowed values | did you mean `draft`?"},
+             {"a: date?;", "3: `;` is missing before `?` | write `a?: TYPE`"},
+             {"a: int = 0;", "3: `;` is missing before `=` | write `default VALUE`"},
+             {"a: int private;", "3: `private` is in the wrong place | write `a: private TYPE`"},
+             {"a: float;", "3: unknown type `float` | the built-in types are"},
+             {"a: decimal(10, 2);", "3: `)` is missing before `,` | write decimal(2)"},
+             {"a: int; check a > 0 and a < 5;",
+              "3: a condition cannot have this operator | write `&&`"},
+             {"update if id = \"a\";", "3: a condition cannot have this operator | write `==`"},
+             {"/* a: int; */", "3: this is not a comment"},
              {"create;", "3: `create` is declared twice"},
              {"erase;", "3: `things` has no private member to erase"},
          }) {
@@ -67,6 +76,14 @@ TEST(Declarations, are_checked_together_with_views_labels_and_actions) {
              {"collection a { n: int; create; }", "3: generated actions need a key"},
              {"collection a title \"{nme}\" { name: string; }", "3: the title names `nme`"},
              {"collection date { n: int; }", "3: `date` is the name of a built-in type"},
+             {"collection a { t: things; }",
+              "3: this member would be a copy of a record of `things` | write `ref things`"},
+             {"action a(t: ref things) { emit(\"x\", t.day); }",
+              "3: string has no members | a `ref` is only a key; write `things[KEY].day`"},
+             {"test \"t\" { create_things() by \"a\"; }",
+              "3: this file has no action `create_things` | did you mean `create_thing`?"},
+             {"view \"V\" = things where day == none;",
+              "3: a view cannot compare `day` with this value | write `!exists(day)`"},
              {"action create_thing() {}", "3: `create_thing` is declared twice"},
              {"view \"V\" = things where dy < today;",
               "3: things has no member `dy` | did you mean `day`?"},
@@ -93,6 +110,24 @@ TEST(Declarations, are_checked_together_with_views_labels_and_actions) {
             "collection things { key id: string; day: date unique; create; }\n" + source);
         EXPECT_TRUE(error.starts_with(expected)) << source << "\n" << error;
     }
+}
+
+TEST(Declarations, state_their_limits_of_size) {
+    const auto declare = [](int count, const std::string& type) {
+        std::string members;
+        for (int i = 0; i < count; ++i) members += "m" + std::to_string(i) + "?: " + type + "; ";
+        return find_first_error("collection cs { key id: int; " + members + "create, update; }");
+    };
+    EXPECT_EQ(declare(127, "string(1..60)"), "none");
+    EXPECT_TRUE(declare(128, "int").starts_with("2: `cs` has too many members"));
+    EXPECT_TRUE(declare(65, "private int").starts_with("2: `cs` has too many members"));
+    EXPECT_TRUE(declare(100, "int unique").contains("is too large | give `cs` fewer members"));
+}
+
+TEST(Declarations, report_a_wrong_date_once) {
+    const auto contract =
+        compile("contract c; action a() { emit(\"e\", { d: 2026-02-30, n: 1 }); }");
+    EXPECT_EQ(contract.error().size(), 1U);
 }
 
 TEST(Types, are_errors_in_a_contract_and_warnings_in_an_older_source) {

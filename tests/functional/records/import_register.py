@@ -47,6 +47,10 @@ assert [read("instruments", "I101")[name] for name in ("location", "customer", "
     "Hall 2", "Example Pharma", "2"]
 assert read("instruments", "N1")["location"] == "unknown"
 assert "would undo a correction" in instruments.write(old_export).expect(unchanged=11, faulty=1)[2]
+edited_export = old_export.replace("AS-20417", "AS-20418")  # its location is still the old one
+assert "would undo a correction" in instruments.write(edited_export).expect(unchanged=11, faulty=1)[2]
+assert [row["id"] for row in parse(jotchain("export", "instruments", "--where", "customer=New Ltd", "--home", HOME))
+        ] == ["N1"]
 
 READINGS = '"[{""nominal"":1,""measured"":""1.01""}]"'
 faults = calibrations.write("id;Messgerät;Gültig bis;unit;readings", f"K1;N1;31.12.2099;g;{READINGS}",

@@ -85,6 +85,22 @@ std::vector<std::string> read_linked_keys(const TableExportOptions& options,
     return keys;
 }
 
+/// Takes the conditions on private members out of `selection`, and returns the keys of the records
+/// that meet them now, or nothing if there are no such conditions.  A node indexes only present
+/// private values.
+std::optional<std::vector<std::string>> read_keys_by_private_values(RecordReader& reader,
+                                                                    RecordSelection& selection) {
+    RecordSelection present{.keys = selection.keys};
+    for (const auto& condition : std::exchange(selection.conditions, {})) {
+        const auto* member = reader.collection().find(condition.member);
+        (member && member->is_private ? present : selection).conditions.push_back(condition);
+    }
+    if (present.conditions.empty()) return std::nullopt;
+    std::vector<std::string> keys;
+    reader.read(present, [&keys](const ListedRecord& record) { keys.push_back(record.key); });
+    return keys;
+}
+
 tables::ExportTable read_export_table(const TableExportOptions& options, std::int64_t height) {
     const auto url = node_url(options.common);
     RecordReader reader{options.common, request_collection(url, options.collection)};
@@ -96,6 +112,10 @@ tables::ExportTable read_export_table(const TableExportOptions& options, std::in
     if (!options.in.empty()) {
         selection.keys = read_linked_keys(options, selection);
         if (selection.keys.empty()) return table;
+    }
+    if (auto keys = options.at ? std::nullopt : read_keys_by_private_values(reader, selection)) {
+        if (keys->empty()) return table;
+        selection.keys = std::move(*keys);
     }
     reader.read(selection, [&table](const ListedRecord& record) { table.add(record); });
     if (!reader.note().empty()) print_error("note: " + reader.note());
