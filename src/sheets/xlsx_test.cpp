@@ -203,7 +203,7 @@ TEST(XlsxWriter, writes_text_that_stays_text) {
 TEST(XlsxWriter, writes_as_numbers_only_what_excel_keeps) {
     const auto rows = base::parse_json(R"([[-999999999999999,1000000000000000,null,true,[1]]])");
     EXPECT_EQ(describe(write_xlsx("a", *rows.value().array()).value()),
-              "1:-999999999999999<number>|1000000000000000||true|[1]");
+              "1:-999999999999999<number>|1000000000000000||TRUE<boolean true>|[1]");
 }
 
 TEST(XlsxWriter, reports_the_limits_of_excel) {

@@ -139,6 +139,11 @@ class XlsxSheetWriter {
                 cells_ += fmt::format(R"(" s="{}"><v>{}</v></c>)", columns_[column].style, *number);
                 return true;
             }
+        if (const auto* truth = value.boolean()) {
+            if (columns_[column].numbers == nullptr) columns_[column].style = 0;
+            cells_ += fmt::format(R"(" s="0" t="b"><v>{:d}</v></c>)", *truth);
+            return true;
+        }
         const auto* integer = value.integer();
         if (integer && *integer >= -kExcelIntegerMax && *integer <= kExcelIntegerMax) {
             if (columns_[column].numbers == nullptr) columns_[column].style = 2;

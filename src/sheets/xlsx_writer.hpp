@@ -22,8 +22,9 @@ struct NumberColumn {
 /// for each row, and the first one is the header.
 ///
 /// A string is a cell in the format Text, so 007 keeps its zeros and =1+1 is no formula.  An
-/// integer of up to 15 digits is a number, null is an empty cell, and any other value is its JSON
-/// text.  The error is a message for the user, such as for a cell that is too long for Excel.
+/// integer of up to 15 digits is a number, a Boolean is a Boolean, null is an empty cell, and any
+/// other value is its JSON text.  The error is a message for the user, such as for a cell that is
+/// too long for Excel.
 std::expected<std::string, std::string> write_xlsx(std::string_view sheet_name,
                                                    const base::Json::Array& rows,
                                                    const std::vector<NumberColumn>& columns = {});

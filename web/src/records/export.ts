@@ -15,6 +15,7 @@ import {downloadFile} from "../ui/basics";
 import {type Member, listMembers} from "./members";
 
 export type ExportFormat = "csv" | "xlsx";
+type Cell = string | number | boolean;
 
 const SORT_ATTEMPTS_MAX = 3;
 
@@ -33,7 +34,7 @@ export const downloadCsv = (name: string, rows: string[][], separator = ",") => 
  * the `formats` of the columns' schemas, it makes cells for dates and decimals.
  */
 export async function downloadTable(
-  name: string, rows: (string | number)[][], format: ExportFormat, formats?: string[],
+  name: string, rows: Cell[][], format: ExportFormat, formats?: string[],
 ) {
   if (format === "csv") return downloadCsv(`${name}.csv`, rows.map((row) => row.map(String)));
   const body = new Blob([JSON.stringify({name, rows, formats})], {type: "application/json"});
@@ -59,10 +60,10 @@ function findFormat(members: Member[], [name, ...rest]: string[]): string {
   return member && rest.length ? findFormat(member.members, rest) : member?.schema.format ?? "";
 }
 
-function toCell(value: unknown, isPrivate: boolean) {
+function toCell(value: unknown, isPrivate: boolean): Cell {
   if (value === undefined || value === null || isSealed(value)) return "";
   if (isPrivate && isEmptyList(value)) return "";
-  return typeof value === "string" || typeof value === "number" ? value : canonicalJson(value);
+  return typeof value === "object" ? canonicalJson(value) : value as Cell;
 }
 
 async function exportRows(collection: string, rows: Row<unknown>[], format: ExportFormat) {
