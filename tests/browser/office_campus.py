@@ -142,7 +142,7 @@ def enrol_until_the_course_is_full():
     page.check_accessibility("enrol")
     page.click("Enrol")
     page.see("Nothing was changed.", "dialog")
-    press("Escape")
+    page.click("Cancel")
 
 
 def vote_and_hand_on_a_token():

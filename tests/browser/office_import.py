@@ -2,6 +2,7 @@
 # Threat: script-in-record, formula-in-record, joined-rows, outdated-import
 import json
 import subprocess
+import zipfile
 
 from browser.devtools import Browser
 from harness import FOLDER, TESTS
@@ -163,6 +164,32 @@ def test_any_function():
     assert node.get("/v1/state/essays/E29") == {"id": "E29", "late": True, "place": {"town": "Oslo"}, "text": "x" * 2_000}
 
 
+def test_many_columns():
+    names = [f"column_{letter}" for letter in "abcdefg"]
+    contract = FOLDER / "plots.jot"
+    contract.write_text(f"""version 1;
+        type Plot {{ id: string(1..32); paid: bool; {" ".join(f"{name}: string(1..32);" for name in names)} }}
+        collection plots: Plot;
+        action add_plot(plot: Plot) {{ plots[plot.id] = plot; }}""")
+    node.cli("contract", "register", contract)
+    cells = ";Gartenstrasse 12" * len(names)
+    page.check("add_plot", ";".join(["id", "paid", *names]), f"P1;maybe{cells}", f"P2;yes{cells}", f"P3;no{cells}")
+    page.see("Paid must be true or false.")
+    page.check_accessibility("import_wide")
+    assert page.run("document.documentElement.scrollWidth <= innerWidth")
+    assert page.run("document.querySelector('.result').offsetWidth") > 300
+    page.save(2)
+    page.go("#records/plots")
+    page.see("P3", "tbody")
+    workbook = page.download("Export for Excel")
+    with zipfile.ZipFile(workbook) as parts:
+        assert parts.read("xl/worksheets/sheet1.xml").count(b't="b"') == 2
+    page.read("add_plot", workbook)
+    page.click("Check the rows")
+    page.see("2 unchanged")
+    page.check_accessibility("import_wide_unchanged")
+
+
 def test_large_file():
     page.check("register_student", STUDENT_HEADER, *list_students("L", 10_000))
     page.see("10,000 rows are ready.")
@@ -191,6 +218,7 @@ test_columns()
 test_refusal_after_the_check()
 test_grades()
 test_any_function()
+test_many_columns()
 test_large_file()
 test_roles()
 test_shared_cases()

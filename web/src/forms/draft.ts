@@ -255,9 +255,13 @@ export class Draft {
   }
 }
 
+/** A limit of four digits may be a year. */
+const formatLimit = (limit: number): string =>
+  Math.abs(limit) < 10_000 ? String(limit) : formatNumber(limit);
+
 function describeRange(min?: number, max?: number) {
-  if (min === undefined) return max === undefined ? "" : t.forms.atMost(formatNumber(max));
-  if (max === undefined) return t.forms.atLeast(formatNumber(min));
-  return min === max ? t.forms.exactly(formatNumber(min))
-    : t.forms.between(formatNumber(min), formatNumber(max));
+  if (min === undefined) return max === undefined ? "" : t.forms.atMost(formatLimit(max));
+  if (max === undefined) return t.forms.atLeast(formatLimit(min));
+  return min === max ? t.forms.exactly(formatLimit(min))
+    : t.forms.between(formatLimit(min), formatLimit(max));
 }

@@ -4,11 +4,11 @@
 import {sleep} from "jotchain/time";
 import type {Row} from "jotchain/types";
 import {useState} from "preact/hooks";
-import {findTitles, showKey} from "../records/titles";
+import {findTitles, searchWithTitles, showKeyBeside} from "../records/titles";
 import {resolveKey} from "../state/keys";
 import {members} from "../state/network";
 import {useQuery} from "../state/query";
-import {listRecords, readRecord} from "../state/records";
+import {readRecord} from "../state/records";
 import {t} from "../texts";
 import "../texts/en_forms";
 import {labelOf} from "../texts/format";
@@ -26,8 +26,7 @@ function useSuggestions(collection: string, text: string, listsAll: boolean) {
   return useQuery([collection], async (signal): Promise<Suggestions> => {
     const addTitles = async (rows: Row<unknown>[]) =>
       (await findTitles(collection, rows, signal)).map((title, at) => ({key: rows[at].key, title}));
-    const search = async (q?: string) =>
-      (await listRecords(collection, {q, sort: "key", limit: 6, signal})).records;
+    const search = (q?: string) => searchWithTitles(collection, q, {limit: 6, signal});
     if (!text.trim()) return {rows: listsAll ? await addTitles(await search()) : []};
     await sleep(TYPING_PAUSE_SECONDS, signal);
     const [key, records] = await Promise.all([resolveKey(collection, text, signal), search(text)]);
@@ -74,7 +73,7 @@ export function RecordPicker(props: RecordPickerProps) {
     else return;
     event.preventDefault();
   }
-  const other = showsTitle ? showKey(collection, value) : data?.exact?.title;
+  const other = showsTitle ? showKeyBeside(collection, value, known.title) : data?.exact?.title;
   return <div class="picker">
     <input {...control} type="text" role="combobox" value={showsTitle ? known.title : value}
       autocomplete="off" readOnly={isFixed} onClick={() => value || setOpen(true)}
@@ -86,7 +85,7 @@ export function RecordPicker(props: RecordPickerProps) {
       {rows.map((row, index) => <li id={`${listId}-${index}`} role="option"
         aria-selected={index === active} onClick={() => change(row.key, row)}>
         <bdi>{row.title}</bdi>{" "}
-        {row.title !== row.key && <small>{showKey(collection, row.key)}</small>}
+        <small>{showKeyBeside(collection, row.key, row.title)}</small>
       </li>)}
     </ul>
     <p class="hint" role="status">

@@ -7,7 +7,7 @@ import {isDeclared, singularOf} from "../state/descriptions";
 import {describeError} from "../state/errors";
 import {t} from "../texts";
 import "../texts/en_register";
-import {asSentence, labelOf} from "../texts/format";
+import {asSentence, formatList, labelOf} from "../texts/format";
 import type {Draft} from "./draft";
 import {labelIn, scopeOfCollection} from "./scope";
 
@@ -65,8 +65,9 @@ export function locateRefusal(form: Draft, error: RefusedError): [Draft, string]
     const field = named(steps).length === 1 ? named(steps)[0] : named(steps.slice(0, 1)).at(0);
     return field && [field, wordReason(labelIn(form.scope, steps, field.collection), reason)];
   }
-  const key = message.endsWith(" exists already") && fields.findLast((one) => one.isNewKey);
-  if (key) return [key, t.register.isUsed(key.label)];
+  const key = message.endsWith(" exists already") ? fields.filter((one) => one.isNewKey) : [];
+  const wordUse = key.length > 1 ? t.register.areUsed : t.register.isUsed;
+  if (key.length > 0) return [key.at(-1)!, wordUse(formatList(key.map(({label}) => label)))];
   const reference = message.startsWith("there is no ") && form.scope.isDescribed &&
     fields.find((one) => one.collection && message.endsWith(` ${one.text.value}`));
   return reference ? [reference, t.register.refersToNothing(reference.label)] : undefined;

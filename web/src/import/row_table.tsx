@@ -11,6 +11,8 @@ import {type Finding, type Row, asText, isChange} from "./row";
 import type {Source} from "./source";
 
 const PAGE_ROWS = 10;
+/** With more columns, the cells of a row wrap, so that all of them and its result stay visible. */
+const COLUMNS_IN_LINE_MAX = 4;
 
 type RowProps = {job: Job; row: Row};
 type Abilities = {isEditable?: boolean; canLeaveOut?: boolean};
@@ -89,8 +91,9 @@ export function RowTable({job, rows, ...abilities}: {job: Job; rows: Row[]} & Ab
   const [wanted, setFirst] = useState(0);
   const first = wanted < rows.length ? wanted : 0;
   const end = Math.min(first + PAGE_ROWS, rows.length);
+  const wraps = listLabels(job).filter(Boolean).length > COLUMNS_IN_LINE_MAX;
   return <>
-    <table class={abilities.isEditable ? "stack grid" : "stack"}>
+    <table class={wraps ? "stack rows wrapped" : "stack rows"}>
       <thead><tr>
         <th>{t.import.row}</th>
         {listLabels(job).map((label) => label && <th>{label}</th>)}

@@ -58,9 +58,11 @@ async function apply(props: Props, makeAction: (record: TitledRecord) => Action)
     (count) => describe(t.register.records(count), linkToList(collection)), [offer.called]);
   const refused = records.filter((one) => outcomes.get(one.key)?.refusal);
   onDone?.(refused.map((one) => one.key));
+  const partly = offer.verb === "delete" ? t.register.partlyDeleted : t.register.partlyDone;
   if (refused.length > 0) showDialog(<Sheet title={offer.label}>
-    <Note kind="warn"
-      title={t.register.partlyDone(records.length - refused.length, records.length)}/>
+    <Note kind="warn" title={partly(records.length - refused.length, records.length)}>
+      {t.register.stillSelected}
+    </Note>
     <dl class="reasons">{refused.map((one) =>
       <><dt><bdi>{one.title}</bdi></dt><dd>{outcomes.get(one.key)!.refusal}</dd></>)}
     </dl>

@@ -17,12 +17,13 @@ import {Sheet, showDialog} from "../ui/sheet";
 import {HiddenNote} from "../ui/values";
 import {openAction} from "./action_sheets";
 import {listAdding} from "./actions";
-import {ColumnsSheet, addTitles, makeColumns} from "./columns";
+import {ColumnsSheet, type TitledRow, addTitles, makeColumns} from "./columns";
 import {FilterSheet} from "./filter_sheet";
 import {FilterChips, listConditions, toWhere} from "./filters";
 import {type Member, withInnerReferences} from "./members";
 import {type Offer, listOffers} from "./offers";
-import {findTitles} from "./titles";
+import {offerReferredMatches} from "./referred_matches";
+import {findTitles, makeTitle} from "./titles";
 
 type Props = {collection: string; members: Member[]; view?: SavedView};
 
@@ -75,6 +76,11 @@ export function CollectionPage({collection, members, view}: Props): VNode {
   const setFilters = (all: Filter[]): void => setView(id, {...chosen, offset: 0, filters: all});
   const edit = (first: Member): void => showDialog(<FilterSheet members={filterable} first={first}
     filters={filters} onApply={(filter) => setFilters([...others(filter), filter])}/>);
+  function replaceSearch(filter: Filter): void {
+    const now = views.value.get(id) ?? chosen;
+    const kept = now.filters.filter(({member}) => member !== filter.member);
+    setView(id, {...now, q: "", offset: 0, filters: [...kept, filter]});
+  }
   const chips = <FilterChips members={withInnerReferences(members)} {...{filters, view}}
     onEdit={edit} onRemove={(filter) => setFilters(others(filter))}/>;
   const tools = <>
@@ -96,6 +102,8 @@ export function CollectionPage({collection, members, view}: Props): VNode {
       scrolls sort={view?.sort} tools={tools} where={toWhere(filters)} view={view?.name}
       topics={[...new Set(members.flatMap(({target}) => target ?? []))]}
       extend={(rows, signal) => addTitles(members, rows, signal)}
+      suggest={(q, signal) => offerReferredMatches(members, q, signal, replaceSearch)}
+      nameRow={({key, value, titles}: TitledRow) => makeTitle(collection, key, value, titles)}
       bulk={(keys, onDone) => <BulkButtons {...{collection, keys, onDone}}/>}
       chips={chips}
       empty={view && <>{chips}<Empty icon="filter" title={t.register.emptyView}/></>}/>

@@ -20,7 +20,7 @@ import {MemberValue, alignOf} from "./member_value";
 import {type Member, isRevision} from "./members";
 import {type Titles, readTitles} from "./titles";
 
-type TitledRow = Row<unknown> & {titles?: Titles};
+export type TitledRow = Row<unknown> & {titles?: Titles};
 
 const choiceCount = signal(0);
 const storageKey = (collection: string): string =>

@@ -17,7 +17,7 @@ export type ValueProps = {
   isPlain?: boolean;
 };
 
-const COLOURS = 6;
+const COLOURS = 4;
 
 /** Returns the members that an object has, in their order. */
 export function listParts(

@@ -6,7 +6,7 @@ import {formatOf, titleOf} from "../forms/schema";
 import {labelChoice} from "../forms/scope";
 import {describeCollection, itemsOf, memberOf} from "../state/descriptions";
 import {nameOrganisation} from "../state/network";
-import {readRecords} from "../state/records";
+import {listRecords, readRecords} from "../state/records";
 import {t} from "../texts";
 import {formatDate, formatDecimal} from "../texts/spelling";
 import {type Member, listMembers, listReferences} from "./members";
@@ -40,6 +40,12 @@ export function showKey(collection: string, key: string): string {
   }
 }
 
+/** Is empty if the title already has all parts of the key. */
+export function showKeyBeside(collection: string, key: string, title: string): string {
+  const shown = showKey(collection, key);
+  return shown.split(" · ").every((part) => ` ${title} `.includes(` ${part} `)) ? "" : shown;
+}
+
 const patternOfKey = (collection: string): string =>
   describeCollection(collection).key.map((name) => `{${name}}`).join(" · ");
 
@@ -60,11 +66,37 @@ export function makeTitle(
     showKey(collection, key);
 }
 
+function listTitleMembers(collection: string): Member[] {
+  const pattern = describeCollection(collection).title + patternOfKey(collection);
+  return listMembers(collection).filter(({name}) => pattern.includes(`{${name}}`));
+}
+
+/** A description can name any collection. */
+function ignoreUnknown(error: unknown): undefined {
+  if (!hasStatus(error, 400, 404)) throw error;
+}
+
+/** Also finds a record by another record whose title is a part of its own. */
+export async function searchWithTitles(
+  collection: string, q: string | undefined, options: ListOptions & {limit: number}, depth = 1,
+): Promise<Row<unknown>[]> {
+  const list = async (condition: ListOptions): Promise<Row<unknown>[]> =>
+    (await listRecords(collection, {...options, ...condition, sort: "key"}).catch(ignoreUnknown))
+      ?.records ?? [];
+  const rows = new Map((await list({q})).map((row) => [row.key, row]));
+  for (const {name, target} of q && depth <= DEPTH_MAX ? listTitleMembers(collection) : []) {
+    if (!target || rows.size >= options.limit) continue;
+    const referred = await searchWithTitles(target, q, options, depth + 1);
+    const found = await Promise.all(referred.map(({key}) => list({where: {[name]: {refers: key}}})));
+    for (const row of found.flat()) rows.set(row.key, row);
+  }
+  return [...rows.values()].slice(0, options.limit);
+}
+
 async function titleRows(
   collection: string, rows: Row<unknown>[], options: ListOptions, depth: number,
 ): Promise<string[]> {
-  const pattern = describeCollection(collection).title + patternOfKey(collection);
-  const used = listMembers(collection).filter(({name}) => pattern.includes(`{${name}}`));
+  const used = listTitleMembers(collection);
   const titles = await readTitles(used, rows.map(({value}) => value), options, depth);
   return rows.map(({key, value}) => makeTitle(collection, key, value, titles));
 }
@@ -85,9 +117,7 @@ export async function readTitles(
     // A member without a description may be a long text, which can be no key.
     const keys = references.flatMap(([target, key]) =>
       target === collection && key.length <= 128 ? key : []);
-    const read = await readRecords(collection, keys, options).catch((error: unknown) => {
-      if (!hasStatus(error, 400, 404)) throw error;  // A description can name any collection.
-    });
+    const read = await readRecords(collection, keys, options).catch(ignoreUnknown);
     const rows = [...read?.values() ?? []];
     const found = await titleRows(collection, rows, options, depth + 1);
     rows.forEach(({key}, index) => titles.set(`${collection}/${key}`, found[index]));

@@ -17,7 +17,7 @@ const texts: Texts = {
     create: (thing) => `${thing} anlegen`,
     update: (thing) => `${thing} korrigieren`,
     delete: (thing) => `${thing} löschen`,
-    erase: (thing) => `${thing}: vertrauliche Werte löschen`,
+    erase: (thing) => `${thing}: private Werte löschen`,
   },
 
   common: {
@@ -42,6 +42,7 @@ const texts: Texts = {
     signIn: "Anmelden",
     qrCode: "QR-Code",
     nothingChanged: "Es wurde nichts geändert.",
+    escapeAgain: "Ihre Eingaben sind nicht gespeichert. Ein weiteres Escape verwirft sie.",
     notFound: "Diese Seite gibt es nicht",
     checkAddress: "Vielleicht ist die Adresse falsch geschrieben.",
   },
@@ -56,7 +57,7 @@ const texts: Texts = {
     work: "Arbeit",
     import: "Import",
     functions: "Funktionen",
-    members: "Mitglieder",
+    members: "Netzwerkmitglieder",
     organisations: "Organisationen",
     approvals: "Freigaben",
     network: "Netzwerk",
@@ -162,7 +163,7 @@ const texts: Texts = {
     hasAdvice: "Der Knoten hat Hinweise für die Person, die ihn betreibt.",
     connected: (count: number) =>
       `Mit ${count} ${count === 1 ? "anderem" : "anderen"} Knoten verbunden`,
-    members: (count) => `${count} ${count === 1 ? "Mitglied" : "Mitglieder"}`,
+    members: (count) => `${count} Netzwerkmitglied${count === 1 ? "" : "er"}`,
     noRegister: "Dieses Netzwerk hat noch kein Register",
     design: "Mit einer Tabelle beginnen",
     designAdvice: "Aus jedem Blatt wird eine Liste mit Formularen. Die Zeilen werden importiert.",
@@ -172,7 +173,7 @@ const texts: Texts = {
       create: (collection) => `hat in „${collection}“ einen Eintrag angelegt`,
       update: (collection) => `hat in „${collection}“ einen Eintrag korrigiert`,
       delete: (collection) => `hat in „${collection}“ einen Eintrag gelöscht`,
-      erase: (collection) => `hat in „${collection}“ vertrauliche Werte gelöscht`,
+      erase: (collection) => `hat in „${collection}“ private Werte gelöscht`,
     },
     used: (label: string) => `hat „${label}“ verwendet`,
     tried: (label: string) => `hat „${label}“ versucht`,
@@ -190,9 +191,9 @@ const texts: Texts = {
   forms: {
     value: "Wert",
     optional: "optional",
-    private: "vertraulich",
+    private: "privat",
     publicAdvice:
-      "Was nicht als vertraulich markiert ist, ist öffentlich und lässt sich nie löschen.",
+      "Was nicht als privat markiert ist, ist öffentlich und lässt sich nie löschen.",
     keepHidden: "Lassen Sie das Feld leer, um nichts zu ändern.",
     choose: "Bitte wählen",
     otherId: "Andere ID",
@@ -257,7 +258,7 @@ const texts: Texts = {
     removed: (label) => `löschte ${label}`,
     empty: "leer",
     block: (height) => `Block ${height}`,
-    oldValueUntil: (day) => `Der alte vertrauliche Wert wird am ${day} gelöscht.`,
+    oldValueUntil: (day) => `Der alte private Wert wird am ${day} gelöscht.`,
     overwritten: (name, key) =>
       `${name} hat ${key} kurz vor Ihnen geändert, und Sie haben diese Änderung ersetzt.`,
     yourSaving: "Ihr Speichern",
@@ -278,7 +279,7 @@ const texts: Texts = {
     whatStays: "Was bleibt, und warum",
     publicValues: "Die ID und andere öffentliche Werte",
     publicValuesStay:
-      "Das Register bewahrt sie dauerhaft. Ohne die vertraulichen Werte kann sie " +
+      "Das Register bewahrt sie dauerhaft. Ohne die privaten Werte kann sie " +
       "nur zuordnen, wer eine andere Liste hat.",
     authors: "Wer wann was geändert hat",
     authorsStay: "Das nennt nur die Mitarbeitenden.",
@@ -289,7 +290,7 @@ const texts: Texts = {
     erase: "Löschen …",
     eraseTitle: (name) => `Die Daten von ${name} löschen?`,
     eraseEffect: (day) =>
-      `Alle Stellen entfernen die vertraulichen Werte am ${day}. Bis dahin stehen sie im ` +
+      `Alle Stellen entfernen die privaten Werte am ${day}. Bis dahin stehen sie im ` +
       `Verlauf, sodass Sie sie nach einem Irrtum neu eingeben können.`,
     untick: "Wählen Sie ab, was Sie aufbewahren müssen",
     eraseTicked: "Daten löschen",
@@ -555,7 +556,7 @@ const texts: Texts = {
     askAdmins: "Admins fragen",
     almost: "Fast geschafft",
     tellCode: (admins) => `Nennen Sie ${admins} diesen Code, persönlich oder am Telefon:`,
-    maySendLink: "Admins finden Ihre Anfrage unter Mitglieder oder mit diesem Link.",
+    maySendLink: "Admins finden Ihre Anfrage unter Netzwerkmitglieder oder mit diesem Link.",
     mustSendLink: "Senden Sie auch diesen Link. Er enthält Ihre Anfrage und nichts Geheimes.",
     continues:
       "Es geht von selbst weiter. Sie können sich auch später mit der neuen Datei anmelden.",
@@ -918,7 +919,7 @@ const texts: Texts = {
         "Unter Spalten wählen Sie, was Sie sehen. Dieser Browser merkt es sich."],
       several: ["Mehrere Datensätze ändern", "Kreuzen Sie die Zeilen an.",
         "Wählen Sie in der Leiste eine Aktion und bestätigen Sie.",
-        "Wird ein Datensatz abgelehnt, sehen Sie den Grund. Die anderen werden gespeichert."],
+        "Wird ein Datensatz abgelehnt, sehen Sie den Grund. Für die anderen wird die Aktion ausgeführt."],
       design: ["Register anlegen oder ändern", "Wählen Sie Neues Register und dann eine Tabelle.",
         "Prüfen Sie Namen und Typen, und entscheiden Sie, was öffentlich ist.",
         "Später wählen Sie über einer seiner Listen Register ändern."],

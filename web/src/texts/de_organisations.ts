@@ -94,7 +94,7 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
       "entscheidet über Ihre Rollen und kann das Wallet sperren.",
     isStaff: (name) => `Ihr Wallet gehört zu ${name}`,
     inviter: "der einladenden Person",
-    maySendLink: "Diese Person findet Ihre Anfrage unter Mitglieder oder mit diesem Link.",
+    maySendLink: "Diese Person findet Ihre Anfrage unter Netzwerkmitglieder oder mit diesem Link.",
     revoked: (day) =>
       `Seit dem ${day} ist Ihr Wallet oder Ihre Organisation gesperrt. Fragen Sie Ihre Leitung.`,
     lostKey: "Beim Personal einer Organisation lässt sich der Schlüssel nicht ersetzen. Die " +

@@ -13,6 +13,8 @@ const texts: RegisterTexts = {
     remembered: "Dieser Browser merkt sich Ihre Auswahl.",
     allColumns: "Alle zeigen",
 
+    showReferring: (label) => `Einträge zeigen mit ${label}`,
+    moreMatch: "Es gibt weitere Treffer. Geben Sie mehr vom Namen ein.",
     filter: "Filter",
     filters: "Filter",
     removeFilter: (label) => `Filter für ${label} entfernen`,
@@ -41,16 +43,17 @@ const texts: RegisterTexts = {
       : `heute ${days < 0 ? "−" : "+"} ${Math.abs(days)} ${Math.abs(days) === 1 ? "Tag" : "Tage"}`,
     variables: {caller: "Ihr Wallet", organisation: "Ihre Organisation"},
 
-    verbs: {update: "Korrigieren", delete: "Löschen", erase: "Vertrauliche Werte löschen"},
+    verbs: {update: "Korrigieren", delete: "Löschen", erase: "Private Werte löschen"},
     onRecord: (verb) => `Öffnen Sie einen Eintrag und wählen Sie „${verb}“`,
     deleteTitle: (what) => `${what} löschen?`,
     deleteEffect: "Ein gelöschter Eintrag verschwindet aus allen Listen. Sein Verlauf bleibt und " +
       "zeigt die öffentlichen Werte.",
-    eraseTitle: (what) => `${what}: vertrauliche Werte löschen?`,
+    eraseTitle: (what) => `${what}: private Werte löschen?`,
     erase: "Werte löschen",
     sameValue: "Alle diese Einträge erhalten darin denselben Wert.",
-    partlyDone: (done, all) =>
-      `Gespeichert: ${done} von ${all}. Diese Einträge wurden abgelehnt und bleiben ausgewählt:`,
+    partlyDone: (done, all) => `Für ${done} von ${all} Einträgen erledigt.`,
+    partlyDeleted: (done, all) => `${done} von ${all} Einträgen gelöscht.`,
+    stillSelected: "Diese wurden abgelehnt und bleiben ausgewählt:",
     unavailable: "Aktionen, die gerade nicht möglich sind",
     noneRefer: "Noch keine.",
     formerName: (name) => `damals „${name}“`,
@@ -61,6 +64,7 @@ const texts: RegisterTexts = {
     calendar: (label) => `Kalender für ${label}`,
     hasDefault: "Bleibt das Feld leer, wird es für Sie ausgefüllt.",
     isUsed: (label) => `${label}: Ein anderer Eintrag hat bereits diesen Wert.`,
+    areUsed: (labels) => `Ein anderer Eintrag hat bereits diese Kombination aus ${labels}.`,
     refersToNothing: (label) => `${label}: Wählen Sie einen Eintrag aus der Liste.`,
     isReferredTo: (record, collection) =>
       `${record} lässt sich nicht löschen, solange ein Eintrag in „${collection}“ darauf verweist.`,

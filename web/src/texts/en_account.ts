@@ -61,7 +61,7 @@ const texts = {
     askAdmins: "Ask the admins",
     almost: "Almost there",
     tellCode: (admins: string) => `Tell this code to ${admins}, in person or on the phone:`,
-    maySendLink: "Admins find your request under Members, or with this link.",
+    maySendLink: "Admins find your request under Network members, or with this link.",
     mustSendLink: "Also send this link. It contains your request, and no secret.",
     continues: "This page continues automatically. You can also sign in later with your new file.",
     saveAgain: "Save the file again",

@@ -58,7 +58,7 @@ const texts = {
       "about your roles, and can revoke the wallet.",
     isStaff: (name: string) => `Your wallet belongs to ${name}`,
     inviter: "the person who invited you",
-    maySendLink: "That person finds your request under Members, or with this link.",
+    maySendLink: "That person finds your request under Network members, or with this link.",
     revoked: (day: string) => `Since ${day}, your wallet is revoked or your organisation is ` +
       "suspended. Ask a manager of your organisation.",
     lostKey: "The key of a member of staff cannot be replaced. A manager revokes the wallet, and " +

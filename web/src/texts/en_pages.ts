@@ -229,7 +229,7 @@ const texts = {
         "Choose what you see under Columns. This browser remembers it."],
       several: ["Change several records", "Tick their rows.",
         "Choose an action in the bar that appears, and confirm it.",
-        "If a record is refused, the page says why. The others are saved."],
+        "If a record is refused, the page says why. The action is done for the others."],
       design: ["Make or change a register", "Choose New register, and drop a spreadsheet.",
         "Check the names and types, and decide what is public.",
         "To change it later, choose Change the register above one of its lists."],

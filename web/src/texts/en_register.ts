@@ -15,6 +15,8 @@ const texts = {
     remembered: "This browser remembers your choice.",
     allColumns: "Show all",
 
+    showReferring: (label: string): string => `Show the records whose ${label} is`,
+    moreMatch: "More match. Type more of the name to find them.",
     filter: "Filter",
     filters: "Filters",
     removeFilter: (label: string): string => `Remove the filter of ${label}`,
@@ -51,8 +53,10 @@ const texts = {
     eraseTitle: (what: string): string => `Erase private values of ${what}?`,
     erase: "Erase",
     sameValue: "All these records get the same value in it.",
-    partlyDone: (done: number, all: number): string =>
-      `${done} of ${all} records were saved. These were refused, and are still selected:`,
+    partlyDone: (done: number, all: number): string => `Done for ${done} of ${all} records.`,
+    partlyDeleted: (done: number, all: number): string =>
+      `${done} of ${all} records ${done === 1 ? "was" : "were"} deleted.`,
+    stillSelected: "These were refused, and are still selected:",
     unavailable: "Actions that are not possible now",
     noneRefer: "None yet.",
     formerName: (name: string): string => `then “${name}”`,
@@ -63,6 +67,7 @@ const texts = {
     calendar: (label: string): string => `Calendar for ${label}`,
     hasDefault: "If you leave it empty, it is filled in for you.",
     isUsed: (label: string): string => `${label} is already used by another record.`,
+    areUsed: (labels: string): string => `Another record already has the same ${labels}.`,
     refersToNothing: (label: string): string => `${label}: choose a record from the list.`,
     isReferredTo: (record: string, collection: string): string =>
       `${record} cannot be deleted while a record in ${collection} refers to it.`,

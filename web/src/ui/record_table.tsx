@@ -104,10 +104,13 @@ type TableProps<V> = {
   rows: Row<V>[]; columns: Column<V>[]; class?: string; sorting?: Sorting; selection?: Selection;
   /** The table scrolls sideways instead of breaking its lines. */
   scrolls?: boolean;
+  /** Names a row in the label of its tick box.  The default is the key. */
+  nameRow?: (row: Row<V>) => string;
 };
 
 /** The first column names the row. */
 export function Table<V>({rows, columns, sorting, selection, scrolls, ...rest}: TableProps<V>) {
+  const {nameRow = ({key}) => key} = rest;
   const table = <table class={`records ${rest.class ?? ""}`}>
     <thead><tr>
       {selection &&
@@ -115,7 +118,8 @@ export function Table<V>({rows, columns, sorting, selection, scrolls, ...rest}: 
       {columns.map((column) => <ColumnHeader column={column} sorting={sorting}/>)}
     </tr></thead>
     <tbody>{rows.map((row) => <tr key={row.key}>
-      {selection && <Tick keys={[row.key]} label={t.table.select(row.key)} selection={selection}/>}
+      {selection &&
+        <Tick keys={[row.key]} label={t.table.select(nameRow(row))} selection={selection}/>}
       {columns.map((column, index) => index === 0 ? <th scope="row">{column.cell(row)}</th>
         : <td class={column.class}>{column.cell(row)}</td>)}
     </tr>)}</tbody>
@@ -150,6 +154,7 @@ export type RecordTableProps<V> = {
   id?: string;
   columns?: Column<V>[];
   scrolls?: boolean;
+  nameRow?: (row: Row<V>) => string;
   /** Shows the rows of a page in a form other than a table. */
   children?: (rows: Row<V>[]) => Children;
   searchLabel?: string;
@@ -169,11 +174,13 @@ export type RecordTableProps<V> = {
   /** Adds data from other collections to the rows of a page.  `topics` names these. */
   extend?: (rows: Row<V>[], signal: AbortSignal) => Promise<Row<V>[]>;
   topics?: Topic[];
+  /** Searches the collections of `topics`, and returns what to show above the rows, if anything. */
+  suggest?: (q: string, signal: AbortSignal) => Promise<Children>;
 };
 
 /** Returns what the user has chosen, the function that changes it, and the page that results. */
 function useList<V>(props: RecordTableProps<V>) {
-  const {collection, id = collection, where, sort = "", filter, extend, topics} = props;
+  const {collection, id = collection, where, sort = "", filter, extend, topics, suggest} = props;
   const view = views.value.get(id) ?? {...FIRST_VIEW, sort};
   const change = (part: Partial<View>) => setView(id, {...view, offset: 0, ...part});
   const options = {view: props.view, q: view.q.trim() || undefined,
@@ -183,7 +190,9 @@ function useList<V>(props: RecordTableProps<V>) {
     const {records, total = 0} = await listRecords<V>(collection,
       {...options, sort: options.sort ?? "key", offset: view.offset, limit: PAGE_SIZE, signal});
     const isFiltered = options.q || view.filter || view.filters.length > 0;
-    return {rows: await extend?.(records, signal) ?? records, total, isFiltered};
+    const [rows = records, suggestions] =
+      await Promise.all([extend?.(records, signal), options.q && suggest?.(options.q, signal)]);
+    return {rows, total, isFiltered, suggestions};
   }, [options, view.offset]);
   return {view, change, options, page};
 }
@@ -194,6 +203,7 @@ export function RecordTable<V>(props: RecordTableProps<V>) {
   const [ticked, setTicked] = useState<string[]>([]);
   const exportButton = (chosen: ListOptions) => <ExportButtons run={async (format) =>
     (await import("../records/export")).exportRecords(collection, chosen, format)}/>;
+  const searched = [collection, ...(props.suggest && props.topics) ?? []];
   const clear = <Button onClick={() => change({q: "", filter: "", filters: []})}>
     {view.filters.length > 0 ? t.table.clearFilters : t.table.clear}
   </Button>;
@@ -210,13 +220,16 @@ export function RecordTable<V>(props: RecordTableProps<V>) {
       <div class="exports">{exportButton(options)}</div>
     </div>
     {props.chips}
-    <Loaded query={page}>{({rows, total}) => total === 0
-      ? <div role="status"><Empty icon="search" title={t.table.nothingFound} buttons={clear}>
-        {options.q && <NotSearched collections={[collection]}/>}
-      </Empty></div>
+    {page.data?.suggestions}
+    <Loaded query={page}>{({rows, total, suggestions}) => total === 0
+      ? !suggestions && <div role="status">
+        <Empty icon="search" title={t.table.nothingFound} buttons={clear}>
+          {options.q && <NotSearched collections={searched}/>}
+        </Empty>
+      </div>
       : <>
         {props.children?.(rows) ?? <Table rows={rows} columns={columns} scrolls={props.scrolls}
-          sorting={{sort: view.sort, onSort: (sort) => change({sort})}}
+          sorting={{sort: view.sort, onSort: (sort) => change({sort})}} nameRow={props.nameRow}
           selection={bulk && {keys: ticked, onChange: setTicked}}/>}
         <Pager offset={view.offset} total={total} size={PAGE_SIZE}
           onMove={(offset) => change({offset})}/>

@@ -15,8 +15,11 @@ export const closeDialog = () => void (openDialog.value = null);
 route.subscribe(closeDialog);
 walletId.subscribe(closeDialog);
 
+type DialogProps =
+  {class: string; label: string; children: Children; onKeyDown?: (event: KeyboardEvent) => void};
+
 /** A modal dialog.  It focuses its first field, and gives the focus back at its end. */
-export function Dialog(props: {class: string; label: string; children: Children}) {
+export function Dialog(props: DialogProps) {
   const element = useRef<HTMLDialogElement>(null);
   useLayoutEffect(() => {
     const dialog = element.current!;
@@ -24,7 +27,8 @@ export function Dialog(props: {class: string; label: string; children: Children}
     dialog.querySelector<HTMLElement>("input:not([readonly]), select, textarea")?.focus();
     return () => dialog.close();
   }, []);
-  return <dialog ref={element} class={props.class} aria-label={props.label} onCancel={closeDialog}>
+  return <dialog ref={element} class={props.class} aria-label={props.label} onCancel={closeDialog}
+    onKeyDown={props.onKeyDown}>
     {props.children}
   </dialog>;
 }
@@ -42,11 +46,17 @@ type SheetProps = {
 export function Sheet({title, children, action, isDangerous, onSubmit}: SheetProps) {
   const [refusal, setRefusal] = useState("");
   const [isBusy, setBusy] = useState(false);
+  const [entries, setEntries] = useState<"none" | "unsaved" | "warned">("none");
   const body = useRef<HTMLDivElement>(null);
   const isInTerminal = isBusy && client.signer?.hasKey === false;
   useLayoutEffect(() => {
     if (refusal || isInTerminal) body.current!.scrollTo(0, 0);
   }, [refusal, isInTerminal]);
+  function warnOnEscape(event: KeyboardEvent) {
+    if (event.key !== "Escape" || event.defaultPrevented || entries !== "unsaved") return;
+    event.preventDefault();
+    setEntries("warned");
+  }
   async function submit(event: SubmitEvent) {
     event.preventDefault();
     if (isBusy) return;
@@ -61,8 +71,9 @@ export function Sheet({title, children, action, isDangerous, onSubmit}: SheetPro
     }
     setBusy(false);
   }
-  return <Dialog class="sheet" label={title}>
-    <form noValidate onSubmit={submit} aria-busy={isBusy}>
+  return <Dialog class="sheet" label={title} onKeyDown={warnOnEscape}>
+    <form noValidate onSubmit={submit} aria-busy={isBusy}
+      onInput={() => action && setEntries("unsaved")}>
       <header>
         <h2>{title}</h2>
         <Button class="quiet" icon="close" label={t.common.close} onClick={closeDialog}/>
@@ -72,6 +83,7 @@ export function Sheet({title, children, action, isDangerous, onSubmit}: SheetPro
         {refusal && <Note kind="bad" title={refusal}>{t.common.nothingChanged}</Note>}
         {children}
       </div>
+      {entries === "warned" && <p class="unsaved" role="alert">{t.common.escapeAgain}</p>}
       <footer>
         {action && <button class={isDangerous ? "main danger" : "main"} aria-disabled={isBusy}>
           {action}
