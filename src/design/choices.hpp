@@ -15,6 +15,7 @@ struct ColumnChoices {
     std::optional<bool> is_optional = {};
     bool is_key = false;  // if no column of the sheet is, the key is proposed
     bool is_left_out = false;
+    std::size_t decimals = 0;  // the nearest number that keeps all values is taken
 };
 
 struct SheetChoices {

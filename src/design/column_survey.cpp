@@ -23,6 +23,7 @@ constexpr std::size_t kWholeDigitsMax = 15;  // spreadsheet programs keep no mor
 constexpr std::size_t kProbedCells = 200;
 /// Only the import decides the century of a year with two digits.
 constexpr int kSurveyedYearMax = 2068;
+constexpr std::string_view kSurveyedDigits = "0123456789";
 
 struct FilledCell {
     sheets::Cell cell;
@@ -35,12 +36,24 @@ std::size_t hash_cell_value(const std::string& value) {
     return std::hash<std::string>{}(value) | 1U;
 }
 
+void mark_fitting(ColumnSurvey& survey, std::size_t row, Kind kind) {
+    survey.misfit_bits[row] ^= to_misfit_bit(kind);
+    ++survey.fitting.at(static_cast<std::size_t>(kind));
+}
+
+/// Later cells can change how the first ones are read.
+void forget_fitting(ColumnSurvey& survey, Kind kind) {
+    for (std::size_t row = 0; row < survey.hashes.size(); ++row)
+        if (!survey.is_blank(row)) survey.misfit_bits[row] |= to_misfit_bit(kind);
+    survey.fitting.at(static_cast<std::size_t>(kind)) = 0;
+}
+
 /// A member of the type `date` would drop it.
 bool has_time_of_day(const FilledCell& one) {
     if (one.cell.type == CellType::date) return one.cell.value.size() > 10;
     const auto colon = one.clean.find(':');
     if (colon == std::string::npos) return false;
-    const auto hour = one.clean.find_last_not_of("0123456789", colon - 1) + 1;
+    const auto hour = one.clean.find_last_not_of(kSurveyedDigits, colon - 1) + 1;
     return one.clean.find_first_of("123456789", hour) != std::string::npos;
 }
 
@@ -49,25 +62,27 @@ std::size_t survey_dates(ColumnSurvey& survey, FilledCells cells, const Spelling
     for (const auto& one : cells)
         if (one.cell.type != CellType::date) column.add(one.clean);
     std::vector<std::size_t> hashes;
+    forget_fitting(survey, Kind::date);
     for (const auto& one : cells) {
         const auto date = column.read(
             one.cell.type == CellType::date ? one.cell.value : std::string_view{one.clean});
-        if (date && date->exists && contract::parse_date(date->iso) && !has_time_of_day(one))
-            hashes.push_back(hash_cell_value(date->iso));
+        if (!date || !date->exists || !contract::parse_date(date->iso) || has_time_of_day(one))
+            continue;
+        hashes.push_back(hash_cell_value(date->iso));
+        mark_fitting(survey, one.row, Kind::date);
     }
     survey.date_orders = column.list_choices();
     if (hashes.size() == survey.filled)  // two spellings of a day are one key
         for (std::size_t i = 0; i < hashes.size(); ++i) survey.hashes[cells[i].row] = hashes[i];
-    return survey.fitting.at(static_cast<std::size_t>(Kind::date)) = hashes.size();
+    return hashes.size();
 }
 
-/// Counts the zeros at the end too: 12.50 has two decimals.
-std::size_t count_shown_decimals(const std::string& shown, std::size_t whole_digits) {
-    const auto mark = shown.find_last_of(".,");
-    if (mark == std::string::npos || !tables::has_only_digits(shown.substr(mark + 1))) return 0;
-    const auto digits =
-        std::ranges::count_if(shown.substr(0, mark), [](char c) { return c >= '0' && c <= '9'; });
-    return static_cast<std::size_t>(digits) == whole_digits ? shown.size() - mark - 1 : 0;
+/// Counts the zeros at the end too: `12.50 €` has two decimals.
+std::size_t count_shown_decimals(std::string_view shown, std::size_t whole_digits) {
+    for (; whole_digits > 0 && !shown.empty(); shown.remove_prefix(1))
+        if (kSurveyedDigits.contains(shown[0])) --whole_digits;
+    if (!shown.starts_with('.') && !shown.starts_with(',')) return 0;
+    return std::min(shown.find_first_not_of(kSurveyedDigits, 1), shown.size()) - 1;
 }
 
 std::size_t survey_numbers(ColumnSurvey& survey, FilledCells cells, const Spellings& spellings) {
@@ -75,7 +90,8 @@ std::size_t survey_numbers(ColumnSurvey& survey, FilledCells cells, const Spelli
     tables::NumberColumn column{spellings.decimal_mark};
     for (const auto& one : cells)
         if (one.cell.type == CellType::text) column.add(one.clean);
-    std::size_t integers = 0;
+    forget_fitting(survey, Kind::integer);
+    forget_fitting(survey, Kind::decimal);
     std::size_t numbers = 0;
     std::size_t widest = 0;
     for (const auto& [cell, clean, row] : cells) {
@@ -88,32 +104,33 @@ std::size_t survey_numbers(ColumnSurvey& survey, FilledCells cells, const Spelli
         const auto decimals = number->size() - std::min(point + 1, number->size());
         if (whole > kWholeDigitsMax || decimals > kDecimalsMax) continue;
         ++numbers;
-        if (decimals == 0) ++integers;
+        mark_fitting(survey, row, Kind::decimal);
+        if (decimals == 0) mark_fitting(survey, row, Kind::integer);
+        survey.decimals_min = std::max(survey.decimals_min, decimals);
         widest = std::max(widest, whole);
         survey.decimals = std::max({survey.decimals, decimals,
                                     std::min(count_shown_decimals(clean, whole), kDecimalsMax)});
     }
     survey.decimal_marks = column.list_choices();
-    survey.fitting.at(static_cast<std::size_t>(Kind::integer)) = integers;
-    survey.fitting.at(static_cast<std::size_t>(Kind::decimal)) =
-        widest + std::max<std::size_t>(survey.decimals, 2) <= contract::kDecimalDigitsMax ? numbers
-                                                                                          : 0;
+    survey.decimals_max = std::min<std::size_t>(kDecimalsMax, contract::kDecimalDigitsMax - widest);
+    if (std::max(survey.decimals, kProposedDecimalsMin) > survey.decimals_max)
+        forget_fitting(survey, Kind::decimal);
     return numbers;
 }
 
 std::size_t survey_truth_values(ColumnSurvey& survey, FilledCells cells, const Spellings&) {
-    std::size_t count = 0;
+    forget_fitting(survey, Kind::boolean);
     std::array<bool, 2> has_letter{};  // by value; F alone may be a grade
     for (const auto& [cell, clean, row] : cells) {
         const auto written = cell.type == CellType::text ? std::string_view{clean} : cell.value;
         const auto value = tables::read_truth_value(written);
         if (!value) continue;
-        ++count;
+        mark_fitting(survey, row, Kind::boolean);
         if (written.find_first_of("01") != std::string_view::npos) continue;
         has_letter.at(*value ? 1 : 0) = true;
         if (written.size() > 1 || (has_letter[0] && has_letter[1])) survey.has_truth_word = true;
     }
-    return survey.fitting.at(static_cast<std::size_t>(Kind::boolean)) = count;
+    return survey.count(Kind::boolean);
 }
 
 void survey_texts(ColumnSurvey& survey, FilledCells cells) {
@@ -123,13 +140,13 @@ void survey_texts(ColumnSurvey& survey, FilledCells cells) {
         survey.hashes[row] = hash_cell_value(clean);
         survey.longest = std::max(survey.longest, characters);
         if (characters <= kLineCharactersMax && !tables::has_line_break(clean))
-            ++survey.fitting.at(static_cast<std::size_t>(Kind::string));
-        if (characters <= kTextCharactersMax)
-            ++survey.fitting.at(static_cast<std::size_t>(Kind::text));
-        if (contract::is_record_key(clean) && !tables::has_exponent(clean)) ++survey.valid_keys;
+            mark_fitting(survey, row, Kind::string);
+        if (characters <= kTextCharactersMax) mark_fitting(survey, row, Kind::text);
+        if (contract::is_record_key(clean) && !tables::has_exponent(clean))
+            mark_fitting(survey, row, Kind::ref);
         if (!tables::has_only_digits(clean)) survey.has_only_digits = false;
-        if (clean[0] == '+' ||
-            (clean[0] == '0' && clean.find_first_not_of(".,", 1) == 1 && !clean.ends_with('%')))
+        if (clean[0] == '+' || (clean[0] == '0' && clean.find_first_not_of(".,", 1) == 1 &&
+                                clean.find_first_of(kSurveyedDigits, 1) != std::string::npos))
             survey.has_code = true;
         if (survey.examples.size() < kColumnExamples)
             if (auto example = make_label(clean); std::ranges::count(survey.examples, example) == 0)
@@ -141,7 +158,8 @@ void survey_texts(ColumnSurvey& survey, FilledCells cells) {
     }
     if (!may_be_choice) survey.choices.clear();
     std::ranges::sort(survey.choices);
-    survey.fitting.at(static_cast<std::size_t>(Kind::choice)) = may_be_choice ? cells.size() : 0;
+    if (may_be_choice)
+        for (const auto& one : cells) mark_fitting(survey, one.row, Kind::choice);
 }
 
 }  // namespace
@@ -150,12 +168,15 @@ ColumnSurvey survey_column(std::string header, std::span<const sheets::Cell> cel
                            const Spellings& spellings) {
     ColumnSurvey survey{std::move(header)};
     survey.hashes.resize(cells.size());
+    survey.misfit_bits.resize(cells.size());
     std::vector<FilledCell> filled;
     for (std::size_t row = 0; row < cells.size(); ++row) {
         const auto& cell = cells[row];
         auto clean = text::clean(cell.shown);
-        if (cell.type == CellType::error || cell.type == CellType::formula ||
-            tables::is_spreadsheet_error(clean))
+        const bool is_error = cell.type == CellType::error || cell.type == CellType::formula ||
+                              tables::is_spreadsheet_error(clean);
+        if (is_error || !clean.empty()) survey.misfit_bits[row] = 0xff;
+        if (is_error)
             ++survey.errors;
         else if (!clean.empty())
             filled.push_back({cell, std::move(clean), row});

@@ -2,11 +2,13 @@
 #pragma once
 #include <array>
 #include <cstddef>
+#include <cstdint>
 #include <optional>
 #include <span>
 #include <string>
 #include <vector>
 
+#include "contract/formats.hpp"
 #include "design/member.hpp"
 #include "sheets/rows.hpp"
 #include "tables/local_dates.hpp"
@@ -15,6 +17,12 @@
 namespace design {
 
 inline constexpr std::size_t kLineCharactersMax = 300;  // a longer value is a `text`
+/// The number of decimals can never change, and money needs two even if its cells have one.
+inline constexpr std::size_t kProposedDecimalsMin = 2;
+
+constexpr std::uint8_t to_misfit_bit(Kind kind) {
+    return static_cast<std::uint8_t>(1U << static_cast<unsigned>(kind));
+}
 
 /// What the importer would make of the cells of one column, for each type.
 struct ColumnSurvey {
@@ -22,16 +30,20 @@ struct ColumnSurvey {
     std::vector<std::string> examples = {};
     std::size_t filled = 0;
     std::size_t errors = 0;  // such as #N/A, which no type takes; they do not count as filled
-    std::array<std::size_t, kKindNames.size()> fitting = {};  // by kind; references are not counted
-    std::size_t valid_keys = 0;
-    std::size_t longest = 0;  // in characters
-    std::size_t decimals = 0;
+    std::array<std::size_t, kKindNames.size()> fitting = {};  // by kind
+    std::size_t longest = 0;                                  // in characters
+    std::size_t decimals = 0;                                 // that a cell has or shows
+    std::size_t decimals_min = 1;  // with which a `decimal` keeps all numbers
+    std::size_t decimals_max = contract::kDeclaredDecimalsMax;
     bool has_only_digits = true;
     bool has_code = false;                  // such as 007 or +49, which a number would not keep
     bool has_truth_word = false;            // unlike 0 and 1
     std::vector<std::string> choices = {};  // all different values; empty if they are too many
     /// For each row, the hash of its value, or 0 if it has none.
     std::vector<std::size_t> hashes = {};
+    /// For each row, a bit for each kind that its cell does not fit.  A blank cell has none, and
+    /// any valid key fits `ref`.
+    std::vector<std::uint8_t> misfit_bits = {};
     /// The answers to what the cells leave open, if they are read as dates or as numbers.
     std::vector<tables::Question::Choice> date_orders = {};
     std::vector<tables::Question::Choice> decimal_marks = {};
@@ -41,6 +53,12 @@ struct ColumnSurvey {
     }
     [[nodiscard]] bool fits(Kind kind) const { return filled > 0 && count(kind) == filled; }
     [[nodiscard]] std::size_t count_blanks() const { return hashes.size() - filled - errors; }
+    [[nodiscard]] bool is_misfit(std::size_t row, Kind kind) const {
+        return (misfit_bits[row] & to_misfit_bit(kind)) != 0;
+    }
+    [[nodiscard]] bool is_blank(std::size_t row) const {
+        return hashes[row] == 0 && misfit_bits[row] == 0;
+    }
 };
 
 struct Spellings {

@@ -52,19 +52,26 @@ Json to_json_list(const std::vector<std::string>& texts) {
     return Json::Array(texts.begin(), texts.end());
 }
 
-Json describe_proposed_column(const ColumnSurvey& survey, const ProposedColumn& column) {
+Json describe_proposed_column(const SheetSurvey& sheet, const ColumnSurvey& survey,
+                              const ProposedColumn& column) {
     Json::Array types;
     for (const auto& type : column.types)
-        types.push_back(
-            Json::object({{"misfits", to_json_count(type.misfits)}, {"type", type.name()}}));
+        types.push_back(Json::object(
+            {{"misfits", to_json_count(type.misfits)}, {"row", type.row}, {"type", type.name()}}));
     const auto& member = column.member;
-    return Json::object({{"blanks", to_json_count(survey.count_blanks())},
+    const int blank_row = sheet.find_row([&](std::size_t row) { return survey.is_blank(row); });
+    return Json::object({{"blank_row", blank_row},
+                         {"blanks", to_json_count(survey.count_blanks())},
+                         {"decimals", to_json_count(member.decimals)},
+                         {"decimals_max", to_json_count(survey.decimals_max)},
+                         {"decimals_min", to_json_count(survey.decimals_min)},
                          {"examples", to_json_list(survey.examples)},
                          {"header", survey.header},
                          {"key", member.is_key},
                          {"label", member.label},
                          {"left_out", column.is_left_out},
                          {"member", member.name},
+                         {"missed_type", column.missed_type ? column.missed_type->name() : ""},
                          {"optional", member.is_optional},
                          {"public", !member.is_private},
                          {"type", column.type.name()},
@@ -85,22 +92,30 @@ Json describe_proposed_sheet(const SheetSurvey& survey, const ProposedSheet& she
     Json::Array notes;
     Json::Array questions;
     for (std::size_t index = 0; index < sheet.columns.size(); ++index)
-        columns.push_back(describe_proposed_column(survey.columns[index], sheet.columns[index]));
+        columns.push_back(
+            describe_proposed_column(survey, survey.columns[index], sheet.columns[index]));
     for (const auto& [row, remark] : survey.notes | std::views::take(kDescribedNotesMax))
         notes.push_back(Json::object({{"remark", tables::describe_remark(remark)}, {"row", row}}));
     for (const auto& question : sheet.questions)
         questions.push_back(tables::describe_question(question));
-    return Json::object({{"action", survey.is_left_out ? "" : "create_" + sheet.singular},
-                         {"collection", sheet.collection},
-                         {"columns", std::move(columns)},
-                         {"import", describe_import_options(sheet.import)},
-                         {"key_faults", to_json_count(sheet.key_faults)},
-                         {"label", sheet.label},
-                         {"left_out", survey.is_left_out},
-                         {"name", survey.name},
-                         {"notes", std::move(notes)},
-                         {"questions", std::move(questions)},
-                         {"rows", to_json_count(survey.rows)}});
+    const auto& faults = sheet.key_faults;
+    auto described =
+        Json::object({{"action", survey.is_left_out ? "" : "create_" + sheet.singular},
+                      {"collection", sheet.collection},
+                      {"columns", std::move(columns)},
+                      {"import", describe_import_options(sheet.import)},
+                      {"key_faults", to_json_count(sheet.missed_key ? 0 : faults.count)},
+                      {"label", sheet.label},
+                      {"left_out", survey.is_left_out},
+                      {"name", survey.name},
+                      {"notes", std::move(notes)},
+                      {"questions", std::move(questions)},
+                      {"rows", to_json_count(survey.rows)}});
+    if (faults.count == 0) return described;
+    auto fault = Json::object({{"row", faults.row}, {"same_as", faults.same_as}});
+    if (sheet.missed_key) fault.set("column", to_json_count(*sheet.missed_key));
+    described.set("key_fault", std::move(fault));
+    return described;
 }
 
 }  // namespace
@@ -119,11 +134,16 @@ Choices parse_choices(const Json& json) {
                   sheet.text("date_order"), sheet.text("decimal_mark")};
         for (const Json& inner : sheet.list("columns")) {
             const OptionalMembers column{
-                inner, {"index", "key", "label", "left_out", "optional", "public", "type"}};
+                inner,
+                {"decimals", "index", "key", "label", "left_out", "optional", "public", "type"}};
             chosen.columns[column.number("index", sheets::kColumnsMax - 1)] = {
-                column.text("label"),       column.text("type"),
-                column.flag("public"),      column.flag("optional"),
-                column.flag("key") == true, column.flag("left_out") == true};
+                column.text("label"),
+                column.text("type"),
+                column.flag("public"),
+                column.flag("optional"),
+                column.flag("key") == true,
+                column.flag("left_out") == true,
+                column.number("decimals", contract::kDeclaredDecimalsMax)};
         }
     }
     return choices;

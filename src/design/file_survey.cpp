@@ -82,10 +82,13 @@ std::vector<sheets::Row> survey_layout(const sheets::Sheet& sheet, int header_ro
     std::vector<sheets::Row> body;
     for (const auto index : layout.body()) {
         const auto row = sheet.rows[index];
-        if (auto fault = layout.find_fault(row))
+        if (auto fault = layout.find_fault(row)) {
             survey.notes.push_back({row.number(), std::move(*fault)});
-        else
+            if (!survey.first_fault) survey.first_fault = survey.notes.back();
+        } else {
             body.push_back(row);
+            survey.row_numbers.push_back(row.number());
+        }
     }
     return body;
 }
@@ -153,6 +156,12 @@ class FileSurveyor {
 };
 
 }  // namespace
+
+int SheetSurvey::find_row(const std::function<bool(std::size_t)>& condition) const {
+    for (std::size_t row = 0; row < rows; ++row)
+        if (condition(row)) return row_numbers[row];
+    return 0;
+}
 
 std::vector<SheetSurvey> survey_file(std::string_view bytes, const Choices& choices,
                                      const std::function<void()>& tick) {

@@ -3,6 +3,7 @@
 #pragma once
 #include <cstddef>
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -25,6 +26,11 @@ struct SheetSurvey {
     std::vector<ColumnSurvey> columns = {};
     std::vector<tables::RowNote> notes = {};       // titles, totals and faulty rows
     std::vector<tables::Question> questions = {};  // about the encoding
+    std::vector<int> row_numbers = {};  // of the rows of data, as a spreadsheet program shows them
+    std::optional<tables::RowNote> first_fault = {};  // it is among the notes
+
+    /// Returns the number of the first row whose index satisfies the condition, or 0.
+    [[nodiscard]] int find_row(const std::function<bool(std::size_t)>& condition) const;
 };
 
 /// Hidden sheets, and those after the first kSheetsMax, are left out unless the user chooses them.

@@ -2,7 +2,8 @@
 #include "design/keys.hpp"
 
 #include <algorithm>
-#include <unordered_set>
+#include <array>
+#include <unordered_map>
 
 #include "design/names.hpp"
 #include "text/latin_name.hpp"
@@ -12,73 +13,94 @@ namespace design {
 namespace {
 
 constexpr std::size_t kKeyPartsMax = 3;
+constexpr std::size_t kCodeDigitsMin = 5;
+constexpr std::array kContactWords{"phone_", "telefon_", "telefonn",   "_tel_", "_mobile_", "_fax_",
+                                   "_zip_",  "_postal_", "_postcode_", "_plz_", "_iban_"};
+constexpr std::array kIdentifierWords{"_id_",    "_no_",   "_nr_",  "_number_", "nummer_",
+                                      "_nomer_", "_code_", "_key_", "_isbn_"};
 
-bool has_header_word(const std::string& header, std::initializer_list<const char*> words) {
-    const auto name = '_' + text::to_latin_name(make_label(header)) + '_';
-    return std::ranges::any_of(words, [&name](const char* word) { return name.contains(word); });
+/// The last word of a header says what the column has, as in `Door key` and `Key deposit`.  Another
+/// word counts unless the cells look like amounts.
+bool has_header_word(const ColumnSurvey& column, std::span<const char* const> words) {
+    const auto label = make_label(column.header);
+    const auto name = '_' + text::to_latin_name(label.substr(0, label.find(" ("))) + '_';
+    const bool has_amounts = name.contains("_number_of_") || name.contains("_no_of_") ||
+                             (column.count(Kind::decimal) * 2 > column.filled &&
+                              (column.decimals > 0 || column.longest < kCodeDigitsMin));
+    return std::ranges::any_of(words, [&](const char* word) {
+        return has_amounts ? name.ends_with(word) : name.contains(word);
+    });
 }
 
-bool names_contact(const std::string& header) {
-    return has_header_word(header, {"phone_", "telefon", "_tel_", "_mobile_", "_fax_", "_zip_",
-                                    "_postal_", "_postcode_", "_plz_", "_iban_"});
+bool has_identifiers(const ColumnSurvey& column) {
+    return column.header == "#" ||
+           (!has_header_word(column, kContactWords) && has_header_word(column, kIdentifierWords));
 }
 
-bool names_identifier(const std::string& header) {
-    return header == "#" || (!names_contact(header) &&
-                             has_header_word(header, {"_id_", "_no_", "_nr_", "_number_", "nummer_",
-                                                      "_nomer_", "_code_", "_key_", "_isbn_"}));
+bool allows_key(const ColumnChoices& chosen) {
+    return !chosen.is_left_out && chosen.is_public != false;
 }
 
 /// An amount or a yes tells rows apart only by chance.
 bool may_be_key_part(const ColumnSurvey& column) {
     const bool is_amount = column.fits(Kind::decimal) && !column.fits(Kind::integer);
-    return column.valid_keys == column.hashes.size() - column.errors && !is_amount &&
+    return column.count(Kind::ref) == column.hashes.size() - column.errors && !is_amount &&
            !(column.fits(Kind::boolean) && column.has_truth_word);
 }
 
 }  // namespace
 
-bool names_code(const std::string& header) {
-    return names_contact(header) ||
-           (names_identifier(header) && !has_header_word(header, {"_number_of_", "_no_of_"}));
+bool has_codes(const ColumnSurvey& column) {
+    return column.has_code || has_header_word(column, kContactWords) || has_identifiers(column);
 }
 
 std::vector<std::size_t> find_key(const SheetSurvey& sheet, const SheetChoices& choices) {
     std::vector<std::size_t> usable;
-    for (std::size_t index = 0; index < sheet.columns.size(); ++index) {
-        const auto chosen = choices.of(index);
-        if (may_be_key_part(sheet.columns[index]) && !chosen.is_left_out &&
-            chosen.is_public != false)
+    for (std::size_t index = 0; index < sheet.columns.size(); ++index)
+        if (may_be_key_part(sheet.columns[index]) && allows_key(choices.of(index)))
             usable.push_back(index);
-    }
     std::vector<std::vector<std::size_t>> candidates;
     for (const auto index : usable)
-        if (names_identifier(sheet.columns[index].header)) candidates.push_back({index});
+        if (has_identifiers(sheet.columns[index])) candidates.push_back({index});
     for (auto end = usable.begin();
          end != usable.end() && end - usable.begin() < std::ptrdiff_t{kKeyPartsMax};)
         candidates.emplace_back(usable.begin(), ++end);
     for (const auto index : usable) candidates.push_back({index});
     for (auto& key : candidates)
-        if (count_key_faults(sheet, key) == 0) return std::move(key);
+        if (find_key_faults(sheet, key).count == 0) return std::move(key);
     return {};
 }
 
-std::size_t count_key_faults(const SheetSurvey& sheet, std::span<const std::size_t> key) {
-    std::unordered_set<std::size_t> seen;
+KeyFaults find_key_faults(const SheetSurvey& sheet, std::span<const std::size_t> key) {
+    KeyFaults faults;
+    std::unordered_map<std::size_t, int> seen;
     for (std::size_t row = 0; row < sheet.rows; ++row) {
         std::size_t hash = 0;
-        bool is_complete = true;
+        bool is_valid = true;
         for (const auto index : key) {
-            const auto part = sheet.columns[index].hashes[row];
-            is_complete = is_complete && part != 0;
-            hash = hash * 1'000'003 + part;
+            const auto& column = sheet.columns[index];
+            is_valid = is_valid && !column.is_blank(row) && !column.is_misfit(row, Kind::ref);
+            hash = hash * 1'000'003 + column.hashes[row];
         }
-        if (is_complete) seen.insert(hash);
+        const int number = sheet.row_numbers[row];
+        if (is_valid && seen.try_emplace(hash, number).second) continue;
+        if (++faults.count == 1) faults = {1, number, is_valid ? seen.at(hash) : 0};
     }
-    auto faults = sheet.rows - seen.size();
-    for (const auto index : key)
-        faults = std::max(faults, sheet.columns[index].filled - sheet.columns[index].valid_keys);
     return faults;
+}
+
+std::optional<std::size_t> find_missed_key(const SheetSurvey& sheet, const SheetChoices& choices,
+                                           std::span<const std::size_t> key) {
+    const auto named = std::ranges::find_if(sheet.columns, has_identifiers);
+    const bool is_named = named != sheet.columns.end();
+    if (!is_named && (!key.empty() || sheet.columns.empty())) return std::nullopt;
+    const std::size_t index =
+        is_named ? static_cast<std::size_t>(named - sheet.columns.begin()) : 0;
+    const auto faults = find_key_faults(sheet, {&index, 1}).count;
+    // A column with many repeated values was not meant as the key.
+    const bool is_meant = key.empty() || faults == 1 || faults * 4 <= sheet.rows;
+    if (faults == 0 || !is_meant || !allows_key(choices.of(index))) return std::nullopt;
+    return index;
 }
 
 std::size_t count_references(const ColumnSurvey& column, std::span<const std::size_t> keys) {

@@ -6,7 +6,6 @@
 #include <algorithm>
 
 #include "contract/contract.hpp"
-#include "design/keys.hpp"
 #include "design/names.hpp"
 #include "design/proposed_source.hpp"
 #include "lang/registers/parse_register.hpp"
@@ -19,14 +18,35 @@ namespace {
 constexpr std::size_t kProposedChoicesMax = 8;
 constexpr std::size_t kRowsPerChoiceMin = 3;
 
+/// Returns the kind other than a text that at least so many cells have.
+std::optional<Kind> guess_value_kind(const ColumnSurvey& column, std::size_t cells) {
+    const auto fits = [&](Kind kind) { return cells > 0 && column.count(kind) >= cells; };
+    if (fits(Kind::boolean) && column.has_truth_word) return Kind::boolean;
+    if (!has_codes(column)) {
+        if (fits(Kind::integer) && column.decimals == 0) return Kind::integer;
+        if (fits(Kind::decimal)) return Kind::decimal;
+    }
+    if (fits(Kind::date) && !column.has_only_digits) return Kind::date;
+    return std::nullopt;
+}
+
+std::optional<PossibleType> find_missed_type(const ColumnSurvey& survey,
+                                             const ProposedColumn& column) {
+    if (column.type.kind != Kind::string && column.type.kind != Kind::text) return std::nullopt;
+    const auto kind = guess_value_kind(survey, survey.filled / 2 + 1);
+    for (const auto& type : column.types)
+        if (type.kind == kind && type.misfits > survey.errors) return type;
+    return std::nullopt;
+}
+
+std::size_t choose_decimals(const ColumnSurvey& column, std::size_t chosen) {
+    const auto wanted = chosen > 0 ? chosen : std::max(column.decimals, kProposedDecimalsMin);
+    return std::max(column.decimals_min, std::min(wanted, column.decimals_max));
+}
+
 /// Returns the kind that keeps all values of a column, other than a reference.
 Kind guess_kind(const ColumnSurvey& column, bool is_public) {
-    if (column.fits(Kind::boolean) && column.has_truth_word) return Kind::boolean;
-    if (!column.has_code && !names_code(column.header)) {
-        if (column.fits(Kind::integer) && column.decimals == 0) return Kind::integer;
-        if (column.fits(Kind::decimal)) return Kind::decimal;
-    }
-    if (column.fits(Kind::date) && !column.has_only_digits) return Kind::date;
+    if (const auto kind = guess_value_kind(column, column.filled)) return *kind;
     const auto values = column.choices.size();
     if (is_public && values > 1 && values <= kProposedChoicesMax &&
         column.filled >= kRowsPerChoiceMin * values)
@@ -87,10 +107,14 @@ class Proposer {
         for (const auto& [column, chosen] : choices_of(index).columns)
             if (chosen.is_key && !chosen.is_left_out && column < survey.columns.size())
                 key.push_back(column);
-        if (key.empty())
+        if (key.empty()) {
             key = find_key(survey, choices_of(index));
-        else
-            sheets_[index].key_faults = count_key_faults(survey, key);
+            const auto missed = find_missed_key(survey, choices_of(index), key);
+            if (missed) sheets_[index].key_faults = find_key_faults(survey, {&*missed, 1});
+            sheets_[index].missed_key = missed;
+        } else {
+            sheets_[index].key_faults = find_key_faults(survey, key);
+        }
         if (key.size() != 1 || survey.columns[key[0]].fits(Kind::date)) return;
         keys_[index] = survey.columns[key[0]].hashes;
         std::ranges::sort(keys_[index]);
@@ -118,8 +142,13 @@ class Proposer {
         const bool is_key = std::ranges::count(key, index) > 0;
         std::vector<PossibleType> types;
         const auto offer = [&](Kind kind, std::size_t count, std::size_t target) {
-            if (count * 2 >= column.filled || kind == Kind::string)
-                types.push_back({kind, column.filled - count + column.errors, target});
+            if (count * 2 < column.filled && kind != Kind::string) return;
+            const int first = surveys_[sheet].find_row([&](std::size_t row) {
+                if (kind != Kind::ref || column.hashes[row] == 0)
+                    return column.is_misfit(row, kind);
+                return !std::ranges::binary_search(keys_[target], column.hashes[row]);
+            });
+            types.push_back({kind, column.filled - count + column.errors, target, first});
         };
         for (const auto kind : {Kind::string, Kind::text, Kind::integer, Kind::decimal, Kind::date,
                                 Kind::boolean, Kind::choice}) {
@@ -178,7 +207,8 @@ class Proposer {
         column.type = choose_type(sheet, index, column.types);
         member.kind = column.type.kind;
         member.characters = choose_length(survey, member.is_key);
-        if (survey.decimals > 0) member.decimals = survey.decimals;
+        member.decimals = choose_decimals(survey, chosen.decimals);
+        if (chosen.type.empty()) column.missed_type = find_missed_type(survey, column);
         if (member.kind == Kind::choice) member.choices = survey.choices;
         if (member.kind == Kind::ref) member.target = sheets_[column.type.target].collection;
         member.is_optional = !member.is_key && chosen.is_optional.value_or(

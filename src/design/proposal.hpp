@@ -6,10 +6,12 @@
 // limits are round numbers.
 #pragma once
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "design/file_survey.hpp"
+#include "design/keys.hpp"
 #include "design/member.hpp"
 #include "tables/import_choices.hpp"
 
@@ -20,6 +22,7 @@ struct PossibleType {
     Kind kind = Kind::string;
     std::size_t misfits = 0;
     std::size_t target = 0;  // of a ref: the index of its sheet
+    int row = 0;             // the number of the first misfit
 
     /// Returns the name of the kind, or `ref:2` for a reference to the second sheet.
     [[nodiscard]] std::string name() const;
@@ -30,6 +33,8 @@ struct ProposedColumn {
     bool is_left_out = false;
     std::vector<PossibleType> types = {};
     PossibleType type = {};
+    /// The type that the column would have got, if a few cells had not made it a text.
+    std::optional<PossibleType> missed_type = {};
 };
 
 /// It has the same index and columns as its survey.
@@ -38,8 +43,9 @@ struct ProposedSheet {
     std::string singular = {};
     std::string label = {};
     std::vector<ProposedColumn> columns = {};
-    std::vector<std::size_t> key = {};  // empty if no columns can be one
-    std::size_t key_faults = 0;         // rows that a key of the user's choice does not tell apart
+    std::vector<std::size_t> key = {};           // empty if no columns can be one
+    std::optional<std::size_t> missed_key = {};  // see `find_missed_key`
+    KeyFaults key_faults = {};                   // of that column, or of a key of the user's choice
     std::vector<tables::Question> questions = {};
     tables::ImportChoices import = {};  // for the action `create_SINGULAR`
 

@@ -17,6 +17,7 @@ namespace design {
 namespace {
 
 using testing::ElementsAre;
+using testing::FieldsAre;
 using testing::HasSubstr;
 using testing::Not;
 using Table = std::vector<std::vector<std::string>>;
@@ -30,12 +31,17 @@ std::string escape_for_xml(const std::string& text) {
     return escaped;
 }
 
-/// A cell `=12.5` is a number.
+/// A cell `=12.5` is a number, and `=12.5 €` has the format of that currency.
 std::string make_workbook(const NamedTables& named) {
     std::vector<std::pair<std::string, std::string>> files{
         {"_rels/.rels", "<Relationships><Relationship Id='0' Type='x/officeDocument' "
                         "Target='book.xml'/></Relationships>"}};
-    std::string links;
+    files.emplace_back(
+        "styles.xml",
+        "<styleSheet><numFmts><numFmt numFmtId='164' "
+        "formatCode='#,##0.00 \"€\"'/></numFmts><cellXfs><xf numFmtId='0'/><xf numFmtId='164'/>"
+        "</cellXfs></styleSheet>");
+    std::string links = "<Relationship Id='s' Type='x/styles' Target='styles.xml'/>";
     std::string list;
     for (const auto& [name, table] : named) {
         const auto id = files.size();
@@ -46,7 +52,8 @@ std::string make_workbook(const NamedTables& named) {
             rows += "<row>";
             for (const auto& cell : row)
                 rows += cell.starts_with('=')
-                            ? "<c><v>" + cell.substr(1) + "</v></c>"
+                            ? fmt::format("<c s='{:d}'><v>{}</v></c>", cell.ends_with("€"),
+                                          cell.substr(1, cell.find(' ') - 1))
                             : "<c t='inlineStr'><is><t>" + escape_for_xml(cell) + "</t></is></c>";
             rows += "</row>";
         }
@@ -135,6 +142,10 @@ collection loans {
 TEST(Proposal, takes_a_type_only_if_it_keeps_every_value) {
     EXPECT_EQ(declare("A", {"1 200", "-3"}), "a: private int;");
     EXPECT_EQ(declare("A", {"=1.25", "=0.125"}), "a: private decimal(3);");
+    EXPECT_EQ(declare("A", {"45", "=1200.5"}), "a: private decimal(2);");
+    EXPECT_EQ(declare("A", {"=40 €", "=0 €"}), "a: private decimal(2);");
+    EXPECT_EQ(declare("A", {"1.5"}, {.decimals = 4}), "a: private decimal(4);");
+    EXPECT_EQ(declare("A", {"=0.125"}, {.decimals = 1}), "a: private decimal(3);");
     EXPECT_EQ(declare("A", {"Ja", "nein", ""}), "a?: private bool;");
     EXPECT_EQ(declare("A", {"0", "1"}), "a: private int;");
     EXPECT_EQ(declare("A", {"29 févr. 2004", "2004-03-01 00:00"}), "a: private date;");
@@ -144,7 +155,14 @@ TEST(Proposal, takes_a_type_only_if_it_keeps_every_value) {
         EXPECT_EQ(declare("A", {"12", cell}), "a: private string(1..100);") << cell;
     for (const char* cell : {"2004-03-01 13:45", "2003-02-29", "soon"})
         EXPECT_EQ(declare("A", {"2004-02-29", cell}), "a: private string(1..100);") << cell;
-    EXPECT_EQ(declare("Zip", {"12345", "54321"}), "zip: private string(1..100);");
+    for (const char* header : {"Zip", "Phone at work", "Door key (old)"})
+        EXPECT_THAT(declare(header, {"12345", "54321"}), HasSubstr("private string")) << header;
+    EXPECT_EQ(declare("Item code", {"1.10", "1.2"}), "item_code: private string(1..100);");
+    for (const char* header : {"Key deposit (€)", "Phone bill", "Code fee", "Number of plots"}) {
+        EXPECT_THAT(declare(header, {"20.5", "1200.75"}), HasSubstr("private decimal(2)"))
+            << header;
+        EXPECT_THAT(declare(header, {"20", "9"}), HasSubstr("private int")) << header;
+    }
     EXPECT_EQ(declare("A", {"F", "F"}), "a: private string(1..100);");
     EXPECT_EQ(declare("A", {"2004-02-29", "soon"}, {.type = "date"}), "a: private date;");
 }
@@ -163,6 +181,10 @@ TEST(Proposal, makes_names_of_any_header) {
     EXPECT_THAT(names,
                 ElementsAre("id", "ima", "tool_owner", "tool_revision", "tool_for", "column_6",
                             "tool_2027", "a", "b", "name", "name_2", "column_12"));
+    EXPECT_THAT(propose_for("Id,Fee,First name,Surname\n1,2,Ann,\n").source,
+                HasSubstr(R"(title "{id} {first_name} {surname}")"));
+    EXPECT_THAT(propose_for("Id,Room,Tool name\n1,a,Saw\n").source,
+                HasSubstr(R"("{id} {tool_name}")"));
     EXPECT_EQ(declare("a\n\u202eB", {"x"}), R"(a_b: private string(1..100) label "a B";)");
 }
 
@@ -175,7 +197,13 @@ TEST(Proposal, finds_a_key_of_several_columns_or_none) {
     EXPECT_EQ(propose_for(repeated).source, "");
     Choices choices;
     choices.other_sheets.columns[0].is_key = true;
-    EXPECT_EQ(propose_for(repeated, choices).sheets[0].key_faults, 1U);
+    EXPECT_THAT(propose_for(repeated, choices).sheets[0].key_faults, FieldsAre(1U, 3, 2));
+    const auto moved =
+        propose_for("Tools\nName,Id,Day\na,1,2027-03-01\nb,,2027-03-02\nc,3,soon\n").sheets[0];
+    EXPECT_THAT(moved.key, ElementsAre(0));
+    EXPECT_EQ(moved.missed_key, 1U);
+    EXPECT_THAT(moved.key_faults, FieldsAre(1U, 4, 0));
+    EXPECT_THAT(moved.columns[2].missed_type, testing::Optional(FieldsAre(Kind::date, 1U, 0U, 5)));
 }
 
 TEST(Proposal, takes_numbers_for_references_only_if_the_header_agrees) {

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 
 #include "lang/registers/parse_register.hpp"
 
@@ -11,21 +12,45 @@ namespace design {
 
 namespace {
 
+constexpr std::size_t kTitleNamesMax = 3;
+
+/// Returns the members by which people know a record.  A title has only their names, so they can be
+/// private: a page then shows the key alone to those who cannot read them.
+std::vector<std::string> list_title_members(const ProposedSheet& sheet) {
+    constexpr std::array kNames{"name",     "full_name", "first_name",   "given_name",
+                                "forename", "last_name", "family_name",  "surname",
+                                "vorname",  "nachname",  "familienname", "title",
+                                "titel",    "subject",   "bezeichnung"};
+    std::vector<const Member*> texts;
+    for (const auto& column : sheet.columns)
+        if (!column.is_left_out && column.member.kind == Kind::string && !column.member.is_key)
+            texts.push_back(&column.member);
+    std::vector<std::string> names;
+    for (const auto* member : texts)
+        if (std::ranges::count(kNames, member->name) > 0 && names.size() < kTitleNamesMax)
+            names.push_back(member->name);
+    if (!names.empty()) return names;
+    for (const auto* member : texts)
+        if (member->name.ends_with("name")) return {member->name};
+    for (const auto* member : texts)
+        if (!member->is_private && !member->is_optional && sheet.key.size() == 1)
+            return {member->name};
+    return {};
+}
+
 std::string write_collection_options(const ProposedSheet& sheet) {
     std::vector<std::string> options;
     if (sheet.singular != lang::guess_singular(sheet.collection))
         options.push_back(" singular " + sheet.singular);
     if (auto label = write_label(sheet.collection, sheet.label); !label.empty())
         options.push_back(std::move(label));
-    const auto title = std::ranges::find_if(sheet.columns, [](const ProposedColumn& column) {
-        const auto& member = column.member;
-        return !column.is_left_out && member.kind == Kind::string && !member.is_key &&
-               !member.is_private && !member.is_optional;
-    });
-    // Such a member may have the same value in many records, so the key comes first.
-    if (title != sheet.columns.end() && sheet.key.size() == 1)
-        options.push_back(fmt::format(R"( title "{{{}}} {{{}}}")",
-                                      sheet.columns[sheet.key[0]].member.name, title->member.name));
+    if (const auto names = list_title_members(sheet); !names.empty()) {
+        // Many records may have the same name, so the key comes first.
+        std::string title;
+        for (const auto column : sheet.key) title += " {" + sheet.columns[column].member.name + '}';
+        for (const auto& name : names) title += " {" + name + '}';
+        options.push_back(" title \"" + title.substr(1) + '"');
+    }
     return fmt::format("{}", fmt::join(options, ","));
 }
 

@@ -11,6 +11,7 @@
 #include "design/names.hpp"
 #include "lang/compiler.hpp"
 #include "lang/parser.hpp"
+#include "text/latin_name.hpp"
 #include "text/normal_form.hpp"
 
 namespace design {
@@ -101,6 +102,12 @@ class SourceEditor {
 
     /// A name that an earlier version has used would bring back its old values.
     [[nodiscard]] std::string choose_name(const std::string& label, const std::string& own) const {
+        for (const auto item : list_members())
+            if (!text_.is(find_member_name(text_, item), own) && is_called(item, label))
+                throw tables::ImportError{
+                    {"name_taken",
+                     fmt::format("Another column is called {}. Choose another name.", label),
+                     base::Json::object({{"label", label}})}};
         Names names;
         for (const auto& collection : file_.collections) names.reserve(collection.name);
         for (const auto& name : declared_.removed) names.reserve(name.text);
@@ -129,6 +136,19 @@ class SourceEditor {
     /// Returns the word that begins a rule of a member, or 0.
     [[nodiscard]] std::size_t find_rule(TokenRange member, std::string_view word) const {
         return text_.find({find_member_name(text_, member) + 2, member.last}, word);
+    }
+
+    /// Returns the word before the label of a member, or 0.
+    [[nodiscard]] std::size_t find_label(TokenRange member) const {
+        auto rule = find_rule(member, "label");
+        while (rule != 0 && text_.at(rule + 1).kind != lang::Token::Kind::text)
+            rule = text_.find({rule + 1, member.last}, "label");  // that was a former name
+        return rule;
+    }
+
+    [[nodiscard]] bool is_called(TokenRange member, const std::string& label) const {
+        if (const auto rule = find_label(member)) return text_.at(rule + 1).text == label;
+        return text_.is(find_member_name(text_, member), text::to_latin_name(label));
     }
 
     void replace_in_title(const std::string& replacement) {
@@ -169,10 +189,7 @@ class SourceEditor {
             replace_in_title('{' + name + '}');
             rename_uses(text_, {edit_.collection, declared_.singular, old_name, name});
         }
-        auto rule = find_rule(item, "label");
-        while (rule != 0 && text_.at(rule + 1).kind != lang::Token::Kind::text)
-            rule = text_.find({rule + 1, item.last}, "label");  // that was a former name
-        if (rule != 0)
+        if (const auto rule = find_label(item))
             text_.replace(rule + 1, base::quote_json(label));
         else if (!has_label)
             text_.insert_before(item.last, write_label(name, label));

@@ -119,6 +119,8 @@ TEST(SourceEdits, are_refused_if_they_make_no_sense) {
         {Verb::rename, "others", {"maker", "Brand"}},
         {Verb::rename, "tools", {"colour", "Brand"}},
         {Verb::rename, "tools", {"maker", " "}},
+        {Verb::rename, "tools", {"maker", "Notes"}},
+        {Verb::add, "tools", {.label = "Serial no."}},
         {Verb::remove, "tools", {"id"}},
         {Verb::add, "tools", {.label = "A", .kind = Kind::integer}, "1; b: int"},
         {Verb::add, "tools", {.label = "A", .kind = Kind::decimal}, "1.255"},

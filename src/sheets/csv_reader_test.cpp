@@ -109,7 +109,7 @@ TEST(CsvReader, names_the_format_of_other_files) {
         {"\ufeff\r\n<HTML><table>", "(HTML)"},
         {"<?xml version='1.0'?><Workbook/>", "XML"},
         {"%PDF-1.7", "PDF"},
-        {"\x89PNG\r\n\x1A\n\0\0\0\rIHDR"s, "not a text"},
+        {"\x89PNG\r\n\x1A\n\0\0\0\rIHDR"s, "a picture, not a spreadsheet"},
         {"id,name\n1,a\n\0\0\0\0"s, "line 3 has a zero byte"},
         {"PK\3\4\x14\0\6\0"s, "damaged: "},
         {write_zip({{"Index/Document.iwa", "x"}}), "Numbers"},

@@ -36,6 +36,8 @@ Sheet read_any_format(std::string_view bytes, const ReadOptions& options) {
         refuse_format("a file in the old format of Microsoft Office (.xls)");
     }
     if (bytes.starts_with("%PDF-")) refuse_format("a PDF document");
+    for (const auto* start : {"\x89PNG", "\xFF\xD8\xFF", "GIF87a", "GIF89a"})
+        if (bytes.starts_with(start)) refuse_format("a picture, not a spreadsheet");
     if (bytes.starts_with("\x1F\x8B"))
         throw Refusal{"other_format", "The file is compressed with gzip. Unpack it first."};
     return read_csv(bytes, options);

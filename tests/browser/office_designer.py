@@ -90,6 +90,8 @@ def filter_and_correct() -> None:
     # The change has granted the roles to Beta, so its manager needs no admin.
     beta_manager.submit_and_follow(*[{"action": "staff.set_roles", "wallet": wallet.id, "give": ["reads_instruments"],
                                       "take": []} for wallet in (INES, OFFICES[0])])
+    wait_for("three customers and a note",
+             lambda: beta_node.get("/v1/status", signed_in=True)["private"]["values"] >= 4)
     clerk.go("#records/instruments")
     clerk.see("Brauerei Voss", "table.records")
 
@@ -106,6 +108,8 @@ def approve(*texts: str) -> None:
 def change_register() -> None:
     admin.go("#records/instruments")
     admin.click("Change the register")
+    admin.fill("Name: Maker", "Customer")
+    admin.see("Another column is called Customer.")
     admin.fill("Name: Maker", "Manufacturer")
     admin.click("Add a column", "Instruments")
     admin.fill("Name of the column", "Location")
@@ -113,6 +117,8 @@ def change_register() -> None:
     admin.fill("Value in old records", "Unknown room")
     admin.see("Unknown room", ".sentences")
     admin.see("manufacturer", ".sentences")
+    admin.see("Programs that change with it", "summary")
+    admin.see_no("The program of", "ul.sentences[aria-live]")
     admin.check_accessibility("designer_change")
     admin.click("Propose the change")
     admin.see("Show the change")
@@ -129,15 +135,20 @@ def change_register() -> None:
 
 
 def continue_after_reload() -> None:
-    rooms, swapped = FOLDER / "Calibration.csv", FOLDER / "swapped.csv"
-    rooms.write_text("Room;Keeper;Checked\nR1;Zoë Ünal;03/04/2027\nR2;Tom Berg;05/06/2027\nR3;Eva Lind;soon\n")
-    swapped.write_text("Keeper;Room;Checked\nZoë Ünal;R1;03/04/2027\n")
+    rooms, swapped, narrow = FOLDER / "Calibration.csv", FOLDER / "swapped.csv", FOLDER / "narrow.csv"
+    rooms.write_text("Room;Name;Checked;Rent;Door no.\nR1;Zoë Ünal;03/04/2027;45;1\nR2;Tom Berg;05/06/2027;7,5;2\n"
+                     "R3;Eva Lind;soon;9;2\n")
+    swapped.write_text("Name;Room;Checked;Rent;Door no.\nZoë Ünal;R1;03/04/2027;45;1\n")
+    narrow.write_text("Room;Name\nR1;Zoë Ünal\n")
     admin.go("#design")
     admin.choose_file(rooms)
     admin.see("A register with this name exists.")
     admin.fill("Name of the register", "Rooms")
+    admin.see("“Door no.” is not the key. Row 4 repeats row 3.")
+    admin.see("“Date” fits all cells but the one in row 4.")
+    admin.fill("Decimals: Rent", "3 decimals")
     admin.fill("Type: Checked", "Date")
-    admin.see("1 cell does not fit.")
+    admin.see("The cell in row 4 does not fit.")
     admin.see("03/04/2027 = 2027-04-03")
     admin.check_accessibility("designer_question")
     admin.click("Day, month, year")
@@ -153,9 +164,10 @@ def continue_after_reload() -> None:
     admin.see("The import begins afterwards.")
     approve("rooms")
     admin.see("Choose the file again")
-    admin.choose_file(swapped)
-    admin.see("This file has other columns")
-    admin.click("Import another file")
+    for other in swapped, narrow:
+        admin.choose_file(other)
+        admin.see("This file has other columns")
+        admin.click("Import another file")
     admin.choose_file(rooms)
     admin.see("1 row needs attention.")
     admin.check_accessibility("designer_check")
@@ -164,6 +176,8 @@ def continue_after_reload() -> None:
     admin.see("The register is ready. Rooms: 3 rows are saved.")
     admin.go("#records/rooms/R1")
     admin.see("3 Apr 2027", ".facts")
+    admin.see("45.000", ".facts")
+    admin.see("R1 Zoë Ünal", "h1")
 
 
 make_register()

@@ -1,5 +1,6 @@
 """`contract new --from` proposes a register, and the commands that it prints import the rows.  A node proposes the
 same source, and compiles only for members, within its limits."""
+import pathlib
 import shlex
 import subprocess
 
@@ -16,8 +17,8 @@ SHEETS = ("--sheet", "Loans", "--sheet", "Tools")
 SOURCE = FOLDER / "makers_space.jot"
 
 
-def propose(*options: str, answer: str = "", code: int = 0) -> str:
-    result = subprocess.run([JOTCHAIN, "contract", "new", "--from", WORKBOOK, *options], cwd=FOLDER, env=ENV,
+def propose(*options: str, answer: str = "", code: int = 0, file: pathlib.Path = WORKBOOK) -> str:
+    result = subprocess.run([JOTCHAIN, "contract", "new", "--from", file, *options], cwd=FOLDER, env=ENV,
                             input=answer, capture_output=True, text=True, check=False)
     assert result.returncode == code, result
     return result.stdout + result.stderr
@@ -25,7 +26,8 @@ def propose(*options: str, answer: str = "", code: int = 0) -> str:
 
 assert "--date-order dmy: 03/04/2027 = 2027-04-03" in propose("--yes", code=2)
 ANSWERS = ("--date-order", "dmy", *SHEETS)
-for given, message in [(ANSWERS[:2], "No columns tell the rows of Read me apart"),
+for given, message in [(ANSWERS[:2], "it has no key. The column note is not the key, because row 3 repeats row 2."),
+                       ((*ANSWERS, "--type", "fee=decimal(1)"), "fee needs 2 to 9 decimals."),
                        ((*ANSWERS, "--sheet", "Other"), "has no sheet Other"),
                        ((*ANSWERS, "--public", "colour"), "has no column colour"),
                        ((*ANSWERS, "--public", "Owner"), "Several columns are called Owner"),
@@ -36,6 +38,17 @@ for given, message in [(ANSWERS[:2], "No columns tell the rows of Read me apart"
 assert "PUBLIC  tool: ref tools;" in propose(*ANSWERS, answer="n\n", code=1) and not SOURCE.exists()
 printed = propose(*ANSWERS, "--public", "tools.maker", answer="y\n")
 assert "already exists" in propose(*ANSWERS, "--yes", code=1)
+
+CSV = FOLDER / "rooms.csv"
+CSV.write_text("Name,ID,Rent,Built\nHall,1,45,1990\nShed,,7.5,old\nLoft,3,9,2001\n")
+shown = propose("house", "--type", "rent=decimal(3)", "--yes", file=CSV)
+for expected in ("the collection rooms.", "rent: private decimal(3);", "the cell in row 3 does not fit the type int.",
+                 "The column id is not the key, because row 3 has no valid value."):
+    assert expected in shown, shown
+CSV.write_text("ID,Name,\n1,Hall,x\n2,Shed,x\n")
+assert "Every row of rooms is faulty, so nothing was written. Row 2: " in propose("--yes", file=CSV, code=2)
+CSV.write_text("".join(",".join(f"{row}{column}" for column in range(66)) + "\n" for row in "ab"))
+assert "64 can be private" in propose("--yes", file=CSV, code=1)
 
 node = create_network("tools", 1, "--template", "none")[0].start("--alone", "--log-level", "trace")
 register, roles, *imports = [shlex.split(line)[1:] for line in printed.splitlines() if line.startswith("  jotchain ")]

@@ -28,15 +28,25 @@ const listNewReadingRoles = (compiled?: Compiled): string[] =>
     .filter(([name, one]) => one.private && !describeCollection(name).hasPrivate)
     .map(([name]) => `reads_${name}`);
 
+/** Such changes only follow from those of the columns. */
+const isAboutProgram = (sentence: string): boolean =>
+  /^The (program|limits or the texts) of the action \w+ changes?\.$/.test(sentence);
+
+const toItem = (sentence: string): JSX.Element => <li>{showInvisible(sentence)}</li>;
+
 function Differences({compiled}: {compiled?: Compiled}): JSX.Element {
   const {sentences = [], new_readers: readers = []} = compiled?.draft ?? {};
+  const programs = sentences.filter(isAboutProgram);
   return <section>
     <h2>{t.designer.differences}</h2>
     <ul class="sentences" aria-live="polite">
-      {sentences.map((sentence) => <li>{showInvisible(sentence)}</li>)}
+      {sentences.filter((one) => !isAboutProgram(one)).map(toItem)}
     </ul>
     {readers.length > 0 && <Note kind="warn" title={showInvisible(readers.join(" "))}/>}
     <p class="under after">{t.designer.recordsStay}</p>
+    {programs.length > 0 && <details>
+      <summary>{t.designer.programs}</summary><ul class="sentences">{programs.map(toItem)}</ul>
+    </details>}
   </section>;
 }
 

@@ -8,7 +8,7 @@ import {language, t} from "../texts";
 import {labelOf} from "../texts/format";
 import {Button} from "../ui/basics";
 import type {Edit} from "./requests";
-import {nameType} from "./sheet_form";
+import {DecimalsSelect, nameType} from "./sheet_form";
 
 const KINDS = ["string", "text", "int", "decimal", "date", "bool", "choice"];
 const DECIMALS_MAX = 9;
@@ -91,11 +91,11 @@ function NewMember({targets, edits, onChange, edit}: Props & {edit: Edit}): JSX.
             <option value={type}>{nameType(type, labelOf)}</option>)}
         </select>
       </div>
-      {edit.type === "decimal" && <label class="field narrow">{t.designer.decimals}
-        <input type="number" min={1} max={DECIMALS_MAX} defaultValue={2}
-          onInput={({currentTarget}) => currentTarget.validity.valid &&
-            change({decimals: Number(currentTarget.value)})}/>
-      </label>}
+      {edit.type === "decimal" && <div class="field">
+        <label for={`decimals-${edit.member}`}>{t.designer.decimals}</label>
+        <DecimalsSelect id={`decimals-${edit.member}`} value={edit.decimals ?? 2} min={1}
+          max={DECIMALS_MAX} onChange={(decimals) => change({decimals})}/>
+      </div>}
       {edit.type === "choice" && <label class="field">{t.designer.choices}
         <input dir="auto" value={edit.choices?.join(";")}
           onInput={({currentTarget}) =>
@@ -103,6 +103,7 @@ function NewMember({targets, edits, onChange, edit}: Props & {edit: Edit}): JSX.
       </label>}
       {edit.public && edit.type !== "ref" && <ValueField edit={edit} change={change}/>}
     </div>
+    {edit.type === "decimal" && <p class="under">{t.designer.decimalsStay}</p>}
     <div class="row">
       <label class="tickbox">
         <input type="checkbox" checked={edit.public} disabled={mustBePublic}

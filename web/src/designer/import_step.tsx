@@ -6,6 +6,7 @@ import {CheckStep} from "../import/check_step";
 import {downloadResult} from "../import/downloads";
 import {type ChosenFile, FileDrop} from "../import/file_drop";
 import {Job} from "../import/job";
+import {FileError} from "../import/preview";
 import {describeFailure} from "../import/remarks";
 import {isChange} from "../import/row";
 import {SaveStep} from "../import/save_step";
@@ -24,7 +25,11 @@ type SheetProps = {
 
 async function startJob(source: Source, sheet: PlannedSheet): Promise<Job> {
   await source.read();
-  if (source.error.value) throw source.error.value;
+  const error = source.error.value;
+  // The planned options name a column or a row that this file lacks.
+  if (error instanceof FileError && error.remark.code === "bad_choice")
+    throw new Error(t.designer.otherColumns);
+  if (error) throw error;
   const headers = source.layout.value!.columns.map(({name}) => name);
   if (await hashHeaders(headers) !== sheet.headersHash) throw new Error(t.designer.otherColumns);
   return new Job(source);

@@ -13,7 +13,7 @@ import {rethrow, upload} from "../state/upload";
 const TYPING_PAUSE_SECONDS = 0.4;
 
 export type ColumnChoices = {
-  index: number; label?: string; type?: string;
+  index: number; label?: string; type?: string; decimals?: number;
   key?: boolean; optional?: boolean; public?: boolean; left_out?: boolean;
 };
 export type SheetChoices = {
@@ -23,12 +23,15 @@ export type SheetChoices = {
 export type Choices = {title: string; role: string; encoding?: string; sheets: SheetChoices[]};
 
 export type Column = Required<Omit<ColumnChoices, "index">> & {
-  header: string; examples: string[]; blanks: number; types: {type: string; misfits: number}[];
+  header: string; examples: string[]; blanks: number; blank_row: number;
+  decimals_min: number; decimals_max: number;
+  types: {type: string; misfits: number; row: number}[]; missed_type: string;
 };
 export type Sheet = {
   name: string; label: string; left_out: boolean; collection: string; action: string;
   import: Options; rows: number; key_faults: number; columns: Column[]; questions: Question[];
   notes: {row: number; remark: NodeRemark}[];
+  key_fault?: {row: number; same_as: number; column?: number};
 };
 export type Proposal = {contract: string; sheets: Sheet[]; order: number[]; source: string};
 
@@ -43,7 +46,8 @@ export type Draft = {
   sentences: string[]; takeovers: string[]; new_readers: string[]; obstacles: string[];
 };
 export type Compiled = {
-  source: string; draft?: Draft; errors?: {line: number; text: string; message: string}[];
+  source: string; draft?: Draft;
+  errors?: {line: number; text: string; message: string; hint: string}[];
 };
 
 type Line = LastLine & {proposal?: Proposal; compiled?: Compiled};

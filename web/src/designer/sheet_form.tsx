@@ -26,6 +26,49 @@ export function nameType(type: string, nameTarget: (target: string) => string): 
   return kind === "ref" ? t.designer.refersTo(nameTarget(target)) : names[kind];
 }
 
+type DecimalsProps = {
+  value: number; min: number; max: number; onChange: (decimals: number) => void;
+  id?: string; label?: string;
+};
+
+export const DecimalsSelect = (
+  {value, min, max, onChange, id, label}: DecimalsProps,
+): JSX.Element =>
+  <select id={id} aria-label={label} value={value}
+    onChange={({currentTarget}) => onChange(Number(currentTarget.value))}>
+    {Array.from({length: max - min + 1}, (_, at) => min + at).map((count) =>
+      <option key={count} value={count}>{t.designer.countDecimals(count)}</option>)}
+  </select>;
+
+/** Names the first row that does not fit the type, or that has made the column a text. */
+function Misfits({column, type}: {column: Column; type: Column["types"][0]}): JSX.Element | null {
+  const blanks = column.optional || column.key ? 0 : column.blanks;
+  const missed = column.types.find((one) => one.type === column.missed_type);
+  if (missed && blanks === 0) return <small class="error">
+    {t.designer.missedType(nameType(missed.type, String), formatNumber(missed.misfits), missed.row)}
+  </small>;
+  const count = type.misfits + blanks;
+  if (count === 0) return null;
+  const row = Math.min(type.row || Infinity, blanks > 0 ? column.blank_row : Infinity);
+  return <small class="error">{t.designer.misfits(formatNumber(count), row)}</small>;
+}
+
+function KeyNote({sheet}: Props): JSX.Element | null {
+  const {columns, key_fault: fault, key_faults: count} = sheet;
+  const {designer} = t;
+  let cause = "";
+  if (fault)
+    cause = fault.same_as ? designer.repeats(fault.row, fault.same_as) : designer.lacks(fault.row);
+  if (fault?.column !== undefined)
+    cause = `${designer.missedKey(nameColumn(columns[fault.column], fault.column))} ${cause}`;
+  if (!columns.some(({key}) => key))
+    return <Note kind="bad" title={designer.noKey}>{cause} {designer.noKeyAdvice}</Note>;
+  if (count > 0) return <Note kind="warn" title={designer.keyFaults(formatNumber(count))}>
+    {cause} {designer.correctLater}
+  </Note>;
+  return fault ? <Note kind="warn" title={cause}>{designer.missedKeyAdvice}</Note> : null;
+}
+
 function changeColumn(chosen: SheetChoices, change: ColumnChoices): SheetChoices {
   const before = chosen.columns.find(({index}) => index === change.index);
   return {...chosen,
@@ -52,12 +95,14 @@ function ColumnRow({sheet, sheets, chosen, onChange, index}: Props & {index: num
         onChange={({currentTarget}) => onTick(currentTarget.checked)}/>
     </td>;
   const isOut = column.left_out;
-  const lost = type.misfits + (column.optional || proposed.key ? 0 : column.blanks);
+  const isTaken = sheet.columns.some((one, at) =>
+    at !== index && !one.left_out && one.label !== "" && one.label === proposed.label);
   return <tr data-left-out={isOut}>
     <th scope="row">
       <input dir="auto" aria-label={`${t.designer.name}: ${column.header || name}`}
         value={column.label} placeholder={name} disabled={isOut}
         onInput={({currentTarget}) => change({label: currentTarget.value})}/>
+      {isTaken && !isOut && <small class="error">{t.designer.columnTaken(name)}</small>}
     </th>
     <td class="examples" data-name={t.designer.examples}><span>
       {column.examples.map((example, at) => <>{at > 0 && " · "}<bdi>{example}</bdi></>)}
@@ -69,7 +114,10 @@ function ColumnRow({sheet, sheets, chosen, onChange, index}: Props & {index: num
           {nameType(one.type, (number) => sheets[Number(number) - 1].label)}
         </option>)}
       </select>
-      {lost > 0 && !isOut && <small class="error">{t.designer.misfits(formatNumber(lost))}</small>}
+      {type.type === "decimal" && !isOut && <DecimalsSelect value={column.decimals}
+        min={column.decimals_min} max={column.decimals_max}
+        label={`${t.designer.decimals}: ${name}`} onChange={(decimals) => change({decimals})}/>}
+      {!isOut && <Misfits column={{...column, key: proposed.key}} type={type}/>}
     </td>
     {tick(t.designer.key, column.key ?? proposed.key, changeKey, isOut)}
     {tick(t.designer.required, proposed.key || !column.optional, (to) => change({optional: !to}),
@@ -121,15 +169,14 @@ function Columns(props: Props): JSX.Element {
     </div>
     <Questions {...props}/>
     {notes.length > 0 && <Note kind="warn" title={notes.join(" ")}/>}
-    {!sheet.columns.some(({key}) => key) &&
-      <Note kind="bad" title={designer.noKey}>{designer.noKeyAdvice}</Note>}
-    {sheet.key_faults > 0 &&
-      <Note kind="warn" title={designer.keyFaults(formatNumber(sheet.key_faults))}/>}
+    <KeyNote {...props}/>
     <table class="stack grid columns">
       <thead><tr>{[designer.name, designer.examples, designer.type, designer.key, designer.required,
         t.import.public, t.import.leaveOut].map((title) => <th>{title}</th>)}</tr></thead>
       <tbody>{sheet.columns.map((_, index) => <ColumnRow {...props} index={index}/>)}</tbody>
     </table>
+    {sheet.columns.some((one) => one.type === "decimal" && !one.left_out) &&
+      <p class="under after">{designer.decimalsStay}</p>}
   </>;
 }
 

@@ -2,6 +2,7 @@
 // The end of both forms: what stands against the version, and the button that proposes it.
 import type {ComponentChildren as Children, JSX} from "preact";
 import {useState} from "preact/hooks";
+import {FileError} from "../import/preview";
 import {describeFailure} from "../import/remarks";
 import {TerminalNote, mayAdminister, neededApprovals} from "../members/common";
 import {showInvisible} from "../members/names";
@@ -31,8 +32,13 @@ export const SourceButton = ({name, source}: {name: string; source: string}): JS
 /** The page never takes functions or collections from others.  `--adopt` of the command does. */
 function listObstacles({draft, errors = []}: Compiled): string[] {
   return [...draft?.obstacles ?? [], ...draft?.takeovers ?? [], ...errors.map((error) =>
-    t.designer.error(error.line, asSentence(error.message), error.text.trim()))];
+    t.designer.error(error.line, asSentence(error.message), error.text.trim()) +
+      (error.hint && ` ${asSentence(error.hint)}`))];
 }
+
+const describeRefusal = (error: unknown): string =>
+  error instanceof FileError && error.remark.code === "name_taken"
+    ? t.designer.columnTaken(String(error.remark.params.label)) : describeFailure(error);
 
 type Props = {
   name: string; compiled?: Compiled;
@@ -60,7 +66,7 @@ export function Submit(props: Props): JSX.Element {
     props.onSubmit(compiled).catch(setRefusal).finally(() => setBusy(false));
   }
   return <section>
-    {[error, refusal].map((one) => !!one && <Note kind="bad" title={describeFailure(one)}/>)}
+    {[error, refusal].map((one) => !!one && <Note kind="bad" title={describeRefusal(one)}/>)}
     {obstacles.length > 0 && <Note kind="bad" title={props.advice}>
       {showInvisible(obstacles.join(" "))}
     </Note>}

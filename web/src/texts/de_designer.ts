@@ -27,12 +27,25 @@ const texts: DesignerTexts = {
     types: {string: "Text", text: "Langer Text", int: "Ganze Zahl", decimal: "Dezimalzahl",
       date: "Datum", bool: "Ja oder nein", choice: "Auswahl"},
     refersTo: (list) => `Eintrag aus ${list}`,
-    misfits: (count) => count === "1" ? "1 Zelle passt nicht." : `${count} Zellen passen nicht.`,
+    misfits: (count, row) => count === "1" ? `Die Zelle in Zeile ${row} passt nicht.`
+      : `${count} Zellen passen nicht. Die erste steht in Zeile ${row}.`,
+    missedType: (type, count, row) => count === "1"
+      ? `„${type}“ passt zu allen Zellen außer der in Zeile ${row}.`
+      : `„${type}“ passt zu allen Zellen bis auf ${count}. Die erste steht in Zeile ${row}.`,
+    columnTaken: (name) => `Eine andere Spalte heißt ${name}. Wählen Sie einen anderen Namen.`,
+    countDecimals: (count) => count === 1 ? "1 Nachkommastelle" : `${count} Nachkommastellen`,
+    decimalsStay: "Die Zahl der Nachkommastellen lässt sich später nicht ändern.",
     noKey: "Keine Spalte unterscheidet die Zeilen.",
     noKeyAdvice: "Kreuzen Sie die Spalten an, die es gemeinsam tun. Oder ergänzen Sie in Ihrer " +
       "Datei eine Spalte, die jeder Zeile eine eigene Nummer gibt, und wählen Sie sie erneut.",
     keyFaults: (count) => (count === "1" ? "1 Zeile hat" : `${count} Zeilen haben`) +
-      " keinen eigenen Schlüssel. Sie können das beim Import korrigieren.",
+      " keinen eigenen Schlüssel.",
+    correctLater: "Sie können das beim Import korrigieren.",
+    missedKey: (column) => `„${column}“ ist nicht der Schlüssel.`,
+    missedKeyAdvice: "Korrigieren Sie Ihre Datei, und wählen Sie sie erneut. Oder machen Sie " +
+      "diese Spalte zum Schlüssel, und korrigieren Sie ihre Zeilen beim Import.",
+    repeats: (row, other) => `Zeile ${row} wiederholt Zeile ${other}.`,
+    lacks: (row) => `Zeile ${row} hat keinen gültigen Wert.`,
     incomplete: "Beantworten Sie die Fragen oben, und geben Sie jedem Blatt einen Schlüssel.",
     access: "Wer schreiben und lesen darf",
     everyoneReads: "Die öffentlichen Spalten können alle lesen, die Zugang zum Netzwerk haben.",
@@ -54,8 +67,8 @@ const texts: DesignerTexts = {
     download: "Quelltext herunterladen",
     signing: "Das Register wird signiert und gespeichert. Lassen Sie diese Seite offen.",
     nameTaken: "Ein Register mit diesem Namen gibt es schon. Wählen Sie einen anderen Namen.",
-    cannotCreate: "Dieses Register lässt sich nicht anlegen. Benennen Sie seine Listen um, oder " +
-      "lassen Sie Spalten aus.",
+    cannotCreate: "Dieses Register lässt sich nicht anlegen. Benennen Sie seine Listen um, " +
+      "lassen Sie Spalten aus, oder machen Sie einige öffentlich.",
     tooLarge: "Das Register ist zu groß für eine Transaktion. Lassen Sie Spalten aus.",
     error: (line, message, text) => `Zeile ${line} des Quelltexts, „${text}“: ${message}`,
     leave: "Ihr Entwurf ist nicht gespeichert. Seite verlassen?",
@@ -84,6 +97,7 @@ const texts: DesignerTexts = {
     oldRecordsGet: "Wert in alten Einträgen",
     noValue: "keiner",
     differences: "Was sich ändert",
+    programs: "Programme, die sich mit ändern",
     recordsStay: "Die Einträge bleiben. Ihr Verlauf behält das Gespeicherte, auch aus einer " +
       "entfernten Spalte.",
     cannotChange: "Diese Änderung ist hier nicht möglich, nur im Quelltext.",

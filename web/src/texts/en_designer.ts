@@ -27,13 +27,26 @@ const texts = {
     types: {string: "Text", text: "Long text", int: "Whole number", decimal: "Decimal number",
       date: "Date", bool: "Yes or no", choice: "Choice"},
     refersTo: (list: string): string => `One of ${list}`,
-    misfits: (count: string): string =>
-      count === "1" ? "1 cell does not fit." : `${count} cells do not fit.`,
+    misfits: (count: string, row: number): string => count === "1"
+      ? `The cell in row ${row} does not fit.`
+      : `${count} cells do not fit. The first is in row ${row}.`,
+    missedType: (type: string, count: string, row: number): string => count === "1"
+      ? `“${type}” fits all cells but the one in row ${row}.`
+      : `“${type}” fits all cells but ${count}. The first is in row ${row}.`,
+    columnTaken: (name: string): string => `Another column is called ${name}. Choose another name.`,
+    countDecimals: (count: number): string => count === 1 ? "1 decimal" : `${count} decimals`,
+    decimalsStay: "The number of decimals cannot be changed later.",
     noKey: "No column tells the rows apart.",
     noKeyAdvice: "Tick the columns that do so together. Or add a column to your file that gives " +
       "each row its own number, and choose the file again.",
-    keyFaults: (count: string): string => (count === "1" ? "1 row has" : `${count} rows have`) +
-      " no key of their own. You can correct them during the import.",
+    keyFaults: (count: string): string =>
+      count === "1" ? "1 row has no key of its own." : `${count} rows have no key of their own.`,
+    correctLater: "You can correct this during the import.",
+    missedKey: (column: string): string => `“${column}” is not the key.`,
+    missedKeyAdvice: "Correct your file and choose it again. Or make that column the key, and " +
+      "correct its rows during the import.",
+    repeats: (row: number, other: number): string => `Row ${row} repeats row ${other}.`,
+    lacks: (row: number): string => `Row ${row} has no valid value.`,
     incomplete: "Answer the questions above, and give each sheet a key.",
     access: "Who may write and read",
     everyoneReads: "Everyone with access to the ledger can read the public columns.",
@@ -54,7 +67,8 @@ const texts = {
     download: "Download the source",
     signing: "The register is being signed and saved. Keep this page open.",
     nameTaken: "A register with this name exists. Choose another name.",
-    cannotCreate: "This register cannot be made. Rename its lists, or leave some columns out.",
+    cannotCreate: "This register cannot be made. Rename its lists, leave some columns out, or " +
+      "make some public.",
     tooLarge: "The register is too large for a transaction. Leave some columns out.",
     error: (line: number, message: string, text: string): string =>
       `Line ${line} of the source, “${text}”: ${message}`,
@@ -84,6 +98,7 @@ const texts = {
     oldRecordsGet: "Value in old records",
     noValue: "none",
     differences: "What changes",
+    programs: "Programs that change with it",
     recordsStay: "The records stay. Their history keeps what was stored, also of a removed column.",
     cannotChange: "This change is not possible here. A developer can make it in the source.",
     apply: "Apply the change",

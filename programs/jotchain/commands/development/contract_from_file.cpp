@@ -23,11 +23,41 @@ namespace {
 
 constexpr std::ptrdiff_t kPrintedLayoutNotesMax = 5;
 
+std::string name_misfits(const design::PossibleType& type) {
+    return type.misfits == 1
+               ? fmt::format("the cell in row {} does", type.row)
+               : fmt::format("{} cells, the first in row {}, do", type.misfits, type.row);
+}
+
+/// Returns the declaration, and a line about the cells that are at fault.
+std::string write_proposed_column(const design::ProposedColumn& column) {
+    auto text = fmt::format("  {:<8}{}", column.member.is_private ? "" : "PUBLIC",
+                            design::write_member(column.member));
+    if (const auto& missed = column.missed_type)
+        text += fmt::format("\n            It is a text, because {} not fit the type {}.",
+                            name_misfits(*missed), missed->name());
+    else if (column.type.misfits > 0)
+        text += fmt::format("\n            But {} not fit.", name_misfits(column.type));
+    return text;
+}
+
+/// Returns a sentence about the first row without a key of its own, or nothing.
+std::string write_key_fault(const design::ProposedSheet& sheet) {
+    const auto& [count, row, same_as] = sheet.key_faults;
+    if (count == 0) return {};
+    const auto fault = same_as > 0 ? fmt::format("row {} repeats row {}", row, same_as)
+                                   : fmt::format("row {} has no valid value", row);
+    if (sheet.missed_key)
+        return fmt::format(" The column {} is not the key, because {}.",
+                           sheet.columns[*sheet.missed_key].member.name, fault);
+    return fmt::format(" Rows without a key of their own: {}. In the key, {}.", count, fault);
+}
+
 class ProposalCommand {
   public:
     ProposalCommand(const std::string& name, const ProposalOptions& options)
         : options_{options}, bytes_{read_bytes(options.file, text::kTableLimit)} {
-        choices_.title = name.empty() ? std::filesystem::path{options.file}.stem().string() : name;
+        choices_.title = name.empty() ? name_file() : name;
         choices_.role = options.role;
         choices_.encoding = options.encoding;
         choices_.other_sheets = {.header_row = static_cast<int>(options.header_row.value_or(0)),
@@ -43,6 +73,7 @@ class ProposalCommand {
         for (const auto& sheet : options_.sheets)
             if (std::ranges::count(surveys_, sheet, &design::SheetSurvey::name) == 0)
                 throw UsageError{"The file has no sheet " + sheet + ". Correct --sheet."};
+        if (surveys_.front().name.empty()) choices_.other_sheets.label = name_file();  // CSV
         proposal_ = design::propose(surveys_, choices_);
         const auto path = choose_source_file(proposal_.contract);
         apply_column_options();
@@ -57,6 +88,10 @@ class ProposalCommand {
     }
 
   private:
+    [[nodiscard]] std::string name_file() const {
+        return std::filesystem::path{options_.file}.stem().string();
+    }
+
     /// Returns the sheet and the index of each column that the user means.
     [[nodiscard]] std::vector<std::pair<std::size_t, std::size_t>> find_columns(
         const std::string& given) const {
@@ -93,7 +128,13 @@ class ProposalCommand {
             const auto equals = given.rfind('=');
             if (equals == std::string::npos)
                 throw UsageError{"--type needs COLUMN=TYPE, for example --type year=string."};
-            auto& type = choose(given.substr(0, equals)).type = given.substr(equals + 1);
+            auto& chosen = choose(given.substr(0, equals));
+            auto& type = chosen.type = given.substr(equals + 1);
+            for (std::size_t decimals = 1; decimals <= contract::kDeclaredDecimalsMax; ++decimals)
+                if (type == fmt::format("decimal({})", decimals)) {
+                    type = "decimal";
+                    chosen.decimals = decimals;
+                }
             for (const auto index : proposal_.order)
                 if (type == "ref:" + proposal_.sheets[index].collection)
                     type = design::PossibleType{design::Kind::ref, 0, index}.name();
@@ -101,16 +142,22 @@ class ProposalCommand {
         proposal_ = design::propose(surveys_, choices_);
         for (const auto index : proposal_.order)
             for (const auto& [column, chosen] : choices_.of(surveys_[index].name).columns)
-                check_choice(chosen, proposal_.sheets[index].columns[column]);
+                check_choice(chosen, surveys_[index].columns[column],
+                             proposal_.sheets[index].columns[column]);
     }
 
-    void check_choice(const design::ColumnChoices& chosen,
+    void check_choice(const design::ColumnChoices& chosen, const design::ColumnSurvey& survey,
                       const design::ProposedColumn& column) const {
         const auto& member = column.member;
         if (column.is_left_out) return;
         if (chosen.is_public == false && !member.is_private)
             throw UsageError{member.name +
                              " cannot be private, because keys and references are public."};
+        const bool is_decimal = member.kind == design::Kind::decimal;
+        if (chosen.type.starts_with("decimal(") ||
+            (is_decimal && chosen.decimals > 0 && chosen.decimals != member.decimals))
+            throw UsageError{fmt::format("To keep its values, {} needs {} to {} decimals.",
+                                         member.name, survey.decimals_min, survey.decimals_max)};
         if (chosen.type.empty() || chosen.type == column.type.name()) return;
         std::vector<std::string> names;
         names.reserve(column.types.size());
@@ -128,21 +175,27 @@ class ProposalCommand {
     void require_complete(std::size_t index) const {
         const auto& sheet = proposal_.sheets[index];
         require_answers(sheet.questions);
+        if (const auto& fault = surveys_[index].first_fault; fault && surveys_[index].rows == 0)
+            throw UsageError{
+                fmt::format("Every row of {} is faulty, so nothing was written. Row {}: {}",
+                            sheet.label, fault->row, fault->remark.message)};
         if (sheet.key.empty())
             throw UsageError{fmt::format(
-                "No columns tell the rows of {} apart, so it has no key. Add a column that gives "
+                "No columns tell the rows of {} apart, so it has no key.{} Add a column that gives "
                 "each row its own number, or choose columns with --key. If the sheet is no table, "
                 "choose the others with --sheet.",
-                sheet.label)};
+                sheet.label, write_key_fault(sheet))};
     }
 
     [[nodiscard]] lang::Contract compile_proposal() const {
         auto compiled = lang::compile(proposal_.source);
         if (compiled) return std::move(*compiled);
+        const auto& error = compiled.error().front();
+        const auto cause = error.message + (error.hint.empty() ? "" : " (" + error.hint + ')');
         throw RefusedError{fmt::format(
-            "The file gives no valid register: {}. Choose fewer sheets with --sheet, or leave out "
-            "columns with --omit.",
-            proposal_.order.empty() ? "all sheets are hidden" : compiled.error().front().message)};
+            "The file gives no valid register: {}. Leave out columns with --omit, make some public "
+            "with --public, or choose fewer sheets with --sheet.",
+            proposal_.order.empty() ? "all sheets are hidden" : cause)};
     }
 
     void print_sheet(std::size_t index) const {
@@ -150,14 +203,9 @@ class ProposalCommand {
         const auto& survey = surveys_[index];
         print(fmt::format("{}: {} rows below row {} become the collection {}.", sheet.label,
                           survey.rows, survey.header_row, sheet.collection));
-        for (const auto& [member, is_left_out, types, type] : sheet.columns)
-            if (!is_left_out)
-                print(fmt::format(
-                    "  {:<8}{}{}", member.is_private ? "" : "PUBLIC", design::write_member(member),
-                    type.misfits == 0 ? ""
-                                      : fmt::format(" Cells that do not fit: {}.", type.misfits)));
-        if (sheet.key_faults > 0)
-            print(fmt::format("  Rows without a key of their own: {}.", sheet.key_faults));
+        for (const auto& column : sheet.columns)
+            if (!column.is_left_out) print(write_proposed_column(column));
+        if (sheet.key_faults.count > 0) print(' ' + write_key_fault(sheet));
         for (const auto& question : sheet.questions) print("  " + question.remark.message);
         for (const auto& [row, remark] : survey.notes | std::views::take(kPrintedLayoutNotesMax))
             print(fmt::format("  row {}: {}", row, remark.message));

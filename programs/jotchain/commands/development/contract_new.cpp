@@ -88,8 +88,9 @@ void add_contract_new(CommandLine& line) {
     command.add_list("--private COLUMN", from.private_columns,
                      "column that must not become a key or a reference");
     command.add_list("--key COLUMN", from.keys, "column that is the key, or a part of it");
-    command.add_list("--type COLUMN=TYPE", from.types,
-                     "string, text, int, decimal, date, bool, choice or ref:COLLECTION");
+    command.add_list(
+        "--type COLUMN=TYPE", from.types,
+        "string, text, int, decimal, decimal(N), date, bool, choice or ref:COLLECTION");
     command.add_list("--omit COLUMN", from.omitted, "column to leave out");
     command.add_text("--role NAME", from.role, "role that may write (default: clerk)");
     command.add_text("--encoding NAME", from.encoding, "as for `jotchain import`");
