@@ -90,8 +90,6 @@ def filter_and_correct() -> None:
     # The change has granted the roles to Beta, so its manager needs no admin.
     beta_manager.submit_and_follow(*[{"action": "staff.set_roles", "wallet": wallet.id, "give": ["reads_instruments"],
                                       "take": []} for wallet in (INES, OFFICES[0])])
-    wait_for("three customers and a note",
-             lambda: beta_node.get("/v1/status", signed_in=True)["private"]["values"] >= 4)
     clerk.go("#records/instruments")
     clerk.see("Brauerei Voss", "table.records")
 

@@ -119,6 +119,8 @@ async function loadStatus() {
   const hasFallen = before && now &&
     (["missing", "cleared", "values"] as const).some((count) => now[count] < before[count]);
   if (wasOffline || hasFallen) notify();
+  // A value can arrive after a page has asked for it, and before any status counts it as missing.
+  else if (before && now && now.values > before.values) notify(now.reads);
   if (before?.only_here !== now?.only_here) notify([":transaction"]);
   status.value = loaded;
 }
