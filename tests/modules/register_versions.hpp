@@ -62,6 +62,7 @@ struct Member {
             case Kind::choice: break;
         }
         std::vector<std::string> choices;
+        choices.reserve(static_cast<std::size_t>(limit));
         for (int i = 0; i < limit; ++i) choices.push_back(fmt::format("\"{}\"", i));
         return fmt::format("string({})", fmt::join(choices, ", "));
     }

@@ -44,12 +44,14 @@ def check_upgrade(old, new):
     def register(node, number):
         assert "final after" in node.cli("submit", "--final", student(number, f"Student {number}"))
 
-    def restart(node):
+    def restart(node, deleting=None):
         """Stops the node as systemd does.  It must continue from its saved state, and repair nothing."""
         head = wait_until_idle(nodes)
         saved = wait_for("a saved state", lambda: node.status()["storage"]["saved"])
         node.kill(signal.SIGTERM)
         assert node.process.returncode == 0
+        for path in node.home.glob(deleting) if deleting else ():
+            path.unlink()
         base, offset = (node.home / "state/base-0").stat(), os.path.getsize(node.log.name)
         node.start(port=node.port)
         status = node.status()
@@ -89,9 +91,7 @@ def check_upgrade(old, new):
 
     # Only the read model has a newer format, so the operator can go back after deleting it.
     install(old)
-    for path in first.home.glob("read_model.db*"):
-        path.unlink()
-    restart(first)
+    restart(first, deleting="read_model.db*")
     register(first, 4)
 
 

@@ -140,7 +140,7 @@ export class Client {
   async record(collection, key, {private: isPrivate, signal, current} = {}) {
     if (current) {
       const {records} = await this.list(collection, {key: [key], private: isPrivate, signal});
-      return records[0]?.value;
+      return /** @type {V | undefined} */ (records[0]?.value);
     }
     const path = apiPath(isPrivate ? "private" : "state", collection, key);
     try {
@@ -160,7 +160,7 @@ export class Client {
   async list(collection, {private: isPrivate, signal, where = {}, ...rest} = {}) {
     const query = {...rest, ...writeFilters(where)};
     const path = apiPath(isPrivate ? "private" : "records", collection);
-    if (rest.key?.length === 0) query.key = "";  // Without `key`, the node would list all records.
+    if (rest.key?.length === 0) query.key = [""];  // Without `key`, the node would list all records.
     return revealAnswer(await this.request(path, {query, signal}));
   }
 

@@ -121,6 +121,7 @@ OrDiagnostic<std::pair<std::string, Type>> resolve_label_root(const Token& root,
     for (const auto& action : file.functions) {
         if (!action.is_action || !is_root(action.name)) continue;
         std::vector<Field> fields;
+        fields.reserve(action.parameters.size());
         for (std::size_t i = 0; i < action.parameters.size(); ++i)
             fields.push_back({action.variables[i].name, action.variables[i].type});
         return std::pair{root.text, make_record_type(std::move(fields), action.name)};
@@ -190,6 +191,7 @@ Json describe_actions(const File& file, const TypeTable& types) {
     for (const auto& action : file.functions) {
         if (!action.is_action || !action.generated_for.empty()) continue;
         std::vector<TypeExpr::Member> parameters;
+        parameters.reserve(action.parameters.size());
         for (const auto& [position, name, type] : action.parameters)
             parameters.push_back({position, name, type});
         auto entry = Json::object({{"order", list_member_paths(parameters, types)}});

@@ -74,7 +74,7 @@ std::optional<Type> check_decimal_operator(Expr& binary) {
     Expr& left = binary.parts[0];
     Expr& right = binary.parts[1];
     if (!is_number(left.type) || !is_number(right.type)) return std::nullopt;
-    const auto wider = make_decimal_type(std::max(left.type.decimals, right.type.decimals));
+    auto wider = make_decimal_type(std::max(left.type.decimals, right.type.decimals));
     if (binary.text == "+" || binary.text == "-" || is_comparison(binary.text)) {
         convert(left, wider);
         convert(right, wider);
@@ -145,7 +145,7 @@ std::expected<Type, Diagnostic> check_round(Expr& call) {
         return std::unexpected{
             Diagnostic{call.position, "`round` takes a number, and 0 to 17 as a literal",
                        "round(x, 2) returns a decimal(2), and round(x, 0) an int"}};
-    const auto type = number_type(static_cast<int>(parts[1].number));
+    auto type = number_type(static_cast<int>(parts[1].number));
     const int dropped = parts[0].type.decimals - type.decimals;
     Expr number = std::move(parts[0]);
     apply_port(number, Port::SCALE,
