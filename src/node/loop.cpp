@@ -263,6 +263,7 @@ void Loop::write_when_possible(const std::function<void()>& write) {
 
 void Loop::tick() {
     node_.api.refresh_certificate();
+    network_.services().release_dropped();
     replay_.update_gap_file();
     set_pause(Pause::unvalidated_history, !has_whole_chain());
     resume_if_allowed();
@@ -394,10 +395,12 @@ void Loop::handle(const miner::Solution& solution) {
 }
 
 void Loop::handle(wire::SwarmEvent event) {
-    if (const auto* message = std::get_if<wire::MessageReceived>(&event))
+    if (const auto* message = std::get_if<wire::MessageReceived>(&event)) {
+        if (network_.services().receive(*message)) return;
         if (auto token = network_.take_join_request(*message))
             return node_.api.add_join_request(std::move(*token),
                                               network_.address_of(message->peer));
+    }
     if (history_ && history_->observe(event)) return;
     if (auto fetched = segment_repair_.observe(event))
         return storage_.saver().replace(std::move(*fetched));

@@ -104,6 +104,7 @@ std::string address_group_of(const lt::address& address);
 
 void send_to(SharedState& state, wire::PeerId peer, std::string message);
 std::int64_t queued_bytes(const SharedState& state, wire::PeerId peer);
+bool knows_services(const SharedState& state, wire::PeerId peer);
 void send_window_update(SharedState& state, wire::PeerId peer);
 /// Disconnects a peer that broke a rule.
 void disconnect_after_fault(SharedState& state, wire::PeerId peer);

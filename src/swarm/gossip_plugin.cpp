@@ -106,6 +106,7 @@ class GossipPeer final : public GuardedPeer, public std::enable_shared_from_this
         ours["v"] = kVersion;
         ours["snapshot"] = state_->has_snapshot ? 1 : 0;
         ours["new_block"] = 1;
+        ours["service"] = 1;
         ours["protocol"] = state_->protocol_version;
         ours["net"] = std::string{base::view(state_->genesis.hash)};
         ours["node"] = state_->node_id;
@@ -137,6 +138,7 @@ class GossipPeer final : public GuardedPeer, public std::enable_shared_from_this
     void send_window_update();
     void disconnect_after_fault();
     [[nodiscard]] std::int64_t queued_bytes() const { return stream_.queued_bytes(); }
+    [[nodiscard]] bool knows_services() const { return knows_services_; }
     void close_for_memory() { close(lt::errors::no_memory); }
 
   private:
@@ -161,6 +163,7 @@ class GossipPeer final : public GuardedPeer, public std::enable_shared_from_this
     bool up_ = false;
     bool is_other_client_ = false;
     bool knows_new_block_ = false;
+    bool knows_services_ = false;
     bool has_timer_ = false;      // it will call send_queue()
     std::string node_;            // the id that the peer claims
     std::int64_t snapshot_ = -1;  // from the handshake; older programs do not send it
@@ -198,6 +201,7 @@ bool GossipPeer::on_extension_handshake(const lt::bdecode_node& handshake) {
     node_ = node;
     snapshot_ = theirs.dict_find_int_value("snapshot", -1);
     knows_new_block_ = theirs.dict_find_int_value("new_block", 0) == 1;
+    knows_services_ = theirs.dict_find_int_value("service", 0) == 1;
     // The API shows this number, so it must fit into JSON.
     protocol_version_ =
         std::clamp<std::int64_t>(theirs.dict_find_int_value("protocol", 1), 1, 1'000'000);
@@ -463,6 +467,11 @@ void send_to(SharedState& state, wire::PeerId peer, std::string message) {
 std::int64_t queued_bytes(const SharedState& state, wire::PeerId peer) {
     const auto connection = find_peer(state, peer);
     return connection == nullptr ? 0 : connection->queued_bytes();
+}
+
+bool knows_services(const SharedState& state, wire::PeerId peer) {
+    const auto connection = find_peer(state, peer);
+    return connection != nullptr && connection->knows_services();
 }
 
 void send_window_update(SharedState& state, wire::PeerId peer) {

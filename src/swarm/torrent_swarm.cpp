@@ -323,6 +323,12 @@ void TorrentSwarm::push(wire::PeerId peer, std::string message) {
             send_to(*state, peer, std::move(message));
     });
 }
+void TorrentSwarm::send_service(wire::PeerId peer, std::string message) {
+    impl_->post([state = impl_->state, peer, message = std::move(message)]() mutable {
+        if (knows_services(*state, peer) && queued_bytes(*state, peer) < wire::kPushQueueBytes)
+            send_to(*state, peer, std::move(message));
+    });
+}
 void TorrentSwarm::disconnect(wire::PeerId peer) {
     impl_->post([state = impl_->state, peer] { disconnect_after_fault(*state, peer); });
 }

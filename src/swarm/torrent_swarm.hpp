@@ -116,6 +116,8 @@ class TorrentSwarm final : public wire::Swarm {
     void send(wire::PeerId peer, std::string message) override;
     /// Like `send`, but drops the message if wire::kPushQueueBytes already wait for the peer.
     void push(wire::PeerId peer, std::string message);
+    /// Like `push`, but also drops the message if the peer does not understand `service`.
+    void send_service(wire::PeerId peer, std::string message);
     /// The peer may connect again.  But if this node opened the connection, it does not open
     /// another one for ten minutes.
     void disconnect(wire::PeerId peer) override;

@@ -83,6 +83,7 @@ void Network::observe(const wire::SwarmEvent& event) {
     if (const auto* down = std::get_if<wire::PeerDown>(&event)) {
         addresses_.erase(down->peer);
         applicants_.erase(down->peer);
+        services_.set_wallet(down->peer, std::nullopt);
     }
     if (const auto* failed = std::get_if<wire::FetchFailed>(&event)) files_.fetch_failed(*failed);
     if (const auto* fetched = std::get_if<wire::FileFetched>(&event)) {
@@ -110,6 +111,7 @@ void Network::disconnect(const engine::Disconnect& what) {
 
 void Network::set_wallet(const engine::SetPeerWallet& what) {
     torrents_.set_wallet(what.peer, what.wallet);
+    services_.set_wallet(what.peer, what.wallet);
     // Only once for a connection, because it writes to the disk.
     if (what.wallet && links_.peers.mark_member(what.peer))
         known_peers_.add_member(addresses_.at(what.peer));

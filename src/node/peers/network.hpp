@@ -13,6 +13,7 @@
 #include "node/peers/known_peers.hpp"
 #include "node/peers/peer_search.hpp"
 #include "node/peers/torrent_files.hpp"
+#include "swarm/service_channel.hpp"
 
 namespace node {
 
@@ -52,6 +53,7 @@ class Network {
     void describe(api::NodeInfo& info, const engine::View* view,
                   const std::vector<std::string>& apis);
     swarm::TorrentSwarm& torrents() { return torrents_; }
+    swarm::ServiceChannel& services() { return services_; }
     TorrentFiles& files() { return files_; }
     [[nodiscard]] const InviteLinks& links() const { return links_; }
 
@@ -60,6 +62,11 @@ class Network {
     EventQueue& queue_;
     logging::Logger& log_;
     swarm::TorrentSwarm torrents_;
+    swarm::ServiceChannel services_{
+        {[this](wire::PeerId peer, std::string bytes) {
+             torrents_.send_service(peer, std::move(bytes));
+         },
+         [this](wire::PeerId peer, std::size_t bytes) { torrents_.release(peer, bytes); }}};
     TorrentFiles files_;
     KnownPeers known_peers_;
     InviteLinks links_;

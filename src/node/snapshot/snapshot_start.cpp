@@ -177,6 +177,8 @@ class SnapshotSearch {
             context_.network.observe(event);
             peers_.remove(down->peer);
         } else if (auto* message = std::get_if<wire::MessageReceived>(&event)) {
+            if (auto& services = context_.network.services(); services.receive(*message))
+                return services.release_dropped();
             const bool was_asked = message->peer == asked_;
             auto part = peers_.receive(std::move(*message));
             if (part && was_asked) answer_ = std::move(part);
