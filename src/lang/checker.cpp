@@ -10,6 +10,7 @@
 #include "lang/expressions.hpp"
 #include "lang/ownership.hpp"
 #include "lang/registers/declarations.hpp"
+#include "lang/registers/file_types.hpp"
 #include "lang/registers/literals.hpp"
 #include "lang/registers/quantities.hpp"
 
@@ -264,6 +265,9 @@ class Checker {
         const Field* field = base.type.is(record) ? find_field(base.type, target.text) : nullptr;
         if (field != nullptr && !field->optional)
             return report(target.position, "only an optional member can be deleted");
+        if (is_file(base.type))
+            return report(target.position, "the members of a file cannot be changed",
+                          kFixedFileHint);
         Expr name;
         name.kind = Expr::Kind::text;
         name.text = target.text;
@@ -283,6 +287,10 @@ class Checker {
                           "only variables, records and their members can be assigned",
                           item ? "items of a list cannot be changed: make a new list" : "");
         }
+        if (target.kind == Expr::Kind::member && is_file(target.parts[0].type) &&
+            !is_none(statement.parts[1]))
+            return report(target.position, "the members of a file cannot be changed",
+                          kFixedFileHint);
         expressions_.expect_type(statement.parts[1], target.type, "the assigned value");
         if (!root->collection) return;
         expressions_.report_type_fault(

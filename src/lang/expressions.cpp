@@ -6,6 +6,7 @@
 
 #include "lang/builtins.hpp"
 #include "lang/ownership.hpp"
+#include "lang/registers/file_types.hpp"
 #include "lang/registers/literals.hpp"
 #include "lang/registers/quantities.hpp"
 
@@ -41,6 +42,9 @@ void add_callees(const std::vector<Statement>& body, std::set<std::string>& name
 std::string mismatch_hint(const Type& from, const Type& to) {
     if (from.is(none)) return "the called function does not return a value";
     if (from.has_private && to.is(value)) return kOnlyDigestHint;
+    if (is_file(to))
+        return is_file(from) ? "a file is either public or private from its upload on"
+                             : kFixedFileHint;
     if (to.is(sealed) && !from.is(sealed))
         return "all nodes know this value already; use a private parameter, or `none` to clear";
     if (from.is(integer) && to.is(text)) return "text(n) converts a number to a string";
@@ -233,7 +237,9 @@ Type ExpressionChecker::member_type(const Expr& expr) {
     }
     if (const Field* field = find_field(base, expr.text)) return field->type;
     report(expr.position, base.name + " has no member " + quoted(expr.text),
-           suggest(expr.text, list_field_names(base)));
+           is_file(base) && base.has_private
+               ? "a contract can read only the `size` of a private file"
+               : suggest(expr.text, list_field_names(base)));
     return basic_type(unknown);
 }
 
@@ -393,6 +399,8 @@ Type ExpressionChecker::object_type(Expr& expr) {
             report(expr.position, "`with` changes members, and " + base.name + " has none");
             return basic_type(unknown);
         }
+        if (is_file(base))
+            report(expr.position, "the members of a file cannot be changed", kFixedFileHint);
         fields = *base.fields;
     }
     for (std::size_t i = 0; i < expr.names.size(); ++i) {

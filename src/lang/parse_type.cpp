@@ -2,6 +2,8 @@
 // Parses types and the members of records.
 #include "contract/formats.hpp"
 #include "lang/cursor.hpp"
+#include "lang/ownership.hpp"
+#include "lang/registers/file_types.hpp"
 
 namespace lang {
 
@@ -83,7 +85,10 @@ TypeExpr parse_type(Cursor& cursor) {
         type.name = cursor.next().text;
         if (cursor.is_contract()) parse_format_argument(cursor, type);
     }
-    if (cursor.accept("(")) parse_limits(cursor, type);
+    if (!cursor.accept("(")) return type;
+    if (type.name == "file" && !cursor.is_contract())
+        cursor.fail(type.position, "only a contract knows the type `file`", kContractHint);
+    (type.name == "file" ? parse_file_limits : parse_limits)(cursor, type);
     return type;
 }
 

@@ -8,6 +8,7 @@
 #include "contract/formats.hpp"
 #include "lang/ownership.hpp"
 #include "lang/parser.hpp"
+#include "lang/registers/file_types.hpp"
 
 namespace lang {
 
@@ -179,7 +180,7 @@ void TypeTable::report(Position position, std::string message, std::string hint)
 
 std::vector<std::string> TypeTable::names() const {
     std::vector<std::string> names{"bool", "int", "string", "value"};
-    if (!file_.name.empty()) names.insert(names.end(), {"date", "decimal", "ref", "text"});
+    if (!file_.name.empty()) names.insert(names.end(), {"date", "decimal", "file", "ref", "text"});
     for (const auto& [name, entry] : entries_) names.push_back(name);
     return names;
 }
@@ -190,6 +191,7 @@ Type TypeTable::resolve(const TypeExpr& type_expr) {
         report(type_expr.position, "this type is too large", size_hint());
         return basic_type(unknown);
     }
+    if (names_file(type_expr)) return type;
     check_limits(type_expr, type);
     if (type_expr.min || !type_expr.choices.empty() || !type_expr.target.empty())
         type.limits = std::make_shared<const TypeLimits>(
@@ -209,12 +211,17 @@ Type TypeTable::resolve_name(const TypeExpr& type_expr) {
     if (entry != entries_.end()) return resolve_declaration(entry->second);
     if (const auto alias = aliases_.find(type_expr.name); alias != aliases_.end())
         return alias->second;
-    if (names_format(type_expr.name)) return resolve_format(type_expr);
+    if (names_format(type_expr.name) || names_file(type_expr)) return resolve_format(type_expr);
     auto hint = diagnostics_.size() < kDiagnosticsMax ? suggest_name(type_expr.name, names()) : "";
     if (hint.empty() && !file_.name.empty())
-        hint = "the built-in types are string, text, int, decimal(2), date, bool, ref C and value";
+        hint = "the built-in types are string, text, int, decimal(2), date, bool, ref C, file and "
+               "value";
     report(type_expr.position, "unknown type " + quoted(type_expr.name), std::move(hint));
     return basic_type(unknown);
+}
+
+bool TypeTable::names_file(const TypeExpr& type_expr) const {
+    return type_expr.name == "file" && !entries_.contains(type_expr.name);
 }
 
 Type TypeTable::resolve_format(const TypeExpr& type_expr) {
@@ -225,6 +232,7 @@ Type TypeTable::resolve_format(const TypeExpr& type_expr) {
     }
     if (name == "decimal") return make_decimal_type(type_expr.decimals);
     if (name == "date") return basic_type(date);
+    if (name == "file") return make_file_type(limits_of_file(type_expr));
     if (!type_expr.choices.empty())
         report(type_expr.position, "only string can have a list of allowed values");
     std::vector<std::string> targets;
@@ -241,6 +249,11 @@ Type TypeTable::resolve_format(const TypeExpr& type_expr) {
 
 Type TypeTable::resolve_private(const TypeExpr& plain, bool is_for_owner) {
     Type type = resolve(plain);
+    if (is_file(type) && !type.has_private)
+        return make_file_type(limits_of_file(plain, true), is_for_owner);
+    if (has_part(type, is_file))
+        report(plain.position, "a private value cannot contain a file",
+               "make each file private, as in `[private file]`");
     if (type.has_private)
         report(plain.position, "a private value cannot contain another private value",
                "make either the whole value private, or its members");
@@ -314,6 +327,9 @@ std::vector<Field> TypeTable::resolve_members(const std::vector<TypeExpr::Member
 void TypeTable::check_limits(const TypeExpr& type_expr, const Type& type) {
     if (type.is(unknown)) return;
     const Position position = type_expr.position;
+    if (type_expr.name == "file" && type_expr.min)
+        return report(position, "this source declares `file`, which hides the built-in type",
+                      "give that type or collection another name");
     if (!type_expr.choices.empty() && !type.is(text))
         report(position, "only string can have a list of allowed values",
                "write string(\"open\", \"closed\")");
@@ -386,6 +402,11 @@ Json TypeTable::schema(const TypeExpr& type_expr, std::size_t& bytes) const {
                              {"maxItems", max.value_or(kItemsMax)},
                              {"minItems", min.value_or(0)},
                              {"type", "array"}});
+    if (const auto& plain = name == "private" ? item.at(0) : type_expr; names_file(plain)) {
+        auto file = contract::make_file_schema(limits_of_file(plain, name == "private"));
+        take(bytes, base::write_json(file).size());
+        return file;
+    }
     if (name == "private") return contract::private_schema(schema(item.at(0), bytes));
     if (name == "{}") return object_schema(members, bytes);
     const auto entry = entries_.find(name);

@@ -64,6 +64,8 @@ class TypeTable {
         Type type;
     };
     Type resolve_name(const TypeExpr& type_expr);
+    /// A declared type can have the name `file`, and then hides the built-in one.
+    [[nodiscard]] bool names_file(const TypeExpr& type_expr) const;
     Type resolve_format(const TypeExpr& type_expr);
     Type resolve_private(const TypeExpr& plain, bool is_for_owner);
     Type resolve_declaration(Entry& entry);

@@ -6,6 +6,7 @@
 
 #include "contract/formats.hpp"
 #include "lang/registers/literals.hpp"
+#include "workbench/test_files.hpp"
 
 namespace workbench {
 
@@ -213,11 +214,21 @@ Value Evaluator::call(const Expr& expr) {
         const auto number = evaluate(expr.parts[0]);
         return value_or_fail(expr, round_number(number, evaluate(expr.parts[1])));
     }
+    if (is("file", 2) || is("file", 3)) {
+        const auto parts = *make_list(expr).to_json().array();
+        const Json size = parts.size() == 3 ? parts[2] : Json{1};
+        if (parts[0].string() == nullptr || parts[1].string() == nullptr ||
+            size.integer() == nullptr)
+            fail_at(expr, "`file` takes a name, a media type and a number of bytes",
+                    R"(write file("report.pdf", "application/pdf", 1000))");
+        return Value::of_json(
+            make_test_file(*parts[0].string(), *parts[1].string(), *size.integer()));
+    }
     if (expr.text == "key" && expr.parts.size() > 1)
         return Value::of_json(contract::key_of_parts(make_list(expr).to_json()));
     fail_at(expr, "a test cannot call " + quoted(expr.text) + " here",
             "tests can use wallet(\"name\"), exists(record), len(x), text(n), round(n, 2), "
-            "key(a, b), count(r in c where …) and sum(r.n for r in c)");
+            "key(a, b), file(name, type), count(r in c where …) and sum(r.n for r in c)");
 }
 
 Value Evaluator::count_parts(const Expr& expr) {

@@ -5,6 +5,7 @@
 
 #include "contract/disclosure.hpp"
 #include "contract/formats.hpp"
+#include "workbench/test_files.hpp"
 
 namespace workbench {
 
@@ -55,6 +56,7 @@ Json RandomValues::make_value(const Json& schema) {
     if (++parts_ > kPartsMax) return {};
     if (const auto plain = contract::plain_schema(schema))
         return random_.one_in(8) ? Json::Array{} : make_value(*plain);
+    if (const auto limits = contract::read_file_limits(schema)) return make_file(*limits);
     if (const Json* choices = schema.find("enum")) return random_.pick(*choices->array());
     const auto& type = *schema.find("type")->string();
     if (type == "boolean") return random_.one_in(2);
@@ -76,6 +78,14 @@ Json RandomValues::make_object(const Json& schema) {
         if (std::ranges::count(required, Json{name}) > 0 || random_.one_in(2))
             object.set(name, make_value(property));
     return object;
+}
+
+Json RandomValues::make_file(const contract::FileLimits& limits) {
+    auto type = limits.media_types.empty() ? "text/plain" : random_.pick(limits.media_types);
+    if (type.ends_with('*')) type.back() = 'x';
+    const auto name = make_text(1, 255);
+    const auto file = make_test_file(name, type, make_integer(1, limits.bytes_max));
+    return limits.is_private ? make_file_private(file) : file;
 }
 
 std::int64_t RandomValues::make_integer(std::int64_t least, std::int64_t most) {

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "contract/file_schema.hpp"
 #include "workbench/session.hpp"
 
 namespace workbench {
@@ -46,6 +47,7 @@ class RandomValues {
   private:
     base::Json make_value(const base::Json& schema);
     base::Json make_object(const base::Json& schema);
+    base::Json make_file(const contract::FileLimits& limits);
     std::int64_t make_integer(std::int64_t least, std::int64_t most);
     std::int64_t make_length(std::int64_t least, std::int64_t most);
     std::string make_date();

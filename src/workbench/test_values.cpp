@@ -5,7 +5,9 @@
 
 #include "contract/formats.hpp"
 #include "lang/registers/declarations.hpp"
+#include "lang/registers/file_types.hpp"
 #include "lang/types.hpp"
+#include "workbench/test_files.hpp"
 
 namespace workbench {
 
@@ -113,7 +115,7 @@ Json Value::to_json(const Type& type) const {
             auto object = Json::object();
             for (const auto& [name, member] : *parts)
                 object.set(name, member.to_json(part_type(type, name)));
-            return object;
+            return lang::is_file(type) && type.has_private ? make_file_private(object) : object;
         }
     }
     return plain;
@@ -122,6 +124,8 @@ Json Value::to_json(const Type& type) const {
 std::string Value::to_source() const {
     if (kind == Kind::plain || is_integer()) return base::write_json(to_json());
     if (!parts) return *to_json().string();
+    if (find(contract::kFileRootMember) != nullptr)
+        if (auto file = write_test_file(to_json())) return std::move(*file);
     std::string text;
     for (const auto& [name, part] : *parts)
         text += (text.empty() ? "" : ", ") + (kind == Kind::record ? name + ": " : "") +
@@ -151,6 +155,9 @@ bool is_equal(const Value& left, const Value& right) {
     }
     if (left.kind == Value::Kind::plain) return left.plain == right.plain;
     if (!left.parts) return compare(left, right) == 0;
+    // `file(…)` also equals the private form of this file.
+    if (left.find(contract::kFileRootMember) != nullptr)
+        return make_file_private(left.to_json()) == make_file_private(right.to_json());
     return std::ranges::equal(*left.parts, *right.parts, [](const auto& a, const auto& b) {
         return a.first == b.first && is_equal(a.second, b.second);
     });

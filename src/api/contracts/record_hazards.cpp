@@ -10,6 +10,7 @@
 #include "api/loose_json.hpp"
 #include "base/nearest.hpp"
 #include "contract/disclosure.hpp"
+#include "contract/file_schema.hpp"
 #include "contract/formats.hpp"
 #include "ledger/organisations/record_lists.hpp"
 
@@ -200,8 +201,9 @@ class HazardSearch {
                           "has a default in {origin}, so records can lack it. Keep a literal "
                           "`default` or `initial`, such as {0}.",
                           base::write_json(*old->fallback));
-        const bool can_have_default =
-            new_.is_declared && !is_indexed && !contract::plain_schema(member.type);
+        const bool can_have_default = new_.is_declared && !is_indexed &&
+                                      !contract::plain_schema(member.type) &&
+                                      !contract::read_file_limits(member.type);
         report(name, "is required, but records of {origin} can lack it. {0} optional: `{1}?`.",
                can_have_default ? "Give it a literal `default` or `initial`, or make it"
                                 : "Make it",

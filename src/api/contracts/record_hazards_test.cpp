@@ -87,6 +87,19 @@ TEST(RecordHazards, name_the_member_the_version_and_the_correction) {
                     "it a literal `default` or `initial`, or make it optional: `n?`."));
 }
 
+TEST(RecordHazards, the_limits_of_a_file_can_only_widen) {
+    expect_changes(
+        {{R"(f: file(1 MB, "image/png");)", R"(f: file(2 MB, "image/*", "text/plain");)"},
+         {R"(f: private file("image/*");)", "f: private file;"},
+         {"f: file(2 MB);", "f: file(1 MB);",
+          "has the type file(2 MB) in version 1, and not all such values fit file(1 MB)"},
+         {"f: [file];", R"(f: [file("image/*")];)", "not all such values fit"},
+         {R"(f: private file("image/*");)", R"(f: private file("image/png");)", "not all such"},
+         {"f: file;", "f: private file;", "is public in version 1"},
+         {"f: { size: int; };", "f: file;", "not all such values fit file(20 MB)"},
+         {"", "f: file;", "Make it optional"}});
+}
+
 TEST(RecordHazards, a_member_leaves_only_through_was_or_removed) {
     expect_changes({
         {"a: int;", "b: int was a;"},

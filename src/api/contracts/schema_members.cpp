@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "contract/disclosure.hpp"
+#include "contract/file_schema.hpp"
 #include "ledger/organisations/record_lists.hpp"
 
 namespace api {
@@ -18,6 +19,10 @@ void add_schema_members(Json schema, const std::string& path, SchemaMember membe
     if (auto plain = member.is_private ? std::nullopt : contract::plain_schema(schema)) {
         schema = std::move(*plain);
         member.is_private = true;
+    }
+    if (const auto file = contract::read_file_limits(schema)) {
+        member.is_private = member.is_private || file->is_private;
+        schema = Json::object({{"type", file->to_source()}});
     }
     if (const Json* properties = schema.find("properties"); properties && properties->members()) {
         const auto required = ledger::strings_in(schema.find("required"));

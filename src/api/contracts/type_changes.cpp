@@ -10,6 +10,7 @@
 #include "api/contracts/schema_members.hpp"
 #include "api/loose_json.hpp"
 #include "contract/disclosure.hpp"
+#include "contract/file_schema.hpp"
 #include "contract/formats.hpp"
 #include "ledger/organisations/record_lists.hpp"
 
@@ -39,6 +40,7 @@ std::pair<std::int64_t, std::int64_t> limits_of_schema(const Json& schema) {
 }
 
 std::string write_schema_type(const Json& schema) {
+    if (const auto file = contract::read_file_limits(schema)) return file->to_source();
     const auto type = loose::text_or_empty(schema, "type");
     const auto format = loose::text_or_empty(schema, "format");
     const auto [low, high] = limits_of_schema(schema);
@@ -102,11 +104,15 @@ class TypeComparison {
                 if (member.second.is_private) return changes_.push_back({becomes_public, path});
             return;
         }
+        const auto file_before = contract::read_file_limits(before);
+        const auto file_after = contract::read_file_limits(after);
+        if (file_before && file_after) return compare_files(*file_before, *file_after, path);
         const auto format_before = loose::text_or_empty(before, "format");
         const auto format = loose::text_or_empty(after, "format");
         if (is_reference_format(format) && !is_reference_format(format_before))
             return changes_.push_back({gets_reference, path});
-        const bool is_same_type = loose::text_or_empty(before, "type") == type;
+        const bool is_same_type = loose::text_or_empty(before, "type") == type && !file_after &&
+                                  !(file_before && is_exact_);
         if (!is_same_type || (is_exact_ && !(is_wider_format(format_before, format) &&
                                              has_wider_limits(before, after))))
             changes_.push_back(
@@ -120,6 +126,19 @@ class TypeComparison {
     std::vector<TypeChange> take_changes() && { return std::move(changes_); }
 
   private:
+    void compare_files(const contract::FileLimits& before, const contract::FileLimits& after,
+                       const std::string& path) {
+        using enum TypeChange::Kind;
+        if (before.is_private != after.is_private)
+            return changes_.push_back({before.is_private ? becomes_public : becomes_private, path});
+        const auto is_allowed = [&](const std::string& type) { return after.allows(type); };
+        const bool has_wider_types = before.media_types.empty()
+                                         ? after.media_types.empty()
+                                         : std::ranges::all_of(before.media_types, is_allowed);
+        if (is_exact_ && (after.bytes_max < before.bytes_max || !has_wider_types))
+            changes_.push_back({narrowed, path, before.to_source(), after.to_source()});
+    }
+
     void compare_members(const Json& before, const Json& after, const std::string& path) {
         const auto inner = [&](const std::string& name) { return path + '.' + name; };
         const auto& members = loose::member_or_null(after, "properties");

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "lang/cursor.hpp"
+#include "lang/registers/file_types.hpp"
 #include "lang/registers/literals.hpp"
 #include "lang/registers/parse_register.hpp"
 #include "lang/types.hpp"
@@ -62,6 +63,9 @@ class DeclarationChecker {
             report(at, "a key cannot be optional, or have a `default` or `initial` value");
         if (member.is_key && (is_keyword(member.name) || member.name == "erased"))
             report(at, quoted(member.name) + " cannot be the name of a key", "choose another name");
+        if (member.name == contract::kRemoveFilesMember)
+            report(at, "generated actions use the name " + quoted(member.name),
+                   "choose another name");
         if (member.is_unique && !is_simple) report(at, "a list or a record cannot be `unique`");
         if (member.is_initial && !member.value && !field.optional)
             report(at, "only an optional member can begin as `none`",
@@ -162,7 +166,8 @@ base::Json list_defaults(const Collection& collection, const File& file) {
 std::vector<std::string> list_erasable_members(const Collection& collection) {
     std::vector<std::string> names;
     for (const auto& member : collection.declared->members)
-        if (find_field(collection.type, member.name)->type.is(Type::Kind::sealed))
+        if (const Type& type = find_field(collection.type, member.name)->type;
+            type.is(Type::Kind::sealed) || (is_file_or_files(type) && type.has_private))
             names.push_back(member.name);
     return names;
 }

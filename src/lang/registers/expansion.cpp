@@ -8,6 +8,7 @@
 
 #include "lang/ownership.hpp"
 #include "lang/registers/declarations.hpp"
+#include "lang/registers/file_types.hpp"
 #include "lang/registers/generated_actions.hpp"
 #include "lang/registers/storage_functions.hpp"
 
@@ -15,9 +16,10 @@ namespace lang {
 
 namespace {
 
-/// Makes the action begin with a refusal for each `ref` in its arguments that has no record.
-void require_referenced_records(Function& action, const File& file, TypeTable& types,
-                                std::vector<Diagnostic>& diagnostics) {
+/// Makes the action begin with a refusal for each `ref` in its arguments that has no record, and
+/// for each file that breaks its limits.
+void require_valid_arguments(Function& action, const File& file, TypeTable& types,
+                             std::vector<Diagnostic>& diagnostics) {
     SourceWriter out;
     out.set_origin(action.position);
     out.open_function("function arguments()", "");
@@ -31,6 +33,12 @@ void require_referenced_records(Function& action, const File& file, TypeTable& t
             out.add(fmt::format(R"(require(exists({0}[{1}]), "there is no {2} " + {1});)",
                                 target->name, value, name_record(*target)));
         });
+        out.walk(parameter.name, parameter.name, field, is_file,
+                 [&](auto& value, auto& path, const Type& type) {
+                     list_file_tests(value, type, [&](auto& test, auto& message) {
+                         out.add(fmt::format(R"(require({}, "{} {}");)", test, path, message));
+                     });
+                 });
     }
     out.close();
     for (auto& function : out.parse(diagnostics))
@@ -49,7 +57,7 @@ std::string expand(File& file, TypeTable& types, std::vector<Diagnostic>& diagno
         if (collection.declared) check_declaration(collection, file, diagnostics);
     for (auto& function : file.functions)
         if (function.is_action && diagnostics.empty())
-            require_referenced_records(function, file, types, diagnostics);
+            require_valid_arguments(function, file, types, diagnostics);
     if (!diagnostics.empty()) return {};
     SourceWriter out;
     for (auto& collection : file.collections) {

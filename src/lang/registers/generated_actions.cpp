@@ -8,6 +8,7 @@
 #include "lang/cursor.hpp"
 #include "lang/ownership.hpp"
 #include "lang/registers/declarations.hpp"
+#include "lang/registers/file_types.hpp"
 
 namespace lang {
 
@@ -32,6 +33,7 @@ std::string write_members(const std::vector<TypeExpr::Member>& members,
 std::string write_type(const TypeExpr& type) {
     if (type.name == "private")
         return (type.is_for_owner ? "private(owner) " : "private ") + write_type(type.item.front());
+    if (type.name == "file" && type.max) return limits_of_file(type).to_source();
     std::string text = type.target.empty() ? type.name : "ref " + type.target;
     if (type.name == "{}") text = "{ " + write_members(type.members, "; ") + " }";
     if (type.name == "[]") text = '[' + write_type(type.item.front()) + ']';
@@ -73,15 +75,27 @@ class ActionWriter {
     }
 
     /// The members that `create` and `update` take.
-    [[nodiscard]] std::string write_record_parameter(bool keeps_private) const {
+    [[nodiscard]] std::string write_record_parameter(bool is_update) const {
         std::vector<TypeExpr::Member> taken;
         for (std::size_t i = 0; i < rules_.size(); ++i) {
             if (rules_[i].is_initial) continue;
             taken.push_back(members_[i]);
-            if (rules_[i].value || (keeps_private && is_private(rules_[i])))
-                taken.back().optional = true;
+            if (rules_[i].value || (is_update && is_kept(rules_[i]))) taken.back().optional = true;
         }
-        return "record: { " + write_members(taken, "; ") + " }";
+        auto members = write_members(taken, "; ");
+        if (const auto files = list_removable_files(); is_update && !files.empty())
+            members += fmt::format(R"(; {}?: [string("{}")](0..{}))", contract::kRemoveFilesMember,
+                                   fmt::join(files, R"(", ")"), files.size());
+        return "record: { " + members + " }";
+    }
+
+    [[nodiscard]] std::vector<std::string> list_removable_files() const {
+        std::vector<std::string> names;
+        for (const auto& member : rules_)
+            if (const Field& field = *find_field(collection_.type, member.name);
+                field.optional && is_file(field.type) && !member.is_initial)
+                names.push_back(member.name);
+        return names;
     }
 
     [[nodiscard]] std::string write_key_parameters() const {
@@ -91,8 +105,10 @@ class ActionWriter {
         return write_members(parts, ", ");
     }
 
-    [[nodiscard]] bool is_private(const MemberRules& member) const {
-        return find_field(collection_.type, member.name)->type.has_private;
+    /// Whether the member stays if `update` is not given it.
+    [[nodiscard]] bool is_kept(const MemberRules& member) const {
+        const Type& type = find_field(collection_.type, member.name)->type;
+        return type.has_private || is_file_or_files(type);
     }
 
     void require_condition(const Right& right, const std::string& record) {
@@ -147,12 +163,13 @@ class ActionWriter {
         out_.add(fmt::format(R"(require(_stored.revision == revision, )"
                              R"("{} " + _key + " has changed since revision " + text(revision));)",
                              noun_));
+        remove_files();
         for (std::size_t i = 0; i < rules_.size(); ++i) {
             const auto& member = rules_[i];
             if (member.is_key || member.is_initial) continue;
             const auto copy = fmt::format("_stored.{0} = record.{0};", member.name);
             const auto if_given = fmt::format("if (exists(record.{})) {{ {} }}", member.name, copy);
-            if (member.value || is_private(member))
+            if (member.value || is_kept(member))
                 out_.add(if_given);
             else if (members_[i].optional)
                 out_.add(fmt::format("{} else {{ delete _stored.{}; }}", if_given, member.name));
@@ -161,6 +178,17 @@ class ActionWriter {
         }
         out_.add(collection_.name + "[_key] = _stored;");
         emit("Updated");
+    }
+
+    void remove_files() {
+        const auto names = list_removable_files();
+        if (names.empty()) return;
+        out_.open(fmt::format("if (exists(record.{}))", contract::kRemoveFilesMember));
+        out_.open(fmt::format("for (_name in record.{})", contract::kRemoveFilesMember));
+        for (const auto& name : names)
+            out_.add(fmt::format(R"(if (_name == "{0}") {{ delete _stored.{0}; }})", name));
+        out_.close();
+        out_.close();
     }
 
     void write_delete(const Right& right) {
@@ -179,9 +207,11 @@ class ActionWriter {
         read_stored(right);
         out_.open("for (_name in erased)");
         for (const auto& name : names) {
-            const bool is_optional = find_field(collection_.type, name)->optional;
-            out_.add(fmt::format(R"(if (_name == "{0}"{1}) {{ _stored.{0} = none; }})", name,
-                                 is_optional ? " && exists(_stored." + name + ')' : ""));
+            const Field& field = *find_field(collection_.type, name);
+            const char* clearing = field.type.is(Type::Kind::list) ? " = []" : " = none";
+            out_.add(fmt::format(R"(if (_name == "{0}"{1}) {{ _stored.{0}{2}; }})", name,
+                                 field.optional ? " && exists(_stored." + name + ')' : "",
+                                 is_file(field.type) ? ".secret = none" : clearing));
         }
         out_.close();
         out_.add("_stored.revision = _stored.revision + 1;");

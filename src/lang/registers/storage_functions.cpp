@@ -10,6 +10,7 @@
 
 #include "lang/cursor.hpp"
 #include "lang/registers/declarations.hpp"
+#include "lang/registers/file_types.hpp"
 #include "lang/registers/literals.hpp"
 
 namespace lang {
@@ -111,8 +112,11 @@ class StorageWriter {
         for (const auto& member : members_) {
             out_.set_origin(member.position);
             walk("record", member, has_limits, [&](auto& value, auto& path, const Type& type) {
-                require(write_limit_test(value, type),
-                        member.path + path + ' ' + describe_limits(type));
+                const auto add = [&](const std::string& test, const std::string& message) {
+                    require(test, member.path + path + ' ' + message);
+                };
+                if (is_file(type)) return list_file_tests(value, type, add);
+                add(write_limit_test(value, type), describe_limits(type));
             });
         }
         out_.set_origin(collection_.position);
