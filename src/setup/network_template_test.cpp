@@ -43,7 +43,7 @@ TEST(NetworkTemplate, calibration_has_at_most_80_lines_without_its_tests) {
 }
 
 TEST(NetworkTemplate, the_registers_have_views_and_german_labels_and_no_warnings) {
-    for (const char* name : {"calibration", "membership"}) {
+    for (const char* name : {"calibration", "membership", "notary"}) {
         const auto contract = lang::compile(source_of(name)).value();
         EXPECT_THAT(contract.warnings, IsEmpty()) << name;
         EXPECT_FALSE(client::list_of(contract.description, "views").empty()) << name;
@@ -61,7 +61,7 @@ TEST(NetworkTemplate, the_registers_have_views_and_german_labels_and_no_warnings
 }
 
 TEST(NetworkTemplate, gives_an_admin_only_the_roles_that_it_lacks) {
-    EXPECT_EQ(list_template_names(), "university, calibration, membership, none");
+    EXPECT_EQ(list_template_names(), "university, calibration, membership, notary, none");
     EXPECT_THAT(NetworkTemplate{"university"}.admin_roles(),
                 ElementsAre("reads_certificates", "reads_grades", "reads_students"));
     EXPECT_THAT(NetworkTemplate{"membership"}.admin_roles(),

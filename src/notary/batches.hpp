@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+// Records batches with the contract `notary`.  The functions throw RefusedError.
+#pragma once
+#include <functional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "jose/jws.hpp"
+#include "notary/notary_proof.hpp"
+
+namespace notary {
+
+inline constexpr const char* kNotaryTemplate = "notary";
+
+/// Returns a batch without files for this wallet.  Refuses if the network lacks the contract.
+UnfinishedBatch begin_batch(const std::string& url, const jose::PublicKey& key);
+
+struct FinishedBatch {
+    NotaryProof proof;
+    Notarisation notarisation;
+};
+
+/// Records the batch, waits until the record is final, and proves it.  A second call for the same
+/// batch keeps the first record.  `report` learns what delays finality.
+FinishedBatch finish_batch(const std::string& url, jose::Signer& signer,
+                           const UnfinishedBatch& batch,
+                           const std::function<void(std::string_view)>& report);
+
+}  // namespace notary
