@@ -15,6 +15,8 @@ export {
 } from "./errors.js";
 export {watchEvents} from "./events.js";
 export {listJoinRequests, readJoinRequest, requestToJoin} from "./join_requests.js";
+export * from "./notarise.js";
+export {extractFile, hashFile, isNotaryProof, verifyNotaryProof} from "./notary_proof.js";
 export {unwrapToken} from "./saved_text.js";
 export {Sealer, privateSchema} from "./schema.js";
 export {TerminalSigner} from "./terminal_signer.js";

@@ -62,6 +62,7 @@ const texts: Texts = {
     approvals: "Freigaben",
     network: "Netzwerk",
     design: "Neues Register",
+    notarise: "Dateien nachweisen",
     guide: "Anleitung",
     documentation: "Dokumentation (Englisch)",
     settings: "Einstellungen",

@@ -55,6 +55,7 @@ const texts = {
     approvals: "Approvals",
     network: "Network",
     design: "New register",
+    notarise: "Notarise",
     guide: "Guide",
     documentation: "Documentation",
     settings: "Settings",
