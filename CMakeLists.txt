@@ -49,6 +49,7 @@ pkg_check_modules(libcurl REQUIRED IMPORTED_TARGET libcurl>=7.84)
 pkg_check_modules(icu REQUIRED IMPORTED_TARGET icu-uc icu-i18n)
 pkg_check_modules(libzip REQUIRED IMPORTED_TARGET libzip)
 pkg_check_modules(expat REQUIRED IMPORTED_TARGET expat)
+pkg_check_modules(zlib REQUIRED IMPORTED_TARGET zlib)
 pkg_check_modules(p11kit REQUIRED p11-kit-1)  # only for its PKCS#11 header
 add_library(jot_allocator INTERFACE)  # see docs/ARCHITECTURE.md
 if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize=")
