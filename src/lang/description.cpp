@@ -10,6 +10,7 @@
 #include "lang/cursor.hpp"
 #include "lang/documentation.hpp"
 #include "lang/ownership.hpp"
+#include "lang/registers/certificates.hpp"
 #include "lang/registers/declarations.hpp"
 #include "lang/registers/presentation.hpp"
 
@@ -74,6 +75,9 @@ std::optional<Json> describe_collection(const Collection& collection, const File
     if (auto paths = list_member_paths(members, types); paths.size() > members.size())
         entry.set("order", std::move(paths));
     if (collection.declared) describe_rules(collection, file, source, entry);
+    for (const auto& certificate : file.certificates)
+        if (certificate.collection.text == collection.name)
+            entry.set("certificate", describe_certificate(certificate, file).value());
     if (auto text = comment_above(source, collection.position.line); !text.empty())
         entry.set("description", std::move(text));
     if (collection.type.has_private)

@@ -41,6 +41,7 @@ class OwnershipChecker {
 
     void check_function(const Function& function) {
         const auto at = function.position;
+        is_generated_ = !function.generated_for.empty();
         check_writes(function.body);
         if (function.for_any_owner && !function.is_action)
             return report(at, "only actions can be `for any owner`");
@@ -75,13 +76,18 @@ class OwnershipChecker {
         if (target.kind == Expr::Kind::member) return check_target(target.parts.front());
         if (!target.collection) return;
         const auto& name = target.parts.front().text;
-        if (std::ranges::find(file_.collections, name, &Collection::name)->is_foreign)
+        const auto collection = std::ranges::find(file_.collections, name, &Collection::name);
+        if (collection->is_generated && !is_generated_)
+            report(target.position, quoted(name) + " belongs to a certificate",
+                   "only the actions that the certificate generates can change it");
+        if (collection->is_foreign)
             report(target.position, quoted(name) + " is `foreign`, so it cannot be changed",
                    "only the contract that owns a collection can change it");
     }
 
     const File& file_;
     std::vector<Diagnostic>& diagnostics_;
+    bool is_generated_ = false;  // the function that is being checked
 };
 
 }  // namespace

@@ -56,13 +56,15 @@ class Parser {
             if (token.text == "version") return parse_version();
             if (token.text == "contract") return parse_contract();
             if (token.text == "view") return parse_view(cursor_, file_);
+            if (token.text == "certificate") return parse_certificate(cursor_, file_);
             if (token.text == "labels") return parse_labels(cursor_, file_);
         }
         cursor_.fail(token.position, "a declaration must begin here",
                      token.text == "module"
                          ? "begin the file with `contract NAME version 1;`"
                          : "declarations are `contract`, `version`, `type`, `collection`, `const`, "
-                           "`function`, `action`, `view`, `labels`, `invariant` and `test`");
+                           "`function`, `action`, `view`, `certificate`, `labels`, `invariant` "
+                           "and `test`");
     }
 
     void parse_contract() {

@@ -236,11 +236,12 @@ struct Collection {
     Position position;
     std::string name;
     TypeExpr type_expr;
-    Type type = {};           // set by the checker
-    bool is_owned = false;    // each record belongs to an organisation
-    bool is_shared = false;   // other contracts may read it
-    bool is_foreign = false;  // it is not part of this contract, which only reads it
-    bool is_hidden = false;   // the index behind `unique` and `ref`
+    Type type = {};             // set by the checker
+    bool is_owned = false;      // each record belongs to an organisation
+    bool is_shared = false;     // other contracts may read it
+    bool is_foreign = false;    // it is not part of this contract, which only reads it
+    bool is_hidden = false;     // the index behind `unique` and `ref`
+    bool is_generated = false;  // for a certificate; only generated actions change it
     std::optional<Declaration> declared = {};
     // The generated functions through which all other code uses the records.  Each may be empty.
     std::string reader = {};
@@ -262,7 +263,18 @@ struct View {
     bool is_descending = false;
 };
 
-/// What people call a collection, member, choice, action, parameter or view.
+/// `certificate "TITLE" for COLLECTION { … }`
+struct Certificate {
+    Position position;
+    std::string title;
+    Token collection;
+    std::vector<std::vector<Token>> shown = {};  // each is a member, or a `ref` and a member
+    std::vector<View::Filter> filters = {};      // of `while`
+    std::optional<Token> until = {};
+    std::vector<std::string> roles = {};
+};
+
+/// What people call a collection, member, choice, action, parameter, view or certificate.
 struct Label {
     std::string language;  // empty for all
     std::vector<Token> path;
@@ -315,6 +327,7 @@ struct File {
     std::vector<Test> invariants;
     std::vector<View> views;
     std::vector<Label> labels;
+    std::vector<Certificate> certificates;
 };
 
 }  // namespace lang

@@ -7,6 +7,8 @@
 #include <iterator>
 
 #include "lang/ownership.hpp"
+#include "lang/registers/certificate_actions.hpp"
+#include "lang/registers/certificates.hpp"
 #include "lang/registers/declarations.hpp"
 #include "lang/registers/file_types.hpp"
 #include "lang/registers/generated_actions.hpp"
@@ -55,6 +57,9 @@ std::string expand(File& file, TypeTable& types, std::vector<Diagnostic>& diagno
     if (file.name.empty() || !diagnostics.empty()) return {};
     for (const auto& collection : file.collections)
         if (collection.declared) check_declaration(collection, file, diagnostics);
+    for (const auto& certificate : file.certificates)
+        if (const auto entry = describe_certificate(certificate, file); !entry)
+            diagnostics.push_back(entry.error());
     for (auto& function : file.functions)
         if (function.is_action && diagnostics.empty())
             require_valid_arguments(function, file, types, diagnostics);
@@ -65,12 +70,15 @@ std::string expand(File& file, TypeTable& types, std::vector<Diagnostic>& diagno
         add_erase_right(collection);
         write_actions(collection, types, out);
     }
+    std::string collections;
+    for (const auto& certificate : file.certificates)
+        collections += expand_certificate(certificate, file, types, out);
     write_storage_functions(file, types, out);
     // The generated actions come first, as their collections usually do.
     auto functions = out.parse(diagnostics);
     std::ranges::move(file.functions, std::back_inserter(functions));
     file.functions = std::move(functions);
-    return out.text();
+    return collections + out.text();
 } catch (const SourceWriter::TooLong& error) {
     diagnostics.push_back({error.position, "the rules of this contract need too much code",
                            "use fewer or smaller types with limits"});

@@ -243,6 +243,34 @@ View::Filter parse_filter(Cursor& cursor) {
     return {std::move(member), "eq", flag(!is_negated)};
 }
 
+void parse_certificate_item(Cursor& cursor, Certificate& certificate) {
+    const Token word = cursor.peek();
+    const auto accept_once = [&](std::string_view keyword, bool is_declared) {
+        if (is_declared && cursor.peek_is(keyword))
+            cursor.fail(word.position, quoted(word.text) + " is declared twice");
+        return cursor.accept(keyword);
+    };
+    if (cursor.accept("show")) {
+        do {
+            auto& path = certificate.shown.emplace_back();
+            do path.push_back(cursor.expect_member_name());
+            while (cursor.accept("."));
+        } while (cursor.accept(","));
+    } else if (accept_once("while", !certificate.filters.empty())) {
+        do certificate.filters.push_back(parse_filter(cursor));
+        while (cursor.accept("&&"));
+    } else if (accept_once("until", certificate.until.has_value())) {
+        certificate.until = cursor.expect_member_name();
+    } else if (accept_once("issue", !certificate.roles.empty())) {
+        certificate.roles = parse_roles(cursor);
+        if (certificate.roles.empty()) cursor.expect("by", "write `issue by clerk;`");
+    } else {
+        cursor.fail(word.position, "`show`, `while`, `until` or `issue by` must begin here",
+                    suggest_name(word.text, {"issue", "show", "until", "while"}));
+    }
+    cursor.expect(";", cursor.peek_is("||") ? "`while` has no `||`; write `member in [a, b]`" : "");
+}
+
 }  // namespace
 
 std::string guess_singular(const std::string& name) {
@@ -276,6 +304,25 @@ void parse_view(Cursor& cursor, File& file) {
     cursor.expect(";",
                   cursor.peek_is("||") ? "a view has no `||`; write `member in [a, b]`" : kHint);
     file.views.push_back(std::move(view));
+}
+
+void parse_certificate(Cursor& cursor, File& file) {
+    constexpr const char* kHint = R"(write `certificate "Title" for books { show title; … }`)";
+    refuse_outside_contract(cursor, "a certificate");
+    Certificate certificate{
+        cursor.next().position, cursor.expect_string("the title of a certificate"), {}};
+    cursor.expect("for", kHint);
+    certificate.collection = cursor.expect_name("a collection");
+    cursor.expect("{", kHint);
+    while (!cursor.peek_is("}") && !cursor.at_end() && !cursor.at_declaration()) {
+        try {
+            parse_certificate_item(cursor, certificate);
+        } catch (const ParseFailure&) {
+            cursor.recover();
+        }
+    }
+    cursor.expect("}");
+    file.certificates.push_back(std::move(certificate));
 }
 
 void parse_labels(Cursor& cursor, File& file) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Parses what describes a register: collections, views and labels (docs/REGISTERS.md).  Each
-// function begins at the keyword, and adds to the file.
+// Parses what describes a register: collections, views, certificates and labels
+// (docs/REGISTERS.md).  Each function begins at the keyword, and adds to the file.
 #pragma once
 #include "lang/cursor.hpp"
 
@@ -14,6 +14,7 @@ std::string guess_singular(const std::string& name);
 
 void parse_collection(Cursor& cursor, File& file);
 void parse_view(Cursor& cursor, File& file);
+void parse_certificate(Cursor& cursor, File& file);
 void parse_labels(Cursor& cursor, File& file);
 
 }  // namespace lang

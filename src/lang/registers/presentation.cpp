@@ -8,6 +8,7 @@
 #include <map>
 
 #include "lang/cursor.hpp"
+#include "lang/registers/certificates.hpp"
 #include "lang/registers/literals.hpp"
 
 namespace lang {
@@ -29,14 +30,6 @@ const Type& innermost_type(const Type& type) {
     return type.item ? innermost_type(*type.item) : type;
 }
 
-OrDiagnostic<Type> find_member_type(const Type& record, const Token& member) {
-    if (!record.is(Type::Kind::record))
-        return make_error(member.position, record.name + " has no members");
-    if (const Field* field = find_field(record, member.text)) return field->type;
-    return make_error(member.position, record.name + " has no member " + quoted(member.text),
-                      suggest_name(member.text, list_field_names(record)));
-}
-
 /// Reads `caller`, `organisation`, `today` and `today + 30 days`.
 std::optional<Json> describe_variable(const Expr& value, const Type& type, const File& file) {
     const auto is_name = [](const Expr& expr, const char* name) {
@@ -56,14 +49,16 @@ std::optional<Json> describe_variable(const Expr& value, const Type& type, const
                          {"variable", "today"}});
 }
 
-OrDiagnostic<Json> describe_comparison(const View::Filter& filter, Type type, const File& file) {
+OrDiagnostic<Json> describe_comparison(const View::Filter& filter, Type type, const File& file,
+                                       const std::string& subject) {
     const auto& [member, relation, value] = filter;
     if (relation == "empty") return Json::object({{"value", value.number != 0}});
     if (type.is(Type::Kind::sealed)) type = Type{*type.item};
     const bool is_range = relation != "eq" && relation != "ne" && relation != "in";
     if (is_range ? !type.is_quantity() && !type.is(Type::Kind::integer)
                  : !type.is_word() && !type.is(Type::Kind::text))
-        return make_error(member.position, "a view cannot compare " + type.name + " in this way");
+        return make_error(member.position,
+                          subject + " cannot compare " + type.name + " in this way");
     if (is_range) type.limits = nullptr;
     if (relation == "in") type = make_list_type(type);
     if (auto misfit = find_misfit(resolve_constant(value, file), type, true))
@@ -72,7 +67,7 @@ OrDiagnostic<Json> describe_comparison(const View::Filter& filter, Type type, co
         return Json::object({{"value", *literal}});
     if (auto variable = describe_variable(value, type, file)) return *variable;
     return make_error(
-        value.position, "a view cannot compare " + quoted(member.text) + " with this value",
+        value.position, subject + " cannot compare " + quoted(member.text) + " with this value",
         value.text == "none" ? "write " + quoted("!exists(" + member.text + ')')
                              : "use a literal, `today + 30 days`, `caller` or `organisation`");
 }
@@ -85,18 +80,9 @@ OrDiagnostic<Json> describe_view(const View& view, const File& file) {
                           "this contract has no collection " + quoted(name));
     if (view.name.empty() || &*std::ranges::find(file.views, view.name, &View::name) != &view)
         return make_error(view.position, "each view needs a name of its own");
-    Json::Array filters;
-    for (const auto& filter : view.filters) {
-        const auto type = find_member_type(collection->type, filter.member);
-        if (!type) return std::unexpected{type.error()};
-        auto entry = describe_comparison(filter, *type, file);
-        if (!entry) return entry;
-        entry->set("member", filter.member.text);
-        entry->set("op", filter.relation);
-        filters.push_back(std::move(*entry));
-    }
-    auto entry =
-        Json::object({{"collection", name}, {"name", view.name}, {"where", std::move(filters)}});
+    const auto filters = describe_filters(view.filters, collection->type, file, "a view");
+    if (!filters) return std::unexpected{filters.error()};
+    auto entry = Json::object({{"collection", name}, {"name", view.name}, {"where", *filters}});
     if (!view.sort) return entry;
     if (const auto type = find_member_type(collection->type, *view.sort); !type)
         return std::unexpected{type.error()};
@@ -113,7 +99,14 @@ OrDiagnostic<std::pair<std::string, Type>> resolve_label_root(const Token& root,
     if (root.kind == Token::Kind::text) {
         if (std::ranges::any_of(file.views, is_root, &View::name))
             return std::pair{"view:" + root.text, Type{}};
-        return make_error(root.position, "this contract has no view " + quoted(root.text),
+        for (const auto& certificate : file.certificates)
+            if (is_root(certificate.title))
+                return std::pair{"singular:" + name_issued_collection(certificate), Type{}};
+        return make_error(root.position,
+                          (file.certificates.empty()
+                               ? "this contract has no view "
+                               : "this contract has no view or certificate ") +
+                              quoted(root.text),
                           suggest_name(root.text, known));
     }
     for (const auto& collection : file.collections)
@@ -211,6 +204,30 @@ Json describe_actions(const File& file, const TypeTable& types) {
 }
 
 }  // namespace
+
+OrDiagnostic<Type> find_member_type(const Type& record, const Token& member) {
+    if (!record.is(Type::Kind::record))
+        return make_error(member.position, record.name + " has no members");
+    if (const Field* field = find_field(record, member.text)) return field->type;
+    return make_error(member.position, record.name + " has no member " + quoted(member.text),
+                      suggest_name(member.text, list_field_names(record)));
+}
+
+OrDiagnostic<Json::Array> describe_filters(const std::vector<View::Filter>& filters,
+                                           const Type& record, const File& file,
+                                           const std::string& subject) {
+    Json::Array described;
+    for (const auto& filter : filters) {
+        const auto type = find_member_type(record, filter.member);
+        if (!type) return std::unexpected{type.error()};
+        auto entry = describe_comparison(filter, *type, file, subject);
+        if (!entry) return std::unexpected{entry.error()};
+        entry->set("member", filter.member.text);
+        entry->set("op", filter.relation);
+        described.push_back(std::move(*entry));
+    }
+    return described;
+}
 
 Json::Array list_member_paths(const std::vector<TypeExpr::Member>& members,
                               const TypeTable& types) {
