@@ -14,6 +14,7 @@ jot_module(chain     PURE HOT USES base jose ledger                  TESTS_USE c
 jot_module(chain_store PURE HOT USES base jose contract ledger chain disk
                          TESTS_USE testnet)
 jot_module(testnet   PURE TESTING USES base jose ledger chain)
+jot_module(vouchers  PURE     USES base jose chain disk              TESTS_USE ledger testnet LINKS OpenSSL::Crypto)
 jot_module(lang      PURE     USES base oisc contract)
 jot_module(workbench PURE     USES base contract lang)
 jot_module(private_data PURE  USES base jose contract ledger chain wire

@@ -206,8 +206,9 @@ class Reader {
 /// `steps` and what belongs to them are all present or all absent.
 bool has_valid_members(const Json& payload) {
     const auto has = [&](const char* name) { return payload.find(name) != nullptr; };
-    return base::has_members(payload, {"iat", "iss", "jwk", "network", "start"},
-                             {"final", "history", "keys", "receipt", "records", "steps"}) &&
+    return base::has_members(
+               payload, {"iat", "iss", "jwk", "network", "start"},
+               {"final", "history", "keys", "receipt", "records", "steps", "vouchers"}) &&
            has("records") != has("receipt") && has("steps") == has("keys") &&
            (has("steps") || !has("final"));
 }
@@ -291,6 +292,7 @@ base::RuleResult<SignedProof> read_proof(const jose::Jws& jws) {
     read.iss = jws.kid;
     read.iat = {reader.integer(*payload, "iat")};
     read.proof = read_content(*payload, reader);
+    if (payload->find("vouchers") != nullptr) reader.array(*payload, "vouchers");
     if (!reader.invalid_member().empty())
         return Refusal{Fault::payload_value, reader.invalid_member()};
     return read;

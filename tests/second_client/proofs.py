@@ -20,7 +20,7 @@ def check_payload(token):
     payload = token.payload
     has_steps = isinstance(payload, dict) and "steps" in payload
     check_members(payload, ("iss", "iat", "jwk", "network", "start", *["keys"] * has_steps),
-                  ("history", "records", "receipt", *["steps", "final"] * has_steps))
+                  ("history", "records", "receipt", "vouchers", *["steps", "final"] * has_steps))
     require(("records" in payload) != ("receipt" in payload), "2.05")
     require(payload["iss"] == token.kid, "2.06", "iss")
     require(is_integer(payload["iat"]), "2.06", "iat")
@@ -28,6 +28,7 @@ def check_payload(token):
     check_object(payload["start"], "start", {"block": is_text, **(
         {"finality": is_anything, "path": is_path} if has_steps else {})})
     require(is_text(payload.get("final", "")), "2.06", "final")
+    require(isinstance(payload.get("vouchers", []), list), "2.06", "vouchers")
     if "history" in payload:
         check_object(payload["history"], "history", {"block": is_text, "path": is_path})
     if "receipt" in payload:

@@ -22,5 +22,6 @@ export {Sealer, privateSchema} from "./schema.js";
 export {TerminalSigner} from "./terminal_signer.js";
 export {readSelfSignedToken, readToken} from "./tokens.js";
 export {verifyProof} from "./verify_proof.js";
+export {checkVouchers} from "./vouchers.js";
 export {Wallet} from "./wallet.js";
 export {createWallet, importWallet, openWallet} from "./wallet_file.js";

@@ -10,7 +10,7 @@ const RECORDS_MAX = 256;
 const WITNESSES_MAX = 128;
 
 /** @param {any} format @param {unknown} value @returns {boolean} */
-function matches(format, value) {
+export function matches(format, value) {
   if (typeof format === "function") return format(value);
   if (format instanceof RegExp) return typeof value === "string" && format.test(value);
   if (Array.isArray(format))
@@ -56,7 +56,7 @@ function formatOf({steps, receipt}) {
   const entry = receipt?.entry === undefined ? {} : {entry: TEXT, entry_path: [HASH]};
   return {
     iss: TEXT, iat: COUNT, jwk: ANY, network: HASH, "history?": {block: TEXT, path: [HASH]},
-    start: {block: TEXT, ...steps && {finality: FINALITY, path: [HASH]}},
+    "vouchers?": Array.isArray, start: {block: TEXT, ...steps && {finality: FINALITY, path: [HASH]}},
     ...steps && {steps: [STEP], keys: [isPublicKey], "final?": TEXT},
     ...receipt ? {receipt: {index: COUNT, line: isObject, path: [HASH], ...entry}}
       : {records: [RECORD]},

@@ -301,6 +301,7 @@ export interface Proof {
   steps?: Step[]; keys?: PublicKey[]; final?: string; history?: {block: string; path: string[]};
   records?: (RecordProof & {path: string[]; shared: number})[];
   receipt?: {index: number; line: Receipt; path: string[]; entry?: string; entry_path: string[]};
+  vouchers?: {stamp?: string; block?: string; checkpoint?: string; path?: string[]}[];
 }
 
 // ---- certificates (docs/CERTIFICATES.md) ----

@@ -34,7 +34,7 @@ BLOCK = {"height": _count, "prev_hash": HASH, "iat": _count, "difficulty": _coun
          "entries": {"count": _count, "root": HASH}, "receipts_root": HASH, "state_root": HASH, "ledger_root": HASH,
          "history_root": HASH, "segment?": HASH, "network?": _anything}
 PROOF = {"iss": KEY_ID, "iat": _count, "jwk": is_public_key, "network": HASH, "start": {"block": TEXT},
-         "history?": {"block": TEXT, "path": [HASH]}}
+         "history?": {"block": TEXT, "path": [HASH]}, "vouchers?": [_anything]}
 SUCCESSION = {"start": {"block": TEXT, "finality": FINALITY, "path": [HASH]}, "steps": [STEP], "keys": [is_public_key],
               "final?": TEXT}
 FACTS = ({"records": lambda records: matches([RECORD], records) and 1 <= len(records) <= RECORDS_MAX},
