@@ -41,12 +41,13 @@ STATE = re.compile(r"^\s*(thread_local|static(?!_assert)(?!\s+(const|constexpr|c
                    r"constinit const|inline const)\b)(?![^=;{]*\())")
 # Only these folders and files may name the collections, members and actions of a template (docs/TEMPLATES.md).
 TEMPLATE_FOLDERS = ("src/certificates/", "src/sim/", "programs/sim/", "programs/jotchain/demo/",
-                    "programs/jotchain/commands/records/site.", "programs/jotchain/commands/access/browser_login.")
+                    "programs/jotchain/commands/records/site.", "programs/jotchain/commands/access/browser_login.",
+                    "src/notary/")
 # Names in templates that also have a general meaning.
 GENERAL_NAMES = set(
     "after amount block by certificate changed_by choice closed count credential day description due email file "
     "from height id joined key kid kind left left_out location manufacturer member members metadata name new_id "
-    "no number owner parts pins proposal proposals proven published record remarks replaces serial sha256 start "
+    "no number owner parts pins proposal proposals proven published record remarks replaces root serial sha256 start "
     "state subject time to unit url vote votes wallet whole withdraw year yes".split())
 MODULE = re.compile(r"^jot_module\(([^)]*)\)", re.M)
 KEYWORDS = {"PURE", "HOT", "TESTING", "USES", "LINKS", "TESTS_USE"}

@@ -47,6 +47,7 @@ jot_module(design             USES base text sheets contract ledger lang api htt
 jot_module(backup             USES base chain chain_store store wallet log node client)
 jot_module(certificates       USES base jose text api store wallet client LINKS jot_built_in)
 jot_module(setup              USES base jose ledger chain chain_store api store miner wallet http node client lang templates)
+jot_module(notary             USES base jose text chain api wallet client LINKS Threads::Threads)
 
 # The mining kernels need unrolled loops and variables in registers, so every build type optimises them.
 set_source_files_properties(miner/kernels.cpp PROPERTIES COMPILE_OPTIONS "-O3;-fno-sanitize=all" SKIP_PRECOMPILE_HEADERS ON)
