@@ -28,7 +28,7 @@ FOREIGN = {"libtorrent/": "swarm", "boost/": "http", "jemalloc/": "node/storage/
            "CLI/": "programs/jotchain/cli/command_line", "p11-kit/": "wallet/pkcs11",
            "toml++/": "programs/jotchain/cli/config_file", "prometheus/": "node/serving/metrics_text",
            "unicode/": "text", "libpq-fe.h": "postgres/connection", "curl/": "http/http_client",
-           "zip.h": "sheets/zip_file", "expat.h": "sheets/xml_reader"}
+           "zip.h": "sheets/zip_file", "expat.h": "sheets/xml_reader", "zlib.h": "certificates/status_list"}
 # Inside these folders, a part may include only the parts before it.  Files that are not listed are free.
 LAYERS = {"src/node": "files auth peers storage serving snapshot loop node",
           "programs/jotchain": "cli dev demo commands"}
@@ -46,9 +46,9 @@ TEMPLATE_FOLDERS = ("src/certificates/", "src/sim/", "programs/sim/", "programs/
 # Names in templates that also have a general meaning.
 GENERAL_NAMES = set(
     "after amount block by certificate changed_by choice closed count credential day description due email file "
-    "from height id joined key kid kind left left_out location manufacturer member members metadata name new_id "
-    "no number owner parts pins proposal proposals proven published record remarks replaces root serial sha256 start "
-    "state subject time to unit url vote votes wallet whole withdraw year yes".split())
+    "foreign from height id issue joined key kid kind left left_out location manufacturer member members metadata "
+    "name new_id no number owner parts pins proposal proposals proven published record remarks replaces root serial "
+    "sha256 start state subject time to unit url vote votes wallet whole withdraw year yes".split())
 MODULE = re.compile(r"^jot_module\(([^)]*)\)", re.M)
 KEYWORDS = {"PURE", "HOT", "TESTING", "USES", "LINKS", "TESTS_USE"}
 

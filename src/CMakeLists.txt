@@ -45,7 +45,8 @@ jot_module(tables             USES base jose text csv sheets contract ledger api
 jot_module(design             USES base text sheets contract ledger lang api http node client tables
                          TESTS_USE workbench)
 jot_module(backup             USES base chain chain_store store wallet log node client)
-jot_module(certificates       USES base jose text api store wallet client LINKS jot_built_in)
+jot_module(certificates       USES base jose text contract ledger api store wallet client
+                         TESTS_USE lang LINKS jot_built_in PkgConfig::zlib)
 jot_module(setup              USES base jose ledger chain chain_store api store miner wallet http node client lang templates)
 jot_module(notary             USES base jose text chain api wallet client LINKS Threads::Threads)
 
