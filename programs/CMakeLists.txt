@@ -12,7 +12,7 @@ target_include_directories(jot_contracts PUBLIC jotc)
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS jotchain/*.cpp)
 add_executable(jotchain ${sources})
 target_include_directories(jotchain PRIVATE ${PROJECT_SOURCE_DIR})
-target_link_libraries(jotchain PRIVATE client tables design backup certificates setup postgres jot_contracts fmt::fmt Threads::Threads)
+target_link_libraries(jotchain PRIVATE client tables design backup certificates setup notary postgres jot_contracts fmt::fmt Threads::Threads)
 target_compile_definitions(jotchain PRIVATE JOT_VERSION="${PROJECT_VERSION}")
 # The assembler includes the hand-written part of the man page.
 set_source_files_properties(jotchain/cli/man_page.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${PROJECT_SOURCE_DIR}/packaging"

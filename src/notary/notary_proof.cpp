@@ -60,7 +60,7 @@ class NotaryReader {
 
     [[nodiscard]] Json read_envelope(std::string_view text) const {
         auto json = base::parse_json(text.substr(std::min(text.find('{'), text.size())));
-        require(json.has_value(), "it is not valid JSON. It may be cut off, so copy it again");
+        require(json.has_value(), "it is not valid JSON. It may be cut off or edited");
         require(get(*json, "format", &Json::string) == kNotaryFormat,
                 "it has an unknown format. A newer jotchain may read it");
         return std::move(*json);

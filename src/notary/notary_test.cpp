@@ -5,6 +5,7 @@
 
 #include <filesystem>
 #include <fstream>
+#include <thread>
 
 #include "client/errors.hpp"
 #include "notary/file_hashes.hpp"
@@ -46,7 +47,7 @@ chain::CheckedProof make_records(const base::Hash& root, const std::string& wall
 
 NotaryProof reread(const Json& json) { return parse_notary_proof(base::write_json(json), "p"); }
 
-TEST(Notary, EachFileOfABatchHasAProofThatNamesNoOther) {
+TEST(Notary, each_file_of_a_batch_has_a_proof_that_names_no_other) {
     for (int count = 1; count <= 9; ++count) {
         const auto batch = reread(to_json(make_batch(count)));
         const auto records = make_records(batch_root(batch.files, "ann"), "ann");
@@ -61,13 +62,13 @@ TEST(Notary, EachFileOfABatchHasAProofThatNamesNoOther) {
     }
 }
 
-TEST(Notary, EqualFilesShareALeafAndEachBatchHasNewSalts) {
+TEST(Notary, equal_files_share_a_leaf_and_each_batch_has_new_salts) {
     const auto hash = base::sha256("yes");
     EXPECT_EQ(add_salts({hash, base::sha256("no"), hash}).size(), 2U);
     EXPECT_NE(batch_root(add_salts({hash}), "ann"), batch_root(add_salts({hash}), "ann"));
 }
 
-TEST(Notary, ACopiedRootAndAChangedLeafProveNothing) {
+TEST(Notary, a_copied_root_and_a_changed_leaf_prove_nothing) {
     auto batch = make_batch(3);
     const auto root = batch_root(batch.files, "ann");
     const auto is_refused = ThrowsMessage<RefusedError>(HasSubstr("recorded root"));
@@ -79,7 +80,7 @@ TEST(Notary, ACopiedRootAndAChangedLeafProveNothing) {
     EXPECT_THAT([&] { check_notarisation(batch, make_records(root, "ann")); }, is_refused);
 }
 
-TEST(Notary, TheTimeOfARecordIsComparedWithThatOfItsBlock) {
+TEST(Notary, the_time_of_a_record_is_compared_with_that_of_its_block) {
     const auto batch = make_batch(1);
     const auto check = [&](std::int64_t time) {
         return describe_notarisation(
@@ -91,7 +92,7 @@ TEST(Notary, TheTimeOfARecordIsComparedWithThatOfItsBlock) {
                 ThrowsMessage<RefusedError>(HasSubstr("lacks the record")));
 }
 
-TEST(Notary, ADamagedProofIsRefusedWithItsCause) {
+TEST(Notary, a_damaged_proof_is_refused_with_its_cause) {
     const auto batch = make_batch(2);
     const auto single = to_json(extract_file(batch, "ann", batch.files[0].sha256).value());
     for (const auto& [member, value, cause] :
@@ -117,7 +118,7 @@ TEST(Notary, ADamagedProofIsRefusedWithItsCause) {
     EXPECT_EQ(parse_unfinished_batch(base::write_json(unfinished), "p").files, batch.files);
 }
 
-TEST(FileHashes, AFolderIsSearchedWithoutLinksAndSpecialFiles) {
+TEST(FileHashes, a_folder_is_searched_without_links_and_special_files) {
     const TemporaryFolder folder;
     const std::string large(700'000, 'x');
     std::filesystem::create_directories(folder / "in/ner");
@@ -136,6 +137,19 @@ TEST(FileHashes, AFolderIsSearchedWithoutLinksAndSpecialFiles) {
         EXPECT_THAT([&] { list_files({path}, {}); }, names_it);
         EXPECT_THAT([&] { hash_files({folder / "empty", path}); }, names_it);
     }
+}
+
+TEST(FileHashes, a_file_that_changes_meanwhile_is_refused) {
+    const TemporaryFolder folder;
+    const auto path = folder / "log";
+    std::ofstream{path} << std::string(4'000'000, 'x');
+    const std::jthread writer{[&path](const std::stop_token& stop) {
+        for (std::fstream file{path}; !stop.stop_requested();) file.seekp(0) << 'y' << std::flush;
+    }};
+    const auto hash_until_refused = [&path] {
+        for (;;) hash_files({path});
+    };
+    EXPECT_THAT(hash_until_refused, ThrowsMessage<UsageError>(HasSubstr("it has changed")));
 }
 
 }  // namespace

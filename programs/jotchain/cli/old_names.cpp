@@ -46,6 +46,7 @@ bool has_name(const std::vector<std::string>& words, std::size_t index, std::str
 }  // namespace
 
 void replace_old_names(std::vector<std::string>& words) {
+    if (!words.empty() && words.front() == "notarize") words.front() = "notarise";
     for (std::size_t i = 1; i < words.size() && words[i] != "--"; ++i) {
         const auto found = std::ranges::find_if(kOldNames, [&](const OldName& one) {
             return one.command == words.front() && has_name(words, i, one.old_name);

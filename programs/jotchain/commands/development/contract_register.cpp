@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#include <filesystem>
+
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/open_changes.hpp"
@@ -9,6 +11,7 @@
 #include "programs/jotchain/cli/submit_actions.hpp"
 #include "programs/jotchain/commands/development/contract_registration.hpp"
 #include "programs/jotchain/commands/development/function_registration.hpp"
+#include "templates/catalog.hpp"
 
 namespace programs {
 
@@ -96,9 +99,19 @@ void print_reader_notes(const lang::File& file) {
     }
 }
 
+/// A file has precedence over a template with its name.
+Source compile_file_or_template(const std::string& name) {
+    const auto* built_in = templates::find_built_in(name);
+    if (built_in == nullptr || built_in->sources.size() != 1 ||
+        std::filesystem::is_regular_file(name))
+        return compile_file(name);
+    const auto& [path, text] = built_in->sources.front();
+    return {path, std::string{text}, lang::compile(text).value()};
+}
+
 void register_contract(const ContractRegisterOptions& options) {
     const auto& common = options.common;
-    const auto source = compile_file(options.file);
+    const auto source = compile_file_or_template(options.file);
     const auto tests = run_tests(source);
     (common.json ? print_error : print)(tests.text);
     if (tests.failed > 0) throw RefusedError{"Nothing was registered, because tests failed."};
@@ -125,7 +138,11 @@ void add_contract_register(CommandLine& line) {
              "is a single function. After an interruption, run the command again.",
          .example = "jotchain contract register library.jot"});
     auto& options = command.make_options<ContractRegisterOptions>();
-    command.add_text("file", options.file, "source of the contract").required();
+    command
+        .add_text(
+            "file", options.file,
+            "source of the contract, or a built-in template with one contract, such as notary")
+        .required();
     command.add_flag("--adopt", options.adopt,
                      "take over single functions and their collections, and retire those that "
                      "could no longer use them");

@@ -5,8 +5,10 @@
 #include "client/errors.hpp"
 #include "client/proofs.hpp"
 #include "client/user_files.hpp"
-#include "client/wallets/wallet_files.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/commands/records/notary_files.hpp"
+#include "programs/jotchain/commands/records/private_register.hpp"
 #include "programs/jotchain/commands/records/proof_output.hpp"
 #include "store/format_0.hpp"
 #include "text/saved_text.hpp"
@@ -14,6 +16,7 @@
 namespace programs {
 
 using namespace client;
+using namespace notary;
 
 namespace {
 
@@ -24,8 +27,7 @@ struct ProofRenewOptions {
     std::string out;
 };
 
-SignedProof read_proof(const std::string& file) {
-    const auto bytes = read_bytes(file, text::kProofLimit);
+SignedProof read_proof(const std::string& file, std::string_view bytes) {
     const auto text = text::unwrap_token(bytes);
     if (const auto why = store::explain_format_0_file(file, text); !why.empty())
         throw RefusedError{why};
@@ -75,14 +77,21 @@ base::Json request_renewal(const std::string& url, const chain::CheckedProof& ol
 }
 
 void renew_proof(const ProofRenewOptions& options) {
-    const auto old = read_proof(options.file);
+    const auto bytes = read_bytes(options.file, text::kProofLimit);
+    std::optional<NotaryProof> notarised;
+    if (const auto text = text::unwrap_token(bytes); is_notary_proof(text))
+        notarised = parse_notary_proof(text, options.file);
+    const auto old = read_proof(options.file, notarised ? notarised->token : bytes);
     const auto subject = subject_of(old.content);
     const auto pin = parse_pin(options.pin);
-    const auto url = node_url(options.common);
-    const auto payload = request_renewal(url, old.content, pin);
-    auto renewed = sign_proof(*open_wallet(options.common), payload, subject, pin);
+    const NodeSession session{options.common};
+    const auto payload = request_renewal(session.url(), old.content, pin);
+    auto renewed = sign_proof(session.signer(), payload, subject, pin);
     renewed.disclosures = old.disclosures;
-    write_proof(options.common, renewed, options.out);
+    if (!notarised) return write_proof(options.common, renewed, options.out);
+    notarised->token = renewed.token;
+    if (options.out.empty()) return print_json(to_json(*notarised));
+    write_notary_file(choose_proof_name(options.out, ""), to_json(*notarised));
 }
 
 }  // namespace
@@ -98,7 +107,8 @@ void add_proof_renew(CommandLine& line) {
          .example =
              "jotchain proof renew diploma.proof --pin 812.0000003f… -o diploma-2031.proof"});
     auto& options = command.make_options<ProofRenewOptions>();
-    command.add_text("file", options.file, "proof from `jotchain proof`").required();
+    command.add_text("file", options.file, "proof from `jotchain proof` or `jotchain notarise`")
+        .required();
     command
         .add_text("--pin HEIGHT.ID", options.pin,
                   "block that the network has published with `jotchain network pin`")

@@ -23,12 +23,14 @@
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/exit_code.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/commands/records/notary_files.hpp"
 #include "store/format_0.hpp"
 #include "text/saved_text.hpp"
 
 namespace programs {
 
 using namespace client;
+using namespace notary;
 using base::Json;
 
 namespace {
@@ -36,6 +38,7 @@ namespace {
 struct VerifyOptions {
     CommonOptions common;
     std::string file;
+    std::string proof;  // of `file`, if that was notarised
     // What the user knows from a source other than the file.  Empty if it was not given.
     std::string network;  // id
     std::string link;     // magnet link
@@ -161,7 +164,14 @@ Json result_document(const chain::CheckedProof& proof, const DisclosedValues& di
 /// Returns the part of a proof before its disclosures.
 std::string_view strip_disclosures(std::string_view text) { return text.substr(0, text.find('~')); }
 
-void verify_proof(const VerifyOptions& options, std::string_view text) {
+struct TrustedProof {
+    chain::CheckedProof proof;
+    DisclosedValues disclosed;
+    Json result;  // for --json
+};
+
+/// Rejects a proof that is not valid, or that does not begin with a block that the user trusts.
+TrustedProof check_trusted_proof(const VerifyOptions& options, std::string_view text) {
     const auto trusted = read_trusted_blocks(options);
     jose::Verifier verifier;
     const auto proof = chain::check_proof(strip_disclosures(text), verifier);
@@ -177,17 +187,35 @@ void verify_proof(const VerifyOptions& options, std::string_view text) {
                    fmt::format("the node {} has a different value for {} in block {}. Find out "
                                "where the id or file that you trust comes from.",
                                options.node, name, proof->block.header.height.value));
-    if (!options.common.json) {
-        print("VERIFIED");
-        print_facts(*proof, *disclosed);
-        if (is_network_proven(*proof, trusted)) print_row("network", proof->proof.network.hex());
-        print_row("rests on", describe_basis(*proof));
-        print_row("proof signed by", base::text(proof->iss) + " on " + utc(proof->iat));
-    }
     auto result = result_document(*proof, *disclosed);
     if (is_network_proven(*proof, trusted)) result.set("network", proof->proof.network.hex());
-    if (!options.node.empty()) result.set("changes", compare_with_node(options, *proof));
+    return {*proof, *disclosed, std::move(result)};
+}
+
+void verify_proof(const VerifyOptions& options, std::string_view text) {
+    auto [proof, disclosed, result] = check_trusted_proof(options, text);
+    if (!options.common.json) {
+        print("VERIFIED");
+        print_facts(proof, disclosed);
+        if (result.find("network")) print_row("network", proof.proof.network.hex());
+        print_row("rests on", describe_basis(proof));
+        print_row("proof signed by", base::text(proof.iss) + " on " + utc(proof.iat));
+    }
+    if (!options.node.empty()) result.set("changes", compare_with_node(options, proof));
     if (options.common.json) print_json(result);
+}
+
+void verify_notarised(const VerifyOptions& options) try {
+    const auto proof = read_notary_proof(options.proof);
+    auto checked = check_trusted_proof(options, proof.token);
+    const auto verdict = compare_with_proof(options.file, {options.proof, options.common.home},
+                                            proof, check_notarisation(proof, checked.proof));
+    if (!verdict.is_recorded) reject(options, verdict.sentence, verdict.json);
+    if (!options.common.json) return print("VERIFIED: " + verdict.sentence);
+    checked.result.set("notarised", verdict.json);
+    print_json(checked.result);
+} catch (const RefusedError& error) {
+    reject(options, error.what());
 }
 
 /// The process ends soon, and the kernel frees a large state faster than its destructors do.
@@ -274,12 +302,17 @@ void verify_file(const VerifyOptions& options) {
     if (token.empty()) reject(options, file.name() + " is empty. Save or copy the file again.");
     refuse_format_0(options, token);
     if (chain::is_proof(strip_disclosures(token))) return verify_proof(options, token);
+    if (is_notary_proof(token))
+        reject(options, fmt::format("{0} is a proof of notarised files. Pass one of them too: "
+                                    "jotchain verify FILE --proof {0}",
+                                    options.file));
     if (const auto why = explain_certificate_file(options.file, bytes); !why.empty())
         reject(options, why);
     verify_blocks(options, bytes);  // says why the first line is no block
 }
 
 void verify(const VerifyOptions& options) {
+    if (!options.proof.empty()) return verify_notarised(options);
     try {
         verify_file(options);
     } catch (const TooLargeError& error) {
@@ -292,7 +325,7 @@ void verify(const VerifyOptions& options) {
 void add_verify(CommandLine& line) {
     auto& command = line.add(
         {.name = "verify",
-         .summary = "Verify a proof or a file of blocks without a node.",
+         .summary = "Verify a proof, a notarised file or a file of blocks without a node.",
          .details =
              "The first line of the output is VERIFIED, or NOT VERIFIED with the reason. The "
              "exit status is 0 only if the file is verified. For a file of blocks, the command "
@@ -302,8 +335,12 @@ void add_verify(CommandLine& line) {
     auto& options = command.make_options<VerifyOptions>();
     command
         .add_text("file", options.file,
-                  "proof from `jotchain proof`, or file of blocks that begins with block 0")
+                  "proof from `jotchain proof`, file of blocks that begins with block 0, or "
+                  "with --proof a notarised file or folder")
         .required();
+    command.add_text("--proof FILE", options.proof,
+                     "proof from `jotchain notarise` or `jotchain proof extract`. The output is "
+                     "one line that says when the file was recorded, and by whom.");
     const auto network = command.add_text(
         "--network ID", options.network,
         "id of the network that you trust (default: the network of the data directory)");
