@@ -99,6 +99,7 @@ visit("#views/students/<img>", "This page does not exist")  # office_register.py
 visit(f"#approvals/{change_id}", IMAGE, LINK)
 for name in "home", "approvals", "changes", "settings", "functions", "functions/transfer_nft", "network", "guide":
     visit(f"#{name}")
+visit("#notarise", "This page does not exist")  # page_verify.py has names that look like HTML
 visit("#design")  # office_designer.py has cells that look like HTML
 visit("#import/register_student")
 sheet = FOLDER / f"{IMAGE}.csv"

@@ -39,7 +39,7 @@ export async function proveBatch(client, signer, {wallet, root, files}) {
     ...organisation ? [`roles/organisation.${organisation}`] : []];
   // Long after an interruption, the state of that block is gone.
   const proof = await createProof(client, signer, {records, at: block}).catch((error) =>
-    hasStatus(error, 409) ? createProof(client, signer, {records})
+    hasStatus(error, 409, 410) ? createProof(client, signer, {records})
       : Promise.reject(error));
   const position = files.length === 1 && {index: 0, count: 1, path: []};
   return `${canonicalJson({format: NOTARY_FORMAT, proof, files, ...position})}\n`;

@@ -49,8 +49,8 @@ export async function hashBatch(files, wallet, index = 0) {
   for (; level.length > 1; index >>= 1) {
     if ((index ^ 1) < level.length) path.push(toHex(level[index ^ 1]));
     const parents = [];
-    for (let left = 0; left < level.length; left += 2)
-      parents.push(level[left + 1] ? await sha256("\x01", level[left], level[left + 1]) : level[left]);
+    for (let i = 0; i < level.length; i += 2)
+      parents.push(level[i + 1] ? await sha256("\x01", level[i], level[i + 1]) : level[i]);
     level = parents;
   }
   return {root: toHex(level[0]), path};
@@ -91,8 +91,10 @@ function readNotaryProof(saved) {
 
 /** @param {Proven} proven @param {string} collection @param {string} [key] */
 function findRecord({records = []}, collection, key) {
-  const found = records.find((one) => one.collection === collection && one.key === (key ?? one.key));
-  verify(found && isObject(found.value), `The proof is damaged: it lacks a record of ${collection}.`);
+  const found =
+    records.find((one) => one.collection === collection && one.key === (key ?? one.key));
+  verify(found && isObject(found.value),
+    `The proof is damaged: it lacks a record of ${collection}.`);
   return {key: found.key, value: /** @type {Record<string, any>} */ (found.value)};
 }
 

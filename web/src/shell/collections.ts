@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-import {isDeclared, savedViews} from "../state/descriptions";
+import {contracts, isDeclared, savedViews} from "../state/descriptions";
 import {collections} from "../state/network";
 import {addressOfList} from "../state/router";
 import {template} from "../state/template";
@@ -13,6 +13,8 @@ export function listCollections() {
     .map((name) =>
       ({name, label: labelOf(name), icon: lists.get(name) ?? "table", to: addressOfList(name)}));
 }
+
+export const hasNotary = () => contracts.value.some((one) => one.name === "notary" && !one.retired);
 
 export const listSearched = () =>
   listCollections().filter(({name}) => !template.value.unsearched.includes(name));

@@ -9,7 +9,7 @@ import {linkTo, route} from "../state/router";
 import {t} from "../texts";
 import {Avatar, Icon} from "../ui/basics";
 import {Badge} from "../ui/values";
-import {listCollections, listViews} from "./collections";
+import {hasNotary, listCollections, listViews} from "./collections";
 
 /** On a phone, the navigation covers the page while this is true. */
 export const isMenuOpen = signal(false);
@@ -68,6 +68,7 @@ export function Sidebar() {
     <Group links={[pageLink("home", "home")]}/>
     {lists.length > 0 && <Group title={t.navigation.records} links={lists}/>}
     <Group title={t.navigation.work} links={[pageLink("import", "import"),
+      ...hasNotary() ? [pageLink("notarise", "check")] : [],
       pageLink("functions", "function"), ...hasRole("admin") ? [pageLink("design", "plus")] : [],
       pageLink("guide", "book")]}/>
     <Group title={t.navigation.network} links={[

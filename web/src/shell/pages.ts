@@ -33,5 +33,6 @@ export const PAGES = new Map<string, Page>([
   ["design", {load: async ([contract]) => contract
     ? (await import("../designer/change_page")).ChangeRegisterPage
     : (await import("../designer/page")).DesignPage}],
+  ["notarise", {load: async () => (await import("../notary/page")).loadNotaryPage()}],
   ["guide", {load: async () => (await import("../guide/page")).GuidePage}],
 ]);

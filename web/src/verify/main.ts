@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // The page verify.html: verifies the chosen file against what the user has typed.
 import {VerificationError, verify} from "jotchain/errors";
+import {
+  NOTARY_PROOF_BYTES_MAX, hashFile, isNotaryProof, verifyNotaryProof,
+} from "jotchain/notary_proof";
 import {decodeSavedText, unwrapToken} from "jotchain/saved_text";
 import type {Trust} from "jotchain/types";
 import {PROOF_BYTES_MAX, verifyProof} from "jotchain/verify_proof";
 import {element} from "../ui/elements";
-import {showError, showProven} from "./result";
+import {findInput, readStart, showOutsiders} from "./outsiders";
+import {showError, showNotarised, showProven} from "./result";
 
 /** Reads what the user knows: the id of a network, or HEIGHT.ID of a published block. */
 function readKnownBlock(text: string): Trust {
@@ -28,42 +32,67 @@ function isCertificate(text: string) {
   }
 }
 
-async function verifyFile(file: Blob, known: string) {
-  // One byte more than the limit is enough for `verifyProof` to refuse the file.
-  const bytes = new Uint8Array(await file.slice(0, PROOF_BYTES_MAX + 1).arrayBuffer());
-  verify(!isCertificate(decodeSavedText(bytes)), "This is a certificate, not a proof. Drop it on " +
-    "the check page of its issuer, at the address that the issuer publishes.");
-  return verifyProof(bytes, readKnownBlock(known));
+async function verifyNotarised(proofFile: Blob, known: string) {
+  const saved = await readStart(proofFile, NOTARY_PROOF_BYTES_MAX + 1);
+  const found = await verifyNotaryProof(saved, readKnownBlock(known));
+  const outsiders = await showOutsiders(found.proof.proof);
+  const file = findInput("notarised").files?.[0];
+  if (!file) return [element("p", {}, "This is a proof of notarised files. Drop one of them too.")];
+  const hash = await hashFile(file);
+  verify(found.proof.files.some(({sha256}) => sha256 === hash),
+    `${file.name} is not in this proof. It has changed, or it has another proof.`);
+  return [...showNotarised(file.name, found), ...outsiders];
 }
 
+async function verifyFile(file: Blob, known: string) {
+  // One byte more than the limit is enough for `verifyProof` to refuse the file.
+  const bytes = await readStart(file, PROOF_BYTES_MAX + 1);
+  if (isNotaryProof(bytes)) return verifyNotarised(file, known);
+  verify(!isCertificate(decodeSavedText(bytes)), "This is a certificate, not a proof. Drop it on " +
+    "the check page of its issuer, at the address that the issuer publishes.");
+  // Otherwise "Verified" would seem to be about that file.
+  verify(!findInput("notarised").files?.length, "This is not a proof of notarised files. " +
+    "Choose another proof, or remove the notarised file.");
+  return [...showProven(await verifyProof(bytes, readKnownBlock(known))),
+    ...await showOutsiders(bytes)];
+}
+
+let updates = 0;
+
 async function update(file: Blob | undefined, known: HTMLInputElement, result: Element) {
-  if (!file) return;
+  const number = ++updates;
+  if (!file) return result.replaceChildren();
   if (known.value.trim() === "") {
     result.replaceChildren(element("p", {}, "Type the id of the network, or HEIGHT.ID of a block " +
       "that it has published. The file is verified against it."));
     return;
   }
   result.replaceChildren("Verifying…");
-  const shown = await verifyFile(file, known.value).then(showProven, showError);
-  result.replaceChildren(...shown);
+  const shown = await verifyFile(file, known.value).catch(showError);
+  // A large file must not overwrite the verdict about a later one.
+  if (number === updates) result.replaceChildren(...shown);
 }
 
 function startPage() {
-  const known = document.querySelector<HTMLInputElement>("#known")!;
-  const input = document.querySelector<HTMLInputElement>("#file")!;
-  const drop = document.querySelector<HTMLElement>("#drop")!;
-  const result = document.querySelector("#result")!;
-  let file: File | undefined;
-  const choose = (files?: FileList | null) => {
-    file = files?.[0] ?? file;
-    update(file, known, result);
-  };
-  known.addEventListener("input", () => update(file, known, result));
-  input.addEventListener("change", () => choose(input.files));
-  drop.addEventListener("dragover", (event) => event.preventDefault());
-  drop.addEventListener("drop", (event) => {
-    event.preventDefault();
-    choose(event.dataTransfer?.files);
+  const refresh = () =>
+    update(findInput("file").files?.[0], findInput("known"), document.querySelector("#result")!);
+  for (const input of document.querySelectorAll("input"))
+    input.addEventListener(input.type === "text" ? "input" : "change", refresh);
+  for (const drop of document.querySelectorAll<HTMLElement>(".drop")) {
+    const input = drop.querySelector("input")!;
+    drop.addEventListener("dragover", (event) => event.preventDefault());
+    drop.addEventListener("drop", (event) => {
+      event.preventDefault();
+      const [file, chosen] = [event.dataTransfer?.files[0], new DataTransfer()];
+      if (!file) return;
+      chosen.items.add(file);
+      input.files = chosen.files;
+      refresh();
+    });
+  }
+  document.querySelector("#remove")!.addEventListener("click", () => {
+    findInput("notarised").value = "";
+    refresh();
   });
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Shows what a proof has proven, or why it proves nothing.  Its data becomes text, never HTML.
-import {VerificationError} from "jotchain/errors";
+import {JotchainError} from "jotchain/errors";
+import type {Notarisation} from "jotchain/notary_proof";
 import type {Json, Proven, RecordName} from "jotchain/types";
 import {element} from "../ui/elements";
 
@@ -44,8 +45,20 @@ export function showProven(proven: Proven) {
     element("table", {}, ...rows), element("p", {}, describeBasis(proven))];
 }
 
+export const formatUtc = (time: number) =>
+  `${new Date(time * 1000).toISOString().slice(0, 19).replace("T", " ")} UTC`;
+
+export function showNotarised(file: string, {time, name, organisation, proven}: Notarisation) {
+  const quote = (text: string) => ["“", element("bdi", {}, text), "”"];
+  return [element("p", {class: "verdict yes"}, "Verified"),
+    element("p", {}, element("bdi", {}, file), ` was recorded on ${formatUtc(time)} by `,
+      ...quote(name), ...organisation ? [" of ", ...quote(organisation)] : [],
+      proven.time !== time && `, as the ledger said on ${formatUtc(proven.time)}`, "."),
+    element("p", {}, describeBasis(proven))];
+}
+
 function describeError(error: Error) {
-  if (!(error instanceof VerificationError))
+  if (!(error instanceof JotchainError))
     return crypto.subtle ? `Something went wrong: ${error.message}.`
       : "This browser verifies only on pages from https, or from a file.";
   // The library tells a programmer which argument to pass.  Here, the user has to type it.
