@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The page #notarise.
-import type {ComponentType, JSX} from "preact";
+import type {JSX} from "preact";
 import {hasNotary} from "../shell/collections";
 import {mayCall} from "../state/network";
 import {addTexts, t} from "../texts";
@@ -27,7 +27,7 @@ function NotaryPage(): JSX.Element {
 const loadTexts = async (language: string): Promise<object> =>
   language === "de" ? (await import("./texts_de")).default : english;
 
-export async function loadNotaryPage(): Promise<ComponentType> {
+export async function loadNotaryPage(): Promise<() => JSX.Element> {
   await addTexts(loadTexts);
   return NotaryPage;
 }
