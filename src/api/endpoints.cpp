@@ -13,6 +13,7 @@
 #include "api/functions/functions.hpp"
 #include "api/handler_checks.hpp"
 #include "api/openapi.hpp"
+#include "api/records/attached_files.hpp"
 #include "api/records/documents.hpp"
 #include "api/records/entry_search.hpp"
 #include "api/records/keys.hpp"
@@ -144,6 +145,11 @@ Outcome ask_worker(const NodeRequest&) {
 Outcome check_import(const NodeRequest& request) { return TableRequest{request.path.at("action")}; }
 Outcome ask_table_service(const NodeRequest&) { return TableRequest{}; }
 
+template <AttachmentRequest::Kind kind>
+Outcome ask_attachments(const NodeRequest&) {
+    return AttachmentRequest{kind};
+}
+
 Outcome get_health(const NodeRequest& request) { return health_response(request.info); }
 
 Outcome get_readiness(const NodeRequest& request) {
@@ -239,6 +245,7 @@ Outcome get_torrent(const NodeRequest& request) {
 
 /// Only a file that has a torrent is served, so the name cannot lead to any other file.
 Outcome get_seeded_file(const NodeRequest& request) {
+    if (auto attached = get_attached_file(request)) return std::move(*attached);
     const auto& name = request.path.at("file");
     const auto stem = name.substr(0, name.find('.'));
     const bool is_encrypted = stem.size() == 32;
@@ -402,8 +409,17 @@ constexpr std::array kEndpoints{
              "Returns a proof of what a transaction did."},
     Endpoint{"GET", "/v1/succession", get_succession, anyone,
              "Returns the votes that lead from a final block to the last one."},
+    Endpoint{"GET", "/v1/files", ask_attachments<AttachmentRequest::Kind::room>, signed_in,
+             "Says whether the node would take a file of this size from the caller."},
+    Endpoint{"POST", "/v1/files", ask_attachments<AttachmentRequest::Kind::upload>, signed_in,
+             "Stores a file, and returns the value with which a record names it.",
+             "application/octet-stream"},
     Endpoint{"GET", "/v1/files/{file}", get_seeded_file, outsiders,
-             "Returns the file of a torrent, or a range of its bytes."},
+             "Returns an attached file, or a file of blocks or a range of its bytes."},
+    Endpoint{"GET", "/v1/files/{file}/status", get_file_status, anyone,
+             "Says whether this node and others keep an attached file."},
+    Endpoint{"GET", "/v1/files/{file}/torrent", get_file_torrent, anyone,
+             "Returns the .torrent file of an attached file, which the node then seeds."},
     Endpoint{"GET", "/v1/torrents", list_torrents, outsiders,
              "Lists the .torrent files of all that this node seeds to mirrors."},
     Endpoint{"GET", "/v1/torrents/{file}", get_torrent, outsiders,

@@ -55,9 +55,9 @@ struct TrackerRequest {};
 struct MetricsRequest {};
 
 /// What a handler returns: the response, or what the node must do to get it.
-using Outcome =
-    std::variant<Response, Command, Query, PageFile, SeededFile, TrackerRequest, FunctionRequest,
-                 WorkerRequest, LoginRequest, EventRequest, MetricsRequest, TableRequest>;
+using Outcome = std::variant<Response, Command, Query, PageFile, SeededFile, TrackerRequest,
+                             FunctionRequest, WorkerRequest, LoginRequest, EventRequest,
+                             MetricsRequest, TableRequest, AttachmentRequest>;
 
 /// The decoded values of the parameters in a path, by name.
 using PathValues = std::map<std::string_view, std::string>;

@@ -52,7 +52,9 @@ ProblemType problem_type_of(const base::Rule& rule) {
 std::vector<ProblemType> list_problem_types() {
     std::vector types{
         kNotFinal,       kVotesMissing, kWitnessesReplaced, kTransactionFails, kPrivateValuesBehind,
-        kBeforeSnapshot, kNotIndexed,   kIndexBehind,       kStateNotKept,     kMembersOnly};
+        kBeforeSnapshot, kNotIndexed,   kIndexBehind,       kStateNotKept,     kMembersOnly,
+        kFileUnknown,    kFileErased,   kFileFetching,      kFileKeyWrong,     kFileQuota,
+        kFileUnclaimed};
     for (const auto& [status, code] : kCodesByStatus) types.push_back({code, status, {}});
     for (const auto& rule : base::all_rules()) types.push_back(problem_type_of(rule));
     return types;

@@ -41,6 +41,7 @@ struct Request {
     std::string range = {};          // header Range
     bool tls = false;                // the connection is encrypted
     Caller caller = {};              // set by the node, from `authorization` or `cookie`
+    std::string file_key = {};       // header File-Key
 };
 
 struct Response {

@@ -101,14 +101,21 @@ std::optional<Response> refuse_access(Access access, const Request& request) {
 
 }  // namespace
 
+bool is_outsider(const Request& request, const engine::View& view) {
+    return !request.caller.has_api_key && !request.caller.wallet && chain::is_closed(*view.genesis);
+}
+
 std::optional<Response> refuse_outsider(const Request& request, const engine::View& view) {
-    if (request.caller.has_api_key || request.caller.wallet || !chain::is_closed(*view.genesis))
-        return std::nullopt;
+    if (!is_outsider(request, view)) return std::nullopt;
     // The other kinds of access refuse such a caller with a sentence of their own.
     const auto found = find_endpoint(request);
     const auto* match = std::get_if<Match>(&found);
     if (match != nullptr && match->endpoint->access != Access::anyone) return std::nullopt;
     if (match == nullptr) return std::get<Response>(found);
+    return members_only();
+}
+
+Response members_only() {
     auto response = problem(kMembersOnly, "This network is closed, so the request needs the login "
                                           "of a member. See `jotchain login --help`.");
     response.headers = unauthorized({}).headers;

@@ -13,6 +13,11 @@ Outcome respond(const Request& request, const engine::View& view, const NodeInfo
 /// outsiders.  `respond` checks this too.  Call it before anything that answers without `respond`.
 std::optional<Response> refuse_outsider(const Request& request, const engine::View& view);
 
+/// Whether the network is closed, and the caller has not signed in.
+bool is_outsider(const Request& request, const engine::View& view);
+/// The error for such a caller.
+Response members_only();
+
 /// Whether the response depends only on the request and the tip.  Clients that send the same
 /// request can then share one response until the tip changes.
 bool depends_only_on_state(const Request& request);

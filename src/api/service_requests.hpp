@@ -5,6 +5,8 @@
 #include <optional>
 #include <string>
 
+#include "base/hash.hpp"
+
 namespace api {
 
 /// A request to the FunctionCatalog.
@@ -25,6 +27,13 @@ enum class WorkerRequest : std::uint8_t {
 /// A request to read or write a spreadsheet.  Its body can be larger than that of any other.
 struct TableRequest {
     std::optional<std::string> action = {};  // of an import; nullopt: write a workbook
+};
+
+/// A request about attached files.  The body of an upload can be larger than the memory.
+struct AttachmentRequest {
+    enum class Kind : std::uint8_t { room, upload, content, status, torrent };
+    Kind kind = Kind::room;
+    base::Hash root = {};  // of the last three
 };
 
 }  // namespace api

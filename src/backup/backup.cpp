@@ -42,7 +42,8 @@ void note_backup_of_data_keys(const std::string& home) {
 
 }  // namespace
 
-BackupResult back_up(const std::string& home, const std::string& folder, bool with_segments) {
+BackupResult back_up(const std::string& home, const std::string& folder, bool with_segments,
+                     bool with_files) {
     require_keys_or_network(home);
     store::check_data_format(home);  // a newer program may have files that this one would leave out
     const auto with_slash = [](const std::string& path) {
@@ -52,7 +53,7 @@ BackupResult back_up(const std::string& home, const std::string& folder, bool wi
         throw UsageError{folder + " is inside the data directory, so it would be lost with "
                                   "it. Choose a directory on another disk."};
     require_empty_folder(folder, {}, "Choose a new directory for each backup.");
-    auto result = write_backup(home, folder, with_segments);
+    auto result = write_backup(home, folder, with_segments, with_files);
     if (result.manifest.contains(kDataKeysFile)) note_backup_of_data_keys(home);
     return result;
 }

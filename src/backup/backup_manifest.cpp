@@ -7,6 +7,7 @@
 #include <optional>
 #include <set>
 
+#include "attachments/file_folder.hpp"
 #include "base/blocks_file.hpp"
 #include "client/errors.hpp"
 #include "node/files/checked_json.hpp"
@@ -19,9 +20,14 @@ using base::Json;
 
 namespace {
 
-constexpr std::int64_t kBackupFormat = 1;
-constexpr std::size_t kManifestBytesMax = 16 << 20;                  // more than 100,000 segments
+/// Format 2 can have attached files.  A backup without any has format 1, which older programs read.
+constexpr std::int64_t kBackupFormat = 2;
+constexpr std::size_t kManifestBytesMax = 256 << 20;                 // more than a million files
 constexpr std::int64_t kBackupFileBytesMax = std::int64_t{1} << 44;  // so that no sum overflows
+
+bool is_attached_file(const BackupFile& file) {
+    return attachments::file_at(file.name, file.bytes).has_value();
+}
 
 bool may_be_in_backup(std::string_view name) {
     constexpr std::string_view kSegments = "segments/";
@@ -74,10 +80,11 @@ std::string write_manifest(const BackupManifest& manifest) {
     for (const auto& file : manifest.files)
         files.push_back(Json::object(
             {{"bytes", file.bytes}, {"name", file.name}, {"sha256", base::hex(file.sha256)}}));
+    const bool has_attached = std::ranges::any_of(manifest.files, is_attached_file);
     return node::write_checked_json(Json::object({{"all_blocks", manifest.has_all_blocks},
                                                   {"created", manifest.created.seconds},
                                                   {"files", files},
-                                                  {"format", kBackupFormat},
+                                                  {"format", has_attached ? kBackupFormat : 1},
                                                   {"height", manifest.height.value}})) +
            '\n';
 }
@@ -103,7 +110,7 @@ BackupManifest read_manifest(const std::string& folder) {
     if (format != nullptr && format->integer() != nullptr && *format->integer() > kBackupFormat)
         throw RefusedError{"A newer version of jotchain has written " + folder +
                            ". Install that version to restore the backup."};
-    if (format == nullptr || *format != Json{kBackupFormat} ||
+    if (format == nullptr || (*format != Json{1} && *format != Json{kBackupFormat}) ||
         !base::has_members(*json, {"all_blocks", "created", "files", "format", "height"}))
         throw damaged;
     const auto* all_blocks = json->find("all_blocks")->boolean();
@@ -117,7 +124,7 @@ BackupManifest read_manifest(const std::string& folder) {
     for (const auto& entry : *files) {
         auto file = parse_backup_file(entry);
         if (!file || !names.insert(file->name).second) throw damaged;
-        if (!may_be_in_backup(file->name))
+        if (!may_be_in_backup(file->name) && !is_attached_file(*file))
             throw RefusedError{path + " lists the file " + base::quote_json(file->name) +
                                ", which does not belong in a backup. Do not trust this backup."};
         manifest.files.push_back(std::move(*file));

@@ -10,6 +10,8 @@
 // - The node appends a changed private value before it overwrites the old line.  So the backup
 // reads
 //   `private.log` up to its latest end, and leaves out lines that were being overwritten.
+// - An attached file is complete before a block names it.  So the backup lists them after the
+// blocks.
 // - Key files change together, under a lock on the directory.  The backup takes this lock.
 // - The manifest is written last, so an interrupted backup cannot be restored by mistake.
 #include "backup/backup_writer.hpp"
@@ -24,6 +26,7 @@
 #include <optional>
 #include <system_error>
 
+#include "attachments/file_folder.hpp"
 #include "backup/output_folder.hpp"
 #include "base/blocks_file.hpp"
 #include "chain/block.hpp"
@@ -46,9 +49,9 @@ namespace {
 class BackupWriter {
   public:
     BackupWriter(const std::string& home, const std::string& folder)
-        : home_{home}, disk_{home}, output_{folder} {}
+        : home_{home}, folder_{folder}, disk_{home}, output_{folder} {}
 
-    BackupResult write(bool with_segments) {
+    BackupResult write(bool with_segments, bool with_files) {
         manifest_.created = now();
         const auto provisional = disk_.open(disk::join(node::kSnapshotFolder, "blocks.log"));
         const auto log = disk_.open("blocks.log");
@@ -59,6 +62,7 @@ class BackupWriter {
                 if (provisional) copy_block_records(*provisional, "snapshot/blocks.log", to);
             }));
         if (provisional || !damaged_.empty()) manifest_.has_all_blocks = false;
+        if (with_files) copy_attached_files();
         copy_private_values();  // before the keys: private.jwe is older than the first value
         copy_small_files();
         if (store::find_config_file(home_) == store::kServiceConfigFile)
@@ -140,6 +144,20 @@ class BackupWriter {
             damaged_.emplace_back(name);
     }
 
+    void copy_attached_files() {
+        const attachments::FileFolder folder{home_};
+        for (int subfolder = 0; subfolder < attachments::kSubfolders; ++subfolder)
+            for (const auto& file : folder.list(subfolder)) {
+                const auto from = open_if_exists(folder.path(file));
+                if (!from) continue;  // the node has deleted it meanwhile
+                const auto name = attachments::relative_path(file);
+                add(output_.copy(name, *from, file.bytes));
+                if (manifest_.files.back().bytes != file.bytes ||
+                    !attachments::FileFolder{folder_}.hash(file, attachments::TorrentVersion::v2))
+                    damaged_.push_back(name);
+            }
+    }
+
     void copy_private_values() {
         constexpr std::size_t kPartBytes = 256 * 1024;
         const auto from = open_if_exists(home_ + "/private.log");
@@ -184,6 +202,7 @@ class BackupWriter {
     }
 
     std::string home_;
+    std::string folder_;
     store::SystemDisk disk_;
     OutputFolder output_;
     BackupManifest manifest_;
@@ -192,8 +211,9 @@ class BackupWriter {
 
 }  // namespace
 
-BackupResult write_backup(const std::string& home, const std::string& folder, bool with_segments) {
-    return BackupWriter{home, folder}.write(with_segments);
+BackupResult write_backup(const std::string& home, const std::string& folder, bool with_segments,
+                          bool with_files) {
+    return BackupWriter{home, folder}.write(with_segments, with_files);
 }
 
 }  // namespace backup

@@ -32,9 +32,10 @@ OutputFolder::~OutputFolder() {
 
 BackupFile OutputFolder::write(const std::string& name, const Fill& fill) {
     const auto path = path_ / name;
-    if (!fs::exists(path.parent_path())) {
-        store::create_data_dir(path.parent_path());
-        written_.push_back(path.parent_path());
+    for (auto folder = path_; const auto& part : fs::path{name}.parent_path()) {
+        if (fs::exists(folder /= part)) continue;
+        store::create_data_dir(folder);
+        written_.push_back(folder);
     }
     const wallet::File file{path, O_WRONLY | O_CREAT | O_EXCL, 0600};
     written_.push_back(path);

@@ -36,9 +36,9 @@ void restore_file(const std::string& folder, const BackupFile& listed, OutputFol
     const auto status = fs::symlink_status(path);
     if (!fs::exists(status)) throw refuse(" is missing");
     // A link could make root copy a secret file, and a pipe would never end.
-    if (!fs::is_regular_file(status) ||
-        (listed.name.contains('/') && fs::is_symlink(path.parent_path())))
-        throw refuse(" is not a regular file");
+    if (!fs::is_regular_file(status)) throw refuse(" is not a regular file");
+    for (fs::path parent{folder}; const auto& part : fs::path{listed.name}.parent_path())
+        if (fs::is_symlink(parent /= part)) throw refuse(" is not a regular file");
     const wallet::File file{path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK};
     const auto copy = output.copy(listed.name, file, listed.bytes + 1);
     if (copy.bytes != listed.bytes || copy.sha256 != listed.sha256)

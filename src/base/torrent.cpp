@@ -7,6 +7,7 @@
 #include "base/assert.hpp"
 #include "base/bencode.hpp"
 #include "base/json.hpp"
+#include "base/torrent_root.hpp"
 
 namespace base {
 
@@ -213,7 +214,17 @@ TorrentId TorrentHasher::id(std::string_view name) const {
         }
         pad = hash_pair(pad, pad);
     }
-    return {sha256(write_bencode(info_v2(name, bytes_, peaks.front())))};
+    return torrent_id(name, bytes_, peaks.front());
+}
+
+TorrentId torrent_id(std::string_view name, std::uint64_t bytes, const Hash& root) {
+    return {sha256(write_bencode(info_v2(name, bytes, root)))};
+}
+
+Hash pieces_root(const TorrentV2& torrent) {
+    const auto value = parse_bencode(torrent.text).value();
+    const auto& file = value.find("info")->find("file tree")->dict()->begin()->second;
+    return hash_from_bytes(*file.find("")->find("pieces root")->bytes()).value();
 }
 
 TorrentV1 torrent_v1(std::string_view name, std::string_view content) {

@@ -44,16 +44,32 @@ class HttpRequestReader {
 
     /// Returns as `read_header` does.
     awaitable<int> read_body(int seconds) {
-        static constexpr std::string_view kContinue = "HTTP/1.1 100 Continue\r\n\r\n";
         if (parser_.is_done()) co_return kComplete;
         error_code error;
         parser_.body_limit(std::max<std::uint64_t>(announced_bytes(), api::kHttpBodyBytesMax));
         parser_.eager(true);
         stream_.expires_after(std::chrono::seconds{seconds});
-        if (beast::iequals(parser_.get()[http::field::expect], "100-continue"))
-            co_await stream_.write(kContinue, "", error);
+        co_await ask_to_continue(error);
         co_await parse(false, error);
         co_return status_of(error);
+    }
+
+    /// Passes on a body with a Content-Length, without keeping it.  Returns as `read_header` does.
+    awaitable<int> stream_body(const std::function<void(std::string_view)>& write, int seconds) {
+        constexpr std::uint64_t kTimedBytes = 256 << 10;
+        error_code error;
+        stream_.expires_after(std::chrono::seconds{seconds});
+        co_await ask_to_continue(error);
+        for (auto rest = announced_bytes(); rest > 0 && !error;) {
+            if (in_.size() == 0) co_await stream_.read(in_, error);
+            const std::size_t count = std::min<std::uint64_t>(rest, in_.size());
+            write(std::string_view{static_cast<const char*>(in_.data().data()), count});
+            in_.consume(count);
+            if (rest / kTimedBytes != (rest - count) / kTimedBytes)
+                stream_.expires_after(std::chrono::seconds{seconds});
+            rest -= count;
+        }
+        co_return error ? kConnectionLost : kComplete;
     }
 
     [[nodiscard]] bool is_head() const { return parser_.get().method() == http::verb::head; }
@@ -85,6 +101,7 @@ class HttpRequestReader {
         // No file has a validator that If-Range could match (RFC 9110 section 13.1.5).
         if (header.count(http::field::if_range) == 0)
             request.range = to_std_string(header[http::field::range]);
+        request.file_key = to_std_string(header["File-Key"]);
         request.tls = stream_.is_encrypted();
         // Handlers get this header as the parameter that clients may send instead.
         if (const auto id = to_std_string(header["Last-Event-ID"]); !id.empty())
@@ -93,6 +110,12 @@ class HttpRequestReader {
     }
 
   private:
+    awaitable<void> ask_to_continue(error_code& error) {
+        static constexpr std::string_view kContinue = "HTTP/1.1 100 Continue\r\n\r\n";
+        if (beast::iequals(parser_.get()[http::field::expect], "100-continue"))
+            co_await stream_.write(kContinue, "", error);
+    }
+
     /// Reads until the header, or the whole request, is complete.  The deadline that the caller has
     /// set covers all reads.
     awaitable<void> parse(bool header_only, error_code& error) {

@@ -338,9 +338,11 @@ struct HttpServer::Impl {
         if (status == HttpRequestReader::kComplete) {
             request = reader.describe_request(client, loopback);
             upload = decide_on_upload(request, reader.announced_bytes());
-            if (upload)
-                status = co_await reader.read_body(*upload ? options.upload_seconds
-                                                           : options.body_seconds);
+            if (upload && upload->write_part)
+                status = co_await reader.stream_body(upload->write_part, options.body_seconds);
+            else if (upload)
+                status = co_await reader.read_body(upload->receive ? options.upload_seconds
+                                                                   : options.body_seconds);
         }
         if (status == HttpRequestReader::kConnectionLost) co_return false;
         std::optional<Reply> response;
@@ -353,7 +355,7 @@ struct HttpServer::Impl {
             if (needs_tls(request))
                 response = refuse_without_tls();
             else
-                response = co_await call_handler(stream, request, *upload);
+                response = co_await call_handler(stream, request, upload->receive);
             const std::chrono::duration<double> took = std::chrono::steady_clock::now() - received;
             if (options.on_response)
                 options.on_response(request, (*response)->status, took.count());

@@ -19,8 +19,14 @@ class TlsIdentity;
 /// Gets the body of an upload, on a thread of the server.  Must not block; may respond later.  If
 /// the body does not arrive, it is destroyed without a call.
 using ReceiveUpload = std::function<void(std::string body, std::function<void(Reply)> respond)>;
-/// A receiver, or the response that refuses the upload.
-using UploadDecision = std::expected<ReceiveUpload, api::Response>;
+struct Upload {
+    ReceiveUpload receive;
+    /// If it is set, it gets the body in parts, on a thread of the server, and `receive` gets an
+    /// empty one.  Each 256 KiB must then arrive within `body_seconds`.
+    std::function<void(std::string_view)> write_part = {};
+};
+/// What gets the body, or the response that refuses the upload.
+using UploadDecision = std::expected<Upload, api::Response>;
 
 struct HttpOptions {
     std::string address = "127.0.0.1";
@@ -75,6 +81,7 @@ class Reply {
     void finish() {
         if (make_) response_ = std::make_shared<const api::Response>(std::exchange(make_, {})());
     }
+    const api::Response& operator*() const { return *response_; }
     const api::Response* operator->() const { return response_.get(); }
     [[nodiscard]] const StreamedBody& streamed() const { return streamed_; }
     [[nodiscard]] const TakeOver& take_over() const { return take_over_; }

@@ -133,9 +133,9 @@ TEST(Http, does_not_reveal_why_a_handler_failed) {
 TEST(Http, asks_before_it_reads_the_body_of_an_upload) {
     const auto accept = [](const api::Request& request, std::uint64_t) -> UploadDecision {
         if (request.path != "/large") return std::unexpected{api::problem(401, "Unauthorized")};
-        return [](const std::string& body, const Respond& respond) {
+        return Upload{[](const std::string& body, const Respond& respond) {
             respond(api::Response{200, "text/plain", std::to_string(body.size()), {}});
-        };
+        }};
     };
     const HttpServer server{{.accept_upload = accept}, [](const api::Request&, const Respond&) {}};
     const std::string rest =

@@ -12,6 +12,7 @@
 #include "base/base64url.hpp"
 #include "base/hash.hpp"
 #include "base/json.hpp"
+#include "jose/gcm.hpp"
 #include "jose/openssl_call.hpp"
 #include "jose/secret.hpp"
 #include "jose/value_jwe.hpp"
@@ -240,6 +241,26 @@ base::Result<std::string> decrypt_with_passphrase(std::string_view jwe,
             decrypt_gcm(content_key, parts->iv, parts->header, parts->ciphertext, parts->tag);
     if (!plaintext) ERR_clear_error();
     return plaintext;
+}
+
+// The functions of gcm.hpp.
+
+std::string seal_gcm(const Secret& key, std::string_view nonce, std::string_view plaintext) {
+    JOT_ASSERT(key.bytes.size() == kKeySize && nonce.size() == kIvSize);
+    auto [ciphertext, tag] = encrypt_gcm(key.bytes, nonce, "", plaintext);
+    return std::move(ciphertext) + tag;
+}
+
+std::optional<std::string> open_gcm(const Secret& key, std::string_view nonce,
+                                    std::string_view sealed) {
+    JOT_ASSERT(key.bytes.size() == kKeySize && nonce.size() == kIvSize);
+    if (sealed.size() < kTagSize) return std::nullopt;
+    const auto size = sealed.size() - kTagSize;
+    auto plaintext =
+        decrypt_gcm(key, nonce, "", sealed.substr(0, size), std::string{sealed.substr(size)});
+    if (plaintext) return std::move(*plaintext);
+    ERR_clear_error();
+    return std::nullopt;
 }
 
 // The functions of value_jwe.hpp.

@@ -75,6 +75,9 @@ struct Options {
     /// With more MiB of blocks that are not final, the node takes no transactions while finality is
     /// late.
     std::int64_t unfinal_limit = 512;
+    bool keeps_all_files = true;        // false: only the attached files of its organisation
+    std::int64_t file_quota = 51'200;   // MiB
+    std::int64_t file_expiry = 86'400;  // seconds until an upload that no block names is deleted
     /// May be null.  Called whenever the node has opened its files.  The node destroys the observer
     /// before it closes them, and no view may be read afterwards.
     std::function<ViewObserver(const logging::Logger&)> make_view_observer;

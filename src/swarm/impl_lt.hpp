@@ -17,6 +17,7 @@
 #include <libtorrent/torrent_handle.hpp>
 
 #include "swarm/address_book_lt.hpp"
+#include "swarm/attachment_torrents_lt.hpp"
 #include "swarm/encrypted/encrypted_files.hpp"
 #include "swarm/gossip_lt.hpp"
 #include "swarm/peer_classes_lt.hpp"
@@ -52,6 +53,7 @@ struct TorrentSwarm::Impl final : PlainSwarm {
     AddressBook addresses;
     std::unique_ptr<lt::session> session;
     std::optional<PeerClasses> classes;
+    std::optional<SessionAttachments> attachments;
     int port = 0;
 
     /// Protects the members below.  The network thread of libtorrent never locks it, so a thread

@@ -35,6 +35,7 @@ void TorrentSwarm::Impl::poll() {
         session->pop_alerts(&alerts);
         for (const lt::alert* alert : alerts) {
             try {
+                attachments->observe(alert);
                 handle(alert);
             } catch (const lt::system_error&) {
                 // The torrent was removed in the meantime.

@@ -75,6 +75,7 @@ TorrentSwarm::Impl::Impl(SwarmOptions o, wire::SwarmSink sink)
     };
     session = open_session(options);
     classes.emplace(*session);
+    attachments.emplace(*session, state, mutex);
     port = session->listen_port();
     state->port = port;
     state->context = &session->get_context();
@@ -101,6 +102,7 @@ TorrentSwarm::Impl::~Impl() {
     stopping = true;
     poller.join();
     torrents.clear();
+    attachments.reset();
     // The destructor of `proxy` waits for the threads of libtorrent, which still close connections.
     const auto proxy = session->abort();
     session.reset();
@@ -217,6 +219,9 @@ void TorrentSwarm::Impl::fetch(wire::FetchRequest request) {
     state->last_fetch_bytes = static_cast<std::int64_t>(request.bytes_max);
     const auto key = request.id.hex();
     const std::scoped_lock lock{mutex};
+    // Otherwise a peer could offer an attached file, which the end of the download would delete.
+    if (attachments->contains(short_hash(request.id)))
+        return refuse("this node already has a torrent with this hash");
     for (const auto& [other, torrent] : torrents) {
         if (!is_same_for_libtorrent(other, key)) continue;
         if (other != key || (!torrent.fetching && torrent.folder != request.folder))
@@ -376,6 +381,7 @@ bool TorrentSwarm::is_encrypting(base::TorrentId id) const {
 TorrentsByName TorrentSwarm::encrypted_torrents() const {
     return impl_->encrypted ? impl_->encrypted->seeds().torrents() : TorrentsByName{};
 }
+AttachmentTorrents& TorrentSwarm::attachments() { return *impl_->attachments; }
 void TorrentSwarm::announce_snapshot(bool has_snapshot) {
     impl_->state->has_snapshot = has_snapshot;
 }

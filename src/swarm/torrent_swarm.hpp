@@ -12,6 +12,8 @@
 
 namespace swarm {
 
+class AttachmentTorrents;
+
 struct SwarmOptions {
     std::string listen = "0.0.0.0";  // "::" is all IPv6 and IPv4 addresses
     int port = 0;                    // 0: the first free one of 6881 to 6891; -1: any free port
@@ -145,6 +147,8 @@ class TorrentSwarm final : public wire::Swarm {
     /// Returns true while a shared file waits for its encrypted copy.
     [[nodiscard]] bool is_encrypting(base::TorrentId id) const;
     [[nodiscard]] TorrentsByName encrypted_torrents() const;
+
+    AttachmentTorrents& attachments();
 
     /// Sets what peers that connect from now on see in wire::PeerUp::has_snapshot.
     void announce_snapshot(bool has_snapshot);

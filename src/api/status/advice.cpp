@@ -6,6 +6,7 @@
 #include <ranges>
 #include <utility>
 
+#include "api/status/attachment_status.hpp"
 #include "api/status/health.hpp"
 #include "api/status/history_status.hpp"
 #include "api/status/leader_advice.hpp"
@@ -345,6 +346,7 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
     if (pending.empty() && sync.empty() && view.ready_peers > 0) add(late_leader_advice(view));
     for (auto& text : failed_leader_advice(view)) add(std::move(text));
     add(copies_advice(view));
+    for (auto& text : attachment_advice(info.attachments)) add(std::move(text));
     for (auto& text : organisation_advice(view, info)) add(std::move(text));
     return sentences;
 }

@@ -93,6 +93,11 @@ Samples read_private(Sources in) {
     return in.view.private_values ? sample((*in.view.private_values).*member) : Samples{};
 }
 
+template <std::int64_t AttachmentInfo::*member>
+Samples read_attachments(Sources in) {
+    return sample(in.info.attachments.*member);
+}
+
 Samples read_expiry(Sources in) {
     return in.info.tls.fingerprint.empty() ? Samples{} : sample(in.info.tls.expires.seconds);
 }
@@ -310,6 +315,30 @@ std::vector<Metric> storage_metrics() {
     };
 }
 
+std::vector<Metric> attachment_metrics() {
+    return {
+        {"jotchain_attachments", gauge,
+         "Attached files that the node stores, including uploads and its cache.",
+         read_attachments<&AttachmentInfo::stored>},
+        {"jotchain_attachments_bytes", gauge,
+         "Their size.",
+         read_attachments<&AttachmentInfo::bytes>},
+        {"jotchain_attachments_quota_bytes", gauge,
+         "The limit for it, from `--file-quota`.",
+         read_attachments<&AttachmentInfo::quota>},
+        {"jotchain_attachments_only_here", gauge,
+         "Files of which no other node has confirmed a copy within a day.",
+         read_attachments<&AttachmentInfo::only_here>},
+        {"jotchain_attachments_missing", gauge,
+         "Files that the node should keep, but has not received. A record can name a file that "
+         "never existed.",
+         read_attachments<&AttachmentInfo::missing>},
+        {"jotchain_attachments_damaged", gauge,
+         "Damaged files that the node has not fetched again yet.",
+         read_attachments<&AttachmentInfo::damaged>},
+    };
+}
+
 std::vector<Metric> http_metrics() {
     return {
         {kHttpRequestsMetric, counter,
@@ -357,6 +386,7 @@ std::span<const MetricSection> metric_sections() {
         {"Mining", mining_metrics()},
         {"Peers", peer_metrics()},
         {"Storage", storage_metrics()},
+        {"Attached files", attachment_metrics()},
         {"HTTP API", http_metrics()},
         {"Process", process_metrics()},
     };

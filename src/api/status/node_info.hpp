@@ -71,6 +71,25 @@ struct StorageInfo {
     std::int64_t repairs = 0;                // since the process has started
 };
 
+/// The files that records name.  The counts are of files.
+struct AttachmentInfo {
+    std::int64_t stored = 0;
+    std::int64_t bytes = 0;  // of the stored files
+    std::int64_t quota = 0;  // bytes
+    std::int64_t unclaimed = 0;
+    std::int64_t only_here = 0;
+    std::int64_t cached = 0;
+    std::int64_t missing = 0;
+    std::int64_t damaged = 0;
+    std::int64_t torrents = 0;  // that are loaded
+    bool has_members = false;   // are connected, and exchange files
+    /// A file has been only here for longer than a hand-over takes, although the network has nodes
+    /// of other members.
+    bool lacks_copies = false;
+    bool lacks_room = false;
+    bool has_problem = false;  // with its index
+};
+
 /// The contents of .torrent files, by name.
 using TorrentTexts = std::map<std::string, std::shared_ptr<const std::string>>;
 
@@ -118,6 +137,7 @@ struct NodeInfo {
     ReadModelInfo read_model;
     std::optional<ReplicationInfo> replication;
     StorageInfo storage;
+    AttachmentInfo attachments;
     std::int64_t attempts = 0;  // of the miner, since the start
     std::int64_t attempts_per_second = 0;
     std::int64_t disk_free = 0;         // bytes, on the disk of the data directory

@@ -9,6 +9,7 @@
 #include "api/records/lost.hpp"
 #include "api/records/private_values.hpp"
 #include "api/status/advice.hpp"
+#include "api/status/attachment_status.hpp"
 #include "api/status/history_status.hpp"
 #include "api/status/organisation_status.hpp"
 #include "api/status/second_copy_status.hpp"
@@ -147,6 +148,7 @@ Json status_document(const engine::View& view, const NodeInfo& info) {
     auto document = Json::object(
         {{"advice", Json::Array(sentences.begin(), sentences.end())},
          {"api_port", info.api_port},
+         {"attachments", attachment_document(info.attachments)},
          {"attempts", info.attempts},
          {"attempts_per_second", info.attempts_per_second},
          {"best_peer_height", view.best_peer_height.value},

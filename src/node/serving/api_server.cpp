@@ -2,7 +2,9 @@
 #include "node/serving/api_server.hpp"
 
 #include "api/records/transaction_wait.hpp"
+#include "attachments/file_keeper.hpp"
 #include "chain/genesis.hpp"
+#include "node/peers/network.hpp"
 
 namespace node {
 
@@ -19,7 +21,15 @@ ApiServer::ApiServer(const Options& options, const store::DataDir& dir, EventQue
       key_{options.home},
       certificate_{options, log} {}
 
-void ApiServer::open(int swarm_port) {
+ApiServer::~ApiServer() = default;
+
+void ApiServer::open(Network& network, std::optional<base::KeyId> key) {
+    // Files must not use the space with which the node warns, or pauses.
+    files_ = std::make_unique<attachments::FileKeeper>(
+        attachments::FileOptions{options_.home, key, options_.keeps_all_files,
+                                 options_.file_quota << 20, 2 * (options_.disk_reserve << 20),
+                                 options_.file_expiry},
+        network.services(), network.torrents().attachments(), view_.get(), log_);
     if (options_.read_model)
         lists_ = std::make_unique<read_model::ReadModel>(
             options_.home + "/read_model.db", view_.get(), [this](const std::string& text) {
@@ -29,7 +39,7 @@ void ApiServer::open(int swarm_port) {
         observer_ = options_.make_view_observer(log_);
         replication_ = observer_(view_.get());
     }
-    listen(swarm_port, false);
+    listen(network.torrents().port(), false);
 }
 
 void ApiServer::open_for_status() {
@@ -43,7 +53,8 @@ void ApiServer::listen(int swarm_port, bool only_status) {
     http_ = std::make_unique<HttpApi>(
         HttpApiOptions{options_.api_address, port_, swarm_port, options_.api_rate,
                        options_.api_names, options_.home, key_.text(), options_.api_origins,
-                       certificate_.identity(), lists_.get(), only_status, options_.serve_table},
+                       certificate_.identity(), lists_.get(), only_status, options_.serve_table,
+                       files_.get()},
         queue_, view_, info_, metrics_, log_, heartbeat_);
     port_ = http_->port();
     if (std::exchange(url_, http_->local_url()) != http_->local_url())
@@ -78,12 +89,14 @@ void ApiServer::log_addresses(const char* event, const InviteLinks& links) const
 void ApiServer::close() {
     http_.reset();
     lists_.reset();
+    files_.reset();
     observer_ = nullptr;
     view_.set(nullptr);
 }
 
 void ApiServer::publish(std::shared_ptr<const engine::View> view) {
     if (lists_ != nullptr) lists_->follow(view);
+    if (files_ != nullptr) files_->follow(view);
     if (observer_) replication_ = observer_(view);
     if (is_open()) metrics_.record_tip(*view_.get()->tip, *view->tip);
     const bool may_end_waits = is_open() && api::may_end_waits(*view_.get(), *view);
@@ -98,6 +111,7 @@ void ApiServer::publish(api::NodeInfo info) {
     info.tls = certificate_.info();
     info.replication = replication_;
     if (lists_ != nullptr) info.read_model = lists_->info();
+    if (files_ != nullptr) info.attachments = files_->info();
     info_.set(std::make_shared<api::NodeInfo>(std::move(info)));
 }
 

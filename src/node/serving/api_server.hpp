@@ -14,7 +14,10 @@
 
 namespace node {
 
-/// Opens and closes the HTTP API and the read model, and gives them the views of the engine.  The
+class Network;
+
+/// Opens and closes the HTTP API, the read model and the keeper of attached files, and gives them
+/// the views of the engine.  The
 /// port, the certificate, the metrics and `api.key` stay when the API is opened again.  Only the
 /// loop thread may use this class.
 class ApiServer {
@@ -22,9 +25,11 @@ class ApiServer {
     /// Throws StartupError if the certificate cannot be used.
     ApiServer(const Options& options, const store::DataDir& dir, EventQueue& queue,
               logging::Logger& log, const Heartbeat& heartbeat);
+    ~ApiServer();
 
-    /// Requires: a view and information about the node were published.
-    void open(int swarm_port);
+    /// `key` is that of the node's wallet.  Requires: a view and information about the node were
+    /// published, and the network exists until `close`.
+    void open(Network& network, std::optional<base::KeyId> key);
     /// Answers only `GET /v1/status` and `/healthz` until `open` is called.  The old states
     /// of a rebuild must not decide who may log in, or what a record contains.  Does nothing if the
     /// API is open.
@@ -72,6 +77,7 @@ class ApiServer {
     base::Latest<engine::View> view_;
     base::Latest<api::NodeInfo> info_;
     std::unique_ptr<read_model::ReadModel> lists_;
+    std::unique_ptr<attachments::FileKeeper> files_;
     ViewObserver observer_;
     std::optional<api::ReplicationInfo> replication_;  // the last result of `observer_`
     std::unique_ptr<HttpApi> http_;

@@ -6,7 +6,6 @@
 #include <ctime>
 #include <functional>
 #include <mutex>
-#include <set>
 
 #include "api/access/access_log.hpp"
 #include "api/access/credentials.hpp"
@@ -18,10 +17,9 @@
 #include "api/records/old_blocks.hpp"
 #include "api/respond.hpp"
 #include "api/status/health.hpp"
-#include "api/tracker.hpp"
+#include "attachments/file_api.hpp"
 #include "base/buckets.hpp"
 #include "base/overloaded.hpp"
-#include "base/torrent.hpp"
 #include "chain/genesis.hpp"
 #include "http/addresses.hpp"
 #include "http/http_server.hpp"
@@ -36,6 +34,7 @@
 #include "node/serving/page.hpp"
 #include "node/serving/shared_responses.hpp"
 #include "node/serving/table_jobs.hpp"
+#include "node/serving/tracker_service.hpp"
 #include "node/serving/transaction_waits.hpp"
 #include "node/tick.hpp"
 
@@ -59,7 +58,6 @@ struct HttpApi::Impl {
     const logging::Logger& log;
     const Heartbeat& heartbeat;
     std::mutex mutex;
-    api::Tracker tracker;                                     // guarded by mutex
     api::Limits limits;                                       // guarded by mutex
     base::Buckets scrapes{kScrapesPerSecond, kScrapesBurst};  // guarded by mutex
     MetricsTokens metrics_tokens{options.home};
@@ -67,8 +65,11 @@ struct HttpApi::Impl {
     Logins logins{options.home, options.api_key, options.rate};
     SharedResponses responses;
     ApiServices services{options.home, options.rate, view, info, log};
+    attachments::FileApi files{options.files, is_closed, options.swarm_port};
+    TrackerService tracker{files, options.swarm_port};
     // The answer to a submission can arrive after the API has closed.
-    std::shared_ptr<TransactionWaits> waits = std::make_shared<TransactionWaits>(view);
+    std::shared_ptr<TransactionWaits> waits = std::make_shared<TransactionWaits>(
+        view, std::bind_front(&attachments::FileApi::is_copying, files));
     EventStreams events{view, [this] { return services.join_revision(); }};
     OwnOrigins origins{options.address, options.names, options.origins};
     TableJobs tables{options.serve_table, view, std::bind_front(&Impl::dispatch_for_job, this),
@@ -97,11 +98,13 @@ struct HttpApi::Impl {
                   .on_response = std::bind_front(&Metrics::record_request, &metrics),
                   .accept_upload = std::bind_front(&Impl::accept_upload, this)},
                  [this](const api::Request& request, const http::Respond& respond) {
-                     if (auto error = api::catch_unreadable([&] { handle(request, respond); }))
+                     if (auto error = api::catch_unreadable(
+                             [&] { handle(request, files.with_copies(request, respond)); }))
                          respond(std::move(*error));
                  }} {
         own_port = server.port();
         local_port = server.local_port();
+        files.set_listener(std::bind_front(&TransactionWaits::update, waits));
     }
 
     ~Impl() {
@@ -179,7 +182,7 @@ struct HttpApi::Impl {
     http::UploadDecision accept_upload(api::Request request, std::uint64_t bytes) {
         const auto route = api::route_of(request);
         if (route != "/v1/import/{action}" && route != "/v1/workbook" &&
-            route != "/v1/design/proposal")
+            route != "/v1/design/proposal" && (route != "/v1/files" || request.method != "POST"))
             return std::unexpected{api::problem(413, "Payload Too Large")};
         http::UploadDecision decision;
         auto error = api::catch_unreadable([&] {
@@ -188,6 +191,8 @@ struct HttpApi::Impl {
                                    : api::respond(request, *view.get(), *present_info());
             if (const auto* what = std::get_if<api::TableRequest>(&outcome))
                 decision = tables.accept(request, *what, bytes);
+            else if (std::holds_alternative<api::AttachmentRequest>(outcome))
+                decision = files.accept(request, bytes);
             else
                 decision = std::unexpected{std::get<api::Response>(std::move(outcome))};
         });
@@ -258,10 +263,11 @@ struct HttpApi::Impl {
                 [&](api::FunctionRequest& what) { respond(services.describe(what)); },
                 [&](api::WorkerRequest what) { ask_worker(what, request, respond); },
                 [&](api::TableRequest& what) {
-                    auto receive = tables.accept(request, what, request.body.size());
-                    if (!receive) return respond(std::move(receive.error()));
-                    (*receive)(request.body, respond);
+                    auto upload = tables.accept(request, what, request.body.size());
+                    if (!upload) return respond(std::move(upload.error()));
+                    upload->receive(request.body, respond);
                 },
+                [&](api::AttachmentRequest& what) { files.answer(what, request, respond); },
                 [&](api::SeededFile& file) {
                     respond(
                         reply_with_file(seeded_file_path(options.home, file.name), request.range));
@@ -271,7 +277,7 @@ struct HttpApi::Impl {
                 },
                 [&](api::PageFile& file) { respond(page(file.name, request.if_none_match)); },
                 [&](api::MetricsRequest) { respond(metrics.scrape(*now, *info.get(), heartbeat)); },
-                [&](api::TrackerRequest) { respond(announce(request)); }},
+                [&](api::TrackerRequest) { respond(tracker.announce(request, *info.get())); }},
             outcome);
     }
 
@@ -405,28 +411,6 @@ struct HttpApi::Impl {
         const std::scoped_lock lock{mutex};
         const auto seconds = limits.charge(request, steady_ms());
         return seconds ? std::optional{api::too_many_requests(*seconds)} : std::nullopt;
-    }
-
-    api::Response announce(const api::Request& request) {
-        std::set<std::string> hashes;
-        const auto torrents = info.get()->torrent_files;
-        for (const auto& [name, text] : *torrents) {
-            const auto facts = base::read_torrent(*text);
-            if (facts && facts->v1) hashes.emplace(base::view(*facts->v1));
-            if (facts && facts->v2) hashes.emplace(base::view(facts->v2->hash).substr(0, 20));
-        }
-        const std::scoped_lock lock{mutex};
-        tracker.set_torrents(std::move(hashes));
-        auto host = request.host.substr(0, request.host.rfind(':'));
-        if (host == "localhost") host = "127.0.0.1";  // the tracker returns only addresses
-        return {200,
-                "text/plain",
-                tracker.announce({request.query,
-                                  request.client,
-                                  host,
-                                  options.swarm_port,
-                                  {static_cast<std::int64_t>(std::time(nullptr))}}),
-                {}};
     }
 };
 

@@ -14,6 +14,9 @@
 #include "node/options.hpp"
 #include "read_model/read_model.hpp"
 
+namespace attachments {
+class FileKeeper;
+}
 namespace http {
 class TlsIdentity;
 }
@@ -36,6 +39,7 @@ struct HttpApiOptions {
     read_model::ReadModel* lists = nullptr;                     // null: the node has no read model
     bool only_status = false;                                   // the node rebuilds its state
     TableService serve_table = nullptr;
+    attachments::FileKeeper* files = nullptr;  // null only with `only_status`
 };
 
 /// Serves the HTTP API, the web page and the BitTorrent tracker.  Reads the latest view of the

@@ -169,8 +169,9 @@ http::UploadDecision TableJobs::accept(api::Request request, const api::TableReq
         callers_.insert(caller);
     }
     request.body.clear();
-    return [this, slot = std::make_shared<Slot>(*this, caller), request = std::move(request), what,
-            caller](std::string body, http::Respond respond) mutable {
+    auto receive = [this, slot = std::make_shared<Slot>(*this, caller),
+                    request = std::move(request), what,
+                    caller](std::string body, http::Respond respond) mutable {
         const std::scoped_lock lock{threads_mutex_};
         if (stop_.stop_requested())
             return respond(ask_uploader_to_wait(503, "The node is stopping or reopening."));
@@ -179,6 +180,7 @@ http::UploadDecision TableJobs::accept(api::Request request, const api::TableReq
         start(std::make_unique<Job>(*this, std::move(slot), std::move(request), std::move(call),
                                     std::move(respond)));
     };
+    return http::Upload{std::move(receive)};
 }
 
 std::optional<api::Response> TableJobs::refuse_action(const api::Caller& caller,

@@ -28,8 +28,15 @@ void answer_waiter(const TransactionWaits::Waiter& waiter,
 
 }  // namespace
 
-TransactionWaits::TransactionWaits(const base::Latest<engine::View>& view)
-    : view_{view}, thread_{[this](const std::stop_token& stop) { expire_waits(stop); }} {}
+TransactionWaits::TransactionWaits(const base::Latest<engine::View>& view, IsCopying is_copying)
+    : view_{view}, is_copying_{std::move(is_copying)}, thread_{[this](const std::stop_token& stop) {
+          expire_waits(stop);
+      }} {}
+
+bool TransactionWaits::is_over(const engine::View& view, const Waiter& waiter) const {
+    return api::is_wait_over(view, waiter.id, waiter.goal) &&
+           (waiter.goal == api::WaitGoal::block || !is_copying_ || !is_copying_(view, waiter.id));
+}
 
 bool TransactionWaits::has_slot(const std::string& client) const {
     const auto own = std::ranges::count_if(
@@ -42,8 +49,7 @@ std::optional<TransactionWaits::Ticket> TransactionWaits::add(Waiter waiter) {
     // The view is read under the lock, so `update` finds the waiter for each later one.
     const auto view = view_.get();
     if (view == nullptr) return std::nullopt;  // the API has closed, and with it the connection
-    if (is_stopped_ || !has_slot(waiter.client) ||
-        api::is_wait_over(*view, waiter.id, waiter.goal)) {
+    if (is_stopped_ || !has_slot(waiter.client) || is_over(*view, waiter)) {
         lock.unlock();
         answer_waiter(waiter, view);
         return std::nullopt;
@@ -61,11 +67,7 @@ void TransactionWaits::cancel(Ticket ticket) {
     waiters_.erase(ticket);
 }
 
-void TransactionWaits::update() {
-    answer_if([](const engine::View& view, const Waiter& waiter) {
-        return api::is_wait_over(view, waiter.id, waiter.goal);
-    });
-}
+void TransactionWaits::update() { answer_if(std::bind_front(&TransactionWaits::is_over, this)); }
 
 void TransactionWaits::stop() {
     {
@@ -77,13 +79,13 @@ void TransactionWaits::stop() {
 }
 
 void TransactionWaits::answer_if(
-    const std::function<bool(const engine::View&, const Waiter&)>& is_over) {
+    const std::function<bool(const engine::View&, const Waiter&)>& is_due) {
     std::vector<Waiter> due;
     std::unique_lock lock{mutex_};
     if (waiters_.empty()) return;
     const auto view = view_.get();
     for (auto at = waiters_.begin(); at != waiters_.end();) {
-        if (is_over(*view, at->second))
+        if (is_due(*view, at->second))
             due.push_back(std::move(waiters_.extract(at++).mapped()));
         else
             ++at;

@@ -40,7 +40,10 @@ class TransactionWaits {
         std::function<void()> respond_if_unknown;
     };
 
-    explicit TransactionWaits(const base::Latest<engine::View>& view);
+    /// Returns true while the files of a transaction are copied to a second node.
+    using IsCopying = std::function<bool(const engine::View&, const base::EntryId&)>;
+
+    explicit TransactionWaits(const base::Latest<engine::View>& view, IsCopying is_copying = {});
 
     /// Responds at once, and returns nullopt, if the wait is over, if too many requests wait, or
     /// after `stop`.
@@ -56,10 +59,12 @@ class TransactionWaits {
     using Waiters = std::map<Ticket, Waiter>;
 
     [[nodiscard]] bool has_slot(const std::string& client) const;
-    void answer_if(const std::function<bool(const engine::View&, const Waiter&)>& is_over);
+    [[nodiscard]] bool is_over(const engine::View& view, const Waiter& waiter) const;
+    void answer_if(const std::function<bool(const engine::View&, const Waiter&)>& is_due);
     void expire_waits(const std::stop_token& stop);
 
     const base::Latest<engine::View>& view_;
+    IsCopying is_copying_;
     std::mutex mutex_;  // guards the next four members
     Waiters waiters_;
     Ticket next_ticket_ = 0;

@@ -4,6 +4,7 @@ page.  `fetch` compares the answers with the document, and the last part shows t
 import json
 import re
 
+from attached import attach, register_papers, upload
 from harness import TESTS, api_description, course, fetch, fetch_torrent, student, wait_for
 from previews import request_design, request_preview
 from signin import Wallet, call, create_network_with
@@ -61,6 +62,12 @@ node.get("/v1/state/wallets")
 (node.home / "ping.jot").write_text('contract ping version 1; action ping() { emit("Ping", {}); }')
 node.cli("contract", "register", node.home / "ping.jot")
 node.cli("organisation", "create", "alpha", "--name", "Alpha", "--role", "reads_students")
+register_papers(node)
+scan = upload(node, b"a scan")
+attach(node, "first", scans=[scan])
+node.get("/v1/files?size=1", signed_in=True)
+node.get(f"/v1/files/{scan['@file']}/status")
+fetch_torrent(f"{node.api}/v1/files/{scan['@file']}/torrent")
 assert post("/v1/keys", {"texts": ["s001"]})["keys"][0]["key"] == "S001"
 
 EXAMPLES = {"block": 1, "code": "seq_used", "collection": "students", "file": "blocks.txt", "function": "add_course",

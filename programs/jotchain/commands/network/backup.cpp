@@ -15,6 +15,7 @@ struct BackupOptions {
     CommonOptions common;
     std::string folder;
     bool without_segments = false;
+    bool without_files = false;
 };
 
 void print_backup(const BackupOptions& options, const backup::BackupResult& result) {
@@ -42,12 +43,14 @@ void print_backup(const BackupOptions& options, const backup::BackupResult& resu
 
 void make_backup(const BackupOptions& options) {
     const auto& home = options.common.home;
-    const auto result = backup::back_up(home, options.folder, !options.without_segments);
+    const auto result =
+        backup::back_up(home, options.folder, !options.without_segments, !options.without_files);
     print_backup(options, result);
     for (const auto& name : result.damaged_files)
-        print_error("error: " + home + '/' + name +
-                    " is damaged or missing, so the backup lacks blocks. A running node repairs "
-                    "the file. Keep the older backups, and make a new one afterwards.");
+        print_error("error: " + home + '/' + name + " is damaged or missing, so the backup lacks " +
+                    (name.starts_with("attachments/") ? "this attached file" : "blocks") +
+                    ". A running node repairs the file. Keep the older backups, and make a new one "
+                    "afterwards.");
     if (!result.damaged_files.empty()) throw ExitCode{1};
 }
 
@@ -56,7 +59,7 @@ void make_backup(const BackupOptions& options) {
 void add_backup(CommandLine& line) {
     auto& command = line.add(
         {.name = "backup",
-         .summary = "Copy the keys, the configuration, the private values and the blocks.",
+         .summary = "Copy the keys, the settings, the private values, the blocks and the files.",
          .details = "The node can run meanwhile. The command needs no passphrase, because keys "
                     "and private values stay encrypted. `sha256sum -c SHA256SUMS` checks the "
                     "backup, and `jotchain restore` makes a data directory from it.",
@@ -66,6 +69,8 @@ void add_backup(CommandLine& line) {
         .required();
     command.add_flag("--without-segments", options.without_segments,
                      "leave out the files of old blocks, because other nodes keep them");
+    command.add_flag("--without-files", options.without_files,
+                     "leave out the attached files, because other nodes keep them");
     add_common_options(command, options.common);
     command.set_action([&options] { make_backup(options); });
 }

@@ -318,6 +318,24 @@ void add_node_options(Command& command, NodeOptions& options) {
                  "its peers.")
         .too_high("A start takes longer, and the node offers older snapshots to new nodes.");
 
+    command.begin_settings("Attached files");
+    command
+        .add_choice("--keep-files all|organisation", node.keeps_all_files,
+                    {{"all", true}, {"organisation", false}},
+                    "keep all files that records name, or only those that the node's organisation "
+                    "has submitted; the node fetches others when a client asks for them")
+        .if_wrong("A file is saved only if two nodes keep it.");
+    command
+        .add_number("--file-quota MIB", node.file_quota, {0, 1 << 30},
+                    "maximum size of all attached files on this node")
+        .too_low("The node refuses uploads, and keeps no copies for other members.")
+        .too_high("Files can fill the disk up to twice --disk-reserve.");
+    command
+        .add_number("--file-expiry SECONDS", node.file_expiry, {1, 365 * 24 * 60 * 60},
+                    "time after which an upload that no block names is deleted")
+        .too_low("A record that is submitted late lacks its file.")
+        .too_high("Unused uploads take up the quota for longer.");
+
     command.begin_settings("Log");
     command
         .add_choice("--log-level LEVEL", node.level,

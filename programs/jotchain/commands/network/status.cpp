@@ -249,6 +249,24 @@ std::vector<std::string> describe_private_values(const Json& status) {
     return lines;
 }
 
+/// No lines for a node that knows no files.
+std::vector<std::string> describe_attachments(const Json& status) {
+    const Json* files = status.find("attachments");
+    if (files == nullptr) return {};
+    std::vector<std::string> lines{fmt::format(
+        "{}, {} of {} MiB", count(number_of(*files, "stored"), "attached file"),
+        (number_of(*files, "bytes") + (1 << 20) - 1) >> 20, number_of(*files, "quota") >> 20)};
+    for (const auto& [member, text] : {std::pair{"only_here", "only on this node"},
+                                       {"missing", "not delivered yet"},
+                                       {"damaged", "damaged"},
+                                       {"cached", "in the cache"},
+                                       {"unclaimed", "uploaded, but in no block"}})
+        if (const auto number = number_of(*files, member); number > 0)
+            lines.push_back(fmt::format("{} {}", number, text));
+    if (lines.size() == 1 && number_of(*files, "stored") == 0) return {};
+    return lines;
+}
+
 std::string describe_storage(const Json& storage) {
     auto text = fmt::format("saved up to block {}, base file at block {}",
                             number_of(storage, "saved"), number_of(storage, "base"));
@@ -301,6 +319,8 @@ void print_status(const Json& status) {
     if (const auto open = number_of(status, "open_changes"); open > 0)
         print_row("changes", fmt::format("{} open; `jotchain changes` shows the details", open));
     for (const char* name = "private"; const auto& line : describe_private_values(status))
+        print_row(std::exchange(name, ""), line);
+    for (const char* name = "files"; const auto& line : describe_attachments(status))
         print_row(std::exchange(name, ""), line);
     print_row("mining", describe_mining(status));
     print_row("difficulty", describe_difficulty(status));
