@@ -6,8 +6,8 @@
 
 namespace certificates {
 
-/// Returns the page that checks certificates (web/src/university/check).  It contains `site.json`,
-/// so that a saved copy works without a server.
+/// Returns the page that checks certificates (web/src/certificates/check).  It contains
+/// `site.json`, so that a saved copy works without a server.
 std::string make_check_page(const base::Json& site);
 
 }  // namespace certificates

@@ -1,86 +1,107 @@
 // SPDX-License-Identifier: Apache-2.0
-// Turns the records of contracts/certificates.jot into the files that docs/CERTIFICATES.md lists.
+// One run of `jotchain site`: the files that transcripts and the certificates of records share.
+// docs/CERTIFICATES.md lists them.
 //
-// A registrar can put any text into a record.  So the name of a certificate's file is a hash that
-// includes the key of its record, and a key is published only if the ledger gives it to the sender.
-// A record that differs from its credential is left out.  The withdrawals are written before the
-// certificates are read, so that no record, pin or lost role can prevent their publication.
+// A clerk can put any text into a record.  So the name of a certificate's file is a hash that
+// includes the key of its record.
 #pragma once
 #include <cstdint>
+#include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
-#include "certificates/issued_credential.hpp"
 #include "certificates/site_directory.hpp"
+#include "certificates/sites.hpp"
 #include "client/records.hpp"
 
 namespace certificates {
 
+bool is_certificate_id(std::string_view id);
+bool is_key_id(std::string_view kid);
+/// Returns whether a private value of a certificate's record has not reached the node.
+bool lacks_private_value(const base::Json& certificate);
+
+/// The encrypted file to which the link of a certificate leads.
+struct CredentialFile {
+    std::string name;
+    std::string key;  // 32 bytes
+
+    /// Takes the three parts of the link.  Returns nullopt if they are not valid.
+    static std::optional<CredentialFile> of_link(const std::string& id, const base::Json& file,
+                                                 const base::Json& key);
+};
+
 class Publication {
   public:
+    using Reasons = std::map<std::string, std::string>;  // by id of the certificate
     struct Summary {
-        std::int64_t issued = 0;  // includes those that are out of date
+        std::int64_t issued = 0;  // includes those that are out of date or have expired
         std::int64_t outdated = 0;
+        std::int64_t expired = 0;
         std::int64_t withdrawn = 0;
-        std::int64_t last_change = 0;                 // height of the newest record that was used
-        std::map<std::string, std::string> left_out;  // reasons by id of the certificate
+        std::int64_t last_change = 0;             // height of the newest record that was used
+        std::int64_t complete_until = INT64_MAX;  // a height below all that are `postponed`
+        std::map<std::string, Reasons> left_out;  // by Site::record_action
+        Reasons postponed;                        // a later run can sign them
         std::map<std::string, int> invalid_keys;  // numbers of listed certificates by thumbprint
         std::vector<std::int64_t> false_pins;     // heights
         std::vector<std::string> undelivered;     // if there is one, no file was deleted
     };
-
-    /// `site` is the record of the site.  `wallet` may be null, as for RecordReader.
-    Publication(client::CommonOptions common, jose::Signer* wallet, base::Json site,
-                SiteDirectory& directory);
-
-    /// Call it once.  Throws RefusedError if the user may not read the private values, or if the
-    /// node does not know a withdrawal that the directory has.
-    Summary write();
-
-  private:
-    /// A name or grade as a certificate shows it.
-    struct ShownValue {
-        std::string certificate;
-        base::Json value;
-    };
-    using ShownValues = std::map<std::string, std::vector<ShownValue>>;  // by key of the record
-    struct SigningKey {
-        std::string wallet;
-        base::Json jwk;
-        bool is_valid = false;  // it is neither replaced nor revoked
-    };
-
     enum class Values { all, only_public };
+
+    /// `wallet` may be null, as for RecordReader, unless a site is that of a declared certificate.
+    Publication(client::CommonOptions common, jose::Signer* wallet, SiteDirectory& directory);
+
+    /// Call it once, with sites that have one address.  The withdrawals are written before the
+    /// certificates are read, so that no record, pin or lost role can prevent their publication.
+    /// Throws RefusedError if the user may not read the private values or sign, or if the node does
+    /// not know a withdrawal that the directory has.
+    Summary write(const std::vector<Site>& sites);
+
+    // The rest is for TranscriptPublisher and RecordPublisher.
 
     void read(const std::string& collection, const client::RecordSelection& selection,
               const std::function<void(client::ListedRecord)>& visit, Values values = Values::all);
-    void write_page();
-    void write_withdrawals();
-    /// Returns false if the key is not one of the sender of the record.
-    bool write_key(const base::Json& certificate);
-    void add_issued(const client::ListedRecord& record);
-    /// Counts the grades that the student had at this time, and that the credential does not show.
-    std::int64_t count_omitted_grades(const IssuedCredential& credential, std::int64_t time);
-    void list_certificate(const IssuedCredential& credential);
-    void find_outdated(const std::string& collection, const std::string& member,
-                       const ShownValues& shown);
+    /// Returns an empty text if the file is missing or damaged.
+    [[nodiscard]] std::string read_credential(const CredentialFile& file) const;
+    void write_credential(const CredentialFile& file, const std::string& credential);
+    /// The check page accepts a credential with this id only if it finds the hash of `listed`.
+    void list(const std::string& id, std::string_view listed);
+    void add_withdrawal(const std::string& id, std::int64_t time) { withdrawn_.emplace(id, time); }
+    void add_outdated(const std::string& id) { outdated_.insert(id); }
+    [[nodiscard]] bool is_withdrawn(const std::string& id) const { return withdrawn_.contains(id); }
+    [[nodiscard]] bool is_outdated(const std::string& id) const { return outdated_.contains(id); }
+    /// According to the last run.
+    [[nodiscard]] bool was_outdated(const std::string& id) const;
+
+    [[nodiscard]] const client::CommonOptions& common() const { return common_; }
+    [[nodiscard]] const std::string& node() const { return url_; }
+    [[nodiscard]] const std::string& network() const { return network_; }
+    [[nodiscard]] jose::Signer& wallet() const { return *wallet_; }
+    [[nodiscard]] SiteDirectory& directory() const { return directory_; }
+    /// The ids of block 0 and the pins.
+    [[nodiscard]] const std::set<std::string>& trusted() const { return trusted_; }
+    Summary& summary() { return summary_; }
+
+  private:
+    void write_page(const std::vector<Site>& sites);
+    /// Returns the id of a withdrawal that only the directory has, or an empty text.
+    std::string write_withdrawals(const std::string& address);
     void write_lists();
 
     client::CommonOptions common_;
     std::string url_;  // of the node
+    std::string network_;
     jose::Signer* wallet_;
-    base::Json site_;
     SiteDirectory& directory_;
-    std::map<std::string, SigningKey> keys_;         // by thumbprint
-    std::map<std::string, std::string> issued_;      // hashes of credentials by id
+    std::map<std::string, std::string> issued_;      // hashes by id
     std::map<std::string, std::int64_t> withdrawn_;  // times by id
-    std::set<std::string> trusted_;                  // ids of block 0 and the pins
-    jose::Verifier verifier_;
+    std::set<std::string> trusted_;
     std::set<std::string> outdated_;
-    ShownValues names_;
-    ShownValues grades_;
+    std::set<std::string> outdated_before_;
     Summary summary_;
 };
 

@@ -39,10 +39,15 @@ std::string SiteDirectory::read(const std::string& name) const {
                                                  : "";
 }
 
+base::Json SiteDirectory::read_json(const std::string& name) const {
+    return base::parse_json(read(name)).value_or(base::Json{});
+}
+
 void SiteDirectory::write(const std::string& name, std::string_view text) {
-    JOT_ASSERT(!name.contains('/'));
+    JOT_ASSERT(!name.contains('/') || name == kSignerKeysFile);
     used_.insert(name);
     if (read(name) == text) return;
+    std::filesystem::create_directories((path_ / name).parent_path());
     const auto temporary = path_ / (".new-" + base::hex(wallet::random_bytes(8)));
     store::write_file(temporary, text, 0644);
     std::filesystem::rename(temporary, path_ / name);
@@ -58,6 +63,7 @@ void SiteDirectory::delete_unused() {
         const auto name = entry.path().filename().string();
         const bool is_ours = has_name_form(name, "certificate-", 64, ".jwe") ||
                              has_name_form(name, "key-", 43, ".json") ||
+                             (name.starts_with("status-") && name.ends_with(".jwt")) ||
                              has_name_form(name, ".new-", 16, "");
         if (is_ours && !used_.contains(name) && std::filesystem::remove(entry.path())) ++deleted_;
     }

@@ -9,6 +9,9 @@
 
 namespace certificates {
 
+/// The metadata of an issuer of SD-JWT VCs, with its keys.
+inline constexpr const char* kSignerKeysFile = ".well-known/jwt-vc-issuer";
+
 /// The directory of a website for certificates.  All functions throw std::system_error.
 class SiteDirectory {
   public:
@@ -17,10 +20,13 @@ class SiteDirectory {
 
     /// Returns an empty text unless the name is that of a regular file.
     [[nodiscard]] std::string read(const std::string& name) const;
-    /// Replaces the file atomically, unless it has this content.  Requires: the name has no slash.
+    /// Returns null unless the file contains JSON.
+    [[nodiscard]] base::Json read_json(const std::string& name) const;
+    /// Replaces the file atomically, unless it has this content.  Requires: the name has no slash,
+    /// or is kSignerKeysFile.
     void write(const std::string& name, std::string_view text);
     void write_json(const std::string& name, const base::Json& value);
-    /// Deletes the certificates and keys for which `write` was not called, and no other files.
+    /// Deletes the certificates, keys and status lists for which `write` was not called.
     void delete_unused();
 
     [[nodiscard]] int written() const { return written_; }

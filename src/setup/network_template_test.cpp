@@ -50,7 +50,7 @@ TEST(NetworkTemplate, the_registers_have_views_and_german_labels_and_no_warnings
         const auto& labels =
             client::member_of(client::member_of(contract.description, "labels"), "de");
         for (const auto& [collection, entry] : client::members_of(contract.collections)) {
-            if (entry.find("hidden") != nullptr) continue;
+            if (entry.find("singular") == nullptr) continue;  // the compiler has generated it
             EXPECT_NE(labels.find(collection), nullptr) << collection;
             for (const auto& member : client::texts_of(entry, "members"))
                 EXPECT_TRUE(member == "id" || member == "owner" || member == "revision" ||

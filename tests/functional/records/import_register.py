@@ -87,7 +87,7 @@ source = (TESTS.parent / "contracts/calibration/calibration.jot").read_text().pa
 source = source.replace("version 1", "version 2").replace("{manufacturer}", "{maker}")
 (FOLDER / "second.jot").write_text(source.replace(
     "manufacturer: string(1..60);", "maker: string(1..60) was manufacturer; weight: decimal(1) default 0.0;").replace(
-    "instruments.manufacturer", "instruments.maker"))
+    ".manufacturer", ".maker"))
 jotchain("contract", "register", "second.jot", *OWN)
 instruments.write(header + ",weight", "I104,Testwerk,TW 7802,Sample Dairy,0",
                   "I106,Demo Gauges,0045260,Model Brewery,2.5")

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "api/loose_json.hpp"
+#include "api/request.hpp"
 #include "certificates/publication.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
@@ -21,20 +23,25 @@ namespace {
 struct SiteOptions {
     CommonOptions common;
     std::string directory;
+    std::string address;
     bool no_record = false;
 };
 
 void print_publication(const SiteOptions& options, const certificates::SiteDirectory& directory,
                        const certificates::Publication::Summary& summary,
-                       const std::string& address) {
+                       const std::vector<certificates::Site>& sites) {
     for (const auto height : summary.false_pins)
+        print_error(fmt::format(
+            "warning: The pin at height {} is not a final block of this node, and is "
+            "left out. Correct it with set_{}_pins.",
+            height, sites.front().declared ? sites.front().declared->singular() : "certificate"));
+    for (const auto& of_site : summary.left_out)
+        for (const auto& [id, reason] : of_site.second)
+            print_error(fmt::format("warning: The certificate {} is left out. {}",
+                                    base::quote_json(id), reason));
+    for (const auto& [id, reason] : summary.postponed)
         print_error(
-            fmt::format("warning: The pin at height {} is not a final block of this node, and is "
-                        "left out. An admin can correct it with set_certificate_pins.",
-                        height));
-    for (const auto& [id, reason] : summary.left_out)
-        print_error(fmt::format("warning: The certificate {} is left out. {}", base::quote_json(id),
-                                reason));
+            fmt::format("warning: The certificate {} is not signed in this run. {}", id, reason));
     for (const auto& [kid, count] : summary.invalid_keys)
         print_error(fmt::format("warning: The key {} is revoked or replaced, and has signed {} of "
                                 "the listed certificates. If it was stolen, withdraw them.",
@@ -47,25 +54,30 @@ void print_publication(const SiteOptions& options, const certificates::SiteDirec
                                               {"withdrawn", summary.withdrawn},
                                               {"written", directory.written()},
                                               {"deleted", directory.deleted()}}));
-    print(fmt::format("Certificates: {} valid, {} out of date, {} withdrawn.",
-                      summary.issued - summary.outdated, summary.outdated, summary.withdrawn));
+    print(fmt::format("Certificates: {} valid, {}{} out of date, {} withdrawn.",
+                      summary.issued - summary.outdated - summary.expired,
+                      summary.expired > 0 ? fmt::format("{} expired, ", summary.expired) : "",
+                      summary.outdated, summary.withdrawn));
     print(fmt::format("Files: {} written, {} deleted.", directory.written(), directory.deleted()));
-    print(fmt::format("The web server must show {} at {}/.", options.directory, address));
+    print(fmt::format("The web server must show {} at {}/.", options.directory,
+                      sites.front().address()));
 }
 
-base::Json::Array list_left_out(const certificates::Publication::Summary& summary) {
+base::Json::Array list_left_out(const certificates::Publication::Reasons& left_out) {
     constexpr std::size_t kLeftOutMax = 50;  // the limit of contracts/certificates.jot
     base::Json::Array ids;
-    for (const auto& entry : summary.left_out)
+    for (const auto& entry : left_out)
         if (ids.size() < kLeftOutMax) ids.emplace_back(entry.first);
     return ids;
 }
 
 /// Returns sentences, with a space before them, if the wallet may not record a publication.
-std::string explain_missing_role(const std::string& url, jose::Signer& wallet) {
+std::string explain_missing_role(const std::string& url, jose::Signer& wallet,
+                                 const std::string& action) {
     const auto member = get(url, "/v1/wallets/" + base::text(wallet.key().id()));
     const auto roles = texts_of(member, "roles");
-    const auto allowed = texts_of(get(url, "/v1/functions/record_publication"), "roles");
+    const auto allowed =
+        texts_of(get(url, "/v1/functions/" + api::percent_encode(action)), "roles");
     if (std::ranges::find_first_of(allowed, roles) != allowed.end()) return {};
     const bool is_known = std::ranges::count(allowed, "publisher") > 0;
     return fmt::format("\nAn admin must {}give the role publisher to the wallet {}, under Members "
@@ -75,43 +87,54 @@ std::string explain_missing_role(const std::string& url, jose::Signer& wallet) {
                        base::quote_json(text_of(member, "name")));
 }
 
-void record_publication(const std::string& url, jose::Signer& wallet, std::int64_t height,
-                        const base::Json::Array& left_out) {
-    const auto action = base::Json::object(
-        {{"action", "record_publication"}, {"block", height}, {"left_out", left_out}});
+void record_publication(const std::string& url, jose::Signer& wallet, const std::string& name,
+                        std::int64_t height, const base::Json::Array& left_out) {
+    const auto action =
+        base::Json::object({{"action", name}, {"block", height}, {"left_out", left_out}});
     try {
         const auto submission = submit_or_propose(wallet, url, {action});
         wait_until_saved(url, submission.id, WaitOptions{}.block_seconds);
     } catch (const RefusedError& why) {
         throw RefusedError{
             std::string{"The site is written, but the ledger does not say so yet. "} + why.what() +
-            explain_missing_role(url, wallet)};
+            explain_missing_role(url, wallet, name)};
     }
+}
+
+std::string find_organisation(const std::string& url, const jose::Signer* wallet) {
+    const auto member =
+        wallet ? find(url, "/v1/wallets/" + base::text(wallet->key().id())) : std::nullopt;
+    return api::loose::text_or_empty(member.value_or(base::Json{}), "organisation");
 }
 
 void publish_site(const SiteOptions& options) {
     const auto url = node_url(options.common);
     // This height is read first, so the site has at least the changes up to this block.
     const auto height = number_of(get(url, "/v1/collections"), "height");
-    const auto site = find(url, "/v1/state/certificate_site/site");
-    if (!site)
-        throw RefusedError{"The address of the website is not set yet. An admin sets it under "
-                           "Certificates in the web application, or with "
-                           "`jotchain submit set_certificate_site url=https://… name=ISSUER`."};
+    const auto declared = certificates::DeclaredCertificate::request_all(url);
+    auto wallet = declared.empty() ? nullptr : open_wallet(options.common);
+    auto sites = certificates::find_sites(url, declared, find_organisation(url, wallet.get()));
     certificates::SiteDirectory directory{options.directory,
                                           text_of(get(url, "/v1/network"), "id")};
-    const auto wallet = options.no_record ? nullptr : open_wallet(options.common);
-    const auto summary =
-        certificates::Publication{options.common, wallet.get(), *site, directory}.write();
-    print_publication(options, directory, summary, text_of(*site, "url"));
+    sites = certificates::choose_sites(std::move(sites), options.address, directory);
+    if (!wallet && !options.no_record) wallet = open_wallet(options.common);
+    auto summary = certificates::Publication{options.common, wallet.get(), directory}.write(sites);
+    print_publication(options, directory, summary, sites);
     if (!summary.undelivered.empty())
         throw RefusedError{"The site is not complete, and no file was deleted. Run this command "
                            "again when the values have arrived, or withdraw these certificates."};
-    const auto* published = site->find("published");
-    const auto left_out = list_left_out(summary);
-    if (wallet && (!published || number_of(*published, "height") < summary.last_change ||
-                   list_of(*published, "left_out") != left_out))
-        record_publication(url, *wallet, height, left_out);
+    for (const auto& site : sites) {
+        if (options.no_record || (site.declared && site.declared->contract().find("retired")))
+            continue;
+        const auto* published = site.record.find("published");
+        const auto left_out = list_left_out(summary.left_out[site.record_action]);
+        if (!published ||
+            number_of(*published, "height") <
+                std::min(summary.last_change, summary.complete_until) ||
+            list_of(*published, "left_out") != left_out)
+            record_publication(url, *wallet, site.record_action,
+                               std::min(height, summary.complete_until), left_out);
+    }
 }
 
 }  // namespace
@@ -122,13 +145,16 @@ void add_site(CommandLine& line) {
          .summary = "Write the website on which anyone can check certificates.",
          .details = "Any web server can host the files. Run the command again after certificates "
                     "were issued or withdrawn, and after corrections. It writes only what has "
-                    "changed, and records the publication in the ledger.",
+                    "changed, and records the publication in the ledger. The wallet signs the "
+                    "certificates that a contract declares, and their status list.",
          .example = "jotchain site /var/www/certificates"});
     auto& options = command.make_options<SiteOptions>();
     command.add_text("directory", options.directory, "directory of the site").required();
+    command.add_text("--address", options.address,
+                     "address of the site, if the ledger has several");
     command.add_flag(
         "--no-record", options.no_record,
-        "do not record the publication, which needs the role publisher, registrar or admin");
+        "do not record the publication, which needs the role publisher or one that issues");
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { publish_site(options); });
 }

@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "certificates/declared_certificate.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "api/loose_json.hpp"
+#include "api/records/collection_description.hpp"
+#include "api/request.hpp"
+#include "base/hash.hpp"
+#include "client/client.hpp"
+#include "client/proofs.hpp"
+#include "contract/disclosure.hpp"
+#include "contract/file_schema.hpp"
+#include "contract/formats.hpp"
+#include "ledger/contracts/ownership.hpp"
+
+namespace certificates {
+
+using namespace client;
+using base::Json;
+namespace loose = api::loose;
+
+namespace {
+
+Json show_member_value(Json value) {
+    if (value.find(contract::kFileRootMember)) {
+        const Json* details = contract::find_file_details(value);
+        if (!details) return {};
+        return Json::object({{"name", loose::member_or_null(*details, "name")},
+                             {"sha256", loose::member_or_null(*details, "sha256")}});
+    }
+    if (auto* items = value.array())
+        for (Json& item : *items) item = show_member_value(item);
+    if (!value.members()) return value;
+    auto shown = Json::object();
+    for (const auto& [name, member] : *value.members()) shown.set(name, show_member_value(member));
+    return shown;
+}
+
+void add_disclosed_digests(const Json& stored, std::set<std::string>& digests) {
+    if (stored.find(contract::kFileRootMember)) return;
+    if (const auto* digest = contract::digest_in(stored)) digests.insert(*digest);
+    for (const Json& item : loose::items_or_none(stored)) add_disclosed_digests(item, digests);
+    for (const auto& member : loose::members_or_none(stored))
+        add_disclosed_digests(member.value, digests);
+}
+
+}  // namespace
+
+std::string ShownContent::hash() const { return base::hex(base::sha256(base::write_json(values))); }
+
+bool has_file_key(const Json& stored) {
+    return (stored.find(contract::kFileRootMember) && stored.find("key")) ||
+           std::ranges::any_of(loose::items_or_none(stored), has_file_key) ||
+           std::ranges::any_of(loose::members_or_none(stored), has_file_key,
+                               &base::JsonMember::value);
+}
+
+DeclaredCertificate::DeclaredCertificate(Json contract, std::string collection)
+    : contract_{std::move(contract)}, collection_{std::move(collection)} {}
+
+std::vector<DeclaredCertificate> DeclaredCertificate::request_all(const std::string& url) {
+    std::vector<DeclaredCertificate> all;
+    const auto answer = find(url, "/v1/contracts").value_or(Json{});  // Older nodes lack it.
+    for (const Json& one : loose::items_or_none(loose::member_or_null(answer, "contracts")))
+        for (const auto& [name, described] : members_of(member_of(one, "collections"))) {
+            if (!loose::member_or_null(described, "certificate").members()) continue;
+            // Another contract can have taken the collection from a retired one.
+            const auto owner =
+                get(url, record_path("/v1/state", ledger::collection_owner_key(name)));
+            if (text_of(owner, "contract") == text_of(one, "name")) all.emplace_back(one, name);
+        }
+    return all;
+}
+
+const Json& DeclaredCertificate::entry(const std::string& collection) const {
+    return loose::part_or_null(contract_, {"collections", collection});
+}
+
+const Json& DeclaredCertificate::declared(std::string_view member) const {
+    return loose::part_or_null(entry(collection_), {"certificate", member});
+}
+
+std::string DeclaredCertificate::title() const {
+    return declared("title").string() ? *declared("title").string() : "";
+}
+
+std::string DeclaredCertificate::singular() const {
+    return loose::text_or_empty(entry(collection_), "singular");
+}
+
+bool DeclaredCertificate::is_owned() const { return entry(collection_).find("owned") != nullptr; }
+
+bool DeclaredCertificate::may_sign(const Json& wallet, const std::string& organisation) const {
+    auto allowed = loose::list_texts(declared("roles"));
+    allowed.emplace_back("publisher");
+    return !wallet.find("revoked") &&
+           (!is_owned() || loose::text_or_empty(wallet, "organisation") == organisation) &&
+           std::ranges::find_first_of(allowed, texts_of(wallet, "roles")) != allowed.end();
+}
+
+std::vector<RecordSelection::Condition> DeclaredCertificate::conditions(base::Time now) const {
+    std::vector<RecordSelection::Condition> conditions;
+    for (const Json& one : loose::items_or_none(declared("where"))) {
+        const auto today = now.seconds / contract::kSecondsPerDay;
+        const auto day = contract::write_date(today + loose::number_or(one, "days", 0));
+        const auto value = one.find("value") ? *one.find("value") : Json{day.value_or("")};
+        const auto op = loose::text_or_empty(one, "op");
+        conditions.push_back({op == "eq" ? "where" : api::percent_encode(op),
+                              loose::text_or_empty(one, "member"),
+                              value.string() ? *value.string() : base::write_json(value)});
+    }
+    return conditions;
+}
+
+std::string DeclaredCertificate::current_name(const std::string& collection,
+                                              const std::string& member) const {
+    for (const auto& [name, former] :
+         loose::members_or_none(loose::member_or_null(entry(collection), "was")))
+        if (std::ranges::count(loose::items_or_none(former), Json{member}) > 0) return name;
+    return member;
+}
+
+ShownContent DeclaredCertificate::show(const Json& issued, const SourceRecords& records) const {
+    const ledger::RecordKey own{collection_, text_of(issued, "record")};
+    ShownContent content{.sources = {{own, {}}}};
+    if (!records.contains(own)) return content;
+    for (const auto& path : texts_of(issued, "members")) {
+        const auto dot = path.find('.');
+        auto key = own;
+        auto member = current_name(collection_, path.substr(0, dot));
+        if (dot != std::string::npos) {
+            const auto format = loose::text_or_empty(
+                loose::part_or_null(entry(collection_), {"schema", "properties", member}),
+                "format");
+            const auto referred = loose::text_or_empty(records.at(own).stored, member);
+            if (!format.starts_with("ref:") || referred.empty()) continue;
+            key = {format.substr(4), referred};
+            member = current_name(key.collection, path.substr(dot + 1));
+        }
+        auto& digests = content.sources[key];
+        if (!records.contains(key)) continue;
+        const Json& stored = loose::member_or_null(records.at(key).stored, member);
+        add_disclosed_digests(stored, digests);
+        auto value = show_member_value(loose::member_or_null(records.at(key).value, member));
+        const Json empty{Json::Array{}};  // This is also an erased private value.
+        if (!value.is_null() && value != empty && stored != empty)
+            content.values.set(path, std::move(value));
+    }
+    return content;
+}
+
+Json DeclaredCertificate::current_form(const std::string& collection, Json stored) const {
+    return api::CollectionDescription::parse(entry(collection)).current_form(std::move(stored));
+}
+
+}  // namespace certificates

@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "certificates/record_publisher.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "api/loose_json.hpp"
+#include "certificates/record_credential.hpp"
+#include "certificates/status_list.hpp"
+#include "client/client.hpp"
+#include "client/clock.hpp"
+#include "client/errors.hpp"
+
+namespace certificates {
+
+using namespace client;
+using base::Json;
+
+namespace {
+
+/// Returns the JWK if this is the present key of a wallet that may sign for the site.
+std::optional<Json> find_signer_key(const std::string& url, const std::string& kid,
+                                    const Site& site) {
+    const auto wallet = is_key_id(kid) ? find(url, "/v1/wallets/" + kid) : std::nullopt;
+    if (!wallet || text_of(*wallet, "kid") != kid ||
+        !site.declared.value().may_sign(*wallet, site.organisation))
+        return std::nullopt;
+    auto jwk = member_of(*wallet, "jwk");
+    members_of(jwk);  // `set` requires an object
+    jwk.set("kid", kid);
+    return jwk;
+}
+
+}  // namespace
+
+std::set<std::string> write_signer_keys(const Publication& publication,
+                                        const std::vector<Site>& sites) {
+    const auto before = publication.directory().read_json(kSignerKeysFile);
+    std::map<std::string, Json> keys;
+    for (const Site& site : sites) {
+        if (!site.declared) continue;
+        const auto own = base::text(publication.wallet().key().id());
+        const auto jwk = find_signer_key(publication.node(), own, site);
+        if (!jwk)
+            throw RefusedError{"This wallet may not sign the certificates of " +
+                               site.declared->collection() +
+                               ", so their status list is not updated. It needs the role "
+                               "publisher, or one that issues them."};
+        keys[own] = *jwk;
+        for (const Json& old :
+             api::loose::items_or_none(api::loose::part_or_null(before, {"jwks", "keys"}))) {
+            const auto kid = api::loose::text_or_empty(old, "kid");
+            if (const auto kept = find_signer_key(publication.node(), kid, site)) keys[kid] = *kept;
+        }
+    }
+    std::set<std::string> signers;
+    Json::Array list;
+    for (const auto& [kid, jwk] : keys) {
+        signers.insert(kid);
+        list.push_back(jwk);
+    }
+    if (!keys.empty())
+        publication.directory().write_json(
+            kSignerKeysFile, Json::object({{"issuer", sites.front().address()},
+                                           {"jwks", Json::object({{"keys", list}})}}));
+    return signers;
+}
+
+RecordPublisher::RecordPublisher(Publication& publication, const Site& site)
+    : publication_{publication}, site_{site}, declared_{site.declared.value()} {}
+
+RecordSelection RecordPublisher::select_own() const {
+    RecordSelection selection;
+    if (declared_.is_owned())
+        selection.conditions.push_back({"where", "owner", site_.organisation});
+    return selection;
+}
+
+void RecordPublisher::read_withdrawals() {
+    const auto add = [this](const ListedRecord& record) {
+        const auto index = number_of(record.value, "index");
+        if (!is_certificate_id(record.key) || index < 0 || index >= kStatusIndexEnd) return;
+        indexes_[record.key] = index;
+        if (text_of(record.value, "state") == "withdrawn")
+            publication_.add_withdrawal(record.key, number_of(record.value, "withdrawn_at"));
+    };
+    publication_.read(declared_.issued_collection(), select_own(), add,
+                      Publication::Values::only_public);
+}
+
+void RecordPublisher::write_status_list() {
+    std::map<std::int64_t, TokenStatus> statuses;
+    for (const auto& [id, index] : indexes_) {
+        const bool is_outdated =
+            is_published_ ? publication_.is_outdated(id) : publication_.was_outdated(id);
+        if (!publication_.is_withdrawn(id))
+            statuses[index] = is_outdated ? TokenStatus::suspended : TokenStatus::valid;
+    }
+    const auto name = name_status_list(site_);
+    auto& directory = publication_.directory();
+    directory.write(
+        name, sign_status_list(publication_.wallet(), site_.address(), site_.address() + '/' + name,
+                               describe_statuses(statuses), directory.read(name), now()));
+}
+
+void RecordPublisher::publish(const std::set<std::string>& signers) {
+    require_own_node();
+    std::vector<ListedRecord> issued;
+    auto selection = select_own();
+    selection.where = {{"state", "issued"}};
+    publication_.read(declared_.issued_collection(), selection, [&](ListedRecord record) {
+        if (!is_certificate_id(record.key))
+            leave_out(record.key, "Its id is not valid.");
+        else if (indexes_.contains(record.key))  // Otherwise it is newer than the status list.
+            issued.push_back(std::move(record));
+    });
+    read_sources(issued);
+    for (const auto& one : issued) add_issued(one, signers);
+    is_published_ = true;
+    write_status_list();
+}
+
+void RecordPublisher::require_own_node() const {
+    if (declared_.is_owned() && api::loose::text_or_empty(get(publication_.node(), "/v1/status"),
+                                                          "organisation") != site_.organisation)
+        throw RefusedError{
+            "Only the withdrawals are published, because this node does not have the "
+            "private values of " +
+            site_.organisation + ". Use one of its nodes."};
+}
+
+void RecordPublisher::read_sources(const std::vector<ListedRecord>& issued) {
+    // The second round reads the records that those of the first one refer to.
+    for (int round = 0; round < 2; ++round) {
+        std::map<std::string, RecordSelection> missing;  // by collection
+        for (const auto& one : issued)
+            for (const auto& [key, digests] : declared_.show(one.stored, records_).sources)
+                if (!records_.contains(key)) missing[key.collection].keys.push_back(key.key);
+        for (const auto& one : missing)
+            publication_.read(one.first, one.second, [&](const ListedRecord& record) {
+                records_[{one.first, record.key}] = record;
+            });
+    }
+    RecordSelection selection{.conditions = declared_.conditions(now())};
+    for (const auto& one : issued) selection.keys.push_back(text_of(one.stored, "record"));
+    const auto add = [this](const ListedRecord& record) {
+        if (!declared_.is_owned() ||
+            api::loose::text_or_empty(record.stored, "owner") == site_.organisation)
+            certifiable_.insert(record.key);
+    };
+    if (!issued.empty())
+        publication_.read(declared_.collection(), selection, add, Publication::Values::only_public);
+}
+
+// Compares values, not digests: a value that was submitted again has a new digest.  One that is
+// erased or not delivered counts as changed.  A certificate that is out of date has no file, so an
+// erased value also leaves the site.
+void RecordPublisher::add_issued(const ListedRecord& issued, const std::set<std::string>& signers) {
+    const auto content = declared_.show(issued.stored, records_);
+    const bool is_undelivered = lacks_private_value(issued.value);
+    const bool has_changed = is_undelivered
+                                 ? publication_.was_outdated(issued.key)
+                                 : member_of(issued.value, "shows") != Json{content.hash()};
+    if (is_undelivered) publication_.summary().undelivered.push_back(issued.key);
+    if (has_changed || !certifiable_.contains(text_of(issued.stored, "record")))
+        publication_.add_outdated(issued.key);
+    else if (!is_undelivered && !write_credential(issued, content, signers))
+        return;
+    else if (find_expiry(issued.stored).value_or(INT64_MAX) <= now().seconds)
+        ++publication_.summary().expired;
+    publication_.list(issued.key, declared_.issued_collection() + '/' + issued.key);
+}
+
+bool RecordPublisher::write_credential(const ListedRecord& issued, const ShownContent& content,
+                                       const std::set<std::string>& signers) {
+    const auto link = api::loose::text_or_empty(issued.value, "link");
+    const auto dot = link.find('.');
+    const auto file =
+        CredentialFile::of_link(issued.key, link.substr(0, dot), link.substr(dot + 1));
+    if (!file) return leave_out(issued.key, "Its link is not valid.");
+    auto credential = publication_.read_credential(*file);
+    const auto reveals_key = [this](const auto& source) {
+        return records_.contains(source.first) && has_file_key(records_.at(source.first).stored);
+    };
+    if (credential.empty() && std::ranges::any_of(content.sources, reveals_key))
+        return leave_out(issued.key,
+                         "Its proof would reveal the key of a file that is not private.");
+    try {
+        if (!is_current_credential(credential, site_, signers))
+            credential = sign_record_credential(publication_, site_, issued, content, records_);
+    } catch (const RefusedError& why) {
+        auto& summary = publication_.summary();
+        summary.postponed[issued.key] = why.what();
+        if (credential.empty())
+            summary.complete_until = std::min(summary.complete_until, issued.height - 1);
+    }
+    if (!credential.empty()) publication_.write_credential(*file, credential);
+    return !credential.empty();
+}
+
+bool RecordPublisher::leave_out(const std::string& id, const char* reason) {
+    publication_.summary().left_out[site_.record_action][id] = reason;
+    return false;
+}
+
+}  // namespace certificates

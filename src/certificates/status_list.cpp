@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "certificates/status_list.hpp"
+
+#include <zlib.h>
+
+#include <stdexcept>
+#include <vector>
+
+#include "api/loose_json.hpp"
+#include "base/base64url.hpp"
+
+namespace certificates {
+
+using base::Json;
+
+namespace {
+
+std::string write_jwt_input(const jose::Signer& signer, const char* typ, const Json& payload) {
+    const auto header =
+        Json::object({{"alg", "RS256"}, {"kid", base::text(signer.key().id())}, {"typ", typ}});
+    return base::base64url(base::write_json(header)) + '.' +
+           base::base64url(base::write_json(payload));
+}
+
+std::string compress_statuses(const std::vector<Bytef>& bytes) {
+    auto size = compressBound(bytes.size());
+    std::vector<Bytef> compressed(size);
+    if (compress2(compressed.data(), &size, bytes.data(), bytes.size(), Z_BEST_COMPRESSION) != Z_OK)
+        throw std::runtime_error{"The status list could not be compressed."};
+    compressed.resize(size);
+    return {compressed.begin(), compressed.end()};
+}
+
+}  // namespace
+
+Json describe_statuses(const std::map<std::int64_t, TokenStatus>& statuses) {
+    constexpr std::size_t kStepBytes = 1'024;
+    constexpr Bytef kAllInvalid = 0b01'01'01'01;
+    const auto last = statuses.empty() ? 0 : static_cast<std::size_t>(statuses.rbegin()->first);
+    std::vector<Bytef> bytes((last / 4 / kStepBytes + 1) * kStepBytes, kAllInvalid);
+    for (const auto& [index, status] : statuses) {
+        auto& byte = bytes.at(static_cast<std::size_t>(index / 4));
+        const auto shift = static_cast<unsigned>(index % 4) * 2;  // The first has the lowest bits.
+        byte = static_cast<Bytef>((byte & ~(3U << shift)) | static_cast<unsigned>(status) << shift);
+    }
+    return Json::object({{"bits", 2}, {"lst", base::base64url(compress_statuses(bytes))}});
+}
+
+std::string sign_status_list(jose::Signer& signer, const std::string& issuer,
+                             const std::string& uri, const Json& list, const std::string& previous,
+                             base::Time now) {
+    constexpr const char* kType = "statuslist+jwt";
+    constexpr int kCacheSeconds = 300;
+    constexpr std::int64_t kClockSkewSeconds = 300;  // Verifiers refuse a time in their future.
+    auto payload =
+        Json::object({{"iat", api::loose::number_or(read_jwt_part(previous, 1), "iat", 0)},
+                      {"iss", issuer},
+                      {"status_list", list},
+                      {"sub", uri},
+                      {"ttl", kCacheSeconds}});
+    const auto input = write_jwt_input(signer, kType, payload);
+    if (previous.starts_with(input + '.')) {
+        const auto signature = base::base64url_decode(previous.substr(input.size() + 1));
+        if (signature && jose::Verifier{}.verify(input, *signature, signer.key())) return previous;
+    }
+    payload.set("iat", now.seconds - kClockSkewSeconds);
+    return sign_jwt(signer, kType, payload);
+}
+
+std::string sign_jwt(jose::Signer& signer, const char* typ, const Json& payload) {
+    return jose::sign_input(signer, write_jwt_input(signer, typ, payload));
+}
+
+Json read_jwt_part(std::string_view token, int index) {
+    if (index > 0) token.remove_prefix(token.find('.') + 1);
+    const auto text = base::base64url_decode(token.substr(0, token.find('.')));
+    return base::parse_json(text.value_or("")).value_or(Json{});
+}
+
+}  // namespace certificates
