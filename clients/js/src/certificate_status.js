@@ -3,16 +3,16 @@
 /** @import {Client} from "./client.js" */
 /** @import * as T from "./types.js" */
 
-const KEYS_PER_REQUEST = 40;
+export const KEYS_PER_REQUEST = 40;
 
 /** @param {Client} client @param {string} collection @param {string[]} keys */
-async function readRows(client, collection, keys) {
+export async function readRows(client, collection, keys, isPrivate = true) {
   const remaining = [...new Set(keys)];
   /** @type {Map<string, T.Row<any>>} */
   const rows = new Map();
   while (remaining.length > 0) {
     const key = remaining.splice(0, KEYS_PER_REQUEST);
-    for await (const row of client.records(collection, {key, private: true}))
+    for await (const row of client.records(collection, {key, private: isPrivate}))
       rows.set(row.key, row);
   }
   return rows;

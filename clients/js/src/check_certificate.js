@@ -3,12 +3,15 @@
 //
 // A valid signature is not enough.  A former registrar still has a key and an old proof of the
 // role, and could sign a withdrawn certificate again under a new id.  So a certificate is genuine
-// only if the site lists the hash of exactly this credential.
+// only if the site lists the hash of exactly this credential.  The proof of a declared certificate
+// has its id and its content, so the site lists only its record.
 /** @import * as T from "./types.js" */
 import {isText, isTranscript, verifyCredential} from "./credential.js";
 import {fromBase64url, hashText, toBytes} from "./encoding.js";
 import {verify} from "./errors.js";
+import {endOfDay, verifyRecordCredential} from "./record_credential.js";
 import {unwrapToken} from "./saved_text.js";
+import {nowSeconds} from "./time.js";
 
 const LINK = /#([0-9a-f-]{36})\.([\w-]{22})\.([\w-]{43})$/;
 
@@ -23,7 +26,9 @@ function readClaims(token) {
 
 /** @param {string} credential @param {T.PublishedSite} site @returns {T.Check} */
 function explainFailure(credential, {network, name, url}) {
-  const {issuer, ledgerProof, credentialSubject} = readClaims(credential);
+  const {issuer, ledgerProof, credentialSubject, vct, iss, issuer_name} = readClaims(credential);
+  // The organisations of one network issue separately.
+  if (vct) return {verdict: iss === url || issuer_name === name ? "forged" : "foreign"};
   if (!credentialSubject) return {verdict: "unreadable"};
   const claimsToBeOurs = readClaims(ledgerProof).network === network || issuer?.name === name ||
     (isText(issuer?.id) && issuer.id.startsWith(`${url}/`));
@@ -41,27 +46,44 @@ async function findWithdrawal(site, id) {
   return found && {verdict: "withdrawn", withdrawnAt: found.revokedAt};
 }
 
+/** @param {T.PublishedSite} site @param {string} id @returns {Promise<boolean>} */
+const isOutdated = async (site, id) =>
+  (await readList(site, "outdated.json")).outdated.includes(id);
+
 /**
- * @param {T.PublishedSite} site @param {string} credential @param {T.CertificateFacts} facts
+ * Returns `valid` unless the lists say something else.
+ * @param {T.PublishedSite} site @param {string} id @param {string} listed @param {T.Check} valid
  * @returns {Promise<T.Check>}
  */
-async function findStatus(site, credential, facts) {
-  const withdrawal = await findWithdrawal(site, facts.id);
+async function findStatus(site, id, listed, valid) {
+  const withdrawal = await findWithdrawal(site, id);
   if (withdrawal) return withdrawal;
-  const hash = await hashText(credential);
+  const hash = await hashText(listed);
   const issued = await readList(site, `issued-${hash[0]}.json`);
-  if (issued[facts.id] !== hash) return {verdict: "unlisted"};
-  const {outdated} = await readList(site, "outdated.json");
-  if (outdated.includes(facts.id)) return {verdict: "outdated", facts};
-  return {verdict: isTranscript(facts) ? "genuine" : "part", facts};
+  if (issued[id] !== hash) return {verdict: "unlisted"};
+  return await isOutdated(site, id) ? {...valid, verdict: "outdated"} : valid;
+}
+
+/** @param {string} credential @param {T.PublishedSite} site @returns {Promise<T.Check>} */
+async function checkRecordCredential(credential, site) {
+  const record = await verifyRecordCredential(credential, site).catch(() => undefined);
+  if (!record || (record.organisation && record.organisation.id !== site.organisation))
+    return explainFailure(credential, site);
+  const hasExpired = (endOfDay(record.expires) ?? Infinity) <= nowSeconds();
+  return findStatus(site, record.id, `${record.kind.issued}/${record.id}`,
+    {verdict: hasExpired ? "expired" : "genuine", record})
+    .catch(() => ({verdict: hasExpired ? "expired" : "offline", record}));
 }
 
 /** @param {string} credential @param {T.PublishedSite} site @returns {Promise<T.Check>} */
 export async function checkCertificate(credential, site) {
   credential = unwrapToken(credential);
+  if (readClaims(credential).vct) return checkRecordCredential(credential, site);
   const facts = await verifyCredential(credential, site).catch(() => undefined);
   if (!facts) return explainFailure(credential, site);
-  return findStatus(site, credential, facts).catch(() => ({verdict: "offline", facts}));
+  const verdict = isTranscript(facts) ? "genuine" : "part";
+  return findStatus(site, facts.id, credential, {verdict, facts})
+    .catch(() => ({verdict: "offline", facts}));
 }
 
 /** @param {string} jwe @param {string} secret @param {string} id */
@@ -72,7 +94,7 @@ async function decryptCredential(jwe, secret, id) {
   const credential = new TextDecoder().decode(await crypto.subtle.decrypt(
     {name: "AES-GCM", iv: fromBase64url(iv), additionalData: toBytes(header)},
     key, toBytes(fromBase64url(ciphertext), fromBase64url(tag))));
-  verify(readClaims(credential).id === id, "The file contains another certificate.");
+  verify(readClaims(credential).jti === id, "The file contains another certificate.");
   return credential;
 }
 
@@ -98,7 +120,8 @@ export async function checkCertificateLink(link, site) {
     if (withdrawal) return withdrawal;
     const jwe = await site.read(`certificate-${await hashText(`${id}.${file}`)}.jwe`);
     // Some servers send a page instead of the status 404.
-    if (!jwe?.startsWith("eyJ")) return {verdict: "unlisted"};
+    if (!jwe?.startsWith("eyJ"))
+      return {verdict: await isOutdated(site, id) ? "outdated" : "unlisted"};
     const credential = await decryptCredential(jwe, key, id).catch(() => undefined);
     if (!credential) return {verdict: "forged"};
     return {...await checkCertificate(credential, site), credential};

@@ -75,14 +75,18 @@ function readSigner(proven) {
   return {name, jwk};
 }
 
+/** @param {string} ledgerProof @param {T.CertificateTrust} trust */
+export async function verifyFromPins(ledgerProof, {network, pins}) {
+  const start = await readBlock((await readProof(ledgerProof.split("~")[0])).start.block);
+  return verifyProof(ledgerProof, {network, pin: pins.find(({id}) => id === start.id)});
+}
+
 /**
  * Verifies the proof of a credential, and returns the facts that come from the ledger.
  * @param {string} ledgerProof @param {T.CertificateTrust} trust
  */
-export async function readLedgerFacts(ledgerProof, {network, pins}) {
-  const start = await readBlock((await readProof(ledgerProof.split("~")[0])).start.block);
-  const pin = pins.find(({id}) => id === start.id);
-  const proven = await verifyProof(ledgerProof, {network, pin});
+export async function readLedgerFacts(ledgerProof, trust) {
+  const proven = await verifyFromPins(ledgerProof, trust);
   const {key: id, value: {name, department}} = onlyRecordOf(proven, "students");
   verify(isText(name) && isText(department), "The proof does not show the name of the student.");
   const {key, value: site} = onlyRecordOf(proven, "certificate_site");

@@ -347,18 +347,49 @@ export interface SignedCertificate {
 }
 /** Without `course`, it is about the name.  `now` is missing if it was erased or not delivered. */
 export interface Correction { course?: string; then: string; now?: string }
+/** A certificate that a contract declares.  `issued`, `sites` and `logos` are collections. */
+export interface CertificateKind {
+  contract: unknown; collection: string; title: string; isOwned: boolean;
+  members: string[]; where: unknown[]; until?: string; roles: string[];
+  issued: string; sites: string; logos: string;
+  actions: Record<"issue" | "withdraw" | "setSite" | "setLogo" | "setPins" | "publish", string>;
+}
+export interface ShownMember {
+  collection: string; name: string; schema: unknown; via?: ShownMember;
+}
+/** A record of COLLECTION_certificates.  A withdrawal replaces its private values by `[]`. */
+export interface IssuedRecord {
+  record: string; members: string[]; expires?: string; index: number; owner?: string;
+  link: string | Sealed | []; shows: string | Sealed | [];
+  state: "issued" | "withdrawn";
+  issued_at: number; issued_by: string; withdrawn_at?: number; withdrawn_by?: string;
+}
+/** What a declared certificate would show now.  `shows` is the hash of `values`. */
+export interface CertifiedContent {
+  record: string; members: string[]; values: Record<string, Json>; shows: string; owner?: string;
+  obstacle?: "missing" | "condition" | "hidden" | "fileKey" | "expired";
+}
+/** What a declared certificate says, according to the final records after the block `height`. */
+export interface RecordFacts {
+  id: string; kind: CertificateKind; record: string; members: string[];
+  values: Record<string, Json>; time: number; expires?: string; height: number;
+  site: {url: string; name: string}; organisation?: {id: string; name: string};
+  issuedBy: string; signer: {name: string; jwk: PublicKey};
+}
 export interface CertificateTrust { network: string; pins: BlockName[] }
 /** The file `site.json` of a website, and access to its other files. */
 export interface PublishedSite extends CertificateTrust {
-  name: string; url: string;
+  name: string; url: string; logo?: string; organisation?: string;
   /** Returns undefined if the file does not exist, and throws if the site does not answer. */
   read(path: string): Promise<string | undefined>;
 }
 export interface Check {
   verdict: "genuine" | "part" | "outdated" | "offline" | "withdrawn" | "unlisted" | "forged" |
-    "foreign" | "unreadable" | "unreachable";
+    "foreign" | "unreadable" | "unreachable" | "expired";
   /** Only the first four verdicts have facts. */
   facts?: CertificateFacts;
+  /** A declared certificate has this instead, unless its link is out of date. */
+  record?: RecordFacts;
   withdrawnAt?: number;
   /** The credential to which a link leads. */
   credential?: string;
