@@ -4,7 +4,8 @@ and checks them on the static website after all nodes have stopped."""
 from browser.devtools import Browser
 from harness import wait_for, wait_for_same_head
 from browser.office import ANNA, INES, IVO, Page, start_office
-from browser.papers import WebSite, add_students, count_printed_pages, grade, scan, submit_final, wait_for_issued
+from browser.papers import (
+    WebSite, add_students, choose_logo, count_printed_pages, grade, scan, submit_final, wait_for_issued)
 
 MARKUP = '<img src=x onerror="alert(1)"> & Co'
 nodes = start_office()
@@ -32,6 +33,7 @@ page.click("Save")
 page.see("Write it like https://")
 page.check_accessibility("site")
 page.fill("Address", site.url)
+choose_logo(page)
 page.click("Save")
 page.see(site.url, "main")
 
@@ -48,6 +50,9 @@ page.click("Issue")
 transcript = wait_for_issued(page)
 page.see("only if the university’s own website names the address", ".paper")
 page.see("Website Not published yet")
+page.see("C001 Medieval History B C002 Latin B C003 Archaeology B Date and signature", ".paper")
+page.wait("the logo", "document.querySelector('.paper header img')?.naturalWidth > 0")
+assert not page.run("!!document.querySelector('.paper .mark')")
 page.check_accessibility("issued")
 assert count_printed_pages(page, "transcript") == 1
 old_link = scan(page)
@@ -71,7 +76,7 @@ page.check_accessibility("transcripts")
 page.click("Open for printing")
 page.see(MARKUP, ".paper")
 page.check_accessibility("several")
-assert count_printed_pages(page, "several") == 2 and not page.run("!!document.querySelector('main img')")
+assert count_printed_pages(page, "several") == 2 and not page.run("!!document.querySelector('main img:not(.paper header > *)')")
 assert len(nodes[0].records("certificates")) == 4
 long_link = scan(page)
 publish()

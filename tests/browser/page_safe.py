@@ -116,6 +116,7 @@ for collection in "students", "courses", "proposals", "nfts":
     for short, long in zip(SHORT, LONG):
         visit(links[short], short, long)
         tab.see(IMAGE, ".history")
+visit(f"#certified/{quote(IMAGE, safe='')}", "This page does not exist")  # record_certificates.py has hostile records
 assert not unvisited, f"Visit these pages with hostile records: {unvisited}"
 
 texts = ""

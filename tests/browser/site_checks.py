@@ -241,7 +241,7 @@ for certificate, verdict in ((transcript, "Genuine"), (part, "Genuine, partly sh
     page.check_accessibility("check_" + verdict.split()[-1].lower())
 assert "Zoë" not in page.text()
 drop(png, "Genuine")
-page.see("Zoë Ünal Student S1, History Medieval History B Linear Algebra B Statistics B")
+page.see("Zoë Ünal Student S1, History C001 Medieval History B C002 Linear Algebra B C003 Statistics B")
 
 scan(long["link"], "Genuine")
 assert page.text(".holder h2") == MARKUP and not page.run("document.images.length")
@@ -261,7 +261,7 @@ for forged in forgeries["forged"]:
     assert "Zoë" not in page.text()
 for unlisted in (*forgeries["signed_again"], unsent["credential"]):
     drop(unlisted, "Not on the list")
-drop(forgeries["foreign"], "From another university")
+drop(forgeries["foreign"], "From another issuer")
 for paper in "%PDF-1.4\n", b"\xff\xd8\xff\xe0", png[:100]:
     drop(paper, "Scan the code on it")
 for junk in "", "a.b.c":

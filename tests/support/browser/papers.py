@@ -50,10 +50,25 @@ def wait_for_issued(page):
     return urllib.parse.unquote(page.run("location.hash")).removeprefix("#certificates/")
 
 
+def choose_logo(page):
+    """Chooses a picture with a script in the form of the site.  The form keeps only its pixels."""
+    file = FOLDER / "logo.svg"
+    file.write_text('<svg xmlns="http://www.w3.org/2000/svg" width="90" height="60" onload="window.top.hacked = 1">'
+                    '<circle cx="30" cy="30" r="28" fill="#b3261e"/><path d="M35 58 62 4 88 58z" fill="#1f3a5f"/></svg>')
+    page.choose_file(file, "dialog input[type=file]")
+    page.wait("the logo", "document.querySelector('dialog img')?.src.startsWith('data:image/png') && !window.hacked")
+
+
 def count_printed_pages(page, name):
     pdf = base64.b64decode(page.call("Page.printToPDF", preferCSSPageSize=True)["data"])
     if SCREENSHOTS:
         pathlib.Path(SCREENSHOTS, f"{name}.pdf").write_bytes(pdf)
+        size = page.run("[innerWidth, innerHeight]")
+        page.call("Emulation.setEmulatedMedia", media="print")
+        page.size(680, 1009)  # A4 without its margins
+        page.screenshot(f"{SCREENSHOTS}/{name}_print.png")
+        page.call("Emulation.setEmulatedMedia", media="")
+        page.size(*size)
     return len(re.findall(rb"/Type /Page\b", pdf))
 
 
@@ -75,12 +90,17 @@ def scan(page):
     raise AssertionError("The QR code cannot be read.")
 
 
+class SiteHandler(http.server.SimpleHTTPRequestHandler):
+    def guess_type(self, path):
+        return "application/statuslist+jwt" if path.endswith(".jwt") else super().guess_type(path)
+
+
 class WebSite:
     """A server for static files, and a stranger who visits it."""
 
     def __init__(self, browser):
         self.folder, self.tab = FOLDER / "site", Tab(browser)
-        handler = functools.partial(http.server.SimpleHTTPRequestHandler, directory=self.folder)
+        handler = functools.partial(SiteHandler, directory=self.folder)
         server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), handler)
         threading.Thread(target=server.serve_forever, daemon=True).start()
         self.url = f"http://127.0.0.1:{server.server_port}"

@@ -64,7 +64,7 @@ wait_until_idle(nodes)
 grade, token = (node.get(f"/v1/records/{name}?limit=1")["records"][0] for name in ("grades", "nfts"))
 student, course = grade["value"]["student"], grade["value"]["course"]
 
-page, missing = Explorer(Browser("--hide-scrollbars"), node), list_pages() - {"views"}
+page, missing = Explorer(Browser("--hide-scrollbars"), node), list_pages() - {"certified", "views"}
 take("welcome")
 take("sign-in")
 page.sign_in(ANNA)

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-import {contracts, isDeclared, savedViews} from "../state/descriptions";
+import {
+  certificateKinds, contracts, isDeclared, isOfCertificate, savedViews, titleOfKind,
+} from "../state/descriptions";
 import {collections} from "../state/network";
 import {addressOfList} from "../state/router";
 import {template} from "../state/template";
@@ -9,7 +11,7 @@ import {labelOf, labelOfView} from "../texts/format";
 export function listCollections() {
   const {lists, unlisted} = template.value;
   return [...new Set([...lists.keys(), ...collections.value])]
-    .filter((name) => isDeclared(name) || !unlisted.includes(name))
+    .filter((name) => isDeclared(name) || !(unlisted.includes(name) || isOfCertificate(name)))
     .map((name) =>
       ({name, label: labelOf(name), icon: lists.get(name) ?? "table", to: addressOfList(name)}));
 }
@@ -18,6 +20,10 @@ export const hasNotary = () => contracts.value.some((one) => one.name === "notar
 
 export const listSearched = () =>
   listCollections().filter(({name}) => !template.value.unsearched.includes(name));
+
+export const listCertificates = (collection: string) => certificateKinds.value
+  .filter((kind) => kind.collection === collection)
+  .map((kind) => ({label: titleOfKind(kind), icon: "paper", to: ["certified", collection]}));
 
 export const listViews = (collection: string) => savedViews.value
   .filter((view) => view.collection === collection)

@@ -9,7 +9,7 @@ import {linkTo, route} from "../state/router";
 import {t} from "../texts";
 import {Avatar, Icon} from "../ui/basics";
 import {Badge} from "../ui/values";
-import {hasNotary, listCollections, listViews} from "./collections";
+import {hasNotary, listCertificates, listCollections, listViews} from "./collections";
 
 /** On a phone, the navigation covers the page while this is true. */
 export const isMenuOpen = signal(false);
@@ -61,7 +61,8 @@ export function Sidebar() {
   const unconfirmed = listUnconfirmed(me.value?.organisation);
   const hasOrganisations =
     organisations.value.size > 0 || (hasRole("admin") && network.value.protocol_version > 1);
-  const lists = listCollections().flatMap((list) => [list, ...listViews(list.name)]);
+  const lists = listCollections()
+    .flatMap((list) => [list, ...listViews(list.name), ...listCertificates(list.name)]);
   return <nav class="side" aria-label={t.navigation.main} onClick={() => isMenuOpen.value = false}>
     <Brand/>
     <SearchButton label={t.common.search}/>

@@ -34,5 +34,6 @@ export const PAGES = new Map<string, Page>([
     ? (await import("../designer/change_page")).ChangeRegisterPage
     : (await import("../designer/page")).DesignPage}],
   ["notarise", {load: async () => (await import("../notary/page")).loadNotaryPage()}],
+  ["certified", {load: async () => (await import("../certificates/page")).loadCertifiedPage()}],
   ["guide", {load: async () => (await import("../guide/page")).GuidePage}],
 ]);

@@ -2,8 +2,9 @@
 // What the contracts say about their collections, actions and views.  No rule checks a description,
 // so each of its parts can have any type.
 import {computed, effect, signal} from "@preact/signals";
+import {readCertificateKind} from "jotchain/certificate_kinds";
 import {isObject} from "jotchain/encoding";
-import type {Contract} from "jotchain/types";
+import type {CertificateKind, Contract} from "jotchain/types";
 import {language, t} from "../texts";
 import {givenLabels, inWords} from "../texts/format";
 import {template} from "./template";
@@ -90,6 +91,17 @@ export function describeAction(name: string): ActionDescription | undefined {
   return verb && owns(contract, collection) ? {verb, collection, order: []}
     : {collection: "", order: textsOf(memberOf(action, "order"))};
 }
+
+/** Also those of retired contracts, whose certificates stay valid. */
+export const certificateKinds = computed(() => [...descriptions.value.values()].flatMap((one) =>
+  readCertificateKind(contracts.value.find(({name}) => name === one.contract), one.name) ?? []));
+export const findCertificateKind = (collection: string): CertificateKind | undefined =>
+  certificateKinds.value.find((kind) => kind.collection === collection);
+export const titleOfKind = ({issued, title}: CertificateKind): string =>
+  givenLabels.value.get(`singular:${issued}`) ?? title;
+/** Whether a certificate has generated this collection or action.  It has its own pages. */
+export const isOfCertificate = (name: string): boolean => certificateKinds.value.some((kind) =>
+  [kind.issued, kind.sites, kind.logos, ...Object.values(kind.actions)].includes(name));
 
 export const savedViews = computed(() => current.value.flatMap((contract) =>
   itemsOf(partOf(contract, "views")).map((view): SavedView => ({

@@ -4,7 +4,7 @@ import {batch, computed, effect, signal, untracked} from "@preact/signals";
 import {NetworkError} from "jotchain/errors";
 import type {Attention, JoinRequest, LedgerFunction, Organisation, Welcome} from "jotchain/types";
 import {loadUniversity} from "../university";
-import {contracts, isHiddenCollection} from "./descriptions";
+import {contracts, isHiddenCollection, isOfCertificate} from "./descriptions";
 import {type Topic, keepRunning, markOffline, notify, offlineSince} from "./events";
 import {client, walletId} from "./session";
 import {NO_TEMPLATE, template} from "./template";
@@ -70,7 +70,8 @@ export const listUnconfirmed = (id?: string) => findOrganisation(id)?.appointmen
     one.organisation === id && !one.revoked && one.appointments?.includes(number))) ?? [];
 export const findFunction = (name: string) => functions.value.find((one) => one.name === name);
 /** Programs call these functions as a part of other work. */
-export const isInternal = (name: string) => template.value.internalFunctions.includes(name);
+export const isInternal = (name: string) =>
+  template.value.internalFunctions.includes(name) || isOfCertificate(name);
 
 export function mayCall(name: string) {
   const roles = me.value && findFunction(name)?.roles;

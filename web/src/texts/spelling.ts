@@ -1,17 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Dates and decimals as people write them.  The ledger has "2027-01-25" and "1234.50".
 import {t} from ".";
+import {findSign, formatDateIn, formatDecimalIn, looksLikeDate} from "./locale_spelling";
 
-const STORED_DATE = /^\d{4}-\d\d-\d\d$/;
+export {isExistingDay, looksLikeDate} from "./locale_spelling";
+
 const DIGITS_MAX = 18;
 
-export const looksLikeDate = (text: string): boolean => STORED_DATE.test(text);
-export const isExistingDay = (date: string): boolean =>
-  looksLikeDate(date) && date >= "0001" && !!new Date(date).toJSON()?.startsWith(date);
-
-/** A year before 1000 keeps its zeros, so that `parseDate` can read every result. */
-export const formatDate = (date: string): string => !isExistingDay(date) || date < "1000" ? date
-  : new Date(date).toLocaleDateString(t.locale, {dateStyle: "medium", timeZone: "UTC"});
+export const formatDate = (date: string): string => formatDateIn(t.locale, date);
 
 function findMonth(word: string): string {
   const names = Array.from({length: 12}, (_, month) =>
@@ -28,19 +24,12 @@ export function parseDate(text: string): string {
   return parts.length === 3 && looksLikeDate(date) ? date : text;
 }
 
-const findSign = (type: "decimal" | "group"): string =>
-  new Intl.NumberFormat(t.locale).formatToParts(12_345.6).find((part) => part.type === type)!.value;
-
-/** Keeps all digits, which a floating-point number would not. */
-export function formatDecimal(decimal: string, useGrouping = true): string {
-  const [, sign, whole, fraction] = /^(-?)(\d+)\.(\d+)$/.exec(decimal) ?? [];
-  return whole === undefined ? decimal
-    : sign + BigInt(whole).toLocaleString(t.locale, {useGrouping}) + findSign("decimal") + fraction;
-}
+export const formatDecimal = (decimal: string, useGrouping = true): string =>
+  formatDecimalIn(t.locale, decimal, useGrouping);
 
 /** Thousands may be marked only before decimals: "1.500" could be meant in another language. */
 export function parseDecimal(text: string, decimals: number): string | undefined {
-  const [mark, group] = [findSign("decimal"), findSign("group")];
+  const [mark, group] = [findSign(t.locale, "decimal"), findSign(t.locale, "group")];
   const pattern = `^([-+]?)(\\d*|\\d{1,3}(?:[${group}]\\d{3})+(?=[${mark}]))(?:[${mark}](\\d+))?$`;
   const [, sign, whole = "", written = ""] = new RegExp(pattern).exec(text) ?? [];
   const fraction = written.replace(/0+$/, "").padEnd(decimals, "0");

@@ -15,7 +15,7 @@ const PARTS: Record<string, Part> = {
   students: {icon: "person", unlisted: [], pages: [
     ["students", {load: async ([id]) => id ? (await import("./campus/student")).StudentPage
       : (await import("./campus/students")).StudentsPage}]]},
-  certificates: {icon: "paper", unlisted: ["certificate_site"], pages: [
+  certificates: {icon: "paper", unlisted: ["certificate_logo", "certificate_site"], pages: [
     ["certificates", {load: async () => (await import("./certificates/page")).CertificatesPage}],
     ["issue", {load: async () => (await import("./certificates/issue_page")).IssuePage}]]},
   courses: {icon: "book", unlisted: ["enrolled", "enrolments", "former_enrolments", "grades"],
@@ -58,7 +58,7 @@ export async function makeTemplate(parts: string[]): Promise<Template> {
     unlisted: parts.flatMap((name) => PARTS[name].unlisted),
     // Certificates are found through their students, because their records contain whole files.
     unsearched: keep("certificates"),
-    internalFunctions: ["continue_certificate", "record_publication"],
+    internalFunctions: ["continue_certificate", "record_publication", "set_certificate_logo"],
     usualImports: ["register_student", "issue_grade"],
     dates: ["born"],
     roles: ["registrar", "teacher", "publisher", "reads_students", "reads_grades",

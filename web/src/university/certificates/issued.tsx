@@ -4,8 +4,10 @@ import {VerificationError} from "jotchain";
 import {isPublished} from "jotchain/certificate_status";
 import {openCertificate, withdrawCertificate} from "jotchain/certificates";
 import type {CertificateRecord, Correction, Row} from "jotchain/types";
-import {findChange, save} from "../../state/changes";
-import {mayCall, nameOf} from "../../state/network";
+import {PrintButton} from "../../certificates/paper";
+import {WithdrawButton} from "../../certificates/withdraw";
+import {findChange} from "../../state/changes";
+import {nameOf} from "../../state/network";
 import {useQuery} from "../../state/query";
 import {readRecords} from "../../state/records";
 import {linkTo} from "../../state/router";
@@ -14,7 +16,6 @@ import {t} from "../../texts";
 import "../texts/en_pages";
 import {formatDay, labelOf} from "../../texts/format";
 import {Button, Empty, Facts, Heading, Loaded, Loading, Note, NotFound} from "../../ui/basics";
-import {Sheet, showDialog} from "../../ui/sheet";
 import {RecordBadge} from "../../ui/values";
 import {saveFile, savePicture} from "./files";
 import {describeDelay, useIssuing, useSources} from "./issuing";
@@ -48,17 +49,6 @@ async function openAll(ids: string[], signal: AbortSignal) {
       opened.push({...row, isOnSite: isPublished(site, row), ...await verifyRecord(row.value)});
   }
   return opened;
-}
-
-function WithdrawSheet({id}: {id: string}) {
-  const texts = t.certificates;
-  const withdraw = () => save(withdrawCertificate(id), {
-    title: `${texts.states.withdrawn}: ${texts.certificate} ${numberOf(id)}`,
-    link: linkTo("certificates", id), records: [{collection: "certificates", key: id}]});
-  return <Sheet title={texts.withdrawTitle} action={texts.withdraw} isDangerous onSubmit={withdraw}>
-    <p>{texts.withdrawEffect}</p>
-    <p>{texts.irreversible}</p>
-  </Sheet>;
 }
 
 function WithdrawnNote({value, isOnSite}: Opened) {
@@ -125,18 +115,13 @@ function About({value, height, isOnSite, verified, fault}: Opened) {
   </aside>;
 }
 
-const PrintButton = ({isMain}: {isMain: boolean}) =>
-  <Button class={isMain ? "main" : ""} icon="print" onClick={() => print()}>
-    {t.common.print}
-  </Button>;
-
 function One(opened: Opened) {
   const texts = t.certificates;
   const {value: {id, state, student, holder, subject}, verified, fault} = opened;
   return <div class="issued">
     <Heading title={subject} back={[linkTo("students", student), holder]}>
-      {state !== "withdrawn" && mayCall("withdraw_certificate") &&
-        <Button onClick={() => showDialog(<WithdrawSheet id={id}/>)}>{texts.withdraw}</Button>}
+      {state !== "withdrawn" && <WithdrawButton action={withdrawCertificate(id)} texts={texts}
+        record={{collection: "certificates", key: id}} link={linkTo("certificates", id)}/>}
       {verified && <>
         <Button icon="export" onClick={() => saveFile(verified)}>{texts.saveFile}</Button>
         <Button icon="export" onClick={() => savePicture(verified)}>{texts.savePicture}</Button>

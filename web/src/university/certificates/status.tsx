@@ -22,8 +22,7 @@ const CHANGED_STUDENTS_CHECKED = 20;
 
 export const titleOf = (isTranscript: boolean) =>
   isTranscript ? t.certificates.transcript : t.certificates.certificate;
-/** The beginning of the id, by which the list finds a certificate. */
-export const numberOf = (id: string) => id.replace("urn:uuid:", "").slice(0, 8);
+export {numberOf} from "../../certificates/rows";
 
 /** Returns a function that gives the name for a key, or else the key itself. */
 export async function readNames(collection: "students" | "courses", keys: string[]) {

@@ -6,6 +6,7 @@ import {checkCertificate, checkCertificateLink} from "jotchain/check_certificate
 import {decodeJson} from "jotchain/encoding.js";
 import type {PublishedSite} from "jotchain/types";
 import {type Child, button, element, icon} from "../../ui/elements";
+import {isLogo} from "../logo";
 import {type Result, renderResult} from "./result";
 import {LANGUAGES, type Texts} from "./texts";
 
@@ -86,7 +87,8 @@ function render() {
   document.documentElement.lang = t.code;
   document.title = `${t.title} · ${site.name}`;
   document.body.replaceChildren(
-    element("header", {}, element("b", {}, site.name),
+    element("header", {},
+      element("b", {}, isLogo(site.logo) && element("img", {src: site.logo, alt: ""}), site.name),
       element("p", {class: "under"}, isSavedCopy ? t.savedCopy : address)),
     element("main", {}, ...renderContent()),
     element("footer", {},

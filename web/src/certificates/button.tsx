@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+import type {VNode} from "preact";
+import {findCertificateKind, titleOfKind} from "../state/descriptions";
+import {mayCall} from "../state/network";
+import {linkTo} from "../state/router";
+import {Button} from "../ui/basics";
+
+/** Leads from a record to its certificate.  The other code of this folder is loaded only there. */
+export function CertifyButton({collection, id}: {collection: string; id: string}): VNode | null {
+  const kind = findCertificateKind(collection);
+  return !kind || !mayCall(kind.actions.issue) ? null
+    : <Button icon="paper" href={linkTo("certified", collection, "new", id)}>
+      {titleOfKind(kind)}
+    </Button>;
+}

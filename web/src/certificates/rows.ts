@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+// What a declared certificate shows, in words.  The paper and the check page must agree, so this
+// uses only the contract, and nothing of the application.
+import {partOf, textsIn} from "jotchain/certificate_kinds.js";
+import {isObject} from "jotchain/encoding.js";
+import {resolveShown} from "jotchain/shown_values.js";
+import type {CertificateKind, CertifiedContent, ShownMember} from "jotchain/types";
+import {formatDateIn, formatDecimalIn} from "../texts/locale_spelling";
+
+export type Language = {code: string; locale: string; yes: string; no: string};
+export type Shown = Pick<CertifiedContent, "record" | "members" | "values">;
+/** A row has a text, or files, or a table whose first line is its head. */
+export type ShownRow =
+  {label: string; text?: string; files?: {name: string; sha256: string}[]; table?: string[][]};
+
+/** `path` begins with the collection, as the names of labels do. */
+type Place = {path: string; schema: unknown};
+
+/** The beginning of the id, by which a list finds a certificate. */
+export const numberOf = (id: string): string => id.replace("urn:uuid:", "").slice(0, 8);
+
+/** The description of a private value has the schema of its content. */
+function plainSchemaOf(schema: unknown): unknown {
+  try {
+    const isPrivate = partOf(schema, "items", "properties", "...");
+    return isPrivate ? JSON.parse(partOf(schema, "description").replace(/^private /, "")) : schema;
+  } catch {
+    return {};
+  }
+}
+
+const itemOf = ({path, schema}: Place): Place =>
+  ({path, schema: partOf(plainSchemaOf(schema), "items")});
+const memberOf = ({path, schema}: Place, name: string): Place =>
+  ({path: `${path}.${name}`, schema: partOf(plainSchemaOf(schema), "properties", name)});
+const isFile = ({schema}: Place): boolean => !!partOf(schema, "properties", "@file");
+const inWords = (name: string): string =>
+  name === "id" ? "ID" : name.replaceAll("_", " ").replace(/^./, (first) => first.toUpperCase());
+
+export class CertificateWording {
+  constructor(private kind: CertificateKind, private language: Language) {}
+
+  get title(): string {
+    return this.findLabel(`singular:${this.kind.issued}`) ?? this.kind.title;
+  }
+
+  /** Names the certified record, as in "Calibration C1". */
+  nameRecord(key: string): string {
+    const {contract, collection} = this.kind;
+    const singular = inWords(partOf(contract, "collections", collection, "singular"));
+    return `${this.findLabel(`singular:${collection}`) ?? singular} ${key}`;
+  }
+
+  listRows({members, values}: Shown): ShownRow[] {
+    const placeOf = ({collection, name, schema}: ShownMember): Place =>
+      ({path: `${collection}.${name}`, schema});
+    return members.filter((path) => Object.hasOwn(values, path)).map((path) => {
+      const member = resolveShown(this.kind, path);
+      const label = [member.via ?? [], member].flat().map((one) => this.label(placeOf(one)));
+      return {label: label.join(": "), ...this.describe(placeOf(member), values[path])};
+    });
+  }
+
+  private findLabel(name: string): string | undefined {
+    const key = name.replace(/%|[^ -~\p{Cc}]/gu, encodeURIComponent);
+    return textsIn([this.language.code, ""]
+      .map((code) => partOf(this.kind.contract, "description", "labels", code, key))).find(Boolean);
+  }
+
+  private label({path}: Place): string {
+    return this.findLabel(path) ?? inWords(path.split(".").at(-1)!);
+  }
+
+  /** Returns the names of the members of some objects, in the order of the source. */
+  private listNames({path}: Place, objects: object[]): string[] {
+    const [collection, ...outer] = path.split(".");
+    const order = textsIn(partOf(this.kind.contract, "collections", collection, "order"));
+    const rank = (name: string): number => order.indexOf([...outer, name].join("."));
+    return [...new Set(objects.flatMap(Object.keys))].sort((a, b) => rank(a) - rank(b));
+  }
+
+  private describe(place: Place, value: unknown): Omit<ShownRow, "label"> {
+    const item = itemOf(place);
+    const objects = [value].flat().filter(isObject);
+    if (isFile(place) || isFile(item))
+      return {files: objects.map(({name, sha256}) => ({name: `${name}`, sha256: `${sha256}`}))};
+    if (!Array.isArray(value) || objects.length === 0) return {text: this.write(place, value)};
+    const names = this.listNames(place, objects);
+    return {table: [names.map((name) => this.label(memberOf(item, name))),
+      ...objects.map((one) => names.map((name) => this.write(memberOf(item, name), one[name])))]};
+  }
+
+  private write(place: Place, value: unknown): string {
+    const {locale, yes, no} = this.language;
+    if (Array.isArray(value)) return value.map((one) => this.write(itemOf(place), one)).join("; ");
+    if (isObject(value)) return this.listNames(place, [value]).map((name) =>
+      `${this.label(memberOf(place, name))}: ${this.write(memberOf(place, name), value[name])}`)
+      .join(", ");
+    if (typeof value === "boolean") return value ? yes : no;
+    if (typeof value !== "string") return typeof value === "number" ? String(value) : "";
+    const [format = ""] = textsIn([partOf(plainSchemaOf(place.schema), "format")]);
+    if (format === "date") return formatDateIn(locale, value);
+    if (format.startsWith("decimal:")) return formatDecimalIn(locale, value);
+    return this.findLabel(`${place.path}=${value}`) ?? value;
+  }
+}

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+// Dates and decimals in a given locale.  The check page cannot import the texts.
+const STORED_DATE = /^\d{4}-\d\d-\d\d$/;
+
+export const looksLikeDate = (text: string): boolean => STORED_DATE.test(text);
+export const isExistingDay = (date: string): boolean =>
+  looksLikeDate(date) && date >= "0001" && !!new Date(date).toJSON()?.startsWith(date);
+
+/** A year before 1000 keeps its zeros, so that `parseDate` can read every result. */
+export const formatDateIn = (locale: string, date: string): string =>
+  !isExistingDay(date) || date < "1000" ? date
+    : new Date(date).toLocaleDateString(locale, {dateStyle: "medium", timeZone: "UTC"});
+
+export const findSign = (locale: string, type: "decimal" | "group"): string =>
+  new Intl.NumberFormat(locale).formatToParts(12_345.6).find((part) => part.type === type)!.value;
+
+/** Keeps all digits, which a floating-point number would not. */
+export function formatDecimalIn(locale: string, decimal: string, useGrouping = true): string {
+  const [, sign, whole, fraction] = /^(-?)(\d+)\.(\d+)$/.exec(decimal) ?? [];
+  return whole === undefined ? decimal
+    : sign + BigInt(whole).toLocaleString(locale, {useGrouping}) +
+      findSign(locale, "decimal") + fraction;
+}
