@@ -45,7 +45,8 @@ foreach(name calibration membership notary)
 endforeach()
 
 # Simulated networks, a fixed list of seeds: 20, or 600 with `scripts/test --long`.  The second half has protocol
-# version 1.  The second client validates all chains.
+# version 1.  The second client validates all chains.jot_check(template_nft_pictures jotchain contract test ${root}/contracts/university/nft_pictures.jot)
+
 option(JOT_LONG_TESTS "simulate more networks and crashes" OFF)
 set(simulated ${CMAKE_BINARY_DIR}/simulated)
 set(seeds 10)

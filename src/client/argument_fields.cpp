@@ -12,9 +12,11 @@
 #include "base/nearest.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
+#include "client/files/file_arguments.hpp"
 #include "client/user_files.hpp"
 #include "contract/contract.hpp"
 #include "contract/disclosure.hpp"
+#include "contract/file_schema.hpp"
 #include "templates/catalog.hpp"
 
 namespace client {
@@ -93,7 +95,20 @@ std::string describe_text_schema(const Json& schema) {
     std::unreachable();
 }
 
+std::string describe_file_limits(const contract::FileLimits& limits) {
+    auto text = " of at most " + contract::write_exact_size(limits.bytes_max);
+    for (const auto& type : limits.media_types)
+        text += (&type == limits.media_types.data() ? " and of the type " : " or ") + type;
+    return text + ", given as @PATH";
+}
+
 std::string describe_schema(const Json& schema) {
+    if (const auto file = contract::read_file_limits(schema))
+        return "a file" + describe_file_limits(*file);
+    if (const Json* items = schema.find("items"))
+        if (const auto file = contract::read_file_limits(*items))
+            return "a list" + describe_size_limits(schema, "minItems", "maxItems", "file") +
+                   ", each" + describe_file_limits(*file);
     if (const Json* constant = schema.find("const")) return base::write_json(*constant);
     if (const Json* allowed = schema.find("enum")) {
         std::string text;
@@ -253,7 +268,8 @@ void add_required_objects(const Json& schema, Json& object) {
     for (const auto& [name, property] : schema_properties(schema)) {
         const auto plain = checked_plain_schema(property).value_or(property);
         const Json* existing = object.find(name);
-        if (text_of(plain, "type") != "object" || !(existing || schema_requires(schema, name)))
+        if (text_of(plain, "type") != "object" || contract::read_file_limits(plain) ||
+            !(existing || schema_requires(schema, name)))
             continue;
         auto inner = existing ? *existing : Json::object();
         add_required_objects(plain, inner);
@@ -323,7 +339,9 @@ std::expected<Json, std::string> ArgumentField::parse(std::string_view text) con
     const auto type = text_of(schema, "type");
     auto value = convert_field_text(find_meant_choice(*this, text), type);
     try {
-        if (type == "array" && text.starts_with('[')) value = parse_user_json(text, path);
+        if ((type == "array" && text.starts_with('[')) ||
+            (type == "object" && text.starts_with('{')))
+            value = parse_user_json(text, path);
     } catch (const RefusedError& why) {
         return std::unexpected{std::string{why.what()} + '.'};
     }
@@ -371,14 +389,18 @@ ArgumentFields ArgumentFields::request(const std::string& url, const std::string
 void ArgumentFields::add_fields(const ArgumentField& parent) {
     for (const auto& [name, property] : schema_properties(parent.schema)) {
         if (parent.path.empty() && name == contract::kReadersArgument) continue;
+        if (description_.verb() == "update" && name == contract::kRemoveFilesMember &&
+            parent.steps.size() == 1)
+            continue;
         const auto plain = checked_plain_schema(property);
+        const auto file = contract::read_file_limits(property);
         ArgumentField field{append_field_step(parent.path, name), parent.steps,
                             plain.value_or(property),
                             parent.is_required && schema_requires(parent.schema, name),
-                            parent.is_private || plain.has_value()};
+                            parent.is_private || plain.has_value() || (file && file->is_private)};
         field.steps.push_back(name);
         field.about = description_.describe_field(field.path);
-        if (text_of(field.schema, "type") == "object")
+        if (text_of(field.schema, "type") == "object" && !file)
             add_fields(field);
         else
             fields_.push_back(std::move(field));
@@ -425,8 +447,11 @@ std::string ArgumentFields::write_for_shell(const Json& arguments) const {
         const Json* value = field.find_in(arguments);
         // A field that begins with a dash would be an option of the command.
         if (value == nullptr || field.short_path().starts_with('-')) continue;
-        text += ' ' + quote_shell_word(field.short_path()) + '=' +
-                quote_shell_word(value->string() ? *value->string() : base::write_json(*value));
+        text += ' ' + quote_shell_word(field.short_path()) + '=';
+        if (takes_files(field))
+            text += "@PATH";
+        else
+            text += quote_shell_word(value->string() ? *value->string() : base::write_json(*value));
     }
     return text;
 }

@@ -3,6 +3,7 @@
 
 #include "client/client.hpp"
 #include "contract/disclosure.hpp"
+#include "contract/file_schema.hpp"
 #include "text/normal_form.hpp"
 
 namespace client {
@@ -38,6 +39,7 @@ bool is_prose(const ArgumentField& field, std::string_view text, std::string_vie
 
 /// `field` has the schema of `value`.  An item of a list has the path of the list.
 Json visit_value_texts(ArgumentField field, Json value, const TextVisitor& visit) {
+    if (contract::read_file_limits(field.schema)) return value;
     if (auto plain = contract::plain_schema(field.schema)) {
         if (!contract::Schema::parse(*plain)) return value;
         field.schema = std::move(*plain);

@@ -11,10 +11,10 @@
 #include <thread>
 
 #include "base/hash.hpp"
-#include "client/attempt_log.hpp"
 #include "client/client.hpp"
 #include "client/clock.hpp"
 #include "client/errors.hpp"
+#include "client/files/attempt_log.hpp"
 #include "client/node_reply.hpp"
 #include "client/organisations/value_readers.hpp"
 #include "client/sealing.hpp"

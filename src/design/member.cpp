@@ -25,6 +25,7 @@ std::string write_member_type(const Member& member) {
         case Kind::text:
         case Kind::integer:
         case Kind::date:
+        case Kind::file:
         case Kind::boolean: return std::string{name_kind(member.kind)};
     }
     std::unreachable();

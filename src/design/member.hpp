@@ -11,9 +11,9 @@
 
 namespace design {
 
-enum class Kind : std::uint8_t { string, text, integer, decimal, date, boolean, choice, ref };
-inline constexpr std::array<std::string_view, 8> kKindNames{"string", "text", "int",    "decimal",
-                                                            "date",   "bool", "choice", "ref"};
+enum class Kind : std::uint8_t { string, text, integer, decimal, date, boolean, choice, ref, file };
+inline constexpr std::array<std::string_view, 9> kKindNames{
+    "string", "text", "int", "decimal", "date", "bool", "choice", "ref", "file"};
 std::optional<Kind> parse_kind(std::string_view name);
 inline std::string_view name_kind(Kind kind) {
     return kKindNames.at(static_cast<std::size_t>(kind));

@@ -36,6 +36,7 @@ std::string write_default(const Member& member, const std::string& value) {
     };
     if (member.is_private || member.kind == Kind::ref)
         expect(false, "empty, because the member is private or a reference");
+    if (member.kind == Kind::file) expect(false, "empty, because the member is a file");
     if (member.kind == Kind::boolean)
         return expect(value == "true" || value == "false", "true or false");
     if (member.kind == Kind::date)

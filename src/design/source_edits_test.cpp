@@ -97,6 +97,8 @@ TEST(SourceEdits, add_a_member_that_old_records_can_lack) {
         {{Verb::add, "tools", {.label = "Price", .kind = Kind::decimal}, "1.5"},
          {Verb::add, "tools", {.label = "Owner", .kind = Kind::date, .is_private = true}},
          {Verb::add, "parts", {.label = "Tool", .kind = Kind::ref, .target = "tools"}}});
+    EXPECT_THAT(edit_workshop({{Verb::add, "tools", {.label = "Manual", .kind = Kind::file}}}),
+                HasSubstr("manual?: file;"));
     EXPECT_THAT(edited, HasSubstr("// the last member\n    price: decimal(2) default 1.50;\n"
                                   "    tool_owner?: private date label \"Owner\";\n    check"));
     EXPECT_THAT(edited, HasSubstr("maker: string(1..60); tool?: ref tools; create; }"));

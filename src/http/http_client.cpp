@@ -20,12 +20,14 @@
 #include "http/certificate_pin.hpp"
 #include "http/http_tls.hpp"
 #include "http/in_process.hpp"
+#include "http/streamed_request.hpp"
 
 namespace http {
 
 namespace {
 
 constexpr std::size_t kReplyBytesMax = 64 << 20;  // with the headers
+constexpr long kStreamBufferBytes = 512L << 10;
 constexpr int kRedirectsMax = 5;
 /// A server that sends slowly can make a request last this many times its timeout.
 constexpr long kTimeoutsPerRequest = 15;
@@ -136,6 +138,36 @@ class HttpTransfer {
         add_header("Content-Type", std::string{body.type});
         add_header("Authorization",
                    body.bearer.empty() ? "" : "Bearer " + std::string{body.bearer});
+        return run();
+    }
+
+    HttpReply perform(const StreamedRequest& request) {
+        streamed_ = &request;
+        set(CURLOPT_TIMEOUT, 0L);
+        set(CURLOPT_BUFFERSIZE, kStreamBufferBytes);
+        if (request.read_body) {
+            set(CURLOPT_POST, 1L);
+            set(CURLOPT_POSTFIELDSIZE_LARGE, static_cast<curl_off_t>(request.body_bytes));
+            set(CURLOPT_UPLOAD_BUFFERSIZE, kStreamBufferBytes);
+            set(CURLOPT_READFUNCTION, &send_body);
+            set(CURLOPT_READDATA, this);
+            add_header("Content-Type", "application/octet-stream");
+        }
+        add_header("Expect", "");
+        add_header("Connection", "close");
+        add_header("Authorization", request.bearer.empty() ? "" : "Bearer " + request.bearer);
+        for (const auto& [name, value] : request.headers) add_header(name, value);
+        return run();
+    }
+
+    /// Returns the absolute URL that a redirect names, or an empty string.
+    [[nodiscard]] std::string location() const {
+        const auto* url = info<char*>(CURLINFO_REDIRECT_URL);
+        return url == nullptr ? "" : url;
+    }
+
+  private:
+    HttpReply run() {
         set(CURLOPT_HTTPHEADER, headers_.get());
         const auto result = curl_easy_perform(curl_.get());
         if (error_) std::rethrow_exception(error_);
@@ -147,13 +179,6 @@ class HttpTransfer {
         return std::move(reply_);
     }
 
-    /// Returns the absolute URL that a redirect names, or an empty string.
-    [[nodiscard]] std::string location() const {
-        const auto* url = info<char*>(CURLINFO_REDIRECT_URL);
-        return url == nullptr ? "" : url;
-    }
-
-  private:
     template <class Value>
     void set(CURLoption option, Value value) {
         if (const auto result = curl_easy_setopt(curl_.get(), option, value); result != CURLE_OK)
@@ -201,10 +226,24 @@ class HttpTransfer {
         return is_accepted ? CURL_PREREQFUNC_OK : CURL_PREREQFUNC_ABORT;
     }
 
+    static std::size_t send_body(char* bytes, std::size_t, std::size_t size, void* transfer) {
+        auto& self = *static_cast<HttpTransfer*>(transfer);
+        const auto left = static_cast<std::size_t>(self.streamed_->body_bytes) - self.sent_bytes_;
+        std::size_t count = 0;
+        const bool has_read = self.call([&] {
+            if (left > 0) count = self.streamed_->read_body(std::min(size, left)).copy(bytes, size);
+        });
+        self.sent_bytes_ += count;
+        return has_read ? count : CURL_READFUNC_ABORT;
+    }
+
     template <bool is_body>
     static std::size_t receive(char* bytes, std::size_t, std::size_t size, void* transfer) {
         auto& self = *static_cast<HttpTransfer*>(transfer);
         const bool fits = self.call([&] {
+            if (is_body && self.streamed_ != nullptr && self.streamed_->write_response &&
+                self.info<long>(CURLINFO_RESPONSE_CODE) == 200)
+                return self.streamed_->write_response({bytes, size});
             if ((self.received_bytes_ += size) > kReplyBytesMax)
                 throw ConnectionError{"The response of " + self.url_.origin() +
                                       " is larger than 64 MiB."};
@@ -243,6 +282,8 @@ class HttpTransfer {
     CurlPtr<curl_slist, curl_slist_free_all> headers_;
     CurlPtr<CURL, curl_easy_cleanup> curl_{create_curl_handle()};
     HttpReply reply_;
+    const StreamedRequest* streamed_ = nullptr;
+    std::size_t sent_bytes_ = 0;
     std::size_t received_bytes_ = 0;
     std::exception_ptr error_;
 };
@@ -287,6 +328,14 @@ HttpReply http_request(std::string_view method, const std::string& url, const Ht
     }
     throw ConnectionError{
         fmt::format("{} redirects more than {} times.", HttpUrl{url}.origin(), kRedirectsMax)};
+}
+
+HttpReply streamed_request(const std::string& url, const StreamedRequest& request) {
+    const auto is_valid = [](const auto& header) { return is_visible_ascii(header.second); };
+    if (!is_visible_ascii(request.bearer) || !std::ranges::all_of(request.headers, is_valid))
+        throw ConnectionError{"A token or key contains characters that HTTP does not allow."};
+    const HttpUrl target{url};
+    return HttpTransfer{target, kHttpTimeoutSeconds, FirstUse::pin}.perform(request);
 }
 
 }  // namespace http

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "api/functions/functions.hpp"
+#include "contract/file_schema.hpp"
 #include "contract/formats.hpp"
 #include "lang/parser.hpp"
 #include "lang/types.hpp"
@@ -126,6 +127,19 @@ std::string member_sql(const CollectionDescription& description, const std::stri
     return sources.size() == 1 ? sources[0] : fmt::format("coalesce({})", fmt::join(sources, ", "));
 }
 
+/// In the view with private values, a private file has its secret in place of the digest.
+std::string column_sql(const CollectionDescription& description, const std::string& member,
+                       ViewKind kind) {
+    const auto json = member_sql(description, member);
+    auto sql = typed_sql(json, description.type_of(member));
+    const auto& secret = description.type_of(member + '.' + contract::kFileSecretMember);
+    if (kind != ViewKind::with_private || description.type_of(member).kind != ValueKind::object ||
+        !description.types.contains(member + '.' + contract::kFileRootMember) || !secret.is_private)
+        return sql;
+    return fmt::format("{} || jsonb_build_object('secret', {})", sql,
+                       typed_sql(json + " -> 'secret'", secret));
+}
+
 struct ViewColumn {
     std::string name;
     std::string sql;
@@ -138,8 +152,8 @@ std::vector<ViewColumn> view_columns(const CollectionDescription& description, V
     for (const auto& name : members)
         if (const auto& type = description.type_of(name);
             !type.is_private || kind == ViewKind::with_private)
-            columns.push_back({shorten_name(name == "key" ? "key~" : name),
-                               typed_sql(member_sql(description, name), type)});
+            columns.push_back(
+                {shorten_name(name == "key" ? "key~" : name), column_sql(description, name, kind)});
     return columns;
 }
 

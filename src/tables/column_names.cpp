@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 
+#include "client/files/file_arguments.hpp"
 #include "templates/catalog.hpp"
 #include "text/spellings.hpp"
 
@@ -48,6 +49,7 @@ ColumnNames::ColumnNames(const client::ArgumentFields& fields) {
     int names = 0;
     const auto singulars = fields.description().singulars();
     for (const auto& field : fields.fields()) {
+        if (client::takes_files(field)) continue;  // a cell has only the name of a file
         add_field(field, singulars);
         if (field.steps.back() == "name" || field.steps.back() == "full_name")
             name_path_ = ++names == 1 ? field.path : "";

@@ -7,6 +7,7 @@
 #include <set>
 #include <span>
 
+#include "client/files/file_arguments.hpp"
 #include "text/normal_form.hpp"
 #include "text/spellings.hpp"
 
@@ -104,8 +105,9 @@ void ImportColumns::apply_choice(const std::string& option, const std::string& v
         refuse(fmt::format("{} can mean {}. Choose one with --{} {}.", field,
                            fmt::join(paths, " or "), option, form));
     if (paths.empty() && (is_join || !field.empty()))
-        refuse(fields_.action() + " has no field " + field +
-               ". `jotchain actions` lists its fields.");
+        refuse(fields_.find(field) != nullptr ? field + " takes a file, which no cell can have."
+                                              : fields_.action() + " has no field " + field +
+                                                    ". `jotchain actions` lists its fields.");
     std::vector<std::size_t> columns;
     for (std::size_t at = 0, end = 0; at <= equals; at = end + 1) {
         end = is_join ? std::min(value.find('+', at), equals) : equals;
@@ -257,7 +259,8 @@ void ImportColumns::check_matches() {
             question.remark.code = "several_columns";
             question.remark.message = "Several columns match " + field.path + ". Choose one" +
                                       option + ", or join them with --join.";
-        } else if (columns.empty() && field.is_required && !(field.is_private && is_export())) {
+        } else if (columns.empty() && field.is_required && !takes_files(field) &&
+                   !(field.is_private && is_export())) {
             const auto row = header_index_ == 0
                                  ? "The first row"
                                  : fmt::format("Row {}", rows_[header_index_].number());

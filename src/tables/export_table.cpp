@@ -6,6 +6,7 @@
 #include <map>
 
 #include "client/errors.hpp"
+#include "contract/file_schema.hpp"
 #include "contract/formats.hpp"
 #include "csv/table.hpp"
 #include "read_model/terms.hpp"
@@ -33,6 +34,32 @@ std::optional<std::string> write_serial_date(const std::string& text) {
     return std::to_string(*days + kSerialOf1970);
 }
 
+/// Returns the name of a file, or the marker of its secret, or null if it was erased.
+Json find_file_cell(const Json& file) {
+    const Json* details = contract::find_file_details(file);
+    if (details == nullptr) return {};
+    const Json* name = details->find("name");
+    return name != nullptr ? *name : *details;
+}
+
+/// Returns the cell of a file or of a list of files, and nullopt for other values.
+std::optional<Json> find_files_cell(const Json& value) {
+    const auto is_file = [](const Json& one) {
+        return one.find(contract::kFileRootMember) != nullptr;
+    };
+    if (is_file(value)) return find_file_cell(value);
+    const auto* items = value.array();
+    if (items == nullptr || items->empty() || !std::ranges::all_of(*items, is_file))
+        return std::nullopt;
+    std::string names;
+    for (const Json& item : *items) {
+        auto cell = find_file_cell(item);
+        if (cell.members() != nullptr) return cell;
+        if (!cell.is_null()) names += (names.empty() ? "" : ", ") + write_cell(cell);
+    }
+    return names;
+}
+
 }  // namespace
 
 sheets::NumberColumn make_number_column(const api::MemberType& type) {
@@ -58,6 +85,7 @@ void ExportTable::add(const ListedRecord& record) {
 }
 
 void ExportTable::add_cells(const std::string& column, const Json& value) {
+    if (const auto cell = find_files_cell(value)) return add_cells(column, *cell);
     const Json* missing = value.find("...");
     if (value.members() && !missing) {
         for (const auto& [name, member] : *value.members())

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "client/files/file_arguments.hpp"
 #include "contract/disclosure.hpp"
 #include "tables/sheet_choice.hpp"
 #include "text/normal_form.hpp"
@@ -16,12 +17,14 @@ using client::ArgumentField;
 
 namespace {
 
+/// A row can lack private values, and it never has a file.
 Json make_private_fields_optional(Json schema) {
     if (!schema.find("properties") || !schema.find("required")) return schema;
     auto properties = Json::object();
     auto required = *schema.find("required")->array();
     for (const auto& [name, property] : *schema.find("properties")->members()) {
-        if (contract::plain_schema(property)) std::erase(required, Json{name});
+        if (contract::plain_schema(property) || client::takes_files({{}, {}, property}))
+            std::erase(required, Json{name});
         properties.set(name, make_private_fields_optional(property));
     }
     schema.set("properties", std::move(properties));

@@ -7,6 +7,7 @@
 #include <array>
 #include <set>
 
+#include "client/files/file_arguments.hpp"
 #include "tables/cell_checks.hpp"
 #include "text/normal_form.hpp"
 #include "text/spellings.hpp"
@@ -82,7 +83,7 @@ HeaderPosition find_header(const sheets::Rows& rows, const client::ArgumentField
     const ColumnNames names{fields};
     const auto is_complete = [&fields](const std::set<std::string>& paths) {
         return !paths.empty() && std::ranges::all_of(fields.fields(), [&paths](const auto& field) {
-            return !field.is_required || paths.contains(field.path);
+            return !field.is_required || client::takes_files(field) || paths.contains(field.path);
         });
     };
     if (const auto number = choices.header_row; number != 0) {

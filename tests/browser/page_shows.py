@@ -51,7 +51,7 @@ with urllib.request.urlopen(url + "/", timeout=20) as reply:
     assert reply.headers["Referrer-Policy"] == "no-referrer"
     assert reply.headers["Content-Security-Policy"] == (
         "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; "
-        "img-src 'self' data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'")
+        "img-src 'self' data:; frame-src blob:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'")
     etag = reply.headers["ETag"]
 try:
     urllib.request.urlopen(urllib.request.Request(url, headers={"If-None-Match": etag}), timeout=20)

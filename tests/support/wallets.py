@@ -14,8 +14,8 @@ class CheckedTransport(Transport):
     """Compares the successful answers with the OpenAPI document."""
 
     @contextlib.contextmanager
-    def open(self, path, query=None, body=None, token=None, timeout_seconds=None):
-        with super().open(path, query, body, token, timeout_seconds) as response:
+    def open(self, path, query=None, body=None, token=None, timeout_seconds=None, **options):
+        with super().open(path, query, body, token, timeout_seconds, **options) as response:
             if response.headers["Content-Type"] == "application/json":
                 answer = response.read()
                 check_answer("GET" if body is None else "POST", path, response, answer)

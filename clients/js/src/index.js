@@ -14,6 +14,8 @@ export {
   VerificationError, WrongOrganisationError, WrongPassphraseError,
 } from "./errors.js";
 export {watchEvents} from "./events.js";
+export {fileDetails, fileLimits, isFile} from "./file_values.js";
+export {downloadFile, uploadFile} from "./files.js";
 export {listJoinRequests, readJoinRequest, requestToJoin} from "./join_requests.js";
 export * from "./notarise.js";
 export {extractFile, hashFile, isNotaryProof, verifyNotaryProof} from "./notary_proof.js";

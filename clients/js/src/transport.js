@@ -29,17 +29,25 @@ function formatQuery(query) {
 function describeRequest({body, token, headers}) {
   headers = {...headers, ...token && {Authorization: `Bearer ${token}`}};
   if (body === undefined) return {headers};
+  if (body instanceof Uint8Array) {
+    headers["Content-Type"] = "application/octet-stream";
+    return {method: "POST", headers, body: /** @type {BodyInit} */ (body)};
+  }
   const isToken = typeof body === "string";
   headers["Content-Type"] = isToken ? "application/jwt" : "application/json";
   return {method: "POST", headers, body: isToken ? body : canonicalJson(body)};
 }
 
 /** @param {Response} response */
-async function* readText(response) {
+async function* readBytes(response) {
   const reader = response.body?.getReader();
+  for (let bytes; (bytes = (await reader?.read())?.value);) yield bytes;
+}
+
+/** @param {AsyncIterable<Uint8Array>} pieces */
+async function* readText(pieces) {
   const decoder = new TextDecoder();
-  for (let bytes; (bytes = (await reader?.read())?.value);)
-    yield decoder.decode(bytes, {stream: true});
+  for await (const bytes of pieces) yield decoder.decode(bytes, {stream: true});
 }
 
 /** @param {AsyncIterable<string>} pieces */
@@ -64,7 +72,8 @@ export function parseAnswer(text) {
 
 /** @param {Response} response */
 async function readProblem(response) {
-  const problem = await readDocument(readText(response)).catch(() => {});  // Proxies send HTML.
+  const problem = await readDocument(readText(readBytes(response)))
+    .catch(() => {});  // Proxies send HTML.
   return new ApiError({...isObject(problem) && problem, status: response.status},
     Number(response.headers.get("Retry-After")) || 0);
 }
@@ -94,7 +103,8 @@ export class Transport {
     const deadline = Date.now() + 1000 * (options.retrySeconds ?? this.#options.retrySeconds ?? 60);
     for (let failures = 0; ; ++failures) {
       try {
-        return await readDocument(this.stream(path, options));
+        return await (options.read?.(this.#streamBytes(path, options)) ??
+          readDocument(this.stream(path, options)));
       } catch (error) {
         // The node may have closed an idle connection just when a GET was sent on it.
         const mayBeClosed = error instanceof NetworkError && !options.body && failures === 0;
@@ -111,7 +121,12 @@ export class Transport {
    * Sends a request once, and yields the text of the answer as it arrives.
    * @param {string} path @param {RequestOptions} options
    */
-  async* stream(path, options) {
+  stream(path, options) {
+    return readText(this.#streamBytes(path, options));
+  }
+
+  /** @param {string} path @param {RequestOptions} options */
+  async* #streamBytes(path, options) {
     const {signal, timeoutSeconds = this.#options.timeoutSeconds ?? 30} = options;
     signal?.throwIfAborted();
     const controller = new AbortController();
@@ -120,7 +135,7 @@ export class Transport {
     let timer = setTimeout(abort, 1000 * timeoutSeconds);
     let isComplete = false;
     try {
-      for await (const piece of readText(await this.#send(path, options, controller.signal))) {
+      for await (const piece of readBytes(await this.#send(path, options, controller.signal))) {
         clearTimeout(timer);
         yield piece;
         controller.signal.throwIfAborted();
@@ -142,7 +157,7 @@ export class Transport {
   async #send(path, options, signal) {
     // Otherwise the path could continue the name of the host.
     if (!path.startsWith("/")) throw new InputError(`The path ${path} must begin with a slash.`);
-    const send = this.#options.fetch ?? fetch;
+    const send = this.#options.fetch ?? options.fetch ?? fetch;
     const response = await send(this.origin + this.#prefix + path + formatQuery(options.query ?? {}),
       {...describeRequest(options), signal, cache: "no-store", redirect: "error"});
     if (!response.ok) throw await readProblem(response);

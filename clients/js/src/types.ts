@@ -26,9 +26,13 @@ export interface Abortable { signal?: AbortSignal }
 export interface RequestOptions extends Abortable {
   /** A list repeats its parameter.  Undefined values are left out. */
   query?: Record<string, unknown>;
-  /** Makes the request a POST.  A string is sent as a token, and an object as JSON. */
+  /** Makes the request a POST.  A string is a token, bytes are a file, and an object is JSON. */
   body?: string | object;
   headers?: Record<string, string>;
+  /** Reads the answer in place of the parser for JSON. */
+  read?: (pieces: AsyncIterable<Uint8Array>) => Promise<unknown>;
+  /** Counts only if the client has none of its own. */
+  fetch?: ClientOptions["fetch"];
   token?: string;
   timeoutSeconds?: number;
   retrySeconds?: number;
@@ -84,6 +88,36 @@ export interface Accepted {
   resend?: () => Promise<Accepted>;
 }
 
+// ---- files ----
+
+/** `key` decrypts a private file, and any file of a closed network. */
+export type FileDetails = {name: string; type: string; sha256: string; key?: string};
+export type PublicFile = {"@file": string; size: number} & FileDetails;
+/** The secret of an erased file is `[]`. */
+export type PrivateFile = {"@file": string; size: number; secret: FileDetails | Sealed | [] | null};
+export type StoredFile = PublicFile | PrivateFile;
+/** A type can be a pattern such as `image/*`.  Without types, all are allowed. */
+export interface FileLimits { bytesMax: number; types: string[]; isPrivate: boolean }
+export interface UploadOptions extends Abortable {
+  /** The action that will take the file.  It decides the limits, and whether the file is private. */
+  action?: string;
+  /** The path in that action, without the indexes of lists, such as `record.report`. */
+  argument?: string;
+  /** The organisations that the action will have in "@readers". */
+  readers?: string[];
+  /** Only without `action`. */
+  private?: boolean;
+  /** The defaults are those of a `File`. */
+  name?: string; type?: string;
+  /** Only in a browser: gets the number of bytes that were sent. */
+  onProgress?: (bytes: number) => void;
+}
+export interface DownloadOptions extends Abortable {
+  /** How long the node may take to fetch a file that it lacks.  The default is 600. */
+  retrySeconds?: number;
+  onProgress?: (bytes: number) => void;
+}
+
 // ---- transactions ----
 
 export interface Receipt {
@@ -94,6 +128,7 @@ export interface Transaction {
   id: string; token: string; status: "pending" | "in_block" | "lost"; final: boolean;
   block?: string; height?: number; shared?: boolean; receipt?: Receipt; failure?: Failure;
   reason?: string; sent_again?: string; private?: "saved" | "only_here";
+  files?: "saved" | "only_here";
 }
 export interface FollowOptions extends Abortable {
   /** The default is "final".  "block" waits for a block that is not only on this node. */

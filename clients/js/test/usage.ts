@@ -1,6 +1,7 @@
 // The compiler accepts correct uses of the declarations, and refuses wrong ones.
 import {Client, TerminalSigner, openWallet, setRoles, verifyProof, watchEvents} from "jotchain";
-import type {Signer} from "jotchain/types";
+import {downloadFile, uploadFile} from "jotchain";
+import type {PrivateFile, Signer} from "jotchain/types";
 
 const client = new Client("https://ledger.example.org");
 const signers: Signer[] = [await openWallet("", ""), new TerminalSigner({code: ""})];
@@ -24,6 +25,11 @@ for await (const event of watchEvents(client)) {
   // @ts-expect-error
   else event.key;
 }
+
+const report = await uploadFile<PrivateFile>(client, new Blob(), {name: "a.pdf", private: true});
+(await downloadFile(client, report)).subarray(1);
+// @ts-expect-error
+report.name;
 
 // @ts-expect-error
 await verifyProof("", {});

@@ -5,5 +5,6 @@ from .disclosures import is_sealed
 from .errors import (ApiError, ArgumentError, CertificateError, InputError, JotchainError, LostError, NetworkError,
                      RefusedError, SignedOutError, UnconfirmedError, VerificationError, WrongOrganisationError,
                      WrongPassphraseError)
+from .files import file_details
 from .proofs import verify_proof
 from .wallet import Wallet

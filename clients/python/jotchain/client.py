@@ -4,6 +4,7 @@ import json
 import threading
 import time
 
+from . import files
 from .disclosures import digest_of, find_digests, join_sd_jwt, reveal_answer
 from .errors import ApiError, InputError, SignedOutError, verify
 from .events import EventStream
@@ -155,6 +156,16 @@ class Client:
     def submit_and_follow(self, *actions, until="final", timeout_seconds=600, **options):
         """Submits the actions with the options of `submit`, and returns the transaction as `follow` does."""
         return self.follow(self.submit(*actions, **options)["id"], until=until, timeout_seconds=timeout_seconds)
+
+    def upload(self, path, **options):
+        """Returns the value for the argument of an action.  `action` and `argument`, such as "record.report", decide
+        the limits and whether the file is private; without them, pass `private`.  The other options are `name`,
+        `media_type` and `readers`."""
+        return files.upload(self, self._require_session().login["wallet"], path, **options)
+
+    def download(self, value, path, *, replace=False):
+        """Saves a file of a record.  `path` appears only if the content has the hash in `value`."""
+        files.download(self.transport, self._token(), value, path, replace)
 
     def create_proof(self, *records, transaction=None, disclose=(), at=None, start=None):
         """Returns a proof of final records (COLLECTION/KEY) or of a receipt.  `disclose` lists private members."""

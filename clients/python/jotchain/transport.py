@@ -8,6 +8,7 @@ import json
 import random
 import ssl
 import time
+import types
 from urllib.parse import quote, urlencode, urlsplit
 
 from .encoding import canonical_json, matches, sha256
@@ -89,12 +90,12 @@ class Transport:
         self._tls = _create_tls_context(is_pinned) if scheme == "https" else None
         self._fingerprint, self._timeout_seconds, self._retry_seconds = fingerprint, timeout_seconds, retry_seconds
 
-    def request(self, path, query=None, body=None, token=None, retry=True):
+    def request(self, path, query=None, body=None, token=None, retry=True, **options):
         """Returns the document.  Repeats the request while the node is busy."""
         deadline = time.monotonic() + self._retry_seconds
         for failures in itertools.count():
             try:
-                with self.open(path, query, body, token) as response:
+                with self.open(path, query, body, token, **options) as response:
                     return _read_document(response)
             except ApiError as error:
                 seconds = max(error.retry_after_seconds, backoff_seconds(failures))
@@ -103,10 +104,13 @@ class Transport:
             time.sleep(seconds)
 
     @contextlib.contextmanager
-    def open(self, path, query=None, body=None, token=None, timeout_seconds=None):
-        """Sends a request once, and gives the response, whose body has not been read."""
-        headers = {"Authorization": f"Bearer {token}"} if token else {}
-        if body is not None:
+    def open(self, path, query=None, body=None, token=None, timeout_seconds=None, headers=None):
+        """Sends a request once, and gives the response, whose body has not been read.  A generator as `body` yields
+        the bytes of a file."""
+        headers = (headers or {}) | ({"Authorization": f"Bearer {token}"} if token else {})
+        if isinstance(body, types.GeneratorType):
+            headers["Content-Type"] = "application/octet-stream"
+        elif body is not None:
             headers["Content-Type"] = "application/jwt" if isinstance(body, str) else "application/json"
             body = body.encode() if isinstance(body, str) else canonical_json(body)
         try:

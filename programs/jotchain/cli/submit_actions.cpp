@@ -63,6 +63,10 @@ bool submit_actions(const CommonOptions& common, jose::Signer& signer, std::vect
             print(text_of(event, "text") + ": " + base::write_json(member_of(event, "data")));
         if (submitted.answer.find("private"))
             print(describe_private_copies(found.find("private") ? found : submitted.answer));
+        if (found.find("files"))
+            print(text_of(found, "files") == "saved"
+                      ? "files: saved on a second node"
+                      : "files: only on this node so far; see `jotchain status`");
     }
     if (options.final)
         found = wait_until_final(url, found, options.final_seconds, common.json ? nullptr : print);

@@ -29,7 +29,8 @@ namespace {
 
 constexpr std::string_view kPolicy =
     "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; "
-    "img-src 'self' data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+    "img-src 'self' data:; frame-src blob:; base-uri 'none'; form-action 'none'; frame-ancestors "
+    "'none'";
 
 struct File {
     std::string type;

@@ -5,6 +5,7 @@
 #include <span>
 
 #include "client/client.hpp"
+#include "client/files/file_arguments.hpp"
 #include "client/private_values.hpp"
 #include "contract/disclosure.hpp"
 #include "contract/formats.hpp"
@@ -94,7 +95,22 @@ Json predict_record(const ArgumentFields& update, Json current, const Json& reco
         else if (!holds_private_values(schema))
             current.erase(name);
     }
+    if (record.find(contract::kRemoveFilesMember) != nullptr)
+        for (const auto& name : texts_of(record, contract::kRemoveFilesMember)) current.erase(name);
+    current.erase(contract::kRemoveFilesMember);
     return current;
+}
+
+/// An update keeps a file that it is not given, so it must be told to remove one.
+void remove_blank_files(const ArgumentField& field, Json& action) {
+    if (field.schema.find("items") != nullptr) return field.set_in(action, Json::Array{});
+    auto record = member_of(action, kRecordArgument);
+    const Json* earlier = record.find(contract::kRemoveFilesMember);
+    auto names = earlier != nullptr ? *earlier->array() : Json::Array{};
+    names.emplace_back(field.steps.back());
+    record.set(contract::kRemoveFilesMember, std::move(names));
+    record.erase(field.steps.back());
+    action.set(kRecordArgument, std::move(record));
 }
 
 }  // namespace
@@ -143,6 +159,13 @@ std::expected<Correction, std::string> make_correction(const ArgumentFields& upd
     for (const auto& field : update.fields()) {
         if (const Json* value = find_given_value(field, given)) {
             field.set_in(action, *value);
+            continue;
+        }
+        if (blank.contains(field.path) && takes_files(field)) {
+            if (field.steps.size() == 2)
+                remove_blank_files(field, action);
+            else
+                erase_nested_member(action, field.steps);
             continue;
         }
         const Json* stored = field.find_in(action);

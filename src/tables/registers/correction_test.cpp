@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "api/functions/examples.hpp"
+#include "client/files/local_file.hpp"
 #include "lang/compiler.hpp"
 #include "tables/import_file.hpp"
 
@@ -90,6 +91,32 @@ TEST(RegisterFields, have_the_declared_order_and_short_paths) {
     EXPECT_EQ(find_record_key(create, *create.make_action({{"record.slot", "7"}, {"shelf", "A"}})),
               R"(["A",7])");
     EXPECT_THAT(create.make_action({{"prize", "1"}}).error(), HasSubstr("Did you mean price?"));
+}
+
+TEST(RegisterFiles, stay_in_an_imported_edit_and_leave_with_a_blank_field) {
+    const char* source = "contract c; collection docs { key id: string(1..9); note?: string; "
+                         "scan: file; photo?: file; report?: private file; create, update; }";
+    const auto contract = lang::compile(source).value();
+    const auto fields_of = [&](const std::string& action) -> client::ArgumentFields {
+        const auto found = std::ranges::find(contract.actions, action, &lang::CompiledAction::name);
+        return {action, found->params, {lang::contract_payload(contract, source, {}), action}};
+    };
+    const ImportFile file{
+        "id,note,scan,photo,report\nA,new,a.pdf,,r.pdf", fields_of("create_doc"), {}};
+    EXPECT_THAT(file.columns().paths(), ElementsAre("record.id", "record.note", "", "", ""));
+    EXPECT_THAT(read_member(file, "note"), ElementsAre("new"));
+
+    const std::string hash(64, 'a');
+    const auto scan = client::LocalFile{"", "a.pdf", "a/b", 5}.make_placeholder(hash, hash);
+    const auto report = client::LocalFile{"", "r.pdf", "a/b", 5, true}.make_placeholder(hash, hash);
+    const auto current = Json::object(
+        {{"id", "A"}, {"photo", scan}, {"report", report}, {"revision", 1}, {"scan", scan}});
+    const auto update = fields_of("update_doc");
+    const auto given = require_only_key(update).make_action({{"id", "A"}}).value();
+    EXPECT_EQ(make_correction(update, current, given, {"record.note"}).value().after, current);
+    EXPECT_EQ(
+        make_correction(update, current, given, {"record.photo", "record.report"}).value().after,
+        Json::object({{"id", "A"}, {"revision", 1}, {"scan", scan}}));
 }
 
 TEST(RegisterFields, survive_any_description) {

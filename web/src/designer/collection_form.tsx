@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The members of a registered collection, and the user's edits of them.
 import type {JSX} from "preact";
-import {isPrivate} from "../forms/schema";
+import {isShownAsPrivate} from "../forms/schema";
 import {labelIn, scopeOfCollection} from "../forms/scope";
 import {type Description, memberOf} from "../state/descriptions";
 import {language, t} from "../texts";
@@ -10,7 +10,7 @@ import {Button} from "../ui/basics";
 import type {Edit} from "./requests";
 import {DecimalsSelect, nameType} from "./sheet_form";
 
-const KINDS = ["string", "text", "int", "decimal", "date", "bool", "choice"];
+const KINDS = ["string", "text", "int", "decimal", "date", "bool", "choice", "file"];
 const DECIMALS_MAX = 9;
 
 type Props = {
@@ -40,7 +40,8 @@ function MemberRow({collection, edits, onChange, member}: Props & {member: strin
           ? undefined : {verb: "rename", label: value, language: language.value})}/>
     </th>
     <td data-name={t.import.visibility}>
-      {isPrivate(schema) ? t.import.private : t.import.public}{isKey && ` · ${t.designer.key}`}
+      {isShownAsPrivate(schema) ? t.import.private : t.import.public}
+      {isKey && ` · ${t.designer.key}`}
     </td>
     <td data-name={t.designer.remove}>
       <input type="checkbox" aria-label={`${t.designer.remove}: ${label}`} checked={isRemoved}
@@ -101,7 +102,8 @@ function NewMember({targets, edits, onChange, edit}: Props & {edit: Edit}): JSX.
           onInput={({currentTarget}) =>
             change({choices: currentTarget.value.split(";"), value: ""})}/>
       </label>}
-      {edit.public && edit.type !== "ref" && <ValueField edit={edit} change={change}/>}
+      {edit.public && edit.type !== "ref" && edit.type !== "file" &&
+        <ValueField edit={edit} change={change}/>}
     </div>
     {edit.type === "decimal" && <p class="under">{t.designer.decimalsStay}</p>}
     <div class="row">

@@ -64,6 +64,7 @@ export class Call {
   async submit<T>(send: (action: Action) => Promise<T>) {
     const obstacle = findObstacle(this.called, this.readers.value);
     if (obstacle) throw new Error(obstacle);
+    if (!await this.#sendFiles()) return false;
     const matches = await compareWithStoredKeys(this.draft);
     // A new version could publish a value that the form has marked as private.
     const current = findFunction(this.called.name);
@@ -81,6 +82,17 @@ export class Call {
       field.showFault(sentence!);
       return false;
     }
+  }
+
+  /** Returns false if a field shows a fault instead, or if the user has cancelled an upload. */
+  async #sendFiles(): Promise<boolean> {
+    const field = this.draft.findUnsent();
+    if (!field) return true;
+    if (!this.draft.validate()) return false;
+    const fault = await field.attachment!.send(
+      {action: this.called.name, argument: field.path.join("."), readers: this.readers.value});
+    if (fault) field.showFault(fault);
+    return fault === "" && this.#sendFiles();
   }
 
   #locate(error: unknown): [Draft, string] | undefined {

@@ -2,7 +2,10 @@
 // What the user has entered in a form, as a tree in the shape of the schema.
 import {signal} from "@preact/signals";
 import {isSealed} from "jotchain";
+import {fileLimits} from "jotchain/file_values";
 import type {Json, Schema} from "jotchain/types";
+import {Attachment} from "../files/attachment";
+import {describeLimits} from "../files/words";
 import {describeCollection, itemsOf} from "../state/descriptions";
 import {t} from "../texts";
 import "../texts/en_register";
@@ -12,7 +15,8 @@ import {
 } from "../texts/spelling";
 import {cleanText} from "../texts/unicode";
 import {
-  findTarget, formatOf, isDate, isEmptyList, isPrivate, memberOf, orderMembers, plainSchema,
+  findTarget, formatOf, isDate, isEmptyList, isPrivate, isShownAsPrivate, memberOf, orderMembers,
+  plainSchema,
 } from "./schema";
 import {NO_SCOPE, type Scope, labelIn, pathIn} from "./scope";
 
@@ -35,6 +39,7 @@ export class Draft {
   /** The initial value is private, and hidden or erased.  It stays unless the user enters one. */
   readonly isHidden: boolean;
   readonly choices?: Json[];
+  readonly attachment?: Attachment;
   /** The collection whose keys the field suggests. */
   collection?: string;
   /** A text that keeps its form, because it is the key of a record. */
@@ -56,18 +61,20 @@ export class Draft {
     this.scope = place.scope ?? NO_SCOPE;
     this.path = place.path ?? (this.name ? [this.name] : []);
     this.isOptional = !!place.isOptional;
-    this.isPrivate = place.isPrivate || isPrivate(declared);
+    this.isPrivate = place.isPrivate || isShownAsPrivate(declared);
     this.isHidden = isPrivate(declared) &&
       (isSealed(initial) || isEmptyList(initial) || initial === null);
     this.choices = this.schema.const !== undefined ? [this.schema.const]
       : this.schema.enum ?? (this.schema.type === "boolean" ? [true, false] : undefined);
     if (this.schema.type === "string" && !this.isPrivate)
       this.collection = findTarget(this.name, this.schema, this.scope);
+    const limits = fileLimits(declared);
+    if (limits) this.attachment = new Attachment(limits, initial);
     this.#fill(this.isHidden ? undefined : initial ?? this.#default);
   }
 
   get kind() {
-    return this.choices ? "choice" : this.schema.type ?? "object";
+    return this.attachment ? "file" : this.choices ? "choice" : this.schema.type ?? "object";
   }
 
   get label() {
@@ -127,6 +134,7 @@ export class Draft {
 
   /** The limits in words, for example "up to 32 characters". */
   get limits() {
+    if (this.attachment) return describeLimits(this.attachment.limits);
     if (this.kind === "choice") return "";
     if (this.isLocalDate) return t.register.date(formatDate("2027-12-31"));
     if (this.isDate) return t.forms.date;
@@ -142,6 +150,7 @@ export class Draft {
   /** The value for the action.  It is undefined for an argument that is left out. */
   get value(): unknown {
     if (this.#isLeftOut) return this.isHidden || this.#wasEmpty ? this.initial : undefined;
+    if (this.attachment) return this.attachment.value.value;
     const text = this.text.value;
     if (this.isLocalDate) return parseDate(cleanText(text));
     if (this.decimals) return parseDecimal(cleanText(text), this.decimals);
@@ -186,6 +195,13 @@ export class Draft {
     this.parts.value.at(0)?.focusFirstField();
   }
 
+  /** Returns a field whose file is chosen, but not uploaded yet. */
+  findUnsent(): Draft | undefined {
+    if (this.#isLeftOut) return;
+    if (this.attachment?.chosen.value) return this;
+    return this.parts.value.map((part) => part.findUnsent()).find(Boolean);
+  }
+
   /** Returns the part with this path of names and indexes. */
   find([step, ...rest]: string[]): Draft | undefined {
     if (step === undefined) return this;
@@ -224,6 +240,7 @@ export class Draft {
   }
 
   get #isEmpty() {
+    if (this.attachment) return this.attachment.isEmpty;
     if (this.kind === "object") return !this.isIncluded.value;
     return this.kind === "array" ? !this.parts.value.length : !cleanText(this.text.value);
   }
@@ -241,7 +258,7 @@ export class Draft {
   /** Returns a sentence or "", without looking at members and items. */
   findFault() {
     if (this.#isEmpty) return this.mayBeEmpty ? "" : t.forms.missing(this.label);
-    if (this.kind === "choice" || this.kind === "object") return "";
+    if (this.kind === "choice" || this.kind === "object" || this.attachment) return "";
     const {value, label, limits} = this;
     const [min = -Infinity, max = Infinity] = this.#range;
     const fits = (size: number) => Number.isSafeInteger(size) && size >= min && size <= max;

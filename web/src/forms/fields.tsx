@@ -2,6 +2,7 @@
 // The fields of a form for any schema.
 import type {ComponentChildren as Children} from "preact";
 import {useLayoutEffect, useState} from "preact/hooks";
+import {FileInput} from "../files/file_input";
 import {t} from "../texts";
 import "../texts/en_register";
 import {asSentence} from "../texts/format";
@@ -115,7 +116,9 @@ export function Part({draft, label, isFixed}: PartProps) {
   </label>;
   return <Field id={draft.id} label={label} marks={<Marks draft={draft}/>}
     hint={!isFixed && hintOf(draft)} error={draft.error.value}>
-    {(control) => <Input {...{draft, control, isFixed}}/>}
+    {(control) => !draft.attachment ? <Input {...{draft, control, isFixed}}/>
+      : <FileInput attachment={draft.attachment} control={control} label={label}
+        onFault={(sentence) => draft.error.value = sentence}/>}
   </Field>;
 }
 

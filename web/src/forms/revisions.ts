@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // The arguments of a generated `update`.  It names the revision of the record that the user has
 // seen, so the contract refuses it if a colleague was faster.
+import {FILE_ROOT, isFile} from "jotchain/file_values";
 import {READERS, isRestricted} from "jotchain/schema";
 import type {Action, LedgerFunction} from "jotchain/types";
 import {describeCollection, entriesOf, itemsOf, memberOf} from "../state/descriptions";
-import {isPrivate} from "./schema";
+import {REMOVE_FILES, isPrivate, takesFiles} from "./schema";
 import {scopeOf} from "./scope";
 
 export const revisionOf = (record: unknown): number => Number(memberOf(record, "revision") ?? 0);
@@ -19,21 +20,33 @@ export function withoutRevision(called: LedgerFunction): LedgerFunction {
   if (!takesRevision(called)) return called;
   const {revision: _, record = {}, ...others} = called.params.properties ?? {};
   const needed = itemsOf(memberOf(describeCollection(scopeOf(called).name).schema, "required"));
-  const required = Object.keys(record.properties ?? {}).filter((name) => needed.includes(name));
+  const {[REMOVE_FILES]: __, ...properties} = record.properties ?? {};
+  const required = Object.keys(properties).filter((name) => needed.includes(name));
   return {...called,
     params: {type: "object", required: ["record"],
-      properties: {...others, record: {...record, required}}}};
+      properties: {...others, record: {...record, properties, required}}}};
 }
 
-/** An undefined edit removes its member.  A private value that is left out stays. */
+/** The files that stay in a list keep their digests, and so their readers. */
+const keepStoredFiles = (edited: unknown, stored: unknown): unknown[] => itemsOf(edited).map((file) =>
+  itemsOf(stored).find((one) => isFile(one) && one[FILE_ROOT] === memberOf(file, FILE_ROOT)) ?? file);
+
+/** An undefined edit removes its member.  A private value or a file that is left out stays. */
 export function makeUpdate(
   called: LedgerFunction, stored: unknown, edits: Map<string, unknown>,
 ): Action {
   const {properties = {}} = called.params.properties?.record ?? {};
   const takes = ([name]: [string, unknown]): boolean => Object.hasOwn(properties, name);
-  const kept = entriesOf(stored).filter(takes).filter(([name]) => !isPrivate(properties[name]));
-  const edited = [...edits].filter(takes)
-    .map(([name, value]) => [name, value ?? (isPrivate(properties[name]) ? [] : undefined)]);
+  const kept = entriesOf(stored).filter(takes)
+    .filter(([name]) => !isPrivate(properties[name]) && !takesFiles(properties[name]));
+  const edited = [...edits].filter(takes).map(([name, value]): [string, unknown] => {
+    const schema = properties[name];
+    if (schema.items && takesFiles(schema))
+      return [name, keepStoredFiles(value, memberOf(stored, name))];
+    return [name, value ?? (isPrivate(schema) ? [] : undefined)];
+  });
+  const removed = edited.filter(([name, value]) => !value && takesFiles(properties[name]));
+  if (removed.length > 0) edited.push([REMOVE_FILES, removed.map(([name]) => name)]);
   return {action: called.name, record: Object.fromEntries([...kept, ...edited]),
     revision: revisionOf(stored), ...isRestricted(called.params) && {[READERS]: []}};
 }

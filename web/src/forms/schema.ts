@@ -2,6 +2,7 @@
 // What the application concludes from schemas and names.  Any admin can register a function, so
 // members can have names such as `__proto__`.
 import {privateSchema} from "jotchain";
+import {fileLimits} from "jotchain/file_values";
 import {READERS} from "jotchain/schema";
 import type {LedgerFunction, Schema} from "jotchain/types";
 import {entriesOf, memberOf} from "../state/descriptions";
@@ -13,6 +14,16 @@ export {entriesOf, memberOf};
 export const isEmptyList = (value: unknown) => Array.isArray(value) && value.length === 0;
 
 export const isPrivate = (schema: Schema) => !!schema.items?.properties?.["..."];
+
+/** Also true for a private file, which is an object with a private member, and for a list of them. */
+export const isShownAsPrivate = (schema: Schema) =>
+  isPrivate(schema) || !!fileLimits(schema.items ?? schema)?.isPrivate;
+
+/** Whether the schema is that of a file, or of a list of files. */
+export const takesFiles = (schema: Schema) => !!fileLimits(schema.items ?? schema);
+
+/** In the record that a generated `update` takes: the optional files that it removes. */
+export const REMOVE_FILES = "remove_files";
 
 /** The ledger does not check the schema of a private value.  Signing refuses a damaged one. */
 export function plainSchema(schema: Schema): Schema {
@@ -35,6 +46,7 @@ function isSealable(schema: Schema) {
 /** Returns all arguments of a function, also those inside objects and lists. */
 export function listArguments(schema: Schema, path = ""): {path: string; isPrivate: boolean}[] {
   if (isSealable(schema)) return [{path, isPrivate: true}];
+  if (takesFiles(schema)) return [{path, isPrivate: isShownAsPrivate(schema)}];
   if (schema.items) return listArguments(schema.items, path);
   if (!schema.properties) return [{path, isPrivate: false}];
   return Object.entries(schema.properties)
@@ -119,7 +131,8 @@ export const findSubject = ({name, collections: used}: LedgerFunction) =>
 /** Returns the name of the only argument if it is an object, as in `update_book(book)`. */
 export function findWrapper({properties = {}, required = []}: Schema) {
   const [name, ...others] = Object.keys(properties).filter((one) => one !== READERS);
-  if (!others.length && required.length && properties[name].type === "object") return name;
+  if (!others.length && required.length && properties[name].type === "object" &&
+    !fileLimits(properties[name])) return name;
 }
 
 /** Returns the name or title of a record, if the user can read one. */

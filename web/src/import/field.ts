@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {LedgerFunction, Schema} from "jotchain/types";
 import {Draft} from "../forms/draft";
-import {findWrapper, isPrivate, memberOf, orderMembers, plainSchema} from "../forms/schema";
+import {
+  REMOVE_FILES, findWrapper, isPrivate, memberOf, orderMembers, plainSchema, takesFiles,
+} from "../forms/schema";
 import {type Scope, labelIn, scopeOf} from "../forms/scope";
 import {t} from "../texts";
 import {formatList} from "../texts/format";
@@ -47,6 +49,7 @@ export class Field {
 }
 
 function listPlaces(parent: Place, scope: Scope): Place[] {
+  if (takesFiles(parent.schema) || (scope.verb && parent.steps[1] === REMOVE_FILES)) return [];
   if (parent.schema.type !== "object") return [parent];
   return orderMembers(parent.schema, scope, parent.steps).flatMap(([name, declared]) => listPlaces({
     steps: [...parent.steps, name],

@@ -8,7 +8,7 @@ import {Field, Fields} from "../forms/fields";
 import {ReaderFields} from "../forms/readers";
 import {describeFailure} from "../forms/refusals";
 import {makeUpdate, withoutRevision} from "../forms/revisions";
-import {isPrivate} from "../forms/schema";
+import {isShownAsPrivate} from "../forms/schema";
 import {labelIn, scopeOfCollection} from "../forms/scope";
 import {type Description, save} from "../state/changes";
 import {describeCollection, memberOf} from "../state/descriptions";
@@ -121,7 +121,7 @@ function SameValueSheet(props: Props): VNode {
   const {key} = describeCollection(records[0].collection);
   const [record] = call.draft.parts.value;
   const [fields] = useState(() => record.parts.value.filter(({name}) =>
-    !key.includes(name) && !isPrivate(record.schema.properties![name])));
+    !key.includes(name) && !isShownAsPrivate(record.schema.properties![name])));
   const choose = (index: number): unknown => record.parts.value = fields.slice(index, index + 1);
   useState(() => choose(0));
   const [field] = record.parts.value;

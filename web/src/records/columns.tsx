@@ -85,7 +85,7 @@ export function makeColumns(
   const first = members.find((one) => one.name === name && one.scope.isDescribed);
   const shown = listOthers(members, name).filter((one) => isShown(one) && one.name !== leftOut);
   return [makeFirstColumn(collection, first), ...shown.map((member): Column<unknown> => {
-    const isSimple = !member.isList && member.members.length === 0;
+    const isSimple = !member.isList && member.members.length === 0 && member.schema.type !== "object";
     return {title: member.label, class: formatOf(member.schema).isText ? "prose" : alignOf(member),
       sort: isSimple && (!member.isPrivate || mayRead(collection)) ? member.name : undefined,
       cell: (row) => <Cell member={member} row={row}/>};

@@ -2,7 +2,8 @@
 // Writes records as CSV or .xlsx, with the columns and cells of `jotchain export`.
 import {isSealed} from "jotchain";
 import {canonicalJson, isObject} from "jotchain/encoding";
-import type {ListOptions, Row} from "jotchain/types";
+import {fileDetails, isFile} from "jotchain/file_values";
+import type {ListOptions, Row, StoredFile} from "jotchain/types";
 import {isAuthor, isEmptyList, memberOf} from "../forms/schema";
 import {rankIn, scopeOfCollection} from "../forms/scope";
 import {describeCollection} from "../state/descriptions";
@@ -41,8 +42,15 @@ export async function downloadTable(
   downloadFile(`${name}.xlsx`, await (await upload("/v1/workbook", body)).blob());
 }
 
+/** A cell has the names of its files, or the digest of one that the user cannot read. */
+const nameFiles = (files: StoredFile[]): unknown =>
+  files.map((file) => memberOf(file, "secret")).find(isSealed) ??
+    files.flatMap((file) => fileDetails(file)?.name ?? []).join(", ");
+
 /** Nested members get columns such as `address.town`. */
 export function flatten(value: unknown, column = ""): [string, unknown][] {
+  const files = [value].flat();
+  if (files.length > 0 && files.every(isFile)) return [[column || "value", nameFiles(files)]];
   if (!isObject(value)) return [[column || "value", value]];
   return Object.entries(value)
     .flatMap(([name, member]) => flatten(member, column ? `${column}.${name}` : name));

@@ -24,7 +24,8 @@ export function listConditions(member: Member): Condition[] {
   if (target) return member.path.length > 1 ? ["refers"] : ["refers", ...byPresence];
   // A member of an unknown type can have texts or numbers.
   if (!schema.type) return ["oneOf", "range", ...byPresence];
-  if (isList || members.length > 0 || formatOf(schema).isText) return byPresence;
+  if (isList || members.length > 0 || schema.type === "object" || formatOf(schema).isText)
+    return byPresence;
   return [isNumber(member) || isDate(name, schema, scope) ? "range" : "oneOf", ...byPresence];
 }
 

@@ -2,7 +2,10 @@
 // Shows the value of a member as its type asks for.
 import {isSealed} from "jotchain/disclosures";
 import {isObject} from "jotchain/encoding";
+import {isFile} from "jotchain/file_values";
 import type {VNode} from "preact";
+import {FileName} from "../files/file_name";
+import {FileCard, FileLink} from "../files/file_value";
 import {formatOf} from "../forms/schema";
 import {entriesOf, memberOf} from "../state/descriptions";
 import {linkToRecord} from "../state/router";
@@ -13,7 +16,7 @@ import {type Titles, showValue} from "./titles";
 
 export type ValueProps = {
   member: Member; value: unknown; titles?: Titles;
-  /** A reference is not a link. */
+  /** A reference or a file is not a link. */
   isPlain?: boolean;
 };
 
@@ -46,10 +49,11 @@ function SimpleValue({member, value, titles, isPlain}: ValueProps & {value: stri
 export function MemberValue(props: ValueProps): VNode {
   const {member, value} = props;
   if (typeof value === "string") return <SimpleValue {...props} value={value}/>;
+  if (isFile(value)) return props.isPlain ? <FileName file={value}/> : <FileLink file={value}/>;
   const inner = {...member, isList: false};
   if (Array.isArray(value) && value.length > 0 && !isSealed(value))
     return <>{value.map((item, index) => <>
-      {index > 0 && (isObject(item) ? "; " : ", ")}
+      {index > 0 && (isObject(item) && !isFile(item) ? "; " : ", ")}
       <MemberValue {...props} member={inner} value={item}/>
     </>)}</>;
   if (!isObject(value)) return <Value value={value} isPrivate={member.isPrivate}/>;
@@ -63,9 +67,12 @@ export function MemberValue(props: ValueProps): VNode {
 export const alignOf = (member: Member): string | undefined =>
   isNumber(member) && !member.isList ? "number" : undefined;
 
-/** Like `MemberValue`, but a list of objects becomes a table. */
+/** Like `MemberValue`, but a list of objects becomes a table, and a file gets its buttons. */
 export function FullValue(props: ValueProps): VNode {
   const {member: {members, isPrivate}, value} = props;
+  const files = [value].flat();
+  if (files.length > 0 && files.every(isFile))
+    return <>{files.map((file) => <FileCard file={file}/>)}</>;
   if (!Array.isArray(value) || isSealed(value) || !value.some(isObject) || !members.length)
     return <MemberValue {...props}/>;
   return <div class="scroller" tabIndex={0}><table class="items">

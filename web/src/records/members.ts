@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // The members of a collection with their types and labels, for tables, filters and records.
 import {isObject} from "jotchain/encoding";
+import {fileLimits} from "jotchain/file_values";
 import type {Collection, Schema} from "jotchain/types";
 import {
-  compareNames, findTarget, findWrapper, formatOf, isPrivate, plainSchema,
+  compareNames, findTarget, findWrapper, formatOf, isPrivate, isShownAsPrivate, plainSchema,
 } from "../forms/schema";
 import {type Scope, labelIn, rankIn, scopeOfCollection} from "../forms/scope";
 import {describeCollection, entriesOf, itemsOf, memberOf, textOf} from "../state/descriptions";
@@ -42,9 +43,10 @@ function readMember(scope: Scope, path: string[], declared: unknown): Member {
   const schema = readSchema(item);
   const target = isPrivate(outer) ? undefined : findTarget(name, schema, scope);
   return {name, path, scope, schema, isList, target, label: labelIn(scope, path, target),
-    isPrivate: isPrivate(outer) || isPrivate(inner),
+    isPrivate: isShownAsPrivate(outer) || isPrivate(inner),
     isOwner: path.join() === "owner" && describeCollection(scope.name).isOwned,
-    members: readMembers(scope, path, entriesOf(memberOf(item, "properties")))};
+    members: fileLimits(item) ? []
+      : readMembers(scope, path, entriesOf(memberOf(item, "properties")))};
 }
 
 const readMembers = (scope: Scope, parent: string[], schemas: [string, unknown][]): Member[] =>

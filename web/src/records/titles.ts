@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The titles by which people know records, and simple values in words.
 import {hasStatus} from "jotchain/errors";
+import {fileDetails, isFile} from "jotchain/file_values";
 import type {ListOptions, Row} from "jotchain/types";
 import {formatOf, titleOf} from "../forms/schema";
 import {labelChoice} from "../forms/scope";
@@ -22,6 +23,7 @@ const DEPTH_MAX = 2;
 export function showValue(member: Member, value: unknown, titles?: Titles): string {
   if (typeof value === "boolean") return value ? t.common.yes : t.common.no;
   if (typeof value === "number") return String(value);
+  if (isFile(value)) return fileDetails(value)?.name ?? "";
   if (typeof value !== "string") return "";
   const {isDate, decimals} = formatOf(member.schema);
   if (member.target) return titles?.get(`${member.target}/${value}`) ?? value;

@@ -29,6 +29,7 @@ type Status = {
     is_current: boolean; reads: string[]; values: number; only_here: number; missing: number;
     cleared: number;
   };
+  attachments?: {only_here: number};
 };
 
 export const NETWORK_ROLES = ["admin", "miner", "witness"];
@@ -122,7 +123,8 @@ async function loadStatus() {
   if (wasOffline || hasFallen) notify();
   // A value can arrive after a page has asked for it, and before any status counts it as missing.
   else if (before && now && now.values > before.values) notify(now.reads);
-  if (before?.only_here !== now?.only_here) notify([":transaction"]);
+  if (before?.only_here !== now?.only_here ||
+    status.value?.attachments?.only_here !== loaded.attachments?.only_here) notify([":transaction"]);
   status.value = loaded;
 }
 
@@ -191,7 +193,8 @@ export async function loadNetwork() {
   // No event says that private values have arrived, or were copied or deleted, or have lost a copy.
   setInterval(() => {
     const values = status.value?.private;
-    const isUnsettled = values && (!values.is_current || values.missing || values.only_here);
+    const isUnsettled = status.value?.attachments?.only_here ||
+      (values && (!values.is_current || values.missing || values.only_here));
     if (offlineSince.value || (walletId.value && isUnsettled)) notify([":status"]);
   }, RETRY_MS);
   setInterval(() => {

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {Texts} from ".";
 import designerTexts from "./de_designer";
+import fileTexts from "./de_files";
 import organisationTexts from "./de_organisations";
 import registerTexts from "./de_register";
 
 const texts: Texts = {
   ...designerTexts,
+  ...fileTexts,
   ...organisationTexts,
   ...registerTexts,
   locale: "de",

@@ -25,7 +25,7 @@ const texts: DesignerTexts = {
     key: "Schlüssel",
     required: "Pflicht",
     types: {string: "Text", text: "Langer Text", int: "Ganze Zahl", decimal: "Dezimalzahl",
-      date: "Datum", bool: "Ja oder nein", choice: "Auswahl"},
+      date: "Datum", bool: "Ja oder nein", choice: "Auswahl", file: "Datei"},
     refersTo: (list) => `Eintrag aus ${list}`,
     misfits: (count, row) => count === "1" ? `Die Zelle in Zeile ${row} passt nicht.`
       : `${count} Zellen passen nicht. Die erste steht in Zeile ${row}.`,

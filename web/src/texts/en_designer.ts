@@ -25,7 +25,7 @@ const texts = {
     key: "Key",
     required: "Required",
     types: {string: "Text", text: "Long text", int: "Whole number", decimal: "Decimal number",
-      date: "Date", bool: "Yes or no", choice: "Choice"},
+      date: "Date", bool: "Yes or no", choice: "Choice", file: "File"},
     refersTo: (list: string): string => `One of ${list}`,
     misfits: (count: string, row: number): string => count === "1"
       ? `The cell in row ${row} does not fit.`

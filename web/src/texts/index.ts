@@ -4,13 +4,14 @@ import {signal} from "@preact/signals";
 import english from "./en";
 import type {AccountTexts} from "./en_account";
 import type {DesignerTexts} from "./en_designer";
+import type {FileTexts} from "./en_files";
 import type {FormTexts} from "./en_forms";
 import type {MemberTexts} from "./en_members";
 import type {OrganisationTexts} from "./en_organisations";
 import type {PageTexts} from "./en_pages";
 import type {RegisterTexts} from "./en_register";
 
-type CommonTexts = typeof english & AccountTexts & FormTexts & RegisterTexts;
+type CommonTexts = typeof english & AccountTexts & FileTexts & FormTexts & RegisterTexts;
 export type Texts = CommonTexts & DesignerTexts & MemberTexts & OrganisationTexts & PageTexts;
 /** A template declares its own texts as members of this. */
 export interface TemplateTexts {}

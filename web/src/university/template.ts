@@ -23,7 +23,7 @@ const PARTS: Record<string, Part> = {
       ["courses", {load: async () => (await import("./campus/courses")).CoursesPage}]]},
   proposals: {icon: "vote", unlisted: ["votes"], pages: [
     ["proposals", {load: async () => (await import("./campus/votes")).VotesPage}]]},
-  nfts: {icon: "token", unlisted: [], pages: [
+  nfts: {icon: "token", unlisted: ["nft_pictures"], pages: [
     ["nfts", {load: async () => (await import("./campus/tokens")).TokensPage}]]},
 };
 

@@ -7,6 +7,7 @@
 #include "api/request.hpp"
 #include "client/argument_fields.hpp"
 #include "client/client.hpp"
+#include "client/files/file_arguments.hpp"
 #include "contract/disclosure.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
@@ -55,7 +56,7 @@ void list_actions(const std::string& url, bool json) {
 /// Returns the fields of the items, if the field is a list of records.
 std::vector<ArgumentField> list_item_fields(const ArgumentField& list) {
     const Json* items = list.schema.find("items");
-    if (items == nullptr || items->find("properties") == nullptr) return {};
+    if (items == nullptr || items->find("properties") == nullptr || takes_files(list)) return {};
     return ArgumentFields{{}, *items}.fields();
 }
 

@@ -4,9 +4,10 @@
 #include <set>
 
 #include "client/argument_fields.hpp"
-#include "client/attempt_log.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
+#include "client/files/attempt_log.hpp"
+#include "client/files/file_arguments.hpp"
 #include "client/normal_texts.hpp"
 #include "client/private_values.hpp"
 #include "client/sealing.hpp"
@@ -49,7 +50,8 @@ struct PartialUpdate {
 };
 
 /// Makes an action of its name and the arguments FIELD=VALUE.
-Json read_named_action(const SubmitOptions& options, std::optional<PartialUpdate>& update) {
+Json read_named_action(const SubmitOptions& options, std::optional<PartialUpdate>& update,
+                       FileArguments& files) {
     const auto& name = options.action;
     if (ledger::find_protocol_action(name))
         throw UsageError{name + " is an action of the protocol. Use its command, which `jotchain "
@@ -65,10 +67,10 @@ Json read_named_action(const SubmitOptions& options, std::optional<PartialUpdate
     const auto fields = ArgumentFields::request(node_url(options.common), name);
     if (fields.description().verb() == "update") update = PartialUpdate{fields};
     ArgumentFields::Texts values;
-    for (auto& [path, text] : texts) {
+    for (auto& [path, text] : files.replace_paths(fields, texts)) {
         const auto* field = fields.find(path);
         if (field && update && text.empty() && !field->is_required) {
-            if (field->is_private || field->about.is_always_stored)
+            if ((field->is_private && !takes_files(*field)) || field->about.is_always_stored)
                 refuse_arguments(name, path + " cannot be removed by an update. Give it a value, " +
                                            "or leave it out.");
             update->blank.insert(field->path);
@@ -103,11 +105,12 @@ Json complete_update(const SubmitOptions& options, jose::Signer& signer,
     return std::move(correction->action);
 }
 
-Json read_actions(const SubmitOptions& options, std::optional<PartialUpdate>& update) {
+Json read_actions(const SubmitOptions& options, std::optional<PartialUpdate>& update,
+                  FileArguments& files) {
     const auto& text = options.action;
     // A file with the name of an action must not decide what the wallet signs.
     if (contract::is_name(text) || ledger::find_protocol_action(text))
-        return read_named_action(options, update);
+        return read_named_action(options, update, files);
     if (!options.fields.empty())
         throw UsageError{"FIELD=VALUE can only follow the name of an action, as `jotchain actions` "
                          "lists it. JSON must be one argument, in single quotes."};
@@ -166,7 +169,8 @@ void submit(const SubmitOptions& options) {
     if (options.keys.size() > 1) throw UsageError{"Pass --idempotency-key only once."};
     for (const auto& key : options.keys) AttemptLog::check_key(key);
     std::optional<PartialUpdate> update;
-    const auto json = read_actions(options, update);
+    FileArguments files{options.dry_run};
+    const auto json = read_actions(options, update, files);
     auto actions = json.array() != nullptr ? *json.array() : std::vector<Json>{json};
     for (const Json& action : actions)
         if (action.find("action") == nullptr)
@@ -183,6 +187,7 @@ void submit(const SubmitOptions& options) {
     for (const auto& sentence : choose_readers(url, *signer, options.readers.choice(), actions))
         print_error("note: " + sentence);
     if (options.dry_run) return show_dry_run(options.common, *signer, actions);
+    for (Json& action : actions) action = files.upload(options.common, *signer, action);
     submit_actions(options.common, *signer, actions, options.wait,
                    options.keys.empty() ? "" : options.keys.front());
 }
@@ -195,7 +200,8 @@ void add_submit(CommandLine& line) {
          .summary = "Sign and submit a transaction, and wait until it is saved.",
          .details =
              "Name an action and its fields; `jotchain actions` lists them. A generated update_… "
-             "needs only the key and the fields that change; FIELD= removes an optional one. You "
+             "needs only the key and the fields that change; FIELD= removes an optional one. "
+             "FIELD=@PATH attaches a file, if the field takes one. You "
              "can also write an "
              "action as JSON, such as '{\"action\":\"erase_student\",\"student\":\"S001\"}', or a "
              "list of them, of which all apply or none. Write private values, such as the name "

@@ -1,7 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-// The page of contracts/nfts.jot.
+// The page of contracts/nfts.jot, with the pictures of contracts/university/nft_pictures.jot.
+import {isFile} from "jotchain/file_values";
 import type {Row} from "jotchain/types";
+import {Thumbnail} from "../../files/content";
 import {CallSheet} from "../../forms/call";
+import {memberOf} from "../../state/descriptions";
+import {collections} from "../../state/network";
+import {useQuery} from "../../state/query";
+import {readRecords} from "../../state/records";
 import {linkToRecord} from "../../state/router";
 import {walletId} from "../../state/session";
 import {t} from "../../texts";
@@ -21,11 +27,22 @@ type Token = {name: string; owner: string};
 const transfer = (id: string) => showDialog(
   <CallSheet name="transfer_nft" action={t.campus.handOn} values={{id}} fixed={["id"]}/>);
 
-function TokenCard({row: {key, value, height}}: {row: Row<Token>}) {
+const addPicture = (id: string) => showDialog(
+  <CallSheet name="set_nft_picture" values={{id}} fixed={["id"]}>
+    <p>{t.campus.pictureStays}</p>
+  </CallSheet>);
+
+/** `pictures` is undefined while it is not known which tokens have one. */
+type CardProps = {row: Row<Token>; pictures?: Map<string, Row<unknown>>};
+
+function TokenCard({row: {key, value, height}, pictures}: CardProps) {
+  const picture = memberOf(pictures?.get(key)?.value, "picture");
+  const rosette = <Rosette id={key}/>;
   const isOwn = value.owner === walletId.value;
   return <li>
     <a href={linkToRecord("nfts", key)}>
-      <Rosette id={key}/><h2>{titleOf("nfts", key, value.name)}</h2>
+      {isFile(picture) ? <Thumbnail file={picture} fallback={rosette}/> : rosette}
+      <h2>{titleOf("nfts", key, value.name)}</h2>
     </a>
     <div class="between">
       <p class="under">
@@ -36,8 +53,21 @@ function TokenCard({row: {key, value, height}}: {row: Row<Token>}) {
         <CallButton needs="transfer_nft" onClick={() => transfer(key)}>
           {t.campus.handOn}
         </CallButton>}
+      {isOwn && pictures && !picture &&
+        <CallButton needs="set_nft_picture" onClick={() => addPicture(key)}>
+          {t.campus.addPicture}
+        </CallButton>}
     </div>
   </li>;
+}
+
+function TokenCards({rows}: {rows: Row<Token>[]}) {
+  const keys = collections.value.includes("nft_pictures") ? rows.map(({key}) => key) : [];
+  const {data} =
+    useQuery(["nft_pictures"], (signal) => readRecords("nft_pictures", keys, {signal}), [keys]);
+  return <ul class="tokens">
+    {rows.map((row) => <TokenCard key={row.key} row={row} pictures={data}/>)}
+  </ul>;
 }
 
 export const TokensPage = () => <>
@@ -47,6 +77,6 @@ export const TokensPage = () => <>
     </CallButton>
   </Heading>
   <RecordTable<Token> collection="nfts" empty={<Empty icon="token" title={t.campus.noTokens}/>}>
-    {(rows) => <ul class="tokens">{rows.map((row) => <TokenCard key={row.key} row={row}/>)}</ul>}
+    {(rows) => <TokenCards rows={rows}/>}
   </RecordTable>
 </>;

@@ -14,6 +14,7 @@ const texts: UniversityTexts = {
       enrol_student: "Kurs belegen", issue_grade: "Note eintragen", erase_grade: "Note löschen",
       cancel_enrolment: "Belegung stornieren", move_enrolment: "Belegung übertragen",
       change_student_id: "ID ändern", new_id: "Neue ID", former_enrolments: "Frühere Belegungen",
+      set_nft_picture: "Bild eines Tokens hinzufügen", picture: "Bild",
       generate_nft: "Token erzeugen", transfer_nft: "Token weitergeben", vote_proposal: "Abstimmen",
       close_proposal: "Abstimmung schließen", issue_certificate: "Zeugnis ausstellen",
       continue_certificate: "Zeugnis vervollständigen", withdraw_certificate: "Zeugnis zurückziehen",
@@ -150,6 +151,8 @@ const texts: UniversityTexts = {
     noTokens: "Noch keine Tokens",
     yours: "Gehört Ihnen",
     handOn: "Weitergeben",
+    addPicture: "Bild hinzufügen",
+    pictureStays: "Ein Token behält sein Bild, auch wenn Sie es weitergeben.",
   },
 
   certificates: {

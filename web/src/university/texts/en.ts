@@ -7,6 +7,7 @@ const texts = {
     labels: {
       born: "Date of birth", proposals: "Votes", votes: "Votes cast", nfts: "Tokens",
       change_student_id: "Change student ID",
+      set_nft_picture: "Add the picture of a token",
       generate_nft: "Make a token", transfer_nft: "Transfer a token", vote_proposal: "Vote",
     } as Record<string, string>,
     add: {students: "Add a student", courses: "Add a course", nfts: "Make a token"},

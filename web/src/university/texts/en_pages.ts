@@ -83,6 +83,8 @@ const texts = {
     noTokens: "No tokens yet",
     yours: "Yours",
     handOn: "Transfer",
+    addPicture: "Add a picture",
+    pictureStays: "A token keeps its picture, even if you transfer it.",
   },
 
   certificates: {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "client/attempt_log.hpp"
+#include "client/files/attempt_log.hpp"
 
 #include <fcntl.h>
 #include <unistd.h>
@@ -11,6 +11,7 @@
 #include "base/hash.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
+#include "client/files/file_arguments.hpp"
 #include "store/data_dir.hpp"
 #include "wallet/random.hpp"
 
@@ -35,6 +36,19 @@ std::string hash_json_list(Json::Array items) {
     return base::hex(base::sha256(base::write_json(Json{std::move(items)})));
 }
 
+/// Each upload of an encrypted file gets another key and root, so a file counts by its content.
+Json without_file_keys(Json actions) {
+    visit_files(actions, [](const std::string& /*path*/, Json& file) {
+        if (const Json* details = contract::find_file_details(file);
+            details != nullptr && details->find("key") != nullptr) {
+            file = Json{*details};
+            file.erase("key");
+            file.erase(contract::kFileRootMember);
+        }
+    });
+    return actions;
+}
+
 void sync_attempts_folder(const std::string& folder) {
     const int descriptor = ::open(folder.c_str(), O_RDONLY | O_CLOEXEC);
     const int error = descriptor >= 0 && ::fsync(descriptor) == 0 ? 0 : errno;
@@ -48,7 +62,7 @@ AttemptLog::AttemptLog(const std::string& network, const std::string& wallet,
                        const std::string& key, const std::vector<Json>& actions)
     : folder_{find_attempts_folder()},
       name_{hash_json_list({network, wallet, key})},
-      actions_hash_{hash_json_list({key, Json{actions}})} {}
+      actions_hash_{hash_json_list({key, without_file_keys(Json{actions})})} {}
 
 void AttemptLog::check_key(const std::string& key) {
     if (key.empty() || key.size() > kIdempotencyKeyBytesMax || !base::is_utf8(key))
