@@ -24,6 +24,8 @@ class UseRenamer {
                 rename_in_rules(declaration);
             else if (text_.is(first, "view") && text_.is(first + 3, renaming_.collection))
                 rename_in_condition({first + 4, last});
+            else if (text_.is(first, "certificate"))
+                rename_in_certificate(declaration);
             else if (text_.is(first, "action") || text_.is(first, "function") ||
                      text_.is(first, "test"))
                 rename_in_code({text_.find_partner(last), last});
@@ -46,6 +48,32 @@ class UseRenamer {
             const auto word = text_.is(item.first, "check") ? item.first : text_.find(item, "if");
             if (word != 0) rename_in_condition({word + 1, item.last});
         }
+    }
+
+    void rename_in_certificate(TokenRange certificate) {
+        const auto& certified = text_.at(certificate.first + 3).text;
+        for (const auto [first, last] : text_.list_items(certificate)) {
+            if (certified == renaming_.collection && !text_.is(first, "issue"))
+                rename_in_condition({first + 1, last});
+            for (auto index = first + 3; index < last; ++index)
+                if (text_.is(index, renaming_.from) && text_.is(index - 1, ".") &&
+                    is_reference(certified, text_.at(index - 2).text))
+                    text_.replace(index, renaming_.to);
+        }
+    }
+
+    /// Whether this member of a collection refers to the collection of the renamed one.
+    [[nodiscard]] bool is_reference(const std::string& collection,
+                                    const std::string& member) const {
+        for (const auto declaration : text_.list_declarations()) {
+            if (!text_.is(declaration.first, "collection") ||
+                !text_.is(declaration.first + 1, collection))
+                continue;
+            for (const auto item : text_.list_items(declaration))
+                if (text_.is(find_member_name(text_, item), member))
+                    return text_.is(text_.find(item, "ref") + 1, renaming_.collection);
+        }
+        return false;
     }
 
     void rename_in_condition(TokenRange range) {

@@ -17,7 +17,7 @@ struct Renaming {
 /// Returns the name of the member that a statement of a collection declares, or 0.
 std::size_t find_member_name(const SourceText& text, TokenRange item);
 
-/// Renames a member in checks, rights, views, actions, functions and tests.
+/// Renames a member in checks, rights, views, certificates, actions, functions and tests.
 void rename_uses(SourceText& text, const Renaming& renaming);
 
 }  // namespace design

@@ -19,6 +19,8 @@ export {downloadFile, uploadFile} from "./files.js";
 export {listJoinRequests, readJoinRequest, requestToJoin} from "./join_requests.js";
 export * from "./notarise.js";
 export {extractFile, hashFile, isNotaryProof, verifyNotaryProof} from "./notary_proof.js";
+export {createRecordCertificate} from "./record_certificates.js";
+export {verifyRecordCredential} from "./record_credential.js";
 export {unwrapToken} from "./saved_text.js";
 export {Sealer, privateSchema} from "./schema.js";
 export {TerminalSigner} from "./terminal_signer.js";

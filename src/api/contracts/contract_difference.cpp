@@ -7,6 +7,7 @@
 #include <map>
 #include <optional>
 
+#include "api/contracts/certificate_difference.hpp"
 #include "api/contracts/collection_history.hpp"
 #include "api/contracts/description_difference.hpp"
 #include "api/loose_json.hpp"
@@ -81,6 +82,7 @@ class ContractComparison {
             if (!collections.find(collection.name) && !is_index(collection.name))
                 say("The collection " + collection.name +
                     " is no longer used. Its records stay, but no later version can use them.");
+        describe_certificate_changes(described, collections, result_);
         describe_views_and_labels(member_or_null(earlier_, "description"),
                                   member_or_null(payload_, "description"), result_);
         return std::move(result_);

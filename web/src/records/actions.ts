@@ -6,11 +6,14 @@ import type {LedgerFunction, RecordName} from "jotchain/types";
 import {
   createsRecord, findCollection, findSubject, findWrapper, formatOf, isPrivate, memberOf,
 } from "../forms/schema";
-import {describeAction, describeCollection, entriesOf} from "../state/descriptions";
+import {
+  describeAction, describeCollection, entriesOf, isOfCertificate,
+} from "../state/descriptions";
 import {functions} from "../state/network";
 
 export const functionsUsing = (collection: string) =>
-  functions.value.filter((one) => one.collections.includes(collection));
+  functions.value
+    .filter((one) => one.collections.includes(collection) && !isOfCertificate(one.name));
 
 /** Returns the name of the argument that takes a key of the collection. */
 export function findKeyArgument(called: LedgerFunction, collection: string) {

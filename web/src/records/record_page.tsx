@@ -2,6 +2,7 @@
 // One record of any collection: its members, what refers to it, its actions and its history.
 import type {Collection} from "jotchain/types";
 import type {VNode} from "preact";
+import {CertifyButton} from "../certificates/button";
 import {CorrectSheet} from "../forms/correct";
 import {StoredReaders, listFurtherReaders} from "../forms/readers";
 import {describeRefusal, isAboutOwner} from "../forms/refusals";
@@ -92,6 +93,7 @@ function Record(props: Props & Found): VNode {
     <Heading title={record.title} back={[linkTo("records", collection), labelOf(collection)]}
       under={<RecordBadge collection={collection} id={id} height={height}/>}>
       {me.value && <Button href={linkTo("data", collection, id)}>{t.records.allData}</Button>}
+      {exists && !owner && <CertifyButton collection={collection} id={id}/>}
       {offers.filter(({refusal}) => !refusal).toReversed().map((offer) =>
         <OfferButton key={offer.called.name} {...{offer, record, value}}/>)}
     </Heading>
