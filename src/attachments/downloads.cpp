@@ -156,8 +156,8 @@ api::Response answer_file_status(FileKeeper& keeper, const base::Hash& root,
         const auto peer = request.host.substr(0, request.host.rfind(':')) + ':';
         const auto magnet = "magnet:?xt=urn:btmh:1220" + row.file.torrent().hex() +
                             "&dn=" + row.file.name() +
-                            "&tr=" + api::percent_encode(announce_url(request)) +
-                            "&x.pe=" + api::percent_encode(peer + std::to_string(swarm_port));
+                            "&tr=" + api::percent_encode(announce_url(request)) + "&x.pe=" + peer +
+                            std::to_string(swarm_port);
         response = api::json_response(
             base::Json::object({{"copies", copies},
                                 {"magnet", magnet},

@@ -162,7 +162,7 @@ bool FileKeeper::step(const engine::View& view) {
     if (!index_.is_open() || !damage_.empty()) open_index(view.now);
     inventory_.set_now(view.now);
     const bool is_tick = Clock::now() >= next_tick_;
-    if (is_tick || checked_tip_ == base::BlockId{}) follow_policy(view);
+    if (is_tick || !options_.keeps_all || checked_tip_ == base::BlockId{}) follow_policy(view);
     lock.unlock();
     const auto findings = scanner_.scan(*view.tip, *view.final);
     lock.lock();
@@ -242,6 +242,7 @@ void FileKeeper::handle_transfers() {
     }
     if (failure) std::rethrow_exception(failure);
     const auto events = torrents_.take_events();
+    seeds_.note_ready(events.ready);
     fetches_.handle(events);
     for (const auto& hash : events.requested)
         if (const auto row = index_.find_by_short_hash(hash);

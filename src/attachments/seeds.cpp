@@ -46,7 +46,7 @@ void Seeds::load_for_member(const FileId& file, wire::PeerId member) {
     seed.members.insert(member);
     if (std::exchange(seed.last_used, inventory_.now()) == 0) {
         begin_loading(key, file);
-    } else if (!seed.torrent.empty()) {
+    } else if (seed.is_ready) {
         if (torrents_.has_dialled(member)) torrents_.dial(seed.hash, {member});
         members_.say(member, Verb::seeds, key.first);
     }
@@ -89,8 +89,15 @@ void Seeds::finish_loading(const Key& key, const std::optional<std::string>& tor
     seed.hash = v1 ? swarm::ShortHash{base::view(*v1)} : swarm::short_hash(key.first);
     seed.torrent = *torrent;
     seed.last_used = inventory_.now();
-    for (const auto member : seed.members) members_.say(member, Verb::seeds, key.first);
     for (const auto& use : std::exchange(seed.waiting, {})) use(torrent);
+}
+
+void Seeds::note_ready(const std::set<swarm::ShortHash>& hashes) {
+    for (auto& [key, seed] : seeds_) {
+        if (!hashes.contains(seed.hash)) continue;
+        seed.is_ready = true;
+        for (const auto member : seed.members) members_.say(member, Verb::seeds, key.first);
+    }
 }
 
 Seeds::Entries::iterator Seeds::remove(Entries::iterator seed) {

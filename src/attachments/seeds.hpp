@@ -27,6 +27,7 @@ class Seeds {
     /// `use` may be null.  It gets nullopt if the torrent cannot be loaded now.
     void load_for_mirror(const FileId& file, TorrentVersion version,
                          Inventory::UseTorrent use = {});
+    void note_ready(const std::set<swarm::ShortHash>& hashes);
     /// The member no longer needs the file.
     void release(const FileId& file, wire::PeerId member);
     void unload(const FileId& file);
@@ -44,6 +45,7 @@ class Seeds {
         std::int64_t mirror_until = 0;
         std::int64_t last_used = 0;
         bool has_peers = false;
+        bool is_ready = false;
         std::set<wire::PeerId> members = {};
         std::vector<Inventory::UseTorrent> waiting = {};
         std::string torrent = {};  // empty until it is loaded

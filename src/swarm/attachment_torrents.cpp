@@ -69,7 +69,9 @@ void SessionAttachments::observe(const lt::alert* alert) {
     const bool has_failed =
         type == lt::torrent_error_alert::alert_type || type == lt::file_error_alert::alert_type;
     const bool has_finished = type == lt::torrent_finished_alert::alert_type;
-    if (!has_failed && !has_finished && type != lt::cache_flushed_alert::alert_type) return;
+    const bool is_checked = type == lt::torrent_checked_alert::alert_type;
+    const bool is_flushed = type == lt::cache_flushed_alert::alert_type;
+    if (!has_failed && !has_finished && !is_checked && !is_flushed) return;
     // NOLINTNEXTLINE(cppcoreguidelines-pro-type-static-cast-downcast): the type is checked above
     const auto& handle = static_cast<const lt::torrent_alert*>(alert)->handle;
     const auto hash = handle.info_hashes().get_best().to_string();
@@ -79,10 +81,13 @@ void SessionAttachments::observe(const lt::alert* alert) {
     auto& stage = found->second.stage;
     if (has_failed) {
         inbox_->add(&Events::failed, hash);
+    } else if (is_checked && stage == Torrent::Stage::seeding) {
+        handle.resume();
+        inbox_->add(&Events::ready, hash);
     } else if (has_finished && stage == Torrent::Stage::fetching) {
         stage = Torrent::Stage::flushing;  // some pieces may be only in memory
         handle.flush_cache();
-    } else if (!has_finished && stage == Torrent::Stage::flushing) {
+    } else if (is_flushed && stage == Torrent::Stage::flushing) {
         inbox_->add(&Events::complete, hash);
     }
 }
@@ -118,7 +123,8 @@ bool SessionAttachments::add(lt::add_torrent_params params, const std::string& f
     const auto handle = session_.add_torrent(std::move(params), error);
     if (error) return false;
     torrents_[handle.info_hashes().get_best().to_string()] = {handle, stage};
-    handle.resume();  // only now does it dial at once
+    // A torrent dials at once only when it is resumed.  A seed must be checked before that.
+    if (stage == Torrent::Stage::fetching) handle.resume();
     return true;
 }
 

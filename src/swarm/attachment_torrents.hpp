@@ -23,6 +23,7 @@ inline ShortHash short_hash(const base::TorrentId& id) {
 class AttachmentTorrents {
   public:
     struct Events {
+        std::set<ShortHash> ready;      // seeds that accept peers from now on
         std::set<ShortHash> complete;   // downloads that are checked and written, but not synced
         std::set<ShortHash> failed;     // because of the disk
         std::set<ShortHash> requested;  // by peers, but not loaded; they try again

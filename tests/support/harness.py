@@ -129,10 +129,14 @@ def fetch_torrent(url):
 def download_with_aria2(url, folder):
     """Downloads the file of a node's torrent.  Returns the output, for error messages."""
     fetch_torrent(url)
+    return run_aria2(url, folder)
+
+
+def run_aria2(torrent, folder):
     result = subprocess.run(
         ["aria2c", "-d", str(folder), "--seed-time=0", "--enable-dht=false", "--bt-enable-lpd=false",
          "--file-allocation=none", "--summary-interval=0", "--bt-tracker-timeout=5",
-         "--bt-stop-timeout=60", url], timeout=120, capture_output=True, text=True)
+         "--bt-stop-timeout=60", torrent], timeout=120, capture_output=True, text=True)
     return result.stdout + result.stderr
 
 
