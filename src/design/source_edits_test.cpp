@@ -86,10 +86,10 @@ TEST(SourceEdits, rename_a_member_in_certificates) {
         kEditedSource,
         {{"maker: string(1..60); create; }", R"(maker: string(1..60); tool: ref tools; create; }
 certificate "Part" for parts { show maker, tool.maker; issue by maker; }
-certificate "Tool" for tools { show maker; while maker != ""; issue by maker; })"}});
+certificate "Tool" for tools { show maker; while maker != "x"; issue by maker; })"}});
     const auto edited = edit_workshop({{Verb::rename, "tools", {"maker", "Brand"}}}, source);
     EXPECT_THAT(edited, HasSubstr("{ show maker, tool.brand; issue by maker; }"));
-    EXPECT_THAT(edited, HasSubstr(R"({ show brand; while brand != ""; issue by maker; })"));
+    EXPECT_THAT(edited, HasSubstr(R"({ show brand; while brand != "x"; issue by maker; })"));
 }
 
 TEST(SourceEdits, never_use_a_former_name_again) {

@@ -2,10 +2,11 @@
 import json
 
 from browser.office import ANNA, INES, WEN
-from harness import CLIENTS, ENV
+from harness import CLIENTS, ENV, FOLDER
+from harness import jotchain as run_command
 import jotchain
 from jotchain.tokens import read_token
-from laboratories import ROLES, instrument, start_laboratories
+from laboratories import ROLES, instrument, register_contract, start_laboratories
 from libraries import fails, run
 from wallets import CheckedTransport, client_of
 
@@ -61,6 +62,21 @@ assert read_token(own["token"], "transaction+jwt")[1]["actions"][0]["@readers"] 
 # A value that is on the ledger already reveals nothing to the node.
 stored = client.record("instruments", "A1")
 client.submit_and_follow(instrument("A1", stored["customer"]) | {"action": "update_instrument", "serial": "7"})
+
+# A file of alpha does not reach the node either.  In this network, a public file also has a key.
+register_contract(node, "contract papers; collection papers owned { key id: int; logo?: file; "
+                        "scan?: private(owner) file; create by clerk; }")
+paper, target = FOLDER / "lab.jot", {"action": "create_paper", "argument": "record.scan"}
+client.transport.bodies = ()
+fails(jotchain.WrongOrganisationError, client.upload, paper, **target)
+assert "alpha" in run_command("submit", "create_paper", "id=1", f"scan=@{paper}", "--node", node.api,
+                              "--home", WEN.home, code=1)
+assert not client.transport.bodies and not founder.request("/v1/status")["attachments"]["bytes"]
+assert "secret" in client.upload(paper, readers=["beta"], **target)
+for command in [("submit", "create_paper", "id=1", f"logo=@{paper}", "--readers", "beta"),
+                ("download", "papers/1", "-o", FOLDER / "logo")]:
+    run_command(*command, "--node", node.api, "--home", WEN.home)
+assert (FOLDER / "logo").read_text() == paper.read_text() and "key" in client.record("papers", "1")["logo"]
 
 client.sign_out()
 assert fails(jotchain.UnconfirmedError, client.follow, done["id"]).id == done["id"]

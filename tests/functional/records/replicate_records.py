@@ -59,6 +59,10 @@ def files_with(text):
 
 # Without --private, no private value reaches the database, although the wallet may read it.
 founder.cli("roles", "peer 2", "--give", "reads_students")
+(FOLDER / "papers.jot").write_text("contract papers; collection papers { key id: int; scan: private file; create; }")
+founder.cli("contract", "register", FOLDER / "papers.jot")
+founder.cli("roles", "peer 2", "--give", "reads_papers")
+founder.cli("submit", "create_paper", "id=1", f"scan=@{FOLDER / 'papers.jot'}", "--no-wait")
 founder.cli("submit", student(1, "Ada Byron"), "--no-wait")
 founder.cli("submit", student(2, "Grace Hopper"), "--no-wait")
 start_replicate(copy, server.url, founder.magnet, "--member")
@@ -112,6 +116,9 @@ assert copy.cli("replicate", "--to", server.url, "--check").startswith("VERIFIED
 
 # With --private, the values arrive.  A deleted one leaves all files, but only after the last reader that can see it.
 wait_for("the names", lambda: read_names() == {"S001": "Ada Byron", "S002": "Grace Hopper"})
+FILE_NAME = "SELECT scan -> 'secret' ->> 'name' FROM jotchain_{}views.papers"
+wait_for("the name of the file", lambda: server.sql(FILE_NAME.format("private_")) == "papers.jot")
+assert server.sql(FILE_NAME.format("")) == ""
 server.sql("ANALYZE")
 assert any("base" in path.parts for path in files_with("Ada Byron"))
 reader = server.open_transaction("SELECT 1")
