@@ -40,7 +40,7 @@ class CredentialProver {
 
     /// Without `members`, the whole record must be the same.
     void expect(const ledger::RecordKey& key, Json value, std::vector<std::string> members = {}) {
-        expected_.try_emplace(key, std::move(value), std::move(members));
+        expected_.insert({key, {std::move(value), std::move(members)}});
     }
 
     void add_wallet(const std::string& id) {
