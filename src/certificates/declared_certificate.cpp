@@ -51,7 +51,9 @@ void add_disclosed_digests(const Json& stored, std::set<std::string>& digests) {
 std::string ShownContent::hash() const { return base::hex(base::sha256(base::write_json(values))); }
 
 bool has_file_key(const Json& stored) {
-    return (stored.find(contract::kFileRootMember) && stored.find("key")) ||
+    // The schema of a file has the same members, but they are no texts.
+    const bool has_key = loose::member_or_null(stored, "key").string() != nullptr;
+    return (has_key && stored.find(contract::kFileRootMember)) ||
            std::ranges::any_of(loose::items_or_none(stored), has_file_key) ||
            std::ranges::any_of(loose::members_or_none(stored), has_file_key,
                                &base::JsonMember::value);

@@ -11,6 +11,7 @@
 #include "certificates/status_list.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
+#include "contract/file_schema.hpp"
 #include "lang/compiler.hpp"
 #include "tests/support/temporary_folder.hpp"
 
@@ -68,6 +69,7 @@ TEST(DeclaredCertificate, shows_a_renamed_member_and_a_file_without_its_key) {
 
 TEST(DeclaredCertificate, finds_the_key_of_a_public_file_at_any_depth) {
     EXPECT_TRUE(has_file_key(json_of(R"({"a":[{"b":{"@file":"r","key":"k"}}]})")));
+    EXPECT_FALSE(has_file_key(contract::make_file_schema({.bytes_max = 1})));
     EXPECT_FALSE(has_file_key(json_of(R"({"key":"k","a":{"@file":"r","name":"key"}})")));
 }
 
