@@ -124,7 +124,7 @@ def download(transport: Any, token: str | None, value: Mapping[str, Any], path: 
                 output.write(piece)
             verify(output.tell() == value["size"] and digest.hexdigest() == details["sha256"], MISMATCH)
         if replace:
-            draft.replace(path)
+            draft.replace(pathlib.Path(path))
         else:
             os.link(draft, path)  # Unlike a rename, this replaces no file.
     finally:
