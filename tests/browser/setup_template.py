@@ -22,5 +22,6 @@ page.click("Create the network")
 page.see("Your network is ready")
 node.api = (node.home / "api.url").read_text().strip()
 wallets = {one["name"]: (one["organisation"], one["roles"]) for one in node.get("/v1/state/wallets").values()}
-assert wallets == {"Ada Example": ("alpha", ["admin", "clerk", "reads_instruments"]),
-                   "Node 1": ("alpha", ["miner", "reads_instruments", "witness"])}, wallets
+READS = ["reads_calibrations", "reads_calibrations_certificates", "reads_instruments"]
+assert wallets == {"Ada Example": ("alpha", ["admin", "clerk", *READS]),
+                   "Node 1": ("alpha", ["miner", *READS, "witness"])}, wallets
