@@ -72,7 +72,6 @@ void SessionAttachments::observe(const lt::alert* alert) {
     const bool is_checked = type == lt::torrent_checked_alert::alert_type;
     const bool is_flushed = type == lt::cache_flushed_alert::alert_type;
     if (!has_failed && !has_finished && !is_checked && !is_flushed) return;
-    // NOLINTNEXTLINE(cppcoreguidelines-pro-type-static-cast-downcast): the type is checked above
     const auto& handle = static_cast<const lt::torrent_alert*>(alert)->handle;
     const auto hash = handle.info_hashes().get_best().to_string();
     const std::scoped_lock lock{mutex_};
@@ -105,7 +104,7 @@ bool SessionAttachments::seed(const std::string& torrent, const std::string& fol
 bool SessionAttachments::fetch(const base::TorrentId& id, const std::string& folder,
                                const std::vector<wire::PeerId>& peers) {
     lt::add_torrent_params params;
-    params.info_hashes.v2 = lt::sha256_hash{base::view(id.hash).data()};
+    params.info_hashes.v2 = lt::sha256_hash{reinterpret_cast<const char*>(id.hash.data())};
     params.flags = {};
     return add(std::move(params), folder, peers);
 }
