@@ -27,10 +27,10 @@ FOREIGN = {"libtorrent/": "swarm", "boost/": "http", "jemalloc/": "node/storage/
                        " vouchers/signed_note vouchers/time_stamp",
            "CLI/": "programs/jotchain/cli/command_line", "p11-kit/": "wallet/pkcs11",
            "toml++/": "programs/jotchain/cli/config_file", "prometheus/": "node/serving/metrics_text",
-           "unicode/": "text", "libpq-fe.h": "postgres/connection", "curl/": "http/http_client",
+           "unicode/": "text", "libpq-fe.h": "postgres/connection", "curl/": "http/outside_request http/http_client",
            "zip.h": "sheets/zip_file", "expat.h": "sheets/xml_reader", "zlib.h": "certificates/status_list"}
 # Inside these folders, a part may include only the parts before it.  Files that are not listed are free.
-LAYERS = {"src/node": "files auth peers storage serving snapshot loop node",
+LAYERS = {"src/node": "files auth peers storage vouching serving snapshot loop node",
           "programs/jotchain": "cli dev demo commands"}
 PRINTS = re.compile(r"\b(stdout|stderr|std::c(out|err|log)|(fmt|std)::print(ln)?|(?<![.>])(printf|puts)(?=\())\b")
 MAY_PRINT = "log store/system_disk"  # the second one ends the process with a message

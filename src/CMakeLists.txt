@@ -21,7 +21,7 @@ jot_module(private_data PURE  USES base jose contract ledger chain wire
                          TESTS_USE testnet lang)
 jot_module(engine    PURE HOT USES base contract ledger chain wire private_data
                          TESTS_USE testnet disk chain_store)
-jot_module(api       PURE     USES base contract ledger chain private_data engine lang templates
+jot_module(api       PURE     USES base vouchers contract ledger chain private_data engine lang templates
                          TESTS_USE testnet)
 jot_module(sim       PURE TESTING USES base jose ledger chain testnet wire disk chain_store engine)
 jot_module(store              USES base disk)
@@ -37,10 +37,10 @@ jot_module(http               USES base jose api store log           LINKS OpenS
 jot_module(attachments        USES base jose contract ledger chain wire private_data engine api read_model store swarm wallet
                               log http
                          TESTS_USE testnet LINKS Threads::Threads)
-jot_module(node               USES base jose ledger chain wire private_data engine api read_model store swarm miner wallet
+jot_module(node               USES base vouchers jose ledger chain wire private_data engine api read_model store swarm miner wallet
                               contract disk chain_store log http attachments
                          TESTS_USE testnet LINKS Threads::Threads PkgConfig::prometheus jot_allocator jot_built_in)
-jot_module(client             USES base jose oisc wire text contract ledger chain lang workbench api store wallet log http node
+jot_module(client             USES base vouchers jose oisc wire text contract ledger chain lang workbench api store wallet log http node
                               templates)
 jot_module(tables             USES base jose text csv sheets contract ledger api store read_model wallet log http node client
                               templates

@@ -25,6 +25,7 @@
 #include "api/status/health.hpp"
 #include "api/status/protocol_switch.hpp"
 #include "api/status/status.hpp"
+#include "api/vouchers/voucher_endpoints.hpp"
 #include "base/bencode.hpp"
 #include "base/torrent.hpp"
 #include "chain/genesis.hpp"
@@ -409,6 +410,10 @@ constexpr std::array kEndpoints{
              "Returns a proof of what a transaction did."},
     Endpoint{"GET", "/v1/succession", get_succession, anyone,
              "Returns the votes that lead from a final block to the last one."},
+    Endpoint{"GET", "/v1/vouchers", get_vouchers, anyone,
+             "Returns the time stamps and cosignatures of outsiders that cover a block."},
+    Endpoint{"GET", "/v1/checkpoint", get_checkpoint, anyone,
+             "Returns the root of all final blocks, and a proof that it continues an earlier one."},
     Endpoint{"GET", "/v1/files", ask_attachments<AttachmentRequest::Kind::room>, signed_in,
              "Says whether the node would take a file of this size from the caller."},
     Endpoint{"POST", "/v1/files", ask_attachments<AttachmentRequest::Kind::upload>, signed_in,

@@ -74,20 +74,19 @@ class Authority(Outsider):
         (folder / "tsa.cnf").write_text(
             "[tsa]\ndefault_tsa = own\n[own]\n" + "".join(f"{name} = {value}\n" for name, value in settings.items()))
 
-    def openssl(self, *arguments, before=(), data=None):
+    def openssl(self, *arguments, data=None):
         with self.lock:
-            return subprocess.run([*before, "openssl", "ts", *map(str, arguments)], cwd=self.folder, input=data,
+            return subprocess.run(["openssl", "ts", *map(str, arguments)], cwd=self.folder, input=data,
                                   capture_output=True, check=True).stdout
 
-    def answer(self, _path, body, *options, before=()):
-        reply = self.openssl("-reply", "-config", "tsa.cnf", "-queryfile", "/dev/stdin", *options, before=before,
-                             data=body)
+    def answer(self, _path, body, *options):
+        reply = self.openssl("-reply", "-config", "tsa.cnf", "-queryfile", "/dev/stdin", *options, data=body)
         return 200, "application/timestamp-reply", reply
 
-    def stamp(self, block_id, before=()):
-        """Returns a token.  `before` is a command that runs openssl, such as faketime."""
+    def stamp(self, block_id):
+        """Returns a token."""
         query = self.openssl("-query", "-digest", block_id, "-sha256", "-cert")
-        return self.answer("", query, "-token_out", before=before)[2]
+        return self.answer("", query, "-token_out")[2]
 
 
 def is_consistent(old_size, old_root, size, root, proof):

@@ -18,6 +18,7 @@
 #include "api/status/second_copy_status.hpp"
 #include "api/status/storage_status.hpp"
 #include "api/status/time_text.hpp"
+#include "api/vouchers/voucher_info.hpp"
 #include "chain/finality.hpp"
 #include "chain/genesis.hpp"
 #include "engine/transactions/unfinal_memory.hpp"
@@ -346,6 +347,8 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
     if (pending.empty() && sync.empty() && view.ready_peers > 0) add(late_leader_advice(view));
     for (auto& text : failed_leader_advice(view)) add(std::move(text));
     add(copies_advice(view));
+    for (const auto& outsider : outsiders_of(info))
+        if (!outsider.problem.empty()) add(describe_problem(outsider));
     for (auto& text : attachment_advice(info.attachments)) add(std::move(text));
     for (auto& text : organisation_advice(view, info)) add(std::move(text));
     return sentences;

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "api/status/advice.hpp"
+#include "api/vouchers/voucher_info.hpp"
 #include "engine/transactions/unfinal_memory.hpp"
 #include "private_data/snapshot.hpp"
 
@@ -96,6 +97,21 @@ Samples read_private(Sources in) {
 template <std::int64_t AttachmentInfo::*member>
 Samples read_attachments(Sources in) {
     return sample(in.info.attachments.*member);
+}
+
+Samples read_failing_outsiders(Sources in) {
+    Samples samples;
+    for (const auto& one : outsiders_of(in.info))
+        samples.push_back({one.problem.empty() ? 0.0 : 1.0, {one.host, one.kind}});
+    return samples;
+}
+
+Samples read_vouched_heights(Sources in) {
+    Samples samples;
+    for (const auto& one : outsiders_of(in.info))
+        if (one.last)
+            samples.push_back({static_cast<double>(one.last->height.value), {one.host, one.kind}});
+    return samples;
 }
 
 Samples read_expiry(Sources in) {
@@ -339,6 +355,17 @@ std::vector<Metric> attachment_metrics() {
     };
 }
 
+std::vector<Metric> outsider_metrics() {
+    return {
+        {"jotchain_outsider_failing", gauge,
+         "1 if the last request for a voucher has failed. The kind is `authority` or `witness`.",
+         read_failing_outsiders, {"host", "kind"}},
+        {"jotchain_outsider_height", gauge,
+         "The last block for which this outsider has vouched.",
+         read_vouched_heights, {"host", "kind"}},
+    };
+}
+
 std::vector<Metric> http_metrics() {
     return {
         {kHttpRequestsMetric, counter,
@@ -387,6 +414,7 @@ std::span<const MetricSection> metric_sections() {
         {"Peers", peer_metrics()},
         {"Storage", storage_metrics()},
         {"Attached files", attachment_metrics()},
+        {"Outsiders", outsider_metrics()},
         {"HTTP API", http_metrics()},
         {"Process", process_metrics()},
     };

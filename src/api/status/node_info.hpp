@@ -122,6 +122,8 @@ struct HistoryInfo {
 inline constexpr const char* kLocalLinkNote =
     "This link works only on this machine. To invite others, start the node with --listen 0.0.0.0.";
 
+struct VoucherInfo;
+
 /// What the API shows about the node itself.  The chain is in engine::View.
 struct NodeInfo {
     std::string version;
@@ -137,6 +139,7 @@ struct NodeInfo {
     ReadModelInfo read_model;
     std::optional<ReplicationInfo> replication;
     StorageInfo storage;
+    std::shared_ptr<const VoucherInfo> vouchers;  // may be null
     AttachmentInfo attachments;
     std::int64_t attempts = 0;  // of the miner, since the start
     std::int64_t attempts_per_second = 0;

@@ -14,6 +14,7 @@
 #include "api/status/organisation_status.hpp"
 #include "api/status/second_copy_status.hpp"
 #include "api/status/storage_status.hpp"
+#include "api/vouchers/voucher_info.hpp"
 #include "chain/finality.hpp"
 #include "chain/genesis.hpp"
 #include "ledger/approvals.hpp"
@@ -202,6 +203,7 @@ Json status_document(const engine::View& view, const NodeInfo& info) {
         document.set("clock_jump", Json::object({{"clock", view.now.seconds + view.clock_jump},
                                                  {"seconds", view.clock_jump}}));
     if (view.private_values) document.set("private", private_status(view));
+    if (!outsiders_of(info).empty()) document.set("outsiders", outsiders_status(info));
     if (info.read_model.is_on)
         document.set("read_model", Json::object({{"height", info.read_model.height.value}}));
     if (view.last_refusal) {

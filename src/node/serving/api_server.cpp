@@ -5,6 +5,7 @@
 #include "attachments/file_keeper.hpp"
 #include "chain/genesis.hpp"
 #include "node/peers/network.hpp"
+#include "node/vouching/voucher_service.hpp"
 
 namespace node {
 
@@ -30,6 +31,9 @@ void ApiServer::open(Network& network, std::optional<base::KeyId> key) {
                                  options_.file_quota << 20, 2 * (options_.disk_reserve << 20),
                                  options_.file_expiry},
         network.services(), network.torrents().attachments(), view_.get(), log_);
+    vouchers_ = std::make_unique<VoucherService>(
+        options_.vouchers != nullptr ? *options_.vouchers : VoucherSettings{}, options_.home,
+        [this] { return view_.get()->tip; }, network.services(), log_);
     if (options_.read_model)
         lists_ = std::make_unique<read_model::ReadModel>(
             options_.home + "/read_model.db", view_.get(), [this](const std::string& text) {
@@ -90,6 +94,7 @@ void ApiServer::close() {
     http_.reset();
     lists_.reset();
     files_.reset();
+    vouchers_.reset();
     observer_ = nullptr;
     view_.set(nullptr);
 }
@@ -112,6 +117,7 @@ void ApiServer::publish(api::NodeInfo info) {
     info.replication = replication_;
     if (lists_ != nullptr) info.read_model = lists_->info();
     if (files_ != nullptr) info.attachments = files_->info();
+    if (vouchers_ != nullptr) info.vouchers = vouchers_->info();
     info_.set(std::make_shared<api::NodeInfo>(std::move(info)));
 }
 

@@ -15,11 +15,11 @@
 namespace node {
 
 class Network;
+class VoucherService;
 
-/// Opens and closes the HTTP API, the read model and the keeper of attached files, and gives them
-/// the views of the engine.  The
-/// port, the certificate, the metrics and `api.key` stay when the API is opened again.  Only the
-/// loop thread may use this class.
+/// Opens and closes the HTTP API, the read model and the keepers of files and vouchers, and gives
+/// them the views of the engine.  The port, the certificate, the metrics and `api.key` stay when
+/// the API is opened again.  Only the loop thread may use this class.
 class ApiServer {
   public:
     /// Throws StartupError if the certificate cannot be used.
@@ -78,6 +78,7 @@ class ApiServer {
     base::Latest<api::NodeInfo> info_;
     std::unique_ptr<read_model::ReadModel> lists_;
     std::unique_ptr<attachments::FileKeeper> files_;
+    std::unique_ptr<VoucherService> vouchers_;
     ViewObserver observer_;
     std::optional<api::ReplicationInfo> replication_;  // the last result of `observer_`
     std::unique_ptr<HttpApi> http_;

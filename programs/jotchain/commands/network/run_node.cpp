@@ -336,6 +336,8 @@ void add_node_options(Command& command, NodeOptions& options) {
         .too_low("A record that is submitted late lacks its file.")
         .too_high("Unused uploads take up the quota for longer.");
 
+    add_outsider_settings(command, options.outsiders);
+
     command.begin_settings("Log");
     command
         .add_choice("--log-level LEVEL", node.level,
@@ -373,6 +375,7 @@ void check_node_options(NodeOptions& options) {
                          " is not a directory. Pass the one into which the BitTorrent client has "
                          "downloaded the files."};
     normalize_api_origins(options.node, options.configuration);
+    options.node.vouchers = check_outsider_settings(options.outsiders, options.configuration);
     if (options.lsd) (*options.lsd ? options.node.lsd : options.node.no_lsd) = true;
 }
 

@@ -7,7 +7,7 @@
 #include "ledger/organisations/organisation.hpp"
 #include "node/node.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
-#include "programs/jotchain/cli/settings.hpp"
+#include "programs/jotchain/commands/network/outsider_settings.hpp"
 
 namespace programs {
 
@@ -23,6 +23,7 @@ struct NodeOptions {
     std::string join_name;     // for a request to join; empty: the name of the wallet
     std::string organisation;  // likewise; may be empty
     ledger::Post post = ledger::Post::staff;
+    OutsiderSettings outsiders;  // sets `node.vouchers`
     SettingSources sources;
     Configuration configuration;  // where the values above come from
 };

@@ -267,6 +267,13 @@ std::vector<std::string> describe_attachments(const Json& status) {
     return lines;
 }
 
+std::string describe_outsider(const Json& outsider) {
+    const auto* height = outsider.find("height");
+    return fmt::format("{} {}: {}{}", text_of(outsider, "kind"), text_of(outsider, "host"),
+                       height ? "up to block " + base::write_json(*height) : "nothing yet",
+                       outsider.find("problem") ? "; it fails now" : "");
+}
+
 std::string describe_storage(const Json& storage) {
     auto text = fmt::format("saved up to block {}, base file at block {}",
                             number_of(storage, "saved"), number_of(storage, "base"));
@@ -322,6 +329,9 @@ void print_status(const Json& status) {
         print_row(std::exchange(name, ""), line);
     for (const char* name = "files"; const auto& line : describe_attachments(status))
         print_row(std::exchange(name, ""), line);
+    if (status.find("outsiders") != nullptr)
+        for (const char* name = "vouchers"; const auto& outsider : list_of(status, "outsiders"))
+            print_row(std::exchange(name, ""), describe_outsider(outsider));
     print_row("mining", describe_mining(status));
     print_row("difficulty", describe_difficulty(status));
     if (const auto wallet = text_of(status, "wallet"); !wallet.empty()) print_row("wallet", wallet);

@@ -77,7 +77,8 @@ void write_register_settings(const std::string& home) {
     if (!store::find_config_file(home).empty()) return;
     std::string settings = "# `jotchain config example` lists all settings.\n"
                            "mine = true\n"
-                           "port = -1\n";
+                           "port = -1\n"
+                           "vouch_interval = 1\n";
     if (fs::exists(home + kRegisterPassphrase)) settings += "passphrase_file = \"passphrase\"\n";
     wallet::write_new_file(home + "/jotchain.toml", settings);
 }

@@ -6,6 +6,7 @@
 
 #include "client/contract_source.hpp"
 #include "client/errors.hpp"
+#include "client/outsiders/vouched_proofs.hpp"
 #include "client/private_values.hpp"
 #include "client/proofs.hpp"
 #include "client/wallets/wallet_files.hpp"
@@ -28,6 +29,7 @@ struct ProofOptions {
     std::string at;   // height; empty: the last final block
     std::string pin;  // HEIGHT.ID; empty: the proof begins with block 0
     std::string out;
+    bool vouchers = false;
 };
 
 ProofSubject read_subject(const ProofOptions& options) {
@@ -151,8 +153,12 @@ void create_proof(const ProofOptions& options) {
     const auto subject = read_subject(options);
     const auto pin = options.pin.empty() ? std::nullopt : std::optional{parse_pin(options.pin)};
     const auto url = node_url(options.common);
-    const auto payload = request_proof(url, subject, pin);
+    auto payload = request_proof(url, subject, pin);
     if (options.at.empty()) check_newest(url, subject, payload);
+    if (options.vouchers) {
+        if (options.at.empty()) payload = move_to_vouched_block(url, subject, pin, payload);
+        if (!add_vouchers(url, payload)) throw RefusedError{kNoVouchers};
+    }
     const auto signer = open_wallet(options.common);
     auto proof = sign_proof(*signer, payload, subject, pin);
     append_disclosures(options, *signer, proof);
@@ -199,6 +205,7 @@ void add_proof(CommandLine& line) {
     command.add_text("--pin HEIGHT.ID", options.pin,
                      "begin the proof with this block, which the network has published with "
                      "`jotchain network pin` (default: block 0)");
+    command.add_flag("--vouchers", options.vouchers, kVouchersHelp);
     command.add_text("-o,--out FILE", options.out, "file to write (default: stdout)");
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { create_proof(options); });

@@ -3,7 +3,7 @@
 
 #include "client/certificate_hint.hpp"
 #include "client/errors.hpp"
-#include "client/proofs.hpp"
+#include "client/outsiders/vouched_proofs.hpp"
 #include "client/user_files.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
@@ -25,6 +25,7 @@ struct ProofRenewOptions {
     std::string file;
     std::string pin;  // HEIGHT.ID
     std::string out;
+    bool vouchers = false;
 };
 
 SignedProof read_proof(const std::string& file, std::string_view bytes) {
@@ -62,10 +63,7 @@ base::Json request_renewal(const std::string& url, const chain::CheckedProof& ol
                            const std::optional<ledger::Checkpoint>& pin) {
     auto payload = get(url, fmt::format("/v1/succession?from={}&at={}", pin ? pin->height.value : 0,
                                         old.block.header.height.value));
-    const auto token = payload.find("history") ? text_of(member_of(payload, "history"), "block")
-                       : payload.find("final") ? text_of(payload, "final")
-                                               : text_of(member_of(payload, "start"), "block");
-    if (const auto block = chain::parse_block_token(token); !block || block->id != old.block.id)
+    if (block_of_payload(payload).id != old.block.id)
         throw RefusedError{fmt::format(
             "The proof is about a different block {} from the node's. It belongs to another "
             "network, or to a chain that other blocks have replaced.",
@@ -77,15 +75,24 @@ base::Json request_renewal(const std::string& url, const chain::CheckedProof& ol
 }
 
 void renew_proof(const ProofRenewOptions& options) {
+    if (options.pin.empty() && !options.vouchers)
+        throw UsageError{"Pass --pin, --vouchers, or both."};
     const auto bytes = read_bytes(options.file, text::kProofLimit);
     std::optional<NotaryProof> notarised;
     if (const auto text = text::unwrap_token(bytes); is_notary_proof(text))
         notarised = parse_notary_proof(text, options.file);
     const auto old = read_proof(options.file, notarised ? notarised->token : bytes);
     const auto subject = subject_of(old.content);
-    const auto pin = parse_pin(options.pin);
+    const auto pin = options.pin.empty() ? old.content.start : parse_pin(options.pin);
     const NodeSession session{options.common};
-    const auto payload = request_renewal(session.url(), old.content, pin);
+    const auto& url = session.url();
+    auto payload = request_renewal(url, old.content, pin);
+    if (auto kept = vouchers_of(old.token); !kept.array()->empty())
+        payload.set("vouchers", std::move(kept));
+    if (options.vouchers && !add_vouchers(url, payload)) {
+        payload = move_to_vouched_block(url, subject, pin, payload);
+        if (!add_vouchers(url, payload)) throw RefusedError{kNoVouchers};
+    }
     auto renewed = sign_proof(session.signer(), payload, subject, pin);
     renewed.disclosures = old.disclosures;
     if (!notarised) return write_proof(options.common, renewed, options.out);
@@ -99,9 +106,11 @@ void renew_proof(const ProofRenewOptions& options) {
 void add_proof_renew(CommandLine& line) {
     auto& command = line.add(
         {.name = "proof renew",
-         .summary = "Create a proof of the same facts that begins with a newer pinned block.",
+         .summary =
+             "Create a proof of the same facts that begins with a newer pin, or has vouchers.",
          .details =
-             "The new proof no longer depends on the keys of earlier witnesses, which may be "
+             "With --pin, the new proof no longer depends on the keys of earlier witnesses, which "
+             "may be "
              "stolen one day. It discloses the same private values. Keep the old proof too, for "
              "verifiers who do not know the new pin.",
          .example =
@@ -109,10 +118,9 @@ void add_proof_renew(CommandLine& line) {
     auto& options = command.make_options<ProofRenewOptions>();
     command.add_text("file", options.file, "proof from `jotchain proof` or `jotchain notarise`")
         .required();
-    command
-        .add_text("--pin HEIGHT.ID", options.pin,
-                  "block that the network has published with `jotchain network pin`")
-        .required();
+    command.add_text("--pin HEIGHT.ID", options.pin,
+                     "block that the network has published with `jotchain network pin`");
+    command.add_flag("--vouchers", options.vouchers, kVouchersHelp);
     command.add_text("-o,--out FILE", options.out, "file to write (default: stdout)");
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { renew_proof(options); });

@@ -24,6 +24,7 @@
 #include "programs/jotchain/cli/exit_code.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/records/notary_files.hpp"
+#include "programs/jotchain/commands/records/voucher_options.hpp"
 #include "store/format_0.hpp"
 #include "text/saved_text.hpp"
 
@@ -45,6 +46,7 @@ struct VerifyOptions {
     std::string pin;      // HEIGHT.ID
     std::string trust;    // file
     std::string node;     // address; empty: do not ask a node
+    VoucherOptions vouchers;
 };
 
 std::string utc(base::Time time) {
@@ -168,6 +170,7 @@ struct TrustedProof {
     chain::CheckedProof proof;
     DisclosedValues disclosed;
     Json result;  // for --json
+    VoucherVerdict vouchers;
 };
 
 /// Rejects a proof that is not valid, or that does not begin with a block that the user trusts.
@@ -187,19 +190,24 @@ TrustedProof check_trusted_proof(const VerifyOptions& options, std::string_view 
                    fmt::format("the node {} has a different value for {} in block {}. Find out "
                                "where the id or file that you trust comes from.",
                                options.node, name, proof->block.header.height.value));
+    auto vouchers = check_proof_vouchers(options.vouchers, parts->token, *proof);
+    if (!vouchers.refusal.empty()) reject(options, vouchers.refusal);
     auto result = result_document(*proof, *disclosed);
+    if (!vouchers.json.is_null()) result.set("vouchers", vouchers.json);
     if (is_network_proven(*proof, trusted)) result.set("network", proof->proof.network.hex());
-    return {*proof, *disclosed, std::move(result)};
+    return {*proof, *disclosed, std::move(result), std::move(vouchers)};
 }
 
 void verify_proof(const VerifyOptions& options, std::string_view text) {
-    auto [proof, disclosed, result] = check_trusted_proof(options, text);
+    auto [proof, disclosed, result, vouchers] = check_trusted_proof(options, text);
     if (!options.common.json) {
         print("VERIFIED");
         print_facts(proof, disclosed);
         if (result.find("network")) print_row("network", proof.proof.network.hex());
         print_row("rests on", describe_basis(proof));
         print_row("proof signed by", base::text(proof.iss) + " on " + utc(proof.iat));
+        for (const auto& statement : vouchers.vouched) print("recorded " + statement);
+        for (const auto& note : vouchers.notes) print("note: " + note);
     }
     if (!options.node.empty()) result.set("changes", compare_with_node(options, proof));
     if (options.common.json) print_json(result);
@@ -211,7 +219,13 @@ void verify_notarised(const VerifyOptions& options) try {
     const auto verdict = compare_with_proof(options.file, {options.proof, options.common.home},
                                             proof, check_notarisation(proof, checked.proof));
     if (!verdict.is_recorded) reject(options, verdict.sentence, verdict.json);
-    if (!options.common.json) return print("VERIFIED: " + verdict.sentence);
+    if (!options.common.json) {
+        const auto& vouched = checked.vouchers.vouched;
+        print("VERIFIED: " + verdict.sentence +
+              (vouched.empty() ? "" : " It was recorded " + vouched.front() + '.'));
+        for (const auto& note : checked.vouchers.notes) print_error("note: " + note);
+        return;
+    }
     checked.result.set("notarised", verdict.json);
     print_json(checked.result);
 } catch (const RefusedError& error) {
@@ -235,6 +249,8 @@ bool begins_with_block(std::string_view bytes) {
 }
 
 void verify_blocks(const VerifyOptions& options, std::string_view text) {
+    if (options.vouchers.requires_stamp || options.vouchers.requires_witnesses)
+        reject(options, options.file + " is not a proof, so it has no vouchers.");
     const auto trusted = read_trusted_blocks(options);
     node::VerifierThreads verifiers;
     ledger::ValidationCache cache;
@@ -359,6 +375,7 @@ void add_verify(CommandLine& line) {
     command.add_text("--node URL", options.node,
                      "also ask this node whether the records have changed since, for example "
                      "http://127.0.0.1:8001");
+    add_voucher_options(command, options.vouchers);
     add_common_options(command, options.common);
     command.set_action([&options] { verify(options); });
 }

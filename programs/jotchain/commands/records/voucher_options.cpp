@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/commands/records/voucher_options.hpp"
+
+#include <fmt/chrono.h>
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "client/errors.hpp"
+#include "client/outsiders/outsider_files.hpp"
+#include "client/outsiders/vouched_proofs.hpp"
+
+namespace programs {
+
+using base::Json;
+using vouchers::Vouched;
+
+namespace {
+
+constexpr const char* kAskForVouchers =
+    " Ask its sender to run `jotchain proof renew --vouchers`, and check your file.";
+
+vouchers::Outsiders read_outsiders(const VoucherOptions& options) {
+    vouchers::Outsiders trusted;
+    for (const auto& file : options.certificates)
+        trusted.authorities += client::read_authority_certificates(file);
+    if (options.policy.empty()) return trusted;
+    trusted.policy = client::read_witness_policy(options.policy);
+    if (trusted.policy->logs.empty())
+        throw client::UsageError{options.policy +
+                                 " needs a line `log KEY`. The operator of the node gets the key "
+                                 "with `jotchain network log-key`."};
+    if (options.requires_witnesses && trusted.policy->quorum == "none")
+        throw client::UsageError{options.policy + " has `quorum none`, so it requires no witness."};
+    return trusted;
+}
+
+Json statements_json(const std::vector<Vouched::Statement>& statements) {
+    Json::Array list;
+    for (const auto& [time, by, is_trusted] : statements)
+        list.push_back(Json::object({{"by", by}, {"time", time.seconds}, {"trusted", is_trusted}}));
+    return list;
+}
+
+void describe_vouchers(const Vouched& vouched, bool has_policy, VoucherVerdict& verdict) {
+    auto statements = vouched.stamps;
+    for (const auto& witness : vouched.witnesses)
+        statements.push_back({witness.time, "the outside witness " + witness.by});
+    std::ranges::stable_sort(statements, {}, &Vouched::Statement::time);
+    for (const auto& [time, by, is_trusted] : statements)
+        if (is_trusted)
+            verdict.vouched.push_back(
+                fmt::format("no later than {:%Y-%m-%d %H:%M:%S} UTC, according to {}",
+                            fmt::gmtime(time.seconds), by));
+        else
+            verdict.notes.push_back(fmt::format(
+                "A time stamp that claims to be from {} does not count. If you trust that "
+                "authority, pass its root certificate with --authority-cert.",
+                base::quote_json(by)));
+    if (vouched.other_checkpoints > 0)
+        verdict.notes.emplace_back(
+            has_policy ? "A checkpoint does not count, because your policy lacks its log or its "
+                         "witness."
+                       : "The cosignatures of outside witnesses count only with --witness-policy.");
+    if (!vouched.witnesses.empty() && !vouched.quorum_time)
+        verdict.notes.emplace_back("The outside witnesses do not meet the quorum of your policy.");
+}
+
+}  // namespace
+
+void add_voucher_options(Command& command, VoucherOptions& options) {
+    const auto certificates =
+        command.add_list("--authority-cert FILE", options.certificates,
+                         "believe time stamps that lead to a certificate in this PEM file");
+    const auto policy =
+        command.add_text("--witness-policy FILE", options.policy,
+                         "believe the logs and outside witnesses in this file (C2SP tlog-policy)");
+    command
+        .add_flag("--require-stamp", options.requires_stamp,
+                  "refuse a proof without a time stamp that you believe")
+        .needs(certificates);
+    command
+        .add_flag("--require-witnesses", options.requires_witnesses,
+                  "refuse a proof unless a quorum of the policy has cosigned its history")
+        .needs(policy);
+}
+
+VoucherVerdict check_proof_vouchers(const VoucherOptions& options, std::string_view token,
+                                    const chain::CheckedProof& proof) {
+    const auto list = client::vouchers_of(token);
+    const auto trusted = read_outsiders(options);
+    const auto vouched =
+        vouchers::check_vouchers(list, {proof.block.header.height, proof.block.id}, trusted);
+    if (!vouched) return {vouched.error(), {}, {}, {}};
+    VoucherVerdict verdict;
+    if (options.requires_stamp &&
+        std::ranges::none_of(vouched->stamps, &Vouched::Statement::is_trusted))
+        verdict.refusal = std::string{"No authority of --authority-cert has stamped this proof's "
+                                      "history."} +
+                          kAskForVouchers;
+    if (options.requires_witnesses && !vouched->quorum_time)
+        verdict.refusal = std::string{"The outside witnesses of --witness-policy have not cosigned "
+                                      "this proof's history."} +
+                          kAskForVouchers;
+    describe_vouchers(*vouched, trusted.policy.has_value(), verdict);
+    if (list.array()->empty()) {
+        if (trusted.policy || !trusted.authorities.empty())
+            verdict.notes.emplace_back(
+                "The proof has no vouchers, so no outsider confirms its time.");
+        return verdict;
+    }
+    verdict.json = Json::object({{"stamps", statements_json(vouched->stamps)},
+                                 {"witnesses", statements_json(vouched->witnesses)}});
+    if (vouched->quorum_time) verdict.json.set("quorum_time", vouched->quorum_time->seconds);
+    return verdict;
+}
+
+}  // namespace programs

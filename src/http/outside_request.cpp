@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "http/outside_request.hpp"
+
+#include <curl/curl.h>
+
+#include <memory>
+
+#include "http/addresses.hpp"
+
+namespace http {
+
+namespace {
+
+constexpr std::size_t kOutsideReplyBytesMax = std::size_t{64} * 1024;
+
+std::string url_part(const std::string& url, CURLUPart which) {
+    const std::unique_ptr<CURLU, decltype(&curl_url_cleanup)> parts{curl_url(), curl_url_cleanup};
+    char* value = nullptr;
+    if (curl_url_set(parts.get(), CURLUPART_URL, url.c_str(), 0) != CURLUE_OK ||
+        curl_url_get(parts.get(), which, &value, CURLU_DEFAULT_PORT) != CURLUE_OK)
+        return {};
+    const std::unique_ptr<char, decltype(&curl_free)> owner{value, curl_free};
+    return value;
+}
+
+std::size_t append_outside_reply(const char* bytes, std::size_t, std::size_t size, void* reply) {
+    auto& body = *static_cast<std::string*>(reply);
+    if (body.size() + size > kOutsideReplyBytesMax) return 0;
+    body.append(bytes, size);  // its capacity is reserved, so nothing is thrown through libcurl
+    return size;
+}
+
+int abort_if_stopped(void* stop, curl_off_t, curl_off_t, curl_off_t, curl_off_t) {
+    return static_cast<const std::stop_token*>(stop)->stop_requested() ? 1 : 0;
+}
+
+}  // namespace
+
+std::optional<std::string> outside_host(const std::string& url) {
+    const auto scheme = url_part(url, CURLUPART_SCHEME);
+    if (scheme != "http" && scheme != "https") return std::nullopt;
+    return url_part(url, CURLUPART_HOST) + ':' + url_part(url, CURLUPART_PORT);
+}
+
+HttpReply post_outside(const std::string& url, const HttpBody& body, const std::stop_token& stop) {
+    const std::unique_ptr<CURL, decltype(&curl_easy_cleanup)> curl{curl_easy_init(),
+                                                                   curl_easy_cleanup};
+    const std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)> headers{
+        curl_slist_append(nullptr, ("Content-Type: " + std::string{body.type}).c_str()),
+        curl_slist_free_all};
+    const auto check = [](CURLcode result) {
+        if (result == CURLE_WRITE_ERROR) throw ConnectionError{"Its answer has more than 64 KiB."};
+        if (result != CURLE_OK)
+            throw ConnectionError{curl_easy_strerror(result) + std::string{"."}};
+    };
+    const auto set = [&](CURLoption option, auto value) {
+        check(curl_easy_setopt(curl.get(), option, value));
+    };
+    HttpReply reply;
+    reply.body.reserve(kOutsideReplyBytesMax);
+    set(CURLOPT_URL, url.c_str());
+    set(CURLOPT_PROTOCOLS_STR, "http,https");
+    if (is_loopback_host(url_part(url, CURLUPART_HOST))) set(CURLOPT_PROXY, "");
+    set(CURLOPT_NOSIGNAL, 1L);
+    set(CURLOPT_TIMEOUT, long{kOutsideTimeoutSeconds});
+    set(CURLOPT_HTTPHEADER, headers.get());
+    set(CURLOPT_POSTFIELDSIZE, std::ssize(body.bytes));
+    set(CURLOPT_POSTFIELDS, body.bytes.data());
+    set(CURLOPT_WRITEFUNCTION, &append_outside_reply);
+    set(CURLOPT_WRITEDATA, &reply.body);
+    set(CURLOPT_NOPROGRESS, 0L);
+    set(CURLOPT_XFERINFOFUNCTION, &abort_if_stopped);
+    set(CURLOPT_XFERINFODATA, &stop);
+    check(curl_easy_perform(curl.get()));
+    long status = 0;
+    curl_easy_getinfo(curl.get(), CURLINFO_RESPONSE_CODE, &status);
+    reply.status = static_cast<int>(status);
+    return reply;
+}
+
+}  // namespace http
