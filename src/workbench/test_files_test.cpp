@@ -104,7 +104,7 @@ TEST(FileTypes, explain_mistakes) {
     for (const auto& [source, words] : std::vector<std::pair<std::string, std::string>>{
              {"action a(f: file(20)) {}", "a whole number with a unit"},
              {"action a(f: file(1.5 MB)) {}", "a whole number with a unit"},
-             {"action a(f: file(2000 GB)) {}", "from 1 byte to 1000 GB"},
+             {"action a(f: file(2000 GB)) {}", "from 1 byte to 2 GiB"},
              {R"(action a(f: file("PDF")) {})", "not a media type"},
              {R"(action a(f: file("a/b\"")) {})", "not a media type"},
              {"action a(f: private [file]) {}", "as in `[private file]`"},

@@ -16,7 +16,7 @@ vouchers::WitnessPolicy read_witness_policy(const std::string& file) {
 }
 
 std::string read_authority_certificates(const std::string& file) {
-    auto pem = text::unwrap_pem(read_bytes(file, {text::kMiB, "certificates"}));
+    auto pem = text::unwrap_pem(read_bytes(file, {text::kMiB, "the certificates of authorities"}));
     if (vouchers::count_certificates(pem) == 0)
         throw UsageError{file +
                          " is damaged, or has no certificate in the format PEM. Convert a "

@@ -12,7 +12,7 @@ namespace lang {
 namespace {
 
 constexpr std::int64_t kFileBytesDefault = 20'000'000;
-constexpr std::int64_t kFileBytesLimit = 1'000'000'000'000;
+constexpr std::int64_t kFileBytesLimit = std::int64_t{2} << 30;  // of a node
 constexpr std::size_t kMediaTypesMax = 16;
 constexpr std::size_t kMediaTypeBytesMax = 127;
 /// A refusal has at most 256 bytes, and also names the record.
@@ -48,7 +48,7 @@ std::int64_t parse_file_size(Cursor& cursor) {
                     "write 20 MB; the units are bytes, KB, MB, GB, KiB, MiB and GiB");
     cursor.next();
     if (count < 1 || count > kFileBytesLimit / *unit)
-        cursor.fail(position, "the limit of a file must be from 1 byte to 1000 GB");
+        cursor.fail(position, "the limit of a file must be from 1 byte to 2 GiB");
     return count * *unit;
 }
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/core.h>
 
-#include "client/certificate_hint.hpp"
 #include "client/errors.hpp"
+#include "client/files/certificate_hint.hpp"
 #include "client/outsiders/vouched_proofs.hpp"
 #include "client/user_files.hpp"
 #include "programs/jotchain/cli/common_options.hpp"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "client/certificate_hint.hpp"
+#include "client/files/certificate_hint.hpp"
 
 #include <algorithm>
 #include <optional>
