@@ -1,5 +1,6 @@
 """In a small copy of the project without Git, each linter fails scripts/lint for a fault in a new file, and none does
 for the same fault in an older file."""
+import os
 import pathlib
 import shutil
 import subprocess
@@ -8,6 +9,7 @@ import tempfile
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 TEMPORARY = tempfile.TemporaryDirectory()
 COPY = pathlib.Path(TEMPORARY.name)
+os.environ["XDG_CACHE_HOME"] = str(COPY / "build/cache")
 OLDER_FILES = COPY / "scripts/lint_tool/older_files.txt"
 NULL = "inline int* find() { return 0; }\n"
 # The linter, the file, its text, and what the linter must say about it.
@@ -81,7 +83,7 @@ assert lint(status=0).endswith("0 of 6 linters failed\n")
 assert "tests/unused.py: skipped" in lint("tests/unused.py", status=0)
 
 # clang-tidy skips a file that has passed, until a header of it changes.
-stamp = COPY / "build/lint/passed/src/user.cpp.sha256"
+stamp = COPY / "build/cache/jotchain/clang-tidy/src/user.cpp.txt"
 written = stamp.stat().st_mtime_ns
 lint("--only", "clang-tidy", status=0)
 assert stamp.stat().st_mtime_ns == written
