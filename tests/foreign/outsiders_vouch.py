@@ -98,8 +98,8 @@ def survive_bad_outsiders():
     witness.follow(log_key)
     record(2, "authority", "witness")
     earlier = authority.answer("", authority.openssl("-query", "-digest", 64 * "0", "-sha256", "-cert"))
-    for number, (answer, problem) in enumerate(((earlier, "another request"), ((200, "text/html", b"<p>"), "not a time"),
-                                                ((200, "text/html", 70_000 * b" "), "64 KiB")), 3):
+    wrong = {"another request": earlier, "not a time": (200, "text/html", b"<p>"), "64 KiB": (200, "", 70_000 * b" ")}
+    for number, (problem, answer) in enumerate(wrong.items(), 3):
         authority.fault = lambda *_, answer=answer: answer
         record(number, "witness")
         wait_for_problem("authority", problem)
@@ -177,14 +177,14 @@ def rewrite_last_month():
     office.cli("proof", "courses/C021", "--vouchers", "-o", forged)
     assert verify(forged).startswith("VERIFIED") and not check_both(forged, authority.root)["hasQuorum"]
     assert "have not cosigned" in verify(forged, *REQUIRED, code=1)
-    old_checkpoint, = (one for one in claims_of((FOLDER / "vouched.proof").read_text())["vouchers"] if "checkpoint" in one)
-    assert check_both(with_vouchers(forged, old_checkpoint), authority.root) is None
+    for genuine in claims_of((FOLDER / "vouched.proof").read_text())["vouchers"]:
+        assert check_both(with_vouchers(forged, genuine), authority.root) is None
     said = subprocess.run([harness.JOTCHAIN, "audit", saved, "--node", office.api], env=harness.ENV, text=True,
                           capture_output=True)
     assert said.returncode == 1 and "was rewritten" in said.stdout and "is still" in said.stdout, said
-    conflict = json.loads(office.cli("audit", saved, "--json", code=1))
-    assert f"block {conflict['replaced']} {office.get('/v1/blocks/%d' % conflict['replaced'])['id']}" \
-        not in saved.read_text()
+    replaced = json.loads(office.cli("audit", saved, "--json", code=1))["replaced"]
+    present = office.get(f"/v1/blocks/{replaced}")["id"]
+    assert present in said.stdout and present not in saved.read_text()
 
 
 contact_nobody_by_default()

@@ -116,7 +116,8 @@ class Witness(Outsider):
     def follow(self, log_key):
         """Takes a key as `jotchain network log-key` prints it."""
         origin, key_id, typed = log_key.split("+", 2)
-        self.logs[origin] = bytes.fromhex(key_id), ed25519.Ed25519PublicKey.from_public_bytes(base64.b64decode(typed)[1:])
+        key = ed25519.Ed25519PublicKey.from_public_bytes(base64.b64decode(typed)[1:])
+        self.logs[origin] = bytes.fromhex(key_id), key
 
     def policy(self, *log_keys):
         return "".join(f"log {key}\n" for key in log_keys) + f"witness {self.name} {self.vkey} {self.url}\n" \
