@@ -20,8 +20,8 @@ using base::Json;
 
 namespace {
 
-/// Format 2 can have attached files and vouchers.  Other backups have format 1, which older
-/// programs read.
+/// Format 2 can have attached files, vouchers and a private register.  Other backups have format
+/// 1, which older programs read.
 constexpr std::int64_t kBackupFormat = 2;
 constexpr std::size_t kManifestBytesMax = 256 << 20;                 // more than a million files
 constexpr std::int64_t kBackupFileBytesMax = std::int64_t{1} << 44;  // so that no sum overflows
@@ -30,14 +30,16 @@ bool is_attached_file(const BackupFile& file) {
     return attachments::file_at(file.name, file.bytes).has_value();
 }
 
-bool is_for_vouchers(std::string_view name) { return name == "log.key" || name == "vouchers.txt"; }
+bool is_new_in_format_2(std::string_view name) {
+    return name == "log.key" || name == "vouchers.txt" || name == kPrivateRegisterFile;
+}
 
 bool may_be_in_backup(std::string_view name) {
     constexpr std::string_view kSegments = "segments/";
     if (name.starts_with(kSegments))
         return base::segment_number(name.substr(kSegments.size())).has_value();
     return is_copied_unchanged(name) || name == "blocks.log" || name == "private.log" ||
-           name == kMachineConfigCopy;
+           name == kMachineConfigCopy || name == kRegisterPassphraseFile;
 }
 
 std::optional<BackupFile> parse_backup_file(const Json& json) {
@@ -72,7 +74,7 @@ bool is_copied_unchanged(std::string_view name) {
         "pinned.copy.json", "pinned.json",    "protocol_version",       "registration_blocks.txt",
         "tls.crt",          "tls.key",        "pinned.earlier.txt",     "pinned.fork.json",
         "pinned.new"};
-    if (std::ranges::find(kNames, name) != kNames.end() || is_for_vouchers(name)) return true;
+    if (std::ranges::find(kNames, name) != kNames.end() || is_new_in_format_2(name)) return true;
     return (name.ends_with(".jwe") || name.ends_with(".name")) &&
            name.find_first_of("/\\") == name.npos && base::is_utf8(name) &&
            !base::has_control(name);
@@ -84,7 +86,7 @@ std::string write_manifest(const BackupManifest& manifest) {
         files.push_back(Json::object(
             {{"bytes", file.bytes}, {"name", file.name}, {"sha256", base::hex(file.sha256)}}));
     const bool needs_format_2 = std::ranges::any_of(manifest.files, [](const BackupFile& file) {
-        return is_attached_file(file) || is_for_vouchers(file.name);
+        return is_attached_file(file) || is_new_in_format_2(file.name);
     });
     return node::write_checked_json(Json::object({{"all_blocks", manifest.has_all_blocks},
                                                   {"created", manifest.created.seconds},

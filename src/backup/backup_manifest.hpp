@@ -16,6 +16,10 @@ inline constexpr const char* kManifestFile = "manifest.json";
 inline constexpr const char* kChecksumsFile = "SHA256SUMS";
 /// The configuration of the machine, and its name in a backup.
 inline constexpr const char* kMachineConfigCopy = "etc/jotchain.toml";
+/// The first file marks a private register, and has the name of its owner.  Only there does a
+/// backup have the second one, which is a passphrase that the owner has never seen.
+inline constexpr const char* kPrivateRegisterFile = "private_register";
+inline constexpr const char* kRegisterPassphraseFile = "passphrase";
 
 struct BackupFile {
     std::string name;  // relative to the backup

@@ -180,7 +180,8 @@ class BackupWriter {
         const wallet::File folder{home_, O_RDONLY | O_DIRECTORY};
         if (flock(folder.descriptor(), LOCK_SH) != 0) store::throw_errno(home_);
         for (const auto& name : disk_.list(""))
-            if (is_copied_unchanged(name))
+            if (is_copied_unchanged(name) ||
+                (name == kRegisterPassphraseFile && disk_.exists(kPrivateRegisterFile)))
                 copy_file(name, home_ + '/' + name);
             else if (name.ends_with(".jwe"))
                 logging::write_note("warning: The backup lacks " + name +

@@ -52,6 +52,12 @@ std::string explain_distrust(const chain::CheckedProof& proof, const TrustedBloc
         if (proof.proof.network != *trusted.network)
             return fmt::format("the proof is for the network {}, not {}.",
                                proof.proof.network.hex(), trusted.network->hex());
+        for (const auto* block : {&proof.block, &proof.final})
+            if (trusted.pin && height != trusted.pin->height &&
+                block->header.height == trusted.pin->height && block->id != trusted.pin->id)
+                return fmt::format(
+                    "the proof has a different block {} from the one that you trust.",
+                    block->header.height.value);
         if (chain::is_trusted(proof, {*trusted.network, trusted.pin})) return {};
     } else if (proof.start == *trusted.pin) {
         return {};
@@ -62,7 +68,8 @@ std::string explain_distrust(const chain::CheckedProof& proof, const TrustedBloc
             height.value);
     if (height.value == 0)
         return "the proof begins with block 0, whose id is the id of the network. Pass the id of "
-               "your network with --network.";
+               "your network with --network. To rely on a pin, ask for a proof from `jotchain "
+               "proof renew --pin`.";
     return fmt::format(
         "the proof begins with block {}. Look up which id the network has published for this "
         "block, and pass it with --pin {}.ID.",

@@ -103,6 +103,9 @@ def survive_bad_outsiders():
         authority.fault = lambda *_, answer=answer: answer
         record(number, "witness")
         wait_for_problem("authority", problem)
+    assert "fails. Its answer has more" in subprocess.run(
+        [harness.JOTCHAIN, "proof", "courses/C005", "--vouchers", "--home", office.home], env=harness.ENV, text=True,
+        capture_output=True, check=True).stderr
     released, asked = threading.Event(), authority.requests
     authority.fault = lambda *request: released.wait() and authority.answer(*request)
     wait_for("a request that gets no answer", lambda: authority.requests > asked)
@@ -162,6 +165,9 @@ def rewrite_last_month():
     office.cli("audit", "--save", saved)
     record(8, "witness")
     assert office.cli("audit", saved).startswith("CONSISTENT")
+    (FOLDER / "two").write_text(2 * saved.read_text())
+    assert "several" in office.cli("audit", FOLDER / "two", code=2)
+    assert "empty" in office.cli("audit", "", "--save", FOLDER / "unchecked", code=2)
     assert "exists" in office.cli("audit", "--save", saved, code=2)
     office.kill()
     member.kill()
@@ -176,6 +182,9 @@ def rewrite_last_month():
     forged = FOLDER / "forged.proof"
     office.cli("proof", "courses/C021", "--vouchers", "-o", forged)
     assert verify(forged).startswith("VERIFIED") and not check_both(forged, authority.root)["hasQuorum"]
+    pin = f"{json.loads(verify(forged, '--json'))['height']}.{64 * '0'}"
+    assert "different block" in verify(forged, "--pin", pin, code=1)
+    assert "lacks the cosignatures" in verify(forged, "--witness-policy", POLICY)
     assert "have not cosigned" in verify(forged, *REQUIRED, code=1)
     for genuine in claims_of((FOLDER / "vouched.proof").read_text())["vouchers"]:
         assert check_both(with_vouchers(forged, genuine), authority.root) is None

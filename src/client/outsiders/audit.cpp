@@ -68,7 +68,10 @@ Note read_checkpoint(const std::string& file) {
     }
     const auto note = Note::parse(lines);
     if (!note || note->size == 0)
-        throw RefusedError{file + " is not a checkpoint. `jotchain audit --save FILE` writes one."};
+        throw UsageError{file + " is not a checkpoint. `jotchain audit --save FILE` writes one."};
+    for (const auto& line : note->extensions)
+        if (base::hash_from_bytes(vouchers::base64_decode(line).value_or("")))
+            throw UsageError{file + " has several checkpoints. Pass each in a file of its own."};
     return *note;
 }
 
@@ -78,6 +81,8 @@ AuditResult audit(const std::string& url, const Note& saved) {
     AuditResult result{rewritten, describe_checkpoint(url, answer)};
     std::vector<base::Hash> proof;
     for (const auto& hash : list_of(answer, "consistency")) proof.push_back(hash_in_answer(hash));
+    result.has_proof = vouchers::is_consistent({saved.size, saved.root},
+                                               {result.now.size, result.now.root}, proof);
     // Also if the proof is right: the node could show an old tree, but serve other blocks.
     for (const auto& [height, block] : landmarks_of(saved)) {
         if (height >= result.now.size) break;
@@ -92,9 +97,7 @@ AuditResult audit(const std::string& url, const Note& saved) {
         return result;
     }
     if (result.now.size < saved.size) result.verdict = shorter;
-    if (vouchers::is_consistent({saved.size, saved.root}, {result.now.size, result.now.root},
-                                proof))
-        result.verdict = grown;
+    if (result.has_proof) result.verdict = grown;
     return result;
 }
 

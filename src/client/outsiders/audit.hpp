@@ -17,6 +17,7 @@ struct AuditResult {
     Verdict verdict = Verdict::rewritten;
     /// The node's checkpoint, with the last final block and earlier ones at growing distances.
     vouchers::Note now;
+    bool has_proof = false;  // that the tree continues the saved one
     // The rest only says where to look, and rests on the node's word.
     std::optional<Landmark> unchanged = {};    // the newest saved block that the node still has
     std::optional<Landmark> replaced = {};     // the oldest one that it does not have
@@ -25,7 +26,7 @@ struct AuditResult {
 
 /// Returns the node's checkpoint, as in AuditResult.
 vouchers::Note take_checkpoint(const std::string& url);
-/// Reads a checkpoint of C2SP as a user has saved it.  Throws RefusedError.
+/// Reads a checkpoint of C2SP as a user has saved it.  Throws UsageError.
 vouchers::Note read_checkpoint(const std::string& file);
 AuditResult audit(const std::string& url, const vouchers::Note& saved);
 

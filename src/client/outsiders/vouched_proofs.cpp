@@ -7,6 +7,7 @@
 #include <thread>
 
 #include "client/errors.hpp"
+#include "log/notes.hpp"
 
 namespace client {
 
@@ -78,6 +79,25 @@ bool add_vouchers(const std::string& url, Json& payload) {
         throw RefusedError{"The node has sent a wrong voucher. " + valid.error()};
     payload.set("vouchers", std::move(list));
     return true;
+}
+
+void report_vouchers(const std::string& url, const Json& payload) {
+    const auto status = get(url, "/v1/status");
+    const auto outsiders = status.find("outsiders") ? list_of(status, "outsiders") : Json::Array{};
+    bool has_failure = false;
+    for (const auto& one : outsiders) {
+        if (one.find("problem") == nullptr) continue;
+        has_failure = true;
+        logging::write_note(fmt::format("warning: The {} at {} fails. {}", text_of(one, "kind"),
+                                        text_of(one, "host"), text_of(one, "problem")));
+    }
+    if (payload.find("vouchers") != nullptr) return;
+    throw RefusedError{std::string{"No outsider has vouched for this yet. "} +
+                       (outsiders.empty()
+                            ? "This node asks none: give it the setting stamp_authority or "
+                              "witness_policy, or wait for another member's node that has one."
+                        : has_failure ? "Run this command again when they work."
+                                      : "Run this command again after the node's vouch_interval.")};
 }
 
 }  // namespace client

@@ -19,14 +19,12 @@ base::Json move_to_vouched_block(const std::string& url, ProofSubject subject,
 
 /// Adds those of the node to the vouchers that the payload has.  Returns false if it still has
 /// none. Throws RefusedError if one is not valid.
-[[nodiscard]] bool add_vouchers(const std::string& url, base::Json& payload);
+bool add_vouchers(const std::string& url, base::Json& payload);
 
 inline constexpr const char* kVouchersHelp =
     "add the time stamps and cosignatures of outsiders. Release 0.1.0 cannot verify such a proof.";
-inline constexpr const char* kNoVouchers =
-    "No outsider has vouched for this yet. A node asks at its --vouch-interval if it has "
-    "--stamp-authority or --witness-policy; `jotchain status` shows how far each has come. Run "
-    "this "
-    "command again later.";
+
+/// Warns of each outsider of the node that fails.  Throws RefusedError if there are no vouchers.
+void report_vouchers(const std::string& url, const base::Json& payload);
 
 }  // namespace client

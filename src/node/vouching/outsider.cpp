@@ -13,8 +13,9 @@ namespace node {
 namespace {
 
 constexpr const char* kOtherHistoryAdvice =
-    "It has cosigned a history that this node does not continue. Blocks were replaced, or another "
-    "node has the same log.key. Tell your auditors.";
+    "It has cosigned a history that this node does not continue, so it will refuse this log "
+    "permanently. Final blocks were lost or replaced, or another node has the same log.key. Tell "
+    "your auditors, and see \"After a restore\" in VOUCHERS.md.";
 
 std::runtime_error unexpected_status(int status) {
     return std::runtime_error{fmt::format("It has answered with the HTTP status {}.", status)};
@@ -37,7 +38,8 @@ struct WitnessRequest {
         if (reply.status == 400 || reply.status == 403 || reply.status == 404)
             throw std::runtime_error{fmt::format(
                 "It does not know this node's log (HTTP status {}). Check the address, and give "
-                "its operator the output of `jotchain network log-key`.",
+                "its operator the output of `jotchain network log-key`. If it has worked before, "
+                "restore log.key from a backup.",
                 reply.status)};
         if (reply.status != 200) throw unexpected_status(reply.status);
         const auto cosigned = vouchers::Note::parse(note.text() + reply.body);

@@ -15,6 +15,7 @@ namespace {
 
 constexpr const char* kVoucherService = "vouchers";
 constexpr std::int64_t kOutsiderClockErrorSecondsMax = 3600;
+constexpr std::int64_t kRetrySeconds = 5;  // pauses grow up to this time, or to a longer interval
 constexpr std::chrono::seconds kVoucherOfferPause{10};
 /// Bounds the work that a member can cause, because only some messages wait for each round.
 constexpr std::chrono::milliseconds kVoucherRoundPause{2};
@@ -89,7 +90,8 @@ void VoucherService::follow(const Outsider& outsider, std::size_t index,
             pause_seconds = interval_seconds_;
         } catch (const std::exception& error) {
             if (!stop.stop_requested()) report(index, last, error.what());
-            pause_seconds = std::min((2 * pause_seconds) + 1, interval_seconds_);
+            pause_seconds =
+                std::min((2 * pause_seconds) + 1, std::max(interval_seconds_, kRetrySeconds));
         }
     }
 }

@@ -120,6 +120,12 @@ pin = "--pin", f"{final['height']}.{final['id']}"
 run("proof", "renew", "a.txt.proof", *pin, "-o", "renewed.proof")
 assert verify("plans/a.txt", "renewed.proof", *pin) == line
 
+# A backup is enough to continue.
+assert "give it to nobody" in run("backup", "backup")
+run("restore", "backup", "--old-node-is-gone", "--home", "restored")
+run("notarise", "letter.txt", "-o", "restored.proof", "--home", "restored")
+verify("letter.txt", "restored.proof", *trust)
+
 # A passphrase that the user gives is not stored.
 jotchain("notarise", "--new-register", "Ben Example", "--home", "own", "letter.txt", "-o", "own.proof")
 assert not Path("own/passphrase").exists()

@@ -37,7 +37,9 @@ void print_backup(const BackupOptions& options, const backup::BackupResult& resu
           '.');
     if (!manifest.has_all_blocks)
         print("It does not have all older blocks. A restored node needs a peer that has them.");
-    if (manifest.contains("wallet.jwe"))
+    if (manifest.contains(backup::kRegisterPassphraseFile))
+        print("It has the key of this register and its passphrase, so give it to nobody.");
+    else if (manifest.contains("wallet.jwe"))
         print("Keep the passphrase and the recovery sheet in another place.");
 }
 

@@ -38,7 +38,9 @@ std::string describe_rewriting(const AuditResult& result, std::int64_t saved_siz
     if (!result.replaced)
         return text + " The history was rewritten, or the checkpoint is damaged or of another "
                       "network.";
-    text += " The history was rewritten.";
+    text += result.has_proof ? " The roots agree, so a line `block` of the checkpoint is damaged, "
+                               "or the node serves other blocks than it proves."
+                             : " The history was rewritten.";
     if (result.unchanged)
         text += fmt::format("\nBlock {} is still {}.", result.unchanged->height,
                             describe_landmark(*result.unchanged));
@@ -57,10 +59,12 @@ std::pair<const char*, std::string> describe_audit(const AuditResult& result,
                                          "are unchanged, and the last final block is {}.",
                                          saved_size - 1, result.now.size - 1)};
         case shorter:
-            return {"shorter",
-                    fmt::format("CONFLICT: Block {} was final, but the node's last final "
-                                "block is {}. It is catching up, or blocks were removed.",
-                                saved_size - 1, result.now.size - 1)};
+            return {
+                "shorter",
+                fmt::format("CONFLICT: Block {} was final, but the node's last final block is {}. "
+                            "It is catching up, or blocks were removed{}.",
+                            saved_size - 1, result.now.size - 1,
+                            result.unchanged ? "" : ", or the checkpoint is of another network")};
         case other_network:
             return {"other_network",
                     fmt::format("CONFLICT: The checkpoint is of the network {}, but the node has "
@@ -119,7 +123,14 @@ void add_audit(CommandLine& line) {
     command.add_text("--save FILE", options.save,
                      "write the node's checkpoint to this new file, unless there is a conflict");
     add_common_options(command, options.common, {.node = true});
-    command.set_action([&options] { audit_node(options); });
+    command.set_action([&command, &options] {
+        // An unset variable in a script must not skip the comparison.
+        for (const auto& option : command.option_infos())
+            if (option.kind == OptionInfo::Kind::text &&
+                command.given_values(option) == OptionValues{""})
+                throw UsageError{"The value for " + option.name + " is empty."};
+        audit_node(options);
+    });
 }
 
 }  // namespace programs

@@ -9,6 +9,7 @@
 #include <cstdlib>
 #include <filesystem>
 
+#include "backup/backup_manifest.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
@@ -29,8 +30,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr const char* kRegisterMark = "/private_register";  // contains the name of its owner
-constexpr const char* kRegisterPassphrase = "/passphrase";
+const std::string kRegisterMark = std::string{"/"} + backup::kPrivateRegisterFile;
+const std::string kRegisterPassphrase = std::string{"/"} + backup::kRegisterPassphraseFile;
 constexpr std::int64_t kRegisterDifficulty = 256;  // no other miner competes
 constexpr std::chrono::seconds kRegisterStartTime{600};
 
@@ -77,6 +78,7 @@ void write_register_settings(const std::string& home) {
     if (!store::find_config_file(home).empty()) return;
     std::string settings = "# `jotchain config example` lists all settings.\n"
                            "mine = true\n"
+                           "alone = true\n"
                            "port = -1\n"
                            "vouch_interval = 1\n";
     if (fs::exists(home + kRegisterPassphrase)) settings += "passphrase_file = \"passphrase\"\n";
@@ -149,6 +151,7 @@ void NodeSession::start_register(const CommonOptions& common) {
     std::vector<std::string> arguments{"node",   "--json",    "--log-level", "info",
                                        "--mine", "--alone",   "--listen",    "127.0.0.1",
                                        "--api",  "127.0.0.1", "--home",      common.home};
+    arguments.emplace_back("--only-member");  // so that it does not wait after a restore
     // $JOTCHAIN_CONFIG may name the settings of another node.
     if (const auto file = store::find_config_file(common.home); !file.empty())
         arguments.insert(arguments.end(), {"--config", file});

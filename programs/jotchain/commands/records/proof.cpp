@@ -157,7 +157,8 @@ void create_proof(const ProofOptions& options) {
     if (options.at.empty()) check_newest(url, subject, payload);
     if (options.vouchers) {
         if (options.at.empty()) payload = move_to_vouched_block(url, subject, pin, payload);
-        if (!add_vouchers(url, payload)) throw RefusedError{kNoVouchers};
+        add_vouchers(url, payload);
+        report_vouchers(url, payload);
     }
     const auto signer = open_wallet(options.common);
     auto proof = sign_proof(*signer, payload, subject, pin);

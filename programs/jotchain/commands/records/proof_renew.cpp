@@ -91,8 +91,9 @@ void renew_proof(const ProofRenewOptions& options) {
         payload.set("vouchers", std::move(kept));
     if (options.vouchers && !add_vouchers(url, payload)) {
         payload = move_to_vouched_block(url, subject, pin, payload);
-        if (!add_vouchers(url, payload)) throw RefusedError{kNoVouchers};
+        add_vouchers(url, payload);
     }
+    if (options.vouchers) report_vouchers(url, payload);
     auto renewed = sign_proof(session.signer(), payload, subject, pin);
     renewed.disclosures = old.disclosures;
     if (!notarised) return write_proof(options.common, renewed, options.out);

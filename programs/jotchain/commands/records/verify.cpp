@@ -190,6 +190,9 @@ TrustedProof check_trusted_proof(const VerifyOptions& options, std::string_view 
                    fmt::format("the node {} has a different value for {} in block {}. Find out "
                                "where the id or file that you trust comes from.",
                                options.node, name, proof->block.header.height.value));
+    if (!options.pin.empty() && trusted.pin && proof->start != *trusted.pin)
+        print_error("note: The proof does not begin with your pin, so it rests on the network id "
+                    "alone. Its sender can run `jotchain proof renew --pin`.");
     auto vouchers = check_proof_vouchers(options.vouchers, parts->token, *proof);
     if (!vouchers.refusal.empty()) reject(options, vouchers.refusal);
     auto result = result_document(*proof, *disclosed);
@@ -213,11 +216,19 @@ void verify_proof(const VerifyOptions& options, std::string_view text) {
     if (options.common.json) print_json(result);
 }
 
-void verify_notarised(const VerifyOptions& options) try {
-    const auto proof = read_notary_proof(options.proof);
+/// Turns a refusal into a verdict.
+auto read_or_reject(const VerifyOptions& options, const auto& read) try {
+    return read();
+} catch (const RefusedError& error) {
+    reject(options, error.what());
+}
+
+void verify_notarised(const VerifyOptions& options) {
+    const auto proof = read_or_reject(options, [&] { return read_notary_proof(options.proof); });
     auto checked = check_trusted_proof(options, proof.token);
-    const auto verdict = compare_with_proof(options.file, {options.proof, options.common.home},
-                                            proof, check_notarisation(proof, checked.proof));
+    const auto verdict = compare_with_proof(
+        options.file, {options.proof, options.common.home}, proof,
+        read_or_reject(options, [&] { return check_notarisation(proof, checked.proof); }));
     if (!verdict.is_recorded) reject(options, verdict.sentence, verdict.json);
     if (!options.common.json) {
         const auto& vouched = checked.vouchers.vouched;
@@ -228,8 +239,6 @@ void verify_notarised(const VerifyOptions& options) try {
     }
     checked.result.set("notarised", verdict.json);
     print_json(checked.result);
-} catch (const RefusedError& error) {
-    reject(options, error.what());
 }
 
 /// The process ends soon, and the kernel frees a large state faster than its destructors do.
@@ -265,11 +274,10 @@ void verify_blocks(const VerifyOptions& options, std::string_view text) {
         const auto first = chain::parse_block_token(text.substr(0, text.find('\n')));
         if (first || first.error().fault != file.error().fault)
             reject(options, RefusedError{file.error()}.what());
-        reject(
-            options,
-            fmt::format("{} is neither a proof nor a file of blocks: line 1 is not a "
-                        "block token. {}. Remove any other text, such as the greeting of a mail.",
-                        options.file, RefusedError{first.error()}.what()));
+        reject(options, fmt::format("{} is neither a proof nor a file of blocks: line 1 is not a "
+                                    "block token. {}. Remove any other text, such as the greeting "
+                                    "of a mail. For a notarised file, add --proof.",
+                                    options.file, RefusedError{first.error()}.what()));
     }
     keep_until_exit(file->tip);
     const auto network = file->tip->network.hex();

@@ -42,10 +42,15 @@ Json statements_json(const std::vector<Vouched::Statement>& statements) {
     return list;
 }
 
-void describe_vouchers(const Vouched& vouched, bool has_policy, VoucherVerdict& verdict) {
+void describe_vouchers(const Vouched& vouched, const vouchers::Outsiders& trusted,
+                       VoucherVerdict& verdict) {
+    const bool has_policy = trusted.policy.has_value();
+    const bool lacks_quorum =
+        has_policy && trusted.policy->quorum != "none" && !vouched.quorum_time;
     auto statements = vouched.stamps;
     for (const auto& witness : vouched.witnesses)
-        statements.push_back({witness.time, "the outside witness " + witness.by});
+        if (!lacks_quorum)
+            statements.push_back({witness.time, "the outside witness " + witness.by});
     std::ranges::stable_sort(statements, {}, &Vouched::Statement::time);
     for (const auto& [time, by, is_trusted] : statements)
         if (is_trusted)
@@ -62,8 +67,10 @@ void describe_vouchers(const Vouched& vouched, bool has_policy, VoucherVerdict& 
             has_policy ? "A checkpoint does not count, because your policy lacks its log or its "
                          "witness."
                        : "The cosignatures of outside witnesses count only with --witness-policy.");
-    if (!vouched.witnesses.empty() && !vouched.quorum_time)
-        verdict.notes.emplace_back("The outside witnesses do not meet the quorum of your policy.");
+    if (lacks_quorum)
+        verdict.notes.emplace_back("The proof lacks the cosignatures that your policy needs.");
+    if (vouched.stamps.empty() && !trusted.authorities.empty())
+        verdict.notes.emplace_back("The proof has no time stamp.");
 }
 
 }  // namespace
@@ -102,13 +109,8 @@ VoucherVerdict check_proof_vouchers(const VoucherOptions& options, std::string_v
         verdict.refusal = std::string{"The outside witnesses of --witness-policy have not cosigned "
                                       "this proof's history."} +
                           kAskForVouchers;
-    describe_vouchers(*vouched, trusted.policy.has_value(), verdict);
-    if (list.array()->empty()) {
-        if (trusted.policy || !trusted.authorities.empty())
-            verdict.notes.emplace_back(
-                "The proof has no vouchers, so no outsider confirms its time.");
-        return verdict;
-    }
+    describe_vouchers(*vouched, trusted, verdict);
+    if (list.array()->empty()) return verdict;
     verdict.json = Json::object({{"stamps", statements_json(vouched->stamps)},
                                  {"witnesses", statements_json(vouched->witnesses)}});
     if (vouched->quorum_time) verdict.json.set("quorum_time", vouched->quorum_time->seconds);
