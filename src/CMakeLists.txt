@@ -48,7 +48,7 @@ jot_module(tables             USES base jose text csv sheets contract ledger api
 jot_module(design             USES base text sheets contract ledger lang api http node client tables
                          TESTS_USE workbench)
 jot_module(backup             USES base chain chain_store store wallet log attachments node client)
-jot_module(certificates       USES base jose text contract ledger api store wallet client
+jot_module(certificates       USES base jose text contract ledger api store wallet log client
                          TESTS_USE lang LINKS jot_built_in PkgConfig::zlib)
 jot_module(setup              USES base jose ledger chain chain_store api store miner wallet http node client lang templates)
 jot_module(notary             USES base jose text chain api wallet client LINKS Threads::Threads)

@@ -71,6 +71,16 @@ std::vector<FileId> FileFolder::list(int subfolder) const {
     return files;
 }
 
+std::vector<std::string> FileFolder::list_damaged(int subfolder) const {
+    const auto relative = subfolder_path(subfolder) + '/';
+    std::vector<std::string> paths;
+    if (!fs::exists(home_ + '/' + relative)) return paths;
+    for (const auto& entry : fs::directory_iterator{home_ + '/' + relative})
+        if (entry.path().extension() == kDamagedEnding)
+            paths.push_back(relative + entry.path().stem().string());
+    return paths;
+}
+
 std::int64_t FileFolder::free_bytes() const {
     return static_cast<std::int64_t>(fs::space(home_ + '/' + kAttachmentsFolder).available);
 }

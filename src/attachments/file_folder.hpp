@@ -36,6 +36,8 @@ class FileFolder {
     [[nodiscard]] bool contains(const FileId& file) const;
     /// Requires: the number is below kSubfolders.
     [[nodiscard]] std::vector<FileId> list(int subfolder) const;
+    /// Returns the relative paths of the files that wait for their repair.
+    [[nodiscard]] std::vector<std::string> list_damaged(int subfolder) const;
     [[nodiscard]] std::int64_t free_bytes() const;
 
     /// Creates the folder, and deletes what interrupted transfers have left.

@@ -146,7 +146,9 @@ class BackupWriter {
 
     void copy_attached_files() {
         const attachments::FileFolder folder{home_};
-        for (int subfolder = 0; subfolder < attachments::kSubfolders; ++subfolder)
+        for (int subfolder = 0; subfolder < attachments::kSubfolders; ++subfolder) {
+            for (auto& name : folder.list_damaged(subfolder))
+                if (!disk_.exists(name)) damaged_.push_back(std::move(name));
             for (const auto& file : folder.list(subfolder)) {
                 const auto from = open_if_exists(folder.path(file));
                 if (!from) continue;  // the node has deleted it meanwhile
@@ -156,6 +158,7 @@ class BackupWriter {
                     !attachments::FileFolder{folder_}.hash(file, attachments::TorrentVersion::v2))
                     damaged_.push_back(name);
             }
+        }
     }
 
     void copy_private_values() {

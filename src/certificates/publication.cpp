@@ -13,6 +13,7 @@
 #include "client/errors.hpp"
 #include "client/private_values.hpp"
 #include "jose/value_jwe.hpp"
+#include "log/notes.hpp"
 
 namespace certificates {
 
@@ -20,6 +21,10 @@ using namespace client;
 using base::Json;
 
 namespace {
+
+std::int64_t request_height(const std::string& url) {
+    return number_of(get(url, "/v1/collections"), "height");
+}
 
 /// Each run and each office must write the same file.  So the IV is a hash of the key and the text.
 /// It repeats only if both are the same, which is safe for AES-GCM.
@@ -78,6 +83,11 @@ Publication::Publication(CommonOptions common, jose::Signer* wallet, SiteDirecto
     const auto before = directory_.read_json("outdated.json");
     for (auto& id : api::loose::list_texts(api::loose::member_or_null(before, "outdated")))
         outdated_before_.insert(std::move(id));
+    outdated_block_ = api::loose::number_or(before, "block", 0);
+    if (request_height(url_) >= outdated_block_) return;
+    outdated_ = outdated_before_;
+    logging::write_note("warning: This node is behind the one that has written the directory. So "
+                        "all certificates that are out of date stay so.");
 }
 
 Publication::Summary Publication::write(const std::vector<Site>& sites) {
@@ -186,7 +196,11 @@ std::string Publication::write_withdrawals(const std::string& address) {
 
 void Publication::write_lists() {
     const Json::Array outdated(outdated_.begin(), outdated_.end());
-    directory_.write_json("outdated.json", Json::object({{"outdated", outdated}}));
+    const auto block = outdated_ == outdated_before_
+                           ? outdated_block_
+                           : std::max(outdated_block_, request_height(url_));
+    directory_.write_json("outdated.json",
+                          Json::object({{"block", block}, {"outdated", outdated}}));
     for (const char digit : std::string_view{"0123456789abcdef"}) {
         auto hashes = Json::object();
         for (const auto& [id, hash] : issued_)

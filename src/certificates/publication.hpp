@@ -102,6 +102,7 @@ class Publication {
     std::set<std::string> trusted_;
     std::set<std::string> outdated_;
     std::set<std::string> outdated_before_;
+    std::int64_t outdated_block_ = 0;  // the height at which that list has last changed
     Summary summary_;
 };
 

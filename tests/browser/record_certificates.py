@@ -158,6 +158,14 @@ wait_until_final()
 assert publish("--wallet", IVO.file.stem) | {"written": 0} == {
     "issued": 3, "outdated": 2, "withdrawn": 1, "written": 0, "deleted": 3}
 assert verify_elsewhere(first, *others) == [values, REFUSED, REFUSED, REFUSED]
+# A node that is behind the directory makes no certificate valid again.
+listed = site.folder / "outdated.json"
+present = listed.read_text()
+listed.write_text(json.dumps({"block": 10 ** 9, "outdated": [claims_of(first)["jti"], ended["id"], erased["id"]]}))
+publish()
+assert verify_elsewhere(first) == [REFUSED]
+listed.write_text(present)
+publish("--wallet", IVO.file.stem)
 page.go("#certified/calibrations")
 page.wait("the states", "[...document.querySelectorAll('tbody .pill')].map((e) => e.innerText).join() === "
                         "'Out of date,Out of date,Withdrawn,Valid'")

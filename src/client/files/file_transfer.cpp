@@ -35,14 +35,26 @@ constexpr std::chrono::minutes kFetchTime{10};
     throw UsageError{path + " exists. Choose another name with --out, or pass --force."};
 }
 
-/// Grows under a name that nobody can predict, and is removed unless it is completed.
+/// Opens a file next to `path` of which even a killed process leaves nothing.  Returns -1 if the
+/// system cannot do that.
+int open_unnamed(const std::string& path, mode_t mode) {
+    if (::access("/proc/self/fd", X_OK) != 0) return -1;
+    return ::open(std::filesystem::absolute(path).parent_path().c_str(),
+                  O_WRONLY | O_TMPFILE | O_CLOEXEC, mode);
+}
+
+/// Grows without a name, or under one that nobody can predict.  It is removed unless it is
+/// completed.
 class PartialFile {
   public:
     PartialFile(const std::string& path, mode_t mode)
         : path_{path},
           draft_{std::filesystem::path{path}.replace_filename(".download." +
                                                               base::hex(wallet::random_bytes(8)))},
-          descriptor_{::open(draft_.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode)} {
+          descriptor_{open_unnamed(draft_, mode)},
+          is_unnamed_{descriptor_ >= 0} {
+        if (!is_unnamed_)
+            descriptor_ = ::open(draft_.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
         check(descriptor_ >= 0);
     }
     ~PartialFile() {
@@ -62,6 +74,9 @@ class PartialFile {
 
     void complete(bool may_replace) const {
         check(::fsync(descriptor_) == 0);
+        const auto own = "/proc/self/fd/" + std::to_string(descriptor_);
+        check(!is_unnamed_ ||
+              ::linkat(AT_FDCWD, own.c_str(), AT_FDCWD, draft_.c_str(), AT_SYMLINK_FOLLOW) == 0);
         // NFS lacks RENAME_NOREPLACE, and FAT lacks links.
         const bool is_named = ::renameat2(AT_FDCWD, draft_.c_str(), AT_FDCWD, path_.c_str(),
                                           may_replace ? 0 : RENAME_NOREPLACE) == 0 ||
@@ -79,6 +94,7 @@ class PartialFile {
     std::string path_;
     std::string draft_;
     int descriptor_;
+    bool is_unnamed_;
 };
 
 /// Repeats the request while the node is busy or fetches the file.  Signs in if the node asks.

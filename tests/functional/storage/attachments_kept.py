@@ -137,8 +137,9 @@ wait_for_files(restored, damaged=1)
 assert download(restored, large) == contents[2]
 assert "Attached files that are damaged: 1." in str(restored.status()["advice"])
 restored.kill()
+assert page["@file"] in restored.cli("backup", FOLDER / "incomplete", code=1)
 stored_path(mirror, page).write_bytes(bytes(page["size"]))
-assert "lacks this attached file" in mirror.cli("backup", FOLDER / "damaged", code=1)
+assert "lacks a good copy" in mirror.cli("backup", FOLDER / "damaged", code=1)
 mirror.cli("backup", FOLDER / "small", "--without-files")
 assert json.loads((FOLDER / "small/manifest.json").read_text())["format"] == 1
 

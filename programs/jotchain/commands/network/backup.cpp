@@ -49,10 +49,11 @@ void make_backup(const BackupOptions& options) {
         backup::back_up(home, options.folder, !options.without_segments, !options.without_files);
     print_backup(options, result);
     for (const auto& name : result.damaged_files)
-        print_error("error: " + home + '/' + name + " is damaged or missing, so the backup lacks " +
-                    (name.starts_with("attachments/") ? "this attached file" : "blocks") +
-                    ". A running node repairs the file. Keep the older backups, and make a new one "
-                    "afterwards.");
+        print_error(
+            "error: " + home + '/' + name + " is damaged or missing, so the backup lacks " +
+            (name.starts_with("attachments/") ? "a good copy of this attached file" : "blocks") +
+            ". A running node repairs the file. Keep the older backups, and make a new one "
+            "afterwards.");
     if (!result.damaged_files.empty()) throw ExitCode{1};
 }
 
