@@ -1,5 +1,6 @@
 """`openssl ts` and a witness of C2SP vouch for the history of an office.  The office then rewrites it with all its
 keys, which a verifier and an auditor notice.  The command and the library for JavaScript must agree on each proof."""
+# Threat: backdated-history, forged-voucher
 import base64
 import json
 import shutil

@@ -1,4 +1,5 @@
 """Nodes take, copy, repair, erase and back up attached files, whatever else the records name."""
+# Threat: private-file
 import contextlib
 import hashlib
 import http.client
