@@ -42,6 +42,11 @@ def record(number, *kinds):
     wait_for("the vouchers", lambda: all(outsiders()[kind].get("height", 0) >= height for kind in kinds))
 
 
+def read_witness_metric(name):
+    text = fetch(office.api + "/metrics", headers={"Authorization": f"Bearer {office.api_key()}"})[1].decode()
+    return int(text.partition(f'jotchain_outsider_{name}{{host="{witness.url[7:]}",kind="witness"}} ')[2].split()[0])
+
+
 def wait_for_problem(kind, text):
     wait_for(f"the problem {text!r}", lambda: text in outsiders()[kind].get("problem", ""))
 
@@ -94,10 +99,10 @@ def survive_bad_outsiders():
     office.start(*OUTSIDERS, port=office.port)
     wait_for_problem("witness", "does not know this node's log")
     assert "outside witness at 127.0.0.1" in office.cli("status", code=1)
-    metrics = fetch(office.api + "/metrics", headers={"Authorization": f"Bearer {office.api_key()}"})[1].decode()
-    assert f'jotchain_outsider_failing{{host="{witness.url[7:]}",kind="witness"}} 1' in metrics, metrics
+    assert read_witness_metric("failing") == 1
     witness.follow(log_key)
     record(2, "authority", "witness")
+    assert read_witness_metric("height") == outsiders()["witness"]["height"]
     earlier = authority.answer("", authority.openssl("-query", "-digest", 64 * "0", "-sha256", "-cert"))
     wrong = {"another request": earlier, "not a time": (200, "text/html", b"<p>"), "64 KiB": (200, "", 70_000 * b" ")}
     for number, (problem, answer) in enumerate(wrong.items(), 3):

@@ -15,7 +15,8 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 # How packaging/copyright names the libraries of FOREIGN in scripts/tidy.py.
 LIBRARIES = {"CLI/": "CLI11", "boost/": "Boost", "p11-kit/": "pkcs11.h", "toml++/": "toml++", "libtorrent/": "libtorrent",
              "prometheus/": "prometheus-cpp", "jemalloc/": "jemalloc", "sqlite3.h": "SQLite", "openssl/": "OpenSSL",
-             "libpq-fe.h": "libpq", "curl/": "libcurl", "unicode/": "ICU", "zip.h": "libzip", "expat.h": "Expat"}
+             "libpq-fe.h": "libpq", "curl/": "libcurl", "unicode/": "ICU", "zip.h": "libzip", "expat.h": "Expat",
+             "zlib.h": "zlib"}
 
 
 def run(*command, code=0, **options):

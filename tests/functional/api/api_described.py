@@ -66,6 +66,7 @@ register_papers(node)
 scan = upload(node, b"a scan")
 attach(node, "first", scans=[scan])
 node.get("/v1/files?size=1", signed_in=True)
+node.get("/v1/vouchers?at=1")
 node.get(f"/v1/files/{scan['@file']}/status")
 fetch_torrent(f"{node.api}/v1/files/{scan['@file']}/torrent")
 assert post("/v1/keys", {"texts": ["s001"]})["keys"][0]["key"] == "S001"
