@@ -20,6 +20,7 @@ const texts: UniversityTexts = {
       continue_certificate: "Zeugnis vervollständigen", withdraw_certificate: "Zeugnis zurückziehen",
       set_certificate_site: "Website für Zeugnisse festlegen",
       set_certificate_pins: "Startblöcke für Zeugnisse festlegen",
+      set_certificate_logo: "Logo für Zeugnisse festlegen", certificate_logo: "Logo für Zeugnisse",
       record_publication: "Veröffentlichung vermerken", certificate_site: "Website für Zeugnisse",
       certificate: "Zeugnis", enrolled: "Belegte Plätze",
       registrar: "Sekretariat", teacher: "Lehrkraft", publisher: "Herausgeber",
