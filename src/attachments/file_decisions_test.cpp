@@ -43,6 +43,7 @@ struct Scanning : testing::Test {
         findings = scanner.scan(*tip, *final);
         EXPECT_TRUE(scanner.is_current());
         std::vector<std::pair<std::int64_t, bool>> found;
+        found.reserve(findings.namings.size());
         for (const auto& naming : findings.namings)
             found.emplace_back(naming.value.file.bytes, naming.is_final);
         return found;
