@@ -158,6 +158,7 @@ def measure_idle(count: int, has_files: bool, seconds: int) -> Idle:
     height = wait_until_idle([node])["height"]
     wait_for("the read model", lambda: node.status()["read_model"]["height"] >= height, 300)
     wait_for_files(node, only_here=count if has_files else 0)
+    time.sleep(count / 2_000 if has_files else 0)  # the node reviews each new file once, 2,560 per second
     starts = []
     for _ in range(5):
         node.kill(signal.SIGTERM)
