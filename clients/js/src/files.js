@@ -78,7 +78,7 @@ const fetchWithProgress = (onProgress) => (url, {headers, body, signal}) =>
   });
 
 /**
- * Throws the ApiError that an upload of so many bytes would get now.
+ * Throws the ApiError that an upload of this size would get now.
  * @param {Client} client @param {number} size @param {T.Abortable} options @returns {Promise<void>}
  */
 export const checkRoom = (client, size, {signal} = {}) =>

@@ -60,7 +60,7 @@ Json move_to_vouched_block(const std::string& url, ProofSubject subject,
         try {
             if (auto earlier = request_proof(url, subject, pin); has_same_records(earlier, payload))
                 return earlier;
-        } catch (const RefusedError&) {  // NOLINT(bugprone-empty-catch)
+        } catch (const RefusedError&) {
             // The node no longer has that state, or the collection did not exist.
         }
     }

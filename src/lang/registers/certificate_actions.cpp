@@ -19,7 +19,7 @@ using base::Json;
 
 namespace {
 
-// In these texts, $NAME stands for a value of CertificateWriter::words_.
+// In these texts, $NAME is replaced by a value of CertificateWriter::words_.
 
 constexpr std::string_view kCertificateCollections = R"(collection $ISSUED$OWNED: {
     record: string; members: [string]; expires?: date; index: int;

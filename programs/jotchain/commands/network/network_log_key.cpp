@@ -45,7 +45,7 @@ void add_network_log_key(CommandLine& line) {
                   .example = "jotchain network log-key --origin example.org/register"});
     auto& options = command.make_options<LogKeyOptions>();
     command.add_text("--origin NAME", options.origin,
-                     "permanent name of a new log, in which {key} stands for the hash of its key "
+                     "permanent name of a new log, in which the hash of its key replaces {key} "
                      "(default: jotchain/{key})");
     add_common_options(command, options.common, {});
     command.set_action([&options] { print_log_key(options); });

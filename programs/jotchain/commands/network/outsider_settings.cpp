@@ -23,7 +23,7 @@ void add_outsider_settings(Command& command, OutsiderSettings& settings) {
         .add_text("--witness-policy FILE", settings.policy,
                   "send checkpoints to the outside witnesses that have an address in this file "
                   "(C2SP tlog-policy)")
-        .if_empty("Whoever has the keys of the network can show outsiders a second history.");
+        .if_empty("Anyone who has the keys of the network can show outsiders a second history.");
     command
         .add_number("--vouch-interval SECONDS", settings.interval_seconds, {1, 31'536'000},
                     "least time between two vouchers of one outsider; the node asks only if a "
