@@ -74,13 +74,13 @@ constexpr std::size_t kMemberSize = 31;
 const Shape kMembers{"{m:1,…}", [](std::size_t n) { return members(n / kMemberSize); }};
 // PUT searches for digests and sorts them.
 const Shape kBraces{"{{{{…", [](std::size_t n) { return Json{std::string(n, '{')}; }};
-const Shape kDigests{
-    "digests", [](std::size_t n) {
-        Json::Array digests;
-        for (std::size_t i = 0; i <= n / 64; ++i)
-            digests.push_back(Json::object({{"...", std::to_string(i * 7'919 % 100'003)}}));
-        return Json{std::move(digests)};
-    }};
+const Shape kDigests{"digests", [](std::size_t n) {
+                         Json::Array digests;
+                         for (std::size_t i = 0; i <= n / 64; ++i)
+                             digests.push_back(
+                                 Json::object({{"...", std::to_string(i * 7'919 % 100'003)}}));
+                         return Json{std::move(digests)};
+                     }};
 
 // Programs
 
@@ -134,9 +134,8 @@ std::vector<Case> small_cases() {
     add(HAS, {{"things", X}}, [](int i) { return Moves{{Json{key(i)}, HAS}}; });
     add(GET, {{"things", X}}, [](int i) { return Moves{{Json{key(i)}, GET}}; });
     add(DEL, {{"things", X}}, [](int i) { return Moves{{Json{key(i)}, DEL}}; });
-    add(PUT, {{"things", X}, {"v", PTR}}, [](int i) {
-        return Moves{{Json{key(i)}, Y}, {PTR, PUT}};
-    });
+    add(PUT, {{"things", X}, {"v", PTR}},
+        [](int i) { return Moves{{Json{key(i)}, Y}, {PTR, PUT}}; });
     add(EMIT, {{"t", X}, {"v", Y}}, always({{Y, EMIT}}));
     cases.back().times = 60;  // a call can emit 64 events
     return cases;

@@ -34,7 +34,9 @@ constexpr const char* kDescription = R"({"singular":"calibration","schema":{"typ
     "revision":{"type":"integer"},"valid_until":{"type":"string","format":"date"}}}})";
 
 void fill(const std::string& path, std::int64_t size) {
-    { const Writer creates_the_tables{path}; }
+    {
+        const Writer creates_the_tables{path};
+    }
     Database database{path, Database::Mode::write};
     database.execute("PRAGMA synchronous = OFF; PRAGMA cache_size = -262144; BEGIN");
     database.run("INSERT INTO collections (id, name, count) VALUES (1, 'calibrations', ?)", {size});

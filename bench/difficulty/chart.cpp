@@ -69,7 +69,7 @@ std::string curve(const Chart& chart, const std::vector<double>& values, double 
            label(chart.x(name_at) + 4, chart.y(value_there) + shift, "start", name, colour);
 }
 
-std::vector<double> medians(const std::vector<Run>& runs, std::vector<double> Run::*values,
+std::vector<double> medians(const std::vector<Run>& runs, std::vector<double> Run::* values,
                             std::size_t every) {
     std::vector<double> out;
     for (std::size_t i = 0; i < (runs.front().*values).size(); i += every)

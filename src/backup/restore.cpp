@@ -47,7 +47,7 @@ void restore_file(const std::string& folder, const BackupFile& listed, OutputFol
 
 /// Lets a service use the files that root has restored into its directory.
 void give_files_to_owner(const std::string& home) {
-    struct stat owner {};
+    struct stat owner{};
     if (geteuid() != 0) return;
     if (stat(home.c_str(), &owner) != 0) store::throw_errno(home);
     for (const auto& entry : fs::recursive_directory_iterator{home})

@@ -32,7 +32,8 @@ class [[nodiscard]] Result : public std::expected<T, E> {
     // `return Fault::x`.
     constexpr Result(Fault fault) : std::expected<T, E>{std::unexpected<E>{E{fault}}} {}
     // With a detail: `return Refusal{Fault::x, "…"}`.
-    constexpr Result(Refusal refusal) requires std::same_as<E, Refusal>
+    constexpr Result(Refusal refusal)
+        requires std::same_as<E, Refusal>
         : std::expected<T, E>{std::unexpected<E>{std::move(refusal)}} {}
     [[nodiscard]] constexpr Fault fault() const { return fault_of(this->error()); }
 };

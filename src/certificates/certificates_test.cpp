@@ -57,11 +57,8 @@ TEST(SiteDirectory, deletes_only_its_own_unused_files) {
     EXPECT_EQ(second.written(), 0);
     EXPECT_EQ(second.read(withdrawn), "");
     EXPECT_EQ(second.read("logo.svg"), "logo");
-    EXPECT_THAT(
-        [&] {
-            (SiteDirectory{folder.path(), "network-2"});
-        },
-        testing::ThrowsMessage<client::UsageError>(HasSubstr("no site of this network")));
+    EXPECT_THAT([&] { (SiteDirectory{folder.path(), "network-2"}); },
+                testing::ThrowsMessage<client::UsageError>(HasSubstr("no site of this network")));
 }
 
 }  // namespace

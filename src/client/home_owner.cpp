@@ -17,7 +17,7 @@ namespace {
 
 /// Returns nullopt unless root runs the command and the directory belongs to another user.
 std::optional<struct stat> find_other_owner(const std::string& home) {
-    struct stat owner {};
+    struct stat owner{};
     if (::geteuid() != 0 || ::stat(home.c_str(), &owner) != 0 || owner.st_uid == 0)
         return std::nullopt;
     return owner;
@@ -38,7 +38,7 @@ std::string become_owner_of(const std::string& home) {
 void refuse_foreign_file(const std::string& home, int descriptor, const std::string& path) {
     const auto owner = find_other_owner(home);
     if (!owner) return;
-    struct stat file {};
+    struct stat file{};
     if (::fstat(descriptor, &file) != 0) store::throw_errno(path);
     if (file.st_uid == owner->st_uid) return;
     const auto opened =

@@ -152,11 +152,11 @@ std::string resolve_key(const std::string& url, const std::string& collection,
         return match.collection != collection || text::clean(match.key) != normal;
     });
     if (matches.empty()) return is_key_in_state(url, collection, normal) ? normal : typed;
-    return std::ranges::max(
-               matches, {},
-               [&](const KeyMatch& match) {
-                   return std::tuple{match.key == typed, match.exists, match.key == normal};
-               })
+    return std::ranges::max(matches, {},
+                            [&](const KeyMatch& match) {
+                                return std::tuple{match.key == typed, match.exists,
+                                                  match.key == normal};
+                            })
         .key;
 }
 

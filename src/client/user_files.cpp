@@ -54,7 +54,7 @@ InputFile::InputFile(const std::string& path)
 InputFile::~InputFile() { ::close(descriptor_); }
 
 std::optional<std::size_t> InputFile::check_size(const text::InputLimit& limit) const {
-    struct stat info {};
+    struct stat info{};
     if (::fstat(descriptor_, &info) != 0 || !S_ISREG(info.st_mode)) return std::nullopt;
     const auto size = static_cast<std::size_t>(info.st_size);
     if (size > limit.bytes) throw TooLargeError{text::describe_excess(name_, limit, size)};

@@ -277,7 +277,7 @@ class RandomWorkbook {
                                                           "Tools",      "tool",
                                                           "Born",       "Цена",
                                                           "名前",       "اسم",
-                                                          "🙂",       "2027",
+                                                          "🙂",         "2027",
                                                           "_sd",        "...",
                                                           "a\"; }",     "// x",
                                                           "{id}",       "back\\slash",

@@ -108,9 +108,8 @@ void SourceText::remove(TokenRange item) {
 }
 
 std::string SourceText::finish() {
-    std::ranges::stable_sort(splices_, {}, [](const Splice& one) {
-        return std::pair{one.begin, one.end};
-    });
+    std::ranges::stable_sort(splices_, {},
+                             [](const Splice& one) { return std::pair{one.begin, one.end}; });
     std::string result;
     std::size_t copied = 0;
     for (const auto& [begin, end, text] : splices_) {

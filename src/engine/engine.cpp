@@ -157,12 +157,8 @@ void Engine::dispatch_history(wire::PeerId from, wire::HistoryMessage message) {
     const base::Overloaded handlers{
         [&](wire::GetOldIds& request) { requests_.receive(from, request); },
         [&](wire::GetOldBlocks& request) { requests_.receive(from, request); },
-        [&](wire::OldIds& ids) {
-            outbox_.add(ForwardHistory{from, std::move(ids)});
-        },
-        [&](wire::OldBlocks& blocks) {
-            outbox_.add(ForwardHistory{from, std::move(blocks)});
-        },
+        [&](wire::OldIds& ids) { outbox_.add(ForwardHistory{from, std::move(ids)}); },
+        [&](wire::OldBlocks& blocks) { outbox_.add(ForwardHistory{from, std::move(blocks)}); },
     };
     std::visit(handlers, message);
 }

@@ -69,9 +69,8 @@ struct TestServer {
         if (request.path == "/make/throw")
             return respond(Reply{[]() -> api::Response { throw std::runtime_error{"inside"}; }});
         if (request.path == "/later") {
-            later = std::thread{[respond] {
-                respond(api::Response{200, "text/plain", "later", {}});
-            }};
+            later =
+                std::thread{[respond] { respond(api::Response{200, "text/plain", "later", {}}); }};
             return;
         }
         respond(api::Response{200,

@@ -19,7 +19,7 @@ namespace {
 /// The limits within which a network can choose a parameter.
 struct Row {
     std::string_view name;
-    std::int64_t Params::*member;
+    std::int64_t Params::* member;
     std::int64_t min;
     std::int64_t max;
 };

@@ -89,7 +89,7 @@ LogOutput& log_output() {
 std::string journal_prefix(Level level) {
     constexpr std::array<const char*, 5> kPrefixes{"<3>", "<4>", "<6>", "<7>", "<7>"};
     const char* stream = std::getenv("JOURNAL_STREAM");
-    struct stat output {};
+    struct stat output{};
     const bool is_journal = stream != nullptr && ::fstat(STDOUT_FILENO, &output) == 0 &&
                             fmt::format("{}:{}", output.st_dev, output.st_ino) == stream;
     return is_journal ? kPrefixes.at(static_cast<std::size_t>(level)) : "";
@@ -157,7 +157,7 @@ void Logger::continue_in(std::string path) {
 }
 
 void Logger::rotate_file() const {
-    struct stat file {};
+    struct stat file{};
     if (::fstat(STDOUT_FILENO, &file) != 0 || file.st_size <= kLogBytesMax) return;
     ::rename(path_.c_str(), (path_ + ".1").c_str());
     open_file();
@@ -174,8 +174,8 @@ void Logger::open_file() const {
 }
 
 bool is_stderr_in_log() {
-    struct stat log {};
-    struct stat errors {};
+    struct stat log{};
+    struct stat errors{};
     return ::fstat(STDOUT_FILENO, &log) == 0 && ::fstat(STDERR_FILENO, &errors) == 0 &&
            log.st_dev == errors.st_dev && log.st_ino == errors.st_ino;
 }

@@ -98,7 +98,7 @@ class FileLister {
 
 /// Returns values that differ after each write.
 auto read_file_version(const wallet::File& file, const std::string& path) {
-    struct stat info {};
+    struct stat info{};
     if (::fstat(file.descriptor(), &info) != 0 || !S_ISREG(info.st_mode))
         refuse_path(path, "it is no longer a file");
     return std::tuple{info.st_size, info.st_mtim.tv_sec, info.st_mtim.tv_nsec};

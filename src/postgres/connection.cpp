@@ -119,8 +119,7 @@ Connection::Connection(const std::string& url, Access access, std::stop_token st
     if (PQstatus(connection) != CONNECTION_OK)  // the message has a line for each host
         throw DatabaseError{"PostgreSQL: " + as_one_line(PQerrorMessage(connection))};
     if (PQsetnonblocking(connection, 1) != 0) fail();
-    PQsetNoticeProcessor(
-        connection, [](void*, const char*) {}, nullptr);
+    PQsetNoticeProcessor(connection, [](void*, const char*) {}, nullptr);
     const char* encoding = PQparameterStatus(connection, "server_encoding");
     if (encoding == nullptr || std::string_view{encoding} != "UTF8")
         throw Mismatch{"The encoding of the database is not UTF8, so it cannot store all records. "

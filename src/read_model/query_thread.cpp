@@ -46,9 +46,9 @@ api::Response report_delay(const api::Query& query, const api::ReadModelInfo& in
 }  // namespace
 
 QueryThread::QueryThread(Follower& follower, Clients clients)
-    : follower_{follower}, clients_{clients}, thread_{[this](const std::stop_token& stop) {
-          run(stop);
-      }} {}
+    : follower_{follower},
+      clients_{clients},
+      thread_{[this](const std::stop_token& stop) { run(stop); }} {}
 
 void QueryThread::push(const std::string& client, api::Query query, Respond respond) {
     const auto height = query.may_be_stale ? base::Height{0} : follower_.view()->tip->height();

@@ -22,7 +22,7 @@ void SectorFile::write(std::string_view text) {
 bool SectorFile::overwrite(std::string_view text) const {
     const int fd = ::open(path_.c_str(), O_WRONLY | O_NOFOLLOW | O_CLOEXEC);
     if (fd < 0) return false;
-    struct stat info {};
+    struct stat info{};
     const bool fits = ::fstat(fd, &info) == 0 && info.st_size == std::ssize(text);
     errno = EIO;  // for a short write
     const bool has_failed =

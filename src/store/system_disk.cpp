@@ -47,7 +47,7 @@ class SystemFile final : public disk::File {
     ~SystemFile() override { ::close(fd_); }
 
     [[nodiscard]] std::uint64_t size() const override {
-        struct stat info {};
+        struct stat info{};
         if (::fstat(fd_, &info) != 0) throw_disk_error(path_);
         count_disk_progress();  // each read and each append begins here
         return static_cast<std::uint64_t>(info.st_size);

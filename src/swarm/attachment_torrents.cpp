@@ -24,7 +24,7 @@ class SessionAttachments::Inbox final : public lt::plugin {
             events_.requested.insert(hashes.get_best().to_string());
         return false;
     }
-    void add(std::set<ShortHash> Events::*list, const ShortHash& torrent) {
+    void add(std::set<ShortHash> Events::* list, const ShortHash& torrent) {
         const std::scoped_lock lock{mutex_};
         (events_.*list).insert(torrent);
         if (wake_) wake_();

@@ -66,8 +66,7 @@ TlsIdentity::TlsIdentity() : context_{SSL_CTX_new(TLS_method()), SSL_CTX_free} {
     SSL_CTX_set_mode(context, SSL_MODE_NO_AUTO_CHAIN);
     // The peer must prove that it has the key of its certificate.  Who signed that does not matter.
     SSL_CTX_set_verify(context, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, nullptr);
-    SSL_CTX_set_cert_verify_callback(
-        context, [](X509_STORE_CTX*, void*) { return 1; }, nullptr);
+    SSL_CTX_set_cert_verify_callback(context, [](X509_STORE_CTX*, void*) { return 1; }, nullptr);
 }
 
 TlsConnection::TlsConnection(const TlsIdentity& identity, bool is_client)

@@ -181,7 +181,7 @@ void Import::recognise_sent_rows(const RowList& rows) {
     }
 }
 
-void Import::refuse_duplicates(std::string ImportRow::*identity) {
+void Import::refuse_duplicates(std::string ImportRow::* identity) {
     std::unordered_map<std::string_view, int> first_rows;
     for (auto& row : rows_) {
         if ((row.*identity).empty()) continue;

@@ -66,7 +66,7 @@ class Import {
     void check_rows(const std::string& wallet, jose::Signer* signer, const RowProgress& progress);
     void recognise_sent_rows(const RowList& rows);
     void refuse_outdated_rows(DryRunner& runner, bool is_preview);
-    void refuse_duplicates(std::string ImportRow::*identity);
+    void refuse_duplicates(std::string ImportRow::* identity);
     RowList select_rows(const std::function<bool(const ImportRow&)>& condition);
 
     client::CommonOptions common_;

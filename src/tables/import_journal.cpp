@@ -33,7 +33,7 @@ ImportJournal::ImportJournal(std::string path, bool may_create) : path_{std::mov
         throw UsageError{path_ + " cannot be written: " + std::strerror(errno) +
                          ". Choose another place with --result."};
     // The owner of the file could test guesses of private values against the fingerprints.
-    struct stat info {};
+    struct stat info{};
     if (::fstat(descriptor, &info) != 0 || info.st_uid != ::geteuid())
         throw UsageError{path_ + " belongs to another user. Choose another place with --result."};
     if (::flock(descriptor, LOCK_EX | LOCK_NB) != 0)

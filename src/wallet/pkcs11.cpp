@@ -108,7 +108,7 @@ class Module {
 
     static CK_FUNCTION_LIST* load(const std::string& path) {
         // The path comes from a wallet file, and loading a library runs its code.
-        struct stat file {};
+        struct stat file{};
         if (stat(path.c_str(), &file) == 0 && ((file.st_uid != 0 && file.st_uid != geteuid()) ||
                                                (file.st_mode & (S_IWGRP | S_IWOTH)) != 0))
             throw Error{"The PKCS#11 module " + path +

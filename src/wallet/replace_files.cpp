@@ -88,7 +88,7 @@ class Journal {
     void write(const std::string& name, std::string_view text, const std::string& model) const {
         const File file{folder_ / kUnfinishedName, O_WRONLY | O_CREAT | O_EXCL, 0600};
         if (geteuid() == 0) {
-            struct stat old {};
+            struct stat old{};
             if (lstat((folder_ / model).c_str(), &old) != 0)
                 check(fstat(directory_.descriptor(), &old));
             check(fchown(file.descriptor(), old.st_uid, old.st_gid));

@@ -170,9 +170,8 @@ Json chain_document(const engine::View& view) {
     };
     auto leaves = view.leaves;
     std::erase(leaves, view.tip);
-    std::ranges::sort(leaves, std::ranges::greater{}, [](const auto& leaf) {
-        return std::pair{leaf->height(), leaf->id()};
-    });
+    std::ranges::sort(leaves, std::ranges::greater{},
+                      [](const auto& leaf) { return std::pair{leaf->height(), leaf->id()}; });
     if (leaves.size() > kBranchesMax) leaves.resize(kBranchesMax);
     Json::Array branches;
     for (const auto& leaf : leaves) {

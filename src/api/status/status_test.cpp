@@ -110,10 +110,7 @@ TEST(Advice, names_each_problem) {
              n.view.conflicts[{1}] = {{0}, {base::sha256("another block")}};
          },
          "may have two final chains"},
-        {"replication",
-         [](TestNode& n) {
-             n.info.replication = {std::nullopt, true};
-         },
+        {"replication", [](TestNode& n) { n.info.replication = {std::nullopt, true}; },
          "PostgreSQL is interrupted"},
         {"unregistered wallet", [](TestNode& n) { n.info.wallet = n.wallet("dave"); },
          "an admin must admit it"},
@@ -121,10 +118,7 @@ TEST(Advice, names_each_problem) {
          " miner`."},
         {"conflict", [](TestNode& n) { n.view.has_conflict = true; },
          "jotchain chain pin HEIGHT.ID"},
-        {"equivocation",
-         [](TestNode& n) {
-             n.view.equivocations.push_back({"a", "b"});
-         },
+        {"equivocation", [](TestNode& n) { n.view.equivocations.push_back({"a", "b"}); },
          "finality.evidence"},
         {"witnesses offline", [](TestNode& n) { n.mine_to(13); },
          "0 of 1 witnesses have voted for block 12, and at least 1 more must vote"},

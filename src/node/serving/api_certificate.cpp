@@ -16,7 +16,7 @@ namespace {
 std::string version_of(const http::CertificateFiles& files) {
     std::string version;
     for (const auto& path : {files.certificate, files.key}) {
-        struct stat file {};
+        struct stat file{};
         if (::stat(path.c_str(), &file) != 0) return {};
         version += fmt::format("{} {} {}.{};", file.st_ino, file.st_size, file.st_ctim.tv_sec,
                                file.st_ctim.tv_nsec);

@@ -29,9 +29,9 @@ void answer_waiter(const TransactionWaits::Waiter& waiter,
 }  // namespace
 
 TransactionWaits::TransactionWaits(const base::Latest<engine::View>& view, IsCopying is_copying)
-    : view_{view}, is_copying_{std::move(is_copying)}, thread_{[this](const std::stop_token& stop) {
-          expire_waits(stop);
-      }} {}
+    : view_{view},
+      is_copying_{std::move(is_copying)},
+      thread_{[this](const std::stop_token& stop) { expire_waits(stop); }} {}
 
 bool TransactionWaits::is_over(const engine::View& view, const Waiter& waiter) const {
     return api::is_wait_over(view, waiter.id, waiter.goal) &&

@@ -45,9 +45,9 @@ struct EncryptedFiles::Fetch {
 };
 
 EncryptedFiles::EncryptedFiles(EncryptionOptions options, PlainSwarm& swarm)
-    : options_{std::move(options)}, swarm_{swarm}, thread_{[this](const std::stop_token& stop) {
-          run(stop);
-      }} {}
+    : options_{std::move(options)},
+      swarm_{swarm},
+      thread_{[this](const std::stop_token& stop) { run(stop); }} {}
 
 void EncryptedFiles::stop() {
     seeds_.stop();

@@ -43,7 +43,7 @@ PartFile::PartFile(std::string path, Mode mode)
 PartFile::~PartFile() { ::close(descriptor_); }
 
 std::int64_t PartFile::size() const {
-    struct stat status {};
+    struct stat status{};
     checked_call(::fstat(descriptor_, &status), path_);
     return status.st_size;
 }

@@ -32,7 +32,7 @@ namespace {
 class AnswerReader {
   public:
     AnswerReader() {
-        struct sigaction action {};
+        struct sigaction action{};
         action.sa_handler = [](int) { is_closed_ = 1; };
         action.sa_flags = static_cast<int>(SA_RESETHAND);  // the second signal ends the process
         for (const int number : {SIGINT, SIGTERM, SIGHUP}) ::sigaction(number, &action, nullptr);

@@ -66,7 +66,7 @@ class Terminal {
 
   private:
     static bool is_regular_file(int descriptor) {
-        struct stat info {};
+        struct stat info{};
         return ::fstat(descriptor, &info) == 0 && S_ISREG(info.st_mode);
     }
     void refill() {

@@ -130,7 +130,7 @@ std::string request_block_id(const std::string& url, std::int64_t height) {
 
 void print_export(std::string text, bool is_private) {
     if (::isatty(STDOUT_FILENO) == 1) text = base::escape_invisible(text);
-    struct stat output {};
+    struct stat output{};
     if (is_private && ::fstat(STDOUT_FILENO, &output) == 0 && S_ISREG(output.st_mode) &&
         ::fchmod(STDOUT_FILENO, 0600) != 0)
         print_error("warning: Other users may be able to read the file. Write it with --out.");
