@@ -16,7 +16,11 @@ if(CCACHE)  # all checkouts share one cache, even for precompiled headers
         CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${CCACHE})
 endif()
 
-add_compile_options(-Wall -Wextra -Wpedantic -Wshadow -Wconversion -Werror -ffile-prefix-map=${CMAKE_SOURCE_DIR}=.)
+add_compile_options(-Wall -Wextra -Wpedantic -Wshadow -Wconversion -ffile-prefix-map=${CMAKE_SOURCE_DIR}=.)
+# A new warning of a compiler that Debian 12 and 13 do not use must not end the build of a user.
+if("${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^(GNU 1[24]|Clang 19)[.]")
+    add_compile_options(-Werror)
+endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     # The -Wno options switch off false alarms of g++ 12's optimiser inside libstdc++.
     add_compile_options(-fpch-preprocess -Wno-restrict -Wno-free-nonheap-object -Wno-array-bounds

@@ -43,10 +43,10 @@ endforeach()
 foreach(name calibration membership notary)
     jot_check(template_${name} jotchain contract test ${root}/contracts/${name}/${name}.jot --fuzz 2000)
 endforeach()
+jot_check(template_nft_pictures jotchain contract test ${root}/contracts/university/nft_pictures.jot)
 
 # Simulated networks, a fixed list of seeds: 20, or 600 with `scripts/test --long`.  The second half has protocol
-# version 1.  The second client validates all chains.jot_check(template_nft_pictures jotchain contract test ${root}/contracts/university/nft_pictures.jot)
-
+# version 1.  The second client validates all chains.
 option(JOT_LONG_TESTS "simulate more networks and crashes" OFF)
 set(simulated ${CMAKE_BINARY_DIR}/simulated)
 set(seeds 10)

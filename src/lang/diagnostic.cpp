@@ -26,7 +26,7 @@ std::string_view line_of(std::string_view source, int line) {
     return source.substr(0, source.find('\n'));
 }
 
-std::string quoted(std::string_view name) {
+std::string Quoter::operator()(std::string_view name) const {
     if (name.size() <= kQuotedBytesMax) return '`' + std::string{name} + '`';
     std::size_t end = kQuotedBytesMax;
     while (end > 0 && is_continuation(name[end])) --end;

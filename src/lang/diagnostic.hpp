@@ -32,7 +32,10 @@ std::string format_diagnostic(const Diagnostic& diagnostic, std::string_view sou
                               std::string_view file);
 
 /// A name or string of the source in backquotes, for messages.  Long ones are shortened.
-std::string quoted(std::string_view name);
+/// It is an object, because a call of a function with a std::string could find std::quoted.
+inline constexpr struct Quoter {
+    std::string operator()(std::string_view name) const;
+} quoted;
 
 /// Returns "did you mean …?" if one of the names is similar, otherwise an empty string.
 std::string suggest_name(std::string_view typed, const std::vector<std::string>& names);

@@ -65,7 +65,7 @@ std::string read_typed_line(const File& terminal) {
     typed.bytes.reserve(kPassphraseBytesMax + 1);  // a reallocation would leave a copy
     while (read_some(terminal, 1, typed.bytes)) {
         const char key = typed.bytes.back();
-        const bool is_control = (key >= 0 && key < ' ') || key == kDelete;
+        const bool is_control = static_cast<unsigned char>(key) < ' ' || key == kDelete;
         if (is_control) typed.bytes.pop_back();
         if (key == '\n' || key == '\r') return std::move(typed.bytes);
         if (key == kControlC || key == kControlD) break;

@@ -1,12 +1,13 @@
-"""The .deb can be installed on a minimal Debian 12, with only the packages that apt adds.  The installed program
-creates a network and adds a transaction to a block.  After `apt purge`, only the data directory remains.
+"""The .deb can be installed on a minimal Debian, with only the packages that apt adds.  The installed program runs its
+demo, creates a network and adds a transaction to a block.  After `apt purge`, only the data directory remains.
 
-The test needs root, debootstrap, and a Debian 12 mirror in the package sources of this machine.  Otherwise it is
-skipped (exit code 77).  It keeps the minimal system as build/package/bookworm.tar."""
+The test needs root, debootstrap, and a mirror of this machine's release of Debian in its package sources.  Otherwise it
+is skipped (exit code 77).  It keeps the minimal system as build/package/RELEASE.tar."""
 import gzip
 import json
 import os
 import pathlib
+import platform
 import re
 import shutil
 import signal
@@ -18,8 +19,9 @@ from markdown_links import find_broken_links
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 WORK = ROOT / "build/package"
-MINIMAL, CHROOT = WORK / "bookworm.tar", WORK / "root"
-SUITES = ("bookworm", "bookworm-updates", "bookworm-security")
+RELEASE = platform.freedesktop_os_release().get("VERSION_CODENAME")
+MINIMAL, CHROOT = WORK / f"{RELEASE}.tar", WORK / "root"
+SUITES = (RELEASE, f"{RELEASE}-updates", f"{RELEASE}-security")
 # The test has its own mounts and processes.  The kernel removes them when it ends.
 OWN_NAMESPACES = ["unshare", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc"]
 STUDENT = '{"action":"register_student","student":{"id":"S001","name":"Zoë","department":"CS"}}'
@@ -47,7 +49,7 @@ def wait_for(condition, log):
 
 
 def sources():
-    """Returns (address, suite) for each Debian 12 archive in the package sources of this machine."""
+    """Returns (address, suite) for each archive of this release in the package sources of this machine."""
     targets = run("apt-get", "indextargets", "--format", "$(SITE) $(RELEASE) $(COMPONENT)",
                   "Created-By: Packages")
     lines = [line.split() for line in targets.splitlines()]
@@ -71,9 +73,9 @@ def create_minimal_system(archives):
         shutil.rmtree(CHROOT)
     WORK.mkdir(parents=True, exist_ok=True)
     if not MINIMAL.exists():
-        site = next(site for site, suite in archives if suite == "bookworm")
+        site = next(site for site, suite in archives if suite == RELEASE)
         trust = ["--include=ca-certificates"] if site.startswith("https") else []
-        run("debootstrap", "--variant=minbase", *trust, "bookworm", CHROOT, site)
+        run("debootstrap", "--variant=minbase", *trust, RELEASE, CHROOT, site)
         unfinished = MINIMAL.with_suffix(".unfinished")
         run("tar", "-C", CHROOT, "--exclude=./var/cache/apt/archives/*.deb", "-cf", unfinished, ".")
         unfinished.rename(MINIMAL)
@@ -194,6 +196,8 @@ def main(deb):
     assert jotchain("--version") == version
     check_documents()
     check_network()
+    run("unshare", "--net", "sh", "-c", 'ip link set lo up && exec "$@"', "sh",  # The demo uses the default ports.
+        *inside("env", "--chdir=/tmp", "jotchain", "demo", "--difficulty", 1_000_000))
     run(*inside("apt-get", "purge", "-y", "--auto-remove", "jotchain"))
     remaining = files() - before
     assert not remaining, sorted(remaining)
@@ -207,8 +211,8 @@ if "--in-namespaces" not in sys.argv:
         skip("this machine does not allow new namespaces")
     os.execvp("unshare", [*OWN_NAMESPACES, "/usr/bin/python3", __file__, "--in-namespaces"])
 archives = sources()
-if "bookworm" not in [suite for _, suite in archives]:
-    skip("the package sources of this machine do not contain Debian 12")
+if RELEASE not in [suite for _, suite in archives]:
+    skip("the package sources of this machine do not contain its release of Debian")
 package = ROOT / run(ROOT / "scripts/package").splitlines()[-1]
 try:
     create_minimal_system(archives)

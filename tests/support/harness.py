@@ -23,7 +23,8 @@ JOTCHAIN = sys.argv[1]
 TESTS = pathlib.Path(__file__).resolve().parents[1]
 SCRIPT = pathlib.Path(sys.argv[0]).resolve()
 MEASURES_TIMES = not SCRIPT.is_relative_to(TESTS) or SCRIPT == TESTS / "pentest/main.py"
-sys.path.append(str(TESTS / "second_client"))  # some tests build tokens and chains with it
+# Some tests build tokens and chains with it.  It comes before the system's packages, where Docker has a module `compose`.
+sys.path.insert(sys.path.index(os.path.dirname(os.__file__)) + 1, str(TESTS / "second_client"))
 CLIENTS = TESTS.parent / "clients"
 sys.path.insert(0, str(CLIENTS / "python"))
 FOLDER = pathlib.Path(tempfile.mkdtemp(prefix="jotchain_test_"))

@@ -1,4 +1,4 @@
-"""Starts Debian's PostgreSQL 15 in a temporary directory, on a Unix socket, and `jotchain replicate`."""
+"""Starts Debian's PostgreSQL in a temporary directory, on a Unix socket, and `jotchain replicate`."""
 import atexit
 import json
 import os
@@ -12,7 +12,7 @@ import tempfile
 import harness
 from harness import ENV, FOLDER, Node, is_running, wait_for
 
-BIN = pathlib.Path("/usr/lib/postgresql/15/bin")
+BIN = max(pathlib.Path("/usr/lib/postgresql").glob("*/bin/initdb")).parent
 SERVER_ENV = {name: value for name, value in ENV.items() if not name.startswith("PG")} | {"LC_ALL": "C.UTF-8"}
 PASSWORD = "s3cret-of-the-database"
 # PostgreSQL refuses to run as root.
