@@ -102,3 +102,11 @@ groups:
         annotations:
           summary: "The certificate of {{ $labels.instance }} expires within 14 days."
           description: "Renew the files of --tls-cert and --tls-key. The node needs no restart."
+
+      - alert: JotchainWebhookFails
+        expr: jotchain_webhook_failing == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The webhook {{ $labels.name }} of {{ $labels.instance }} delivers nothing."
+          description: "Run `jotchain webhook list` there. No change is lost meanwhile."

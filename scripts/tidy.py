@@ -24,7 +24,7 @@ LOCKS = {"atomic", "mutex"}
 FOREIGN = {"libtorrent/": "swarm", "boost/": "http", "jemalloc/": "node/storage/store_tasks",
            "sqlite3.h": "read_model/sqlite read_model/page_checksums",
            "openssl/": "base jose wallet http/http_tls swarm/tls swarm/encrypted/file_cipher"
-                       " vouchers/signed_note vouchers/time_stamp",
+                       " vouchers/signed_note vouchers/time_stamp webhooks/signature",
            "CLI/": "programs/jotchain/cli/command_line", "p11-kit/": "wallet/pkcs11",
            "toml++/": "programs/jotchain/cli/config_file", "prometheus/": "node/serving/metrics_text",
            "unicode/": "text", "libpq-fe.h": "postgres/connection", "curl/": "http/outside_request http/http_client",

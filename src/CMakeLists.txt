@@ -37,8 +37,10 @@ jot_module(http               USES base jose api store log           LINKS OpenS
 jot_module(attachments        USES base jose contract ledger chain wire private_data engine api read_model store swarm wallet
                               log http
                          TESTS_USE testnet LINKS Threads::Threads)
+jot_module(webhooks           USES base jose chain api store wallet log http
+                         LINKS OpenSSL::Crypto Threads::Threads)
 jot_module(node               USES base vouchers jose ledger chain wire private_data engine api read_model store swarm miner wallet
-                              contract disk chain_store log http attachments
+                              contract disk chain_store log http attachments webhooks
                          TESTS_USE testnet LINKS Threads::Threads PkgConfig::prometheus jot_allocator jot_built_in)
 jot_module(client             USES base vouchers jose oisc wire text contract ledger chain lang workbench api store wallet log http node
                               templates)
@@ -47,7 +49,7 @@ jot_module(tables             USES base jose text csv sheets contract ledger api
                          TESTS_USE lang)
 jot_module(design             USES base text sheets contract ledger lang api http node client tables
                          TESTS_USE workbench)
-jot_module(backup             USES base chain chain_store store wallet log attachments node client)
+jot_module(backup             USES base chain chain_store store wallet log attachments webhooks node client)
 jot_module(certificates       USES base jose text contract ledger api store wallet log client
                          TESTS_USE lang LINKS jot_built_in PkgConfig::zlib)
 jot_module(setup              USES base jose ledger chain chain_store api store miner wallet http node client lang templates)

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // node docs.js FILE: renders docs/, README.md and CHANGELOG.md as web pages without scripts, and
 // writes them to FILE in the format of app.pack (see web/bundle).  The node serves each page as
-// /docs/NAME.md, so a message that names a document also gives its address.
+// /docs/NAME.md, so a message that names a document also gives its address.  All links are
+// relative, because a proxy can serve the node under a path.
 import {execFileSync} from "node:child_process";
 import {readdirSync, readFileSync, writeFileSync} from "node:fs";
 import {basename, dirname, extname, join, resolve} from "node:path";
@@ -21,7 +22,6 @@ const PATHS = [join(ROOT, "README.md"), ...listMarkdown(DOCS), join(ROOT, "CHANG
 if (new Set(PATHS.map((path) => basename(path))).size < PATHS.length)
   throw new Error("Two documents have the same file name. Rename one of them.");
 
-const addressOf = (path) => `/docs/${basename(path)}`;
 const withoutTags = (html) => html.replace(/<[^>]*>/g, "");
 
 /** Returns the address of a link in the document at `path`, or null if the node has no such page. */
@@ -29,9 +29,9 @@ function resolveLink(path, href) {
   if (/^(#|https?:)/.test(href)) return href;
   const [file, fragment] = href.split("#");
   const target = resolve(dirname(path), file);
-  if (PATHS.includes(target)) return addressOf(target) + (fragment ? `#${fragment}` : "");
+  if (PATHS.includes(target)) return basename(target) + (fragment ? `#${fragment}` : "");
   return dirname(target) === DOCS && PATHS.some((one) => dirname(one) === target)
-    ? `/docs#${basename(target)}` : null;
+    ? `./#${basename(target)}` : null;
 }
 
 function inlinePicture(path, href) {
@@ -80,11 +80,11 @@ function writePage({title, html, headings, head = ""}) {
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${title} · jotchain</title>
 <link rel="icon" href="data:,">
-<link rel="stylesheet" href="/docs/style.css">
+<link rel="stylesheet" href="style.css">
 ${head}</head>
 <body>
 <nav aria-label="Documents">
-${listLinks([["/", "Application"], ["/docs", "All documents"]])}
+${listLinks([["../", "Application"], ["./", "All documents"]])}
 ${sections.length ? `<p>On this page</p>${listLinks(sections)}` : ""}
 </nav>
 <main>${html}</main>
@@ -99,28 +99,30 @@ function renderIndex(documents) {
   const headings = [...new Set(documents.map(folderOf))].map((id) =>
     ({depth: 2, id, text: id[0].toUpperCase() + id.slice(1)}));
   const sections = headings.map(({id, text}) => `<h2 id="${id}">${text}</h2>` + listLinks(
-    documents.filter((one) => folderOf(one) === id).map(({path, title}) => [addressOf(path), title])));
+    documents.filter((one) => folderOf(one) === id).map(({path, title}) => [basename(path), title])));
   const html = `<h1>Documentation</h1><p>These documents describe the version of jotchain that runs
-on this node. If the node does not work as it should, read <a href="/docs/OPERATIONS.md">Running a
+on this node. If the node does not work as it should, read <a href="OPERATIONS.md">Running a
 node</a>.</p>${sections.join("")}`;
   return {title: "Documentation", html, headings};
 }
 
 /** A page for a released address whose content is in another document. */
 const writeRedirect = (target) => writePage({title: "Moved", headings: [],
-  head: `<meta http-equiv="refresh" content="0; url=/docs/${target}">\n`,
-  html: `<h1>Moved</h1><p>See <a href="/docs/${target}">${target}</a>.</p>`});
+  head: `<meta http-equiv="refresh" content="0; url=${target}">\n`,
+  html: `<h1>Moved</h1><p>See <a href="${target}">${target}</a>.</p>`});
 
 const moved = JSON.parse(readFileSync(join(ROOT, "web/moved_docs.json"), "utf8"));
 const documents = PATHS.map(render);
+const index = writePage(renderIndex(documents));
 const files = [
-  ["", writePage(renderIndex(documents))],
-  ["style.css", execFileSync("esbuild", [join(ROOT, "web/src/styles/docs.css"), "--bundle", "--minify"])],
-  ...documents.map((one) => [basename(one.path), writePage(one)]),
+  ["", index.replace(/href="(?!#|data:)/g, "$&docs/")],
+  ["/", index],
+  ["/style.css", execFileSync("esbuild", [join(ROOT, "web/src/styles/docs.css"), "--bundle", "--minify"])],
+  ...documents.map((one) => [`/${basename(one.path)}`, writePage(one)]),
   ...Object.entries(moved).flatMap(([target, names]) =>
-    names.map((name) => [name, writeRedirect(target)])),
+    names.map((name) => [`/${name}`, writeRedirect(target)])),
 ];
 writeFileSync(process.argv[2], Buffer.concat(files.flatMap(([name, content]) => {
   const bytes = gzipSync(content, {level: 9});
-  return [Buffer.from(`docs/${name} ${bytes.length}\n`), bytes];
+  return [Buffer.from(`docs${name} ${bytes.length}\n`), bytes];
 })));

@@ -10,6 +10,7 @@
 #include "api/access/organisations.hpp"
 #include "api/contracts/contracts.hpp"
 #include "api/error_pages.hpp"
+#include "api/events/changes.hpp"
 #include "api/functions/functions.hpp"
 #include "api/handler_checks.hpp"
 #include "api/openapi.hpp"
@@ -102,6 +103,10 @@ Response get_record(const ChainRequest& request) {
     return not_found("There is no such record in " + collection + '.');
 }
 
+Response get_changes(const ChainRequest& request) {
+    return list_changes(request.tip, request.query);
+}
+
 Outcome list_functions(const NodeRequest&) { return FunctionRequest{}; }
 
 Outcome get_function(const NodeRequest& request) {
@@ -127,7 +132,7 @@ Response get_jwks(const ChainRequest& request) {
 Outcome get_page(const NodeRequest&) { return PageFile{"index.html"}; }
 Outcome get_style_sheet(const NodeRequest&) { return PageFile{"main.css"}; }
 Outcome get_script(const NodeRequest& request) { return PageFile{request.path.at("script")}; }
-Outcome get_docs_index(const NodeRequest&) { return PageFile{"docs/"}; }
+Outcome get_docs_index(const NodeRequest&) { return PageFile{"docs"}; }
 Outcome get_docs_style(const NodeRequest&) { return PageFile{"docs/style.css"}; }
 Outcome get_docs_page(const NodeRequest& request) {
     return PageFile{"docs/" + request.path.at("document")};
@@ -338,6 +343,8 @@ constexpr std::array kEndpoints{
     Endpoint{"GET", "/v1/chain", get_chain, anyone, "Returns the best chain and its branches."},
     Endpoint{"GET", "/v1/events", get_events, anyone,
              "Sends changes of blocks, records and transactions as server-sent events."},
+    Endpoint{"GET", "/v1/changes", get_changes, anyone,
+             "Lists the final changes of records from a position on, oldest first."},
     Endpoint{"GET", "/v1/blocks", list_blocks, anyone, "Lists blocks, newest first."},
     Endpoint{"GET", "/v1/blocks/{block}", get_block, anyone,
              "Returns the block with this height or id."},

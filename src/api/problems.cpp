@@ -38,8 +38,7 @@ std::string_view code_of_status(int status) {
 /// JSON must be valid UTF-8, but a client can send any bytes, for example in `Host`.
 std::string valid_utf8(std::string text) {
     if (!base::is_utf8(text))
-        std::ranges::replace_if(
-            text, [](char c) { return static_cast<signed char>(c) < 0; }, '?');
+        std::ranges::replace_if(text, [](char c) { return static_cast<signed char>(c) < 0; }, '?');
     return text;
 }
 
@@ -50,11 +49,12 @@ ProblemType problem_type_of(const base::Rule& rule) {
 }
 
 std::vector<ProblemType> list_problem_types() {
-    std::vector types{
-        kNotFinal,       kVotesMissing, kWitnessesReplaced, kTransactionFails, kPrivateValuesBehind,
-        kBeforeSnapshot, kNotIndexed,   kIndexBehind,       kStateNotKept,     kMembersOnly,
-        kFileUnknown,    kFileErased,   kFileFetching,      kFileKeyWrong,     kFileQuota,
-        kFileUnclaimed};
+    std::vector types{kNotFinal,         kVotesMissing,        kWitnessesReplaced,
+                      kTransactionFails, kPrivateValuesBehind, kBeforeSnapshot,
+                      kNotIndexed,       kIndexBehind,         kStateNotKept,
+                      kMembersOnly,      kFileUnknown,         kFileErased,
+                      kFileFetching,     kFileKeyWrong,        kFileQuota,
+                      kFileUnclaimed,    kUnknownPosition};
     for (const auto& [status, code] : kCodesByStatus) types.push_back({code, status, {}});
     for (const auto& rule : base::all_rules()) types.push_back(problem_type_of(rule));
     return types;

@@ -32,6 +32,7 @@ inline constexpr ProblemType kBeforeSnapshot{"before_snapshot", 409, "Before the
 inline constexpr ProblemType kNotIndexed{"not_indexed", 409, "Old transactions are not indexed"};
 inline constexpr ProblemType kIndexBehind{"index_behind", 503, "Service Unavailable"};
 inline constexpr ProblemType kStateNotKept{"state_not_kept", 410, "The state is no longer kept"};
+inline constexpr ProblemType kUnknownPosition{"unknown_position", 409, "Not in this chain"};
 inline constexpr ProblemType kFileUnknown{"file_unknown", 404, "No record names the file"};
 inline constexpr ProblemType kFileErased{"file_erased", 410, "The file was erased"};
 inline constexpr ProblemType kFileFetching{"file_fetching", 503, "The node fetches the file"};

@@ -12,6 +12,7 @@
 #include "client/errors.hpp"
 #include "node/files/checked_json.hpp"
 #include "store/data_dir.hpp"
+#include "webhooks/webhook_files.hpp"
 
 namespace backup {
 
@@ -20,8 +21,8 @@ using base::Json;
 
 namespace {
 
-/// Format 2 can have attached files, vouchers and a private register.  Other backups have format
-/// 1, which older programs read.
+/// Format 2 can have attached files, vouchers, webhooks and a private register.  Other backups have
+/// format 1, which older programs read.
 constexpr std::int64_t kBackupFormat = 2;
 constexpr std::size_t kManifestBytesMax = 256 << 20;                 // more than a million files
 constexpr std::int64_t kBackupFileBytesMax = std::int64_t{1} << 44;  // so that no sum overflows
@@ -31,7 +32,8 @@ bool is_attached_file(const BackupFile& file) {
 }
 
 bool is_new_in_format_2(std::string_view name) {
-    return name == "log.key" || name == "vouchers.txt" || name == kPrivateRegisterFile;
+    return name == "log.key" || name == "vouchers.txt" || name == kPrivateRegisterFile ||
+           webhooks::is_webhook_file(name);
 }
 
 bool may_be_in_backup(std::string_view name) {

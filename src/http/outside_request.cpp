@@ -3,7 +3,8 @@
 
 #include <curl/curl.h>
 
-#include <memory>
+#include <algorithm>
+#include <limits>
 
 #include "http/addresses.hpp"
 
@@ -42,28 +43,36 @@ std::optional<std::string> outside_host(const std::string& url) {
     return url_part(url, CURLUPART_HOST) + ':' + url_part(url, CURLUPART_PORT);
 }
 
-HttpReply post_outside(const std::string& url, const HttpBody& body, const std::stop_token& stop) {
-    const std::unique_ptr<CURL, decltype(&curl_easy_cleanup)> curl{curl_easy_init(),
-                                                                   curl_easy_cleanup};
-    const std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)> headers{
-        curl_slist_append(nullptr, ("Content-Type: " + std::string{body.type}).c_str()),
-        curl_slist_free_all};
+bool is_readable_on_the_way(const std::string& url) {
+    return url_part(url, CURLUPART_SCHEME) != "https" &&
+           !is_loopback_host(url_part(url, CURLUPART_HOST));
+}
+
+OutsideConnection::OutsideConnection(std::string url)
+    : url_{std::move(url)}, curl_{curl_easy_init(), curl_easy_cleanup} {}
+
+OutsideConnection::Reply OutsideConnection::post(const HttpBody& body,
+                                                 std::vector<std::string> headers,
+                                                 const std::stop_token& stop) {
+    headers.push_back("Content-Type: " + std::string{body.type});
+    std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)> lines{nullptr, curl_slist_free_all};
+    for (const auto& line : headers) lines.reset(curl_slist_append(lines.release(), line.c_str()));
     const auto check = [](CURLcode result) {
-        if (result == CURLE_WRITE_ERROR) throw ConnectionError{"Its answer has more than 64 KiB."};
         if (result != CURLE_OK)
             throw ConnectionError{curl_easy_strerror(result) + std::string{"."}};
     };
     const auto set = [&](CURLoption option, auto value) {
-        check(curl_easy_setopt(curl.get(), option, value));
+        check(curl_easy_setopt(curl_.get(), option, value));
     };
-    HttpReply reply;
+    Reply reply;
     reply.body.reserve(kOutsideReplyBytesMax);
-    set(CURLOPT_URL, url.c_str());
+    set(CURLOPT_URL, url_.c_str());
     set(CURLOPT_PROTOCOLS_STR, "http,https");
-    if (is_loopback_host(url_part(url, CURLUPART_HOST))) set(CURLOPT_PROXY, "");
+    if (is_loopback_host(url_part(url_, CURLUPART_HOST))) set(CURLOPT_PROXY, "");
     set(CURLOPT_NOSIGNAL, 1L);
     set(CURLOPT_TIMEOUT, long{kOutsideTimeoutSeconds});
-    set(CURLOPT_HTTPHEADER, headers.get());
+    set(CURLOPT_USERAGENT, "jotchain");  // some firewalls refuse a request without one
+    set(CURLOPT_HTTPHEADER, lines.get());
     set(CURLOPT_POSTFIELDSIZE, std::ssize(body.bytes));
     set(CURLOPT_POSTFIELDS, body.bytes.data());
     set(CURLOPT_WRITEFUNCTION, &append_outside_reply);
@@ -71,10 +80,24 @@ HttpReply post_outside(const std::string& url, const HttpBody& body, const std::
     set(CURLOPT_NOPROGRESS, 0L);
     set(CURLOPT_XFERINFOFUNCTION, &abort_if_stopped);
     set(CURLOPT_XFERINFODATA, &stop);
-    check(curl_easy_perform(curl.get()));
+    const auto result = curl_easy_perform(curl_.get());
+    set(CURLOPT_NOPROGRESS, 1L);  // `stop` may be gone when the connection closes
+    reply.is_cut = result == CURLE_WRITE_ERROR;
+    if (!reply.is_cut) check(result);
     long status = 0;
-    curl_easy_getinfo(curl.get(), CURLINFO_RESPONSE_CODE, &status);
+    curl_easy_getinfo(curl_.get(), CURLINFO_RESPONSE_CODE, &status);
     reply.status = static_cast<int>(status);
+    curl_off_t seconds = 0;
+    curl_easy_getinfo(curl_.get(), CURLINFO_RETRY_AFTER, &seconds);
+    if (seconds > 0)
+        reply.retry_after_seconds =
+            static_cast<int>(std::min<curl_off_t>(seconds, std::numeric_limits<int>::max()));
+    return reply;
+}
+
+HttpReply post_outside(const std::string& url, const HttpBody& body, const std::stop_token& stop) {
+    auto reply = OutsideConnection{url}.post(body, {}, stop);
+    if (reply.is_cut) throw ConnectionError{"Its answer has more than 64 KiB."};
     return reply;
 }
 

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Requests to servers of other organisations, which the operator has named.
 #pragma once
+#include <memory>
 #include <optional>
 #include <stop_token>
+#include <vector>
 
 #include "http/http_client.hpp"
 
@@ -14,9 +16,31 @@ inline constexpr int kOutsideTimeoutSeconds = 30;
 /// is an address with http:// or https://.
 std::optional<std::string> outside_host(const std::string& url);
 
-/// Sends a POST request, and returns a response of at most 64 KiB.  Unlike `http_request`, it
-/// allows http:// and USER:PASSWORD@, uses the proxy of the environment and the certificates of the
-/// system, and follows no redirect.  It ends soon after a stop.  Throws ConnectionError.
+/// Returns whether a request to this address leaves the machine without encryption.
+bool is_readable_on_the_way(const std::string& url);
+
+/// Sends POST requests to one address.  Unlike `http_request`, it allows http:// and
+/// USER:PASSWORD@, uses the proxy of the environment and the certificates of the system, and
+/// follows no redirect.  It keeps the connection open, and repeats a request that finds it closed.
+class OutsideConnection {
+  public:
+    struct Reply : HttpReply {
+        bool is_cut = false;  // `body` has only a beginning, because it would exceed 64 KiB
+    };
+
+    explicit OutsideConnection(std::string url);
+
+    /// Each of `headers` is a line NAME: VALUE.  Ends soon after a stop.  Throws ConnectionError,
+    /// whose message does not contain the address.
+    Reply post(const HttpBody& body, std::vector<std::string> headers, const std::stop_token& stop);
+
+  private:
+    std::string url_;
+    std::unique_ptr<void, void (*)(void*)> curl_;
+};
+
+/// Sends one request on a new OutsideConnection.  Throws ConnectionError, also for a reply that is
+/// cut.
 HttpReply post_outside(const std::string& url, const HttpBody& body, const std::stop_token& stop);
 
 }  // namespace http

@@ -21,9 +21,9 @@ api::Response find_setup_file(const api::Request& request) {
         return api::problem(404, "Not Found",
                             "This node has no network yet. Open the link of `jotchain setup`.");
     auto response = node::page("index.html", "");
-    constexpr std::string_view kScript = "/app/main.js";
+    constexpr std::string_view kScript = "app/main.js";
     for (std::size_t at = 0; (at = response.body.find(kScript, at)) != std::string::npos;)
-        response.body.replace(at, kScript.size(), "/app/setup.js");
+        response.body.replace(at, kScript.size(), "app/setup.js");
     return response;
 }
 

@@ -40,16 +40,20 @@ void write_all(int fd, std::string_view text, const std::string& path) {
     }
 }
 
+}  // namespace
+
 void sync_directory(const std::string& folder) {
     const File directory{::open(folder.empty() ? "." : folder.c_str(), O_RDONLY | O_CLOEXEC)};
     if (directory.fd < 0 || ::fsync(directory.fd) != 0) throw_errno(folder);
 }
 
-}  // namespace
+bool is_entry_name(std::string_view text) {
+    return !text.empty() && text.size() <= 32 &&
+           text.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") == text.npos;
+}
 
 void write_file(const std::string& path, std::string_view text, unsigned mode) {
-    write_file(
-        path, [&] { return std::string{std::exchange(text, std::string_view{})}; }, mode);
+    write_file(path, [&] { return std::string{std::exchange(text, std::string_view{})}; }, mode);
 }
 
 void write_file(const std::string& path, const NextPart& next_part, unsigned mode) {
@@ -72,7 +76,7 @@ void write_file(const std::string& path, const NextPart& next_part, unsigned mod
 std::optional<std::string> read_file(const std::string& path, std::size_t bytes_max) {
     const File file{::open(path.c_str(), O_RDONLY | O_CLOEXEC)};
     if (file.fd < 0 && errno == ENOENT) return std::nullopt;
-    struct stat info {};
+    struct stat info{};
     if (file.fd < 0 || ::fstat(file.fd, &info) != 0) throw_errno(path);
     const auto size = static_cast<std::size_t>(info.st_size);
     if (size > bytes_max) {

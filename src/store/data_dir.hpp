@@ -15,6 +15,13 @@ namespace store {
 /// owner has access.  Does not change the mode of an existing directory.  Throws std::system_error.
 void create_data_dir(const std::string& folder);
 
+/// Returns whether the operator may give this name to something that becomes a file of the data
+/// directory.  It has 1 to 32 lower-case letters, digits and hyphens.
+bool is_entry_name(std::string_view text);
+
+/// Returns when the names in this directory are on the disk.  Throws std::system_error.
+void sync_directory(const std::string& folder);
+
 /// Returns the next part of a text, and an empty string at the end.
 using NextPart = std::function<std::string()>;
 

@@ -9,7 +9,7 @@
 #include <charconv>
 
 #include "base/assert.hpp"
-#include "base/base64url.hpp"
+#include "base/base64.hpp"
 #include "base/json.hpp"
 #include "jose/openssl_call.hpp"
 
@@ -53,28 +53,12 @@ std::string signed_message(const Note& note, const NoteKey& key, base::Time time
 std::optional<Note::Signature> parse_signature(std::string_view line) {
     if (!line.starts_with(kSignatureMark)) return std::nullopt;
     const auto words = split_at(line.substr(kSignatureMark.size()), ' ');
-    const auto bytes = words.size() == 2 ? base64_decode(words[1]) : std::nullopt;
+    const auto bytes = words.size() == 2 ? base::base64_decode(words[1]) : std::nullopt;
     if (!bytes || bytes->size() <= kKeyIdBytes) return std::nullopt;
     return Note::Signature{words[0], *bytes};
 }
 
 }  // namespace
-
-std::string base64(std::string_view bytes) {
-    auto text = base::base64url(bytes);
-    std::ranges::replace(text, '-', '+');
-    std::ranges::replace(text, '_', '/');
-    return text.append((4 - (text.size() % 4)) % 4, '=');
-}
-
-std::optional<std::string> base64_decode(std::string_view text) {
-    std::string url{text.substr(0, text.find('='))};
-    std::ranges::replace(url, '+', '-');
-    std::ranges::replace(url, '/', '_');
-    auto bytes = base::base64url_decode(url);
-    if (!bytes || base64(*bytes) != text) return std::nullopt;
-    return std::move(*bytes);
-}
 
 std::optional<std::int64_t> parse_size(std::string_view text) {
     std::int64_t size = -1;
@@ -101,7 +85,8 @@ bool is_key_name(std::string_view name) {
 std::optional<NoteKey> NoteKey::parse(std::string_view text, Kind kind) {
     const auto name = text.substr(0, text.find('+'));
     const auto key_at = name.size() + 2 + (2 * kKeyIdBytes);
-    const auto typed = key_at < text.size() ? base64_decode(text.substr(key_at)) : std::nullopt;
+    const auto typed =
+        key_at < text.size() ? base::base64_decode(text.substr(key_at)) : std::nullopt;
     if (!is_key_name(name) || !typed || typed->size() != 1 + kKeyBytes) return std::nullopt;
     NoteKey key{std::string{name}, kind, typed->substr(1)};
     if (key.text() != text) return std::nullopt;
@@ -109,7 +94,7 @@ std::optional<NoteKey> NoteKey::parse(std::string_view text, Kind kind) {
 }
 
 std::string NoteKey::text() const {
-    return name + '+' + base::hex(id()) + '+' + base64(static_cast<char>(kind) + bytes);
+    return name + '+' + base::hex(id()) + '+' + base::base64(static_cast<char>(kind) + bytes);
 }
 
 std::string NoteKey::id() const {
@@ -125,7 +110,7 @@ std::optional<Note> Note::parse(std::string_view text) {
     if (gap - lines.begin() < 3 || std::ranges::any_of(lines, base::has_control))
         return std::nullopt;
     const auto size = parse_size(lines[1]);
-    const auto root = base::hash_from_bytes(base64_decode(lines[2]).value_or(""));
+    const auto root = base::hash_from_bytes(base::base64_decode(lines[2]).value_or(""));
     if (!size || !root) return std::nullopt;
     Note note{lines[0], *size, *root, {lines.begin() + 3, gap}};
     if (gap == lines.end()) return note;
@@ -138,7 +123,7 @@ std::optional<Note> Note::parse(std::string_view text) {
 }
 
 std::string Note::body() const {
-    auto text = fmt::format("{}\n{}\n{}\n", origin, size, base64(base::view(root)));
+    auto text = fmt::format("{}\n{}\n{}\n", origin, size, base::base64(base::view(root)));
     for (const auto& line : extensions) text += line + '\n';
     return text;
 }
@@ -146,7 +131,7 @@ std::string Note::body() const {
 std::string Note::text() const {
     auto text = signatures.empty() ? body() : body() + '\n';
     for (const auto& [name, bytes] : signatures)
-        text += fmt::format("{}{} {}\n", kSignatureMark, name, base64(bytes));
+        text += fmt::format("{}{} {}\n", kSignatureMark, name, base::base64(bytes));
     return text;
 }
 

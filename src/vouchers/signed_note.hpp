@@ -22,9 +22,6 @@ inline constexpr std::size_t kNoteBytesMax = std::size_t{16} * 1024;
 /// The end of the year 9999.  A later time of a voucher is refused.
 inline constexpr std::int64_t kSecondsMax = 253'402'300'799;
 
-/// The standard alphabet, with padding.
-std::string base64(std::string_view bytes);
-std::optional<std::string> base64_decode(std::string_view text);
 /// Reads a decimal number of up to 15 digits, without a sign or leading zeros.
 std::optional<std::int64_t> parse_size(std::string_view text);
 std::vector<std::string> split_at(std::string_view text, char separator);

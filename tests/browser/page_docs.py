@@ -33,14 +33,15 @@ def find_all(attribute, page):
 
 
 sources = [ROOT / "README.md", ROOT / "CHANGELOG.md", *(ROOT / "docs").rglob("*.md")]
-pages = {path: read(path) for path in ["/docs", *(f"/docs/{source.name}" for source in sources)]}
-assert set(pages) <= set(find_all("href", pages["/docs"])) and read("/docs/") == pages["/docs"]
+pages = {path: read(path) for path in ["/docs", "/docs/", *(f"/docs/{source.name}" for source in sources)]}
+for index in "/docs", "/docs/":
+    assert set(pages) - {"/docs"} <= {urllib.parse.urljoin(index, link) for link in find_all("href", pages[index])}
 ids = {path: {"", *find_all("id", page)} for path, page in pages.items()}
 broken = []
 for path, page in pages.items():
     for link in find_all("href", page):
         target, fragment = urllib.parse.urldefrag(urllib.parse.urljoin(path, link))
-        if target.startswith("/docs") and target != "/docs/style.css" and fragment not in ids.get(target, ()):
+        if link.startswith("/") or target.startswith("/docs") and target != "/docs/style.css" and fragment not in ids.get(target, ()):
             broken.append((path, link))
     # A link to a file that the node does not serve becomes text.
     files = [title.partition(" in the source code")[0].partition("#")[0] for title in find_all("title", page)]
@@ -51,7 +52,8 @@ moved = {name: f"/docs/{target}" for target, names in json.loads((ROOT / "web/mo
          for name in names}
 for name, address in moved.items():
     page, (target, fragment) = read(f"/docs/{name}"), urllib.parse.urldefrag(address)
-    assert f"0; url={address}" in find_all("content", page) and address in find_all("href", page), name
+    link = address.removeprefix("/docs/")
+    assert f"0; url={link}" in find_all("content", page) and link in find_all("href", page), name
     assert fragment in ids.get(target, ()), (name, address)
 for name in RELEASED.split():
     assert f"/docs/{name}.md" in pages or f"{name}.md" in moved, f"Add {name}.md to web/moved_docs.json."
@@ -67,12 +69,12 @@ def follow(selector, title):
 
 tab = Explorer(Browser(), node)
 tab.visit("#home")
-follow(".side a[href='/docs']", "Documentation")
-follow("main a[href='/docs/OPERATIONS.md']", "Running a node")
+follow(".side a[href='docs/']", "Documentation")
+follow("main a[href='OPERATIONS.md']", "Running a node")
 assert tab.run("getComputedStyle(document.body).display") == "grid", "the style sheet applies"
 assert "jotchain resume" in tab.each("main code") and "Upgrading" in tab.each("nav a")
-follow("nav a[href='/docs']", "Documentation")
-follow("main a[href='/docs/README.md']", "jotchain")
+follow("nav a[href='./']", "Documentation")
+follow("main a[href='README.md']", "jotchain")
 assert tab.each("img", "e.naturalWidth > 0") == [True]
 tab.open(f"{node.api}/docs/FINALITY.md")
 wait_for("the redirect", lambda: tab.call("Target.getTargetInfo")["targetInfo"]["url"].endswith("/docs/CONSENSUS.md"))

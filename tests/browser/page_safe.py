@@ -60,7 +60,7 @@ def assert_unharmed(where):
     assert tab.run("typeof window.hacked") == "undefined", where
     assert tab.run("typeof window.h") == "undefined", where
     strange = tab.each("img, svg:not([hidden], .icon, .rosette, .qr), iframe, object, embed, form[action], base, "
-                       "style, [style*=url], script:not([src='/app/main.js'])", "e.outerHTML")
+                       "style, [style*=url], script:not([src='app/main.js'])", "e.outerHTML")
     assert not strange, (where, strange)
     links = tab.each("a[href]", "e.getAttribute('href')")
     assert all(link == "/docs" or link.startswith(("#", "https://ostervik.example/")) for link in links), (where, links)

@@ -128,6 +128,9 @@ expect_alert("JotchainBehind", WITNESS)
 wait_until_idle([witness, miner])
 expect_no_alerts()
 
+witness.cli("webhook", "add", "erp", "http://127.0.0.1:9000/", "--after", "start")  # Nothing listens there.
+expect_alert("JotchainWebhookFails", WITNESS)
+
 for suffix in "key", "crt":
     os.replace(FOLDER / f"expiring.{suffix}", FOLDER / f"valid.{suffix}")
 skipped.write_bytes(bytes(120))

@@ -41,12 +41,13 @@ async function* openStream(client, request) {
 
 /**
  * Yields events until the loop is left or `signal` aborts.  After a failure, it connects again and
- * continues behind the last event.  The event `reset` says that this was not possible.
+ * continues behind the last event.  The event `reset` says that this was not possible.  With the
+ * `position` of an event as `after`, it continues behind that event.
  * @param {Client} client @param {EventOptions} options @returns {AsyncGenerator<LedgerEvent>}
  */
-export async function* watchEvents(client, {signal, onState, ...query} = {}) {
+export async function* watchEvents(client, {signal, onState, after, ...query} = {}) {
   /** @type {Record<string, string>} */
-  const headers = {};
+  const headers = after ? {"Last-Event-ID": after} : {};
   const request = {query, headers, signal, timeoutSeconds: SILENCE_SECONDS_MAX};
   let state = "";
   /** @param {ConnectionState} next */
@@ -60,7 +61,7 @@ export async function* watchEvents(client, {signal, onState, ...query} = {}) {
           failures = 0;
           const [id, type, data] = ["id", "event", "data"].map((name) => fields.get(name));
           if (id) headers["Last-Event-ID"] = id;
-          if (type) yield {...parseAnswer(data || "{}"), type};
+          if (type) yield {...parseAnswer(data || "{}"), type, position: id};
         }
       } catch (error) {
         if (!isTemporary(error)) throw error;

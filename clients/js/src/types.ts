@@ -276,7 +276,7 @@ export interface Attention {
 
 // ---- events ----
 
-export type LedgerEvent =
+export type LedgerEvent = {position: string} & (
   | {type: "block"; height: number; id: string; iat: number; transactions: number;
      collections: string[]}
   | {type: "final"; height: number; id: string}
@@ -285,12 +285,29 @@ export type LedgerEvent =
   | {type: "transaction"; id: string; wallet: string; status: Transaction["status"];
      final: boolean; height?: number; refusal?: string}
   | {type: "reorg"; height: number}
-  | {type: "reset" | "attention"};
+  | {type: "reset" | "attention"});
 export type ConnectionState = "connecting" | "open" | "reconnecting" | "closed";
 export interface EventOptions extends Abortable {
   blocks?: boolean; finality?: boolean; attention?: boolean;
   record?: string | string[]; collection?: string | string[]; wallet?: string | string[];
+  /** The `position` of the last event that the program has handled. */
+  after?: string;
   onState?: (state: ConnectionState) => void;
+}
+
+/** A change of a record in a final block.  A deleted record has no `value`. */
+export interface FinalChange {
+  /** It is also the position behind this change. */
+  id: string;
+  height: number; time: number; collection: string; key: string; value?: Json;
+  actions: string[]; transaction?: string; wallet?: string;
+}
+export interface ChangeOptions extends Abortable {
+  /** The `id` of a change, a height, or "now".  By default, all changes are read. */
+  after?: string | number;
+  collection?: string | string[]; action?: string | string[];
+  /** Waits for further changes, also while the node is down. */
+  follow?: boolean;
 }
 
 // ---- proofs ----

@@ -44,7 +44,7 @@ async function parseFile(text) {
   return {iterations, salt, wrapped, cipher, encrypted: toBytes(ciphertext, tag)};
 }
 
-/** @param {string} plaintext @param {string} passphrase */
+/** @param {string | Uint8Array} plaintext @param {string} passphrase */
 async function encryptFile(plaintext, passphrase) {
   const [salt, iv] = [randomBytes(16), randomBytes(12)];
   const key = await crypto.subtle.generateKey({name: "AES-GCM", length: 256}, true, ["encrypt"]);
@@ -78,8 +78,13 @@ async function unwrapContentKey({iterations, salt, wrapped}, passphrase) {
   throw new WrongPassphraseError("The passphrase is wrong.");
 }
 
-/** @param {string | Uint8Array} saved the content of a wallet file @param {string} passphrase */
-export async function openWallet(saved, passphrase) {
+/**
+ * Passes the private key to `use`, and overwrites it afterwards.
+ * @template T
+ * @param {string | Uint8Array} saved @param {string} passphrase
+ * @param {(plaintext: Uint8Array) => Promise<T>} use
+ */
+async function useKeyOfFile(saved, passphrase, use) {
   verify(saved.length <= WALLET_BYTES_MAX,
     "The file is too large for a wallet file. The limit is 64 KiB.");
   const text = unwrapToken(saved);
@@ -91,7 +96,7 @@ export async function openWallet(saved, passphrase) {
   let plaintext;
   try {
     plaintext = new Uint8Array(await crypto.subtle.decrypt(cipher, key, encrypted));
-    return await importWallet(parseJson(plaintext));
+    return await use(plaintext);
   } catch (cause) {
     throw new VerificationError(DAMAGED, {cause});
   } finally {
@@ -99,12 +104,30 @@ export async function openWallet(saved, passphrase) {
   }
 }
 
-/** Returns a new wallet and the content of its file, which is the only copy of the key.
- * @param {string} passphrase */
-export async function createWallet(passphrase) {
+/** @param {string | Uint8Array} saved the content of a wallet file @param {string} passphrase */
+export function openWallet(saved, passphrase) {
+  return useKeyOfFile(saved, passphrase, (plaintext) => importWallet(parseJson(plaintext)));
+}
+
+/** @param {string} passphrase */
+function checkNewPassphrase(passphrase) {
   passphrase = cleanPassphrase(passphrase);
   if ([...passphrase].length < PASSPHRASE_CHARACTERS_MIN)
     throw new InputError(`A passphrase needs at least ${PASSPHRASE_CHARACTERS_MIN} characters.`);
+  return passphrase;
+}
+
+/** Returns the content of a file with the same key and another passphrase.
+ * @param {string | Uint8Array} saved @param {string} passphrase @param {string} newPassphrase */
+export async function copyWalletFile(saved, passphrase, newPassphrase) {
+  const checked = checkNewPassphrase(newPassphrase);
+  return useKeyOfFile(saved, passphrase, (plaintext) => encryptFile(plaintext, checked));
+}
+
+/** Returns a new wallet and the content of its file, which is the only copy of the key.
+ * @param {string} passphrase */
+export async function createWallet(passphrase) {
+  passphrase = checkNewPassphrase(passphrase);
   const {privateKey} = await crypto.subtle.generateKey(
     {...RS256, modulusLength: 2048, publicExponent: Uint8Array.of(1, 0, 1)}, true, ["sign"]);
   const {d, dp, dq, e, kty, n, p, q, qi} = await crypto.subtle.exportKey("jwk", privateKey);

@@ -5,6 +5,7 @@ import threading
 import time
 
 from . import files
+from .changes import read_changes
 from .disclosures import digest_of, find_digests, join_sd_jwt, reveal_answer
 from .errors import ApiError, InputError, SignedOutError, verify
 from .events import EventStream
@@ -126,8 +127,13 @@ class Client:
     def transactions(self, **options):
         return _iterate("transactions", lambda query: self.request("/v1/transactions", query), options)
 
-    def events(self, **query):
-        return EventStream(self.transport, self._token, query)
+    def events(self, *, after=None, **query):
+        return EventStream(self.transport, self._token, query, after)
+
+    def changes(self, *, after=None, follow=False, **query):
+        """Yields the final changes of records, oldest first.  `after` is the `id` of one, a height, or "now".  With
+        `follow`, it waits for further ones, also while the node is down."""
+        return read_changes(self, after, follow, query)
 
     def dry_run(self, *actions, wallet=None, each=False):
         """Says what the actions would change.  With `each`, the run continues after a refusal."""

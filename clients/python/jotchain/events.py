@@ -25,10 +25,11 @@ def _read_messages(response):
 
 class EventStream:
     """An iterator over all events after its creation.  After a failure, it connects again and continues behind the last
-    event.  The event `reset` says that this was not possible."""
+    event.  The event `reset` says that this was not possible.  With a `position` as `after`, it begins there."""
 
-    def __init__(self, transport, get_token, query):
+    def __init__(self, transport, get_token, query, after=None):
         self._transport, self._get_token, self._query = transport, get_token, query
+        self.position = after  # behind the last event or heartbeat
         self._messages = self._receive()
         next(self._messages)  # The first message is a heartbeat with the position.
 
@@ -37,7 +38,7 @@ class EventStream:
 
     def __next__(self):
         fields = next(fields for fields in self._messages if "event" in fields)
-        return parse_answer(fields.get("data") or "{}") | {"type": fields["event"]}
+        return parse_answer(fields.get("data") or "{}") | {"type": fields["event"], "position": self.position}
 
     def __enter__(self):
         return self
@@ -49,16 +50,16 @@ class EventStream:
         self._messages.close()
 
     def _receive(self):
-        last_id, failures = None, 0
+        was_reached, failures = False, 0
         while True:
             try:
-                with self._transport.open("/v1/events", self._query | {"last_event_id": last_id},
+                with self._transport.open("/v1/events", self._query | {"last_event_id": self.position},
                                           token=self._get_token(), timeout_seconds=SILENCE_SECONDS_MAX) as response:
                     for fields in _read_messages(response):
-                        last_id, failures = fields.get("id", last_id), 0
+                        self.position, was_reached, failures = fields.get("id", self.position), True, 0
                         yield fields
             except JotchainError as error:
-                was_never_reached = last_id is None and isinstance(error, NetworkError)
+                was_never_reached = not was_reached and isinstance(error, NetworkError)
                 if was_never_reached or not error.is_temporary:
                     raise
             time.sleep(backoff_seconds(failures))

@@ -91,10 +91,16 @@ void apply_config_entry(const Command& command, Configuration& configuration, Co
     assign_setting(*setting, std::move(entry.values), "file", origin, origin + ": " + entry.key);
 }
 
+/// For a service named `jotchain`, Kubernetes sets JOTCHAIN_PORT=tcp://ADDRESS:PORT in each pod.
+bool is_address_of_service(const OptionInfo& option, std::string_view text) {
+    return option.variable().ends_with("_PORT") &&
+           (text.starts_with("tcp://") || text.starts_with("udp://"));
+}
+
 void apply_variable(Setting& setting) {
     const auto name = setting.option->variable();
     const auto text = read_variable(name);
-    if (text.empty()) return;
+    if (text.empty() || is_address_of_service(*setting.option, text)) return;
     const bool is_list = setting.option->kind == OptionInfo::Kind::list;
     assign_setting(setting,
                    is_list ? split_list(replace_texts(text, " ", ",")) : OptionValues{text},

@@ -52,7 +52,9 @@ Response forbidden(std::string why) { return problem(403, "Forbidden", std::move
 std::optional<Response> refuse_foreign_page(const Request& request,
                                             const std::vector<std::string>& names,
                                             const std::vector<std::string>& origins) {
-    if (!is_allowed_host(request.host, names))
+    // A checker uses any name that leads to the node, and these answers are no secret.
+    const bool is_check = request.path == "/healthz" || request.path == "/readyz";
+    if (!is_check && !is_allowed_host(request.host, names))
         return forbidden("This node does not answer requests for the host name " +
                          std::string{name_of(request.host)} +
                          ". Use its IP address, or start the node with --api-name and this name.");

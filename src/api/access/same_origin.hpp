@@ -16,7 +16,8 @@
 namespace api {
 
 /// Returns 403 with the reason if the request came from a page that the node did not serve, or is
-/// for a host that is neither a numeric address, `localhost` nor one of `names`.
+/// for a host that is neither a numeric address, `localhost` nor one of `names`.  Checks of health
+/// may have any host.
 ///
 /// `origins` are the values of --api-origin.  A page from there is the node's own, even if a proxy
 /// has replaced `Host`.

@@ -45,19 +45,28 @@ std::optional<std::string> add_event_parameter(EventRequest& request, const std:
 
 }  // namespace
 
-std::expected<EventRequest, std::string> parse_event_request(std::string_view query) {
-    EventRequest request;
-    bool has_selection = false;
+std::optional<std::string> read_parameters(std::string_view query, const AddParameter& add) {
     while (!query.empty()) {
         const auto pair = query.substr(0, query.find('&'));
         query.remove_prefix(std::min(pair.size() + 1, query.size()));
         if (pair.empty()) continue;
         const std::string name{pair.substr(0, pair.find('='))};
         const auto value = percent_decode(pair.substr(std::min(name.size() + 1, pair.size())));
-        if (!value) return std::unexpected{"The percent-encoding of `" + name + "` is not valid."};
-        if (auto error = add_event_parameter(request, name, *value)) return std::unexpected{*error};
-        if (name != "last_event_id") has_selection = true;
+        if (!value) return "The percent-encoding of `" + name + "` is not valid.";
+        if (auto mistake = add(name, *value)) return mistake;
     }
+    return std::nullopt;
+}
+
+std::expected<EventRequest, std::string> parse_event_request(std::string_view query) {
+    EventRequest request;
+    bool has_selection = false;
+    const auto mistake =
+        read_parameters(query, [&](const std::string& name, const std::string& value) {
+            if (name != "last_event_id") has_selection = true;
+            return add_event_parameter(request, name, value);
+        });
+    if (mistake) return std::unexpected{*mistake};
     if (request.records.size() + request.collections.size() + request.wallets.size() >
         kEventSubjectsMax)
         return std::unexpected{"The request names more than " + std::to_string(kEventSubjectsMax) +

@@ -2,6 +2,8 @@
 #pragma once
 #include <cstddef>
 #include <expected>
+#include <functional>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -24,6 +26,12 @@ struct EventRequest {
     std::set<base::WalletId> wallets;
     std::string last_event_id;  // empty: the stream begins now
 };
+
+/// Takes the name and the decoded value of a parameter, and returns what is wrong with it.
+using AddParameter =
+    std::function<std::optional<std::string>(const std::string&, const std::string&)>;
+/// Calls `add` for each parameter of the query.  Returns the first mistake.
+std::optional<std::string> read_parameters(std::string_view query, const AddParameter& add);
 
 /// The error is a sentence that says what is wrong with the query.
 std::expected<EventRequest, std::string> parse_event_request(std::string_view query);

@@ -18,6 +18,7 @@
 #include "api/status/second_copy_status.hpp"
 #include "api/status/storage_status.hpp"
 #include "api/status/time_text.hpp"
+#include "api/status/webhook_status.hpp"
 #include "api/vouchers/voucher_info.hpp"
 #include "chain/finality.hpp"
 #include "chain/genesis.hpp"
@@ -349,6 +350,8 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
     add(copies_advice(view));
     for (const auto& outsider : outsiders_of(info))
         if (!outsider.problem.empty()) add(describe_problem(outsider));
+    for (const auto& webhook : info.webhooks)
+        if (!webhook.problem.empty()) add(describe_problem(webhook));
     for (auto& text : attachment_advice(info.attachments)) add(std::move(text));
     for (auto& text : organisation_advice(view, info)) add(std::move(text));
     return sentences;

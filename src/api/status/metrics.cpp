@@ -89,12 +89,12 @@ Samples read_replication_height(Sources in) {
     return replication && replication->height ? sample(replication->height->value) : Samples{};
 }
 
-template <std::int64_t private_data::Snapshot::*member>
+template <std::int64_t private_data::Snapshot::* member>
 Samples read_private(Sources in) {
     return in.view.private_values ? sample((*in.view.private_values).*member) : Samples{};
 }
 
-template <std::int64_t AttachmentInfo::*member>
+template <std::int64_t AttachmentInfo::* member>
 Samples read_attachments(Sources in) {
     return sample(in.info.attachments.*member);
 }
@@ -111,6 +111,14 @@ Samples read_vouched_heights(Sources in) {
     for (const auto& one : outsiders_of(in.info))
         if (one.last)
             samples.push_back({static_cast<double>(one.last->height.value), {one.host, one.kind}});
+    return samples;
+}
+
+template <auto value_of>
+Samples read_webhooks(Sources in) {
+    Samples samples;
+    for (const auto& webhook : in.info.webhooks)
+        samples.push_back({static_cast<double>(value_of(webhook)), {webhook.name}});
     return samples;
 }
 
@@ -366,6 +374,23 @@ std::vector<Metric> outsider_metrics() {
     };
 }
 
+std::vector<Metric> webhook_metrics() {
+    return {
+        {"jotchain_webhook_failing", gauge,
+         "1 if the last attempt to deliver a change has failed.",
+         read_webhooks<[](const WebhookInfo& one) { return !one.problem.empty(); }>, {"name"}},
+        {"jotchain_webhook_height", gauge,
+         "The receiver has all changes below this block. Compare it with `jotchain_final_height`.",
+         read_webhooks<[](const WebhookInfo& one) { return one.height.value; }>, {"name"}},
+        {"jotchain_webhook_deliveries_total", counter,
+         "Changes that the receiver has accepted.",
+         read_webhooks<[](const WebhookInfo& one) { return one.delivered; }>, {"name"}},
+        {"jotchain_webhook_failures_total", counter,
+         "Attempts that have failed.",
+         read_webhooks<[](const WebhookInfo& one) { return one.failures; }>, {"name"}},
+    };
+}
+
 std::vector<Metric> http_metrics() {
     return {
         {kHttpRequestsMetric, counter,
@@ -415,6 +440,7 @@ std::span<const MetricSection> metric_sections() {
         {"Storage", storage_metrics()},
         {"Attached files", attachment_metrics()},
         {"Outsiders", outsider_metrics()},
+        {"Webhooks", webhook_metrics()},
         {"HTTP API", http_metrics()},
         {"Process", process_metrics()},
     };

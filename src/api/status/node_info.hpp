@@ -90,6 +90,16 @@ struct AttachmentInfo {
     bool has_problem = false;  // with its index
 };
 
+/// The delivery of changes to one receiver.  Its address is secret, because anyone may read the
+/// status.
+struct WebhookInfo {
+    std::string name;
+    base::Height height = {};    // of the block in which its position is
+    std::int64_t delivered = 0;  // since the node has opened its API
+    std::int64_t failures = 0;   // the same for failed attempts
+    std::string problem = {};    // why the last attempt has failed, and what to do
+};
+
 /// The contents of .torrent files, by name.
 using TorrentTexts = std::map<std::string, std::shared_ptr<const std::string>>;
 
@@ -141,6 +151,7 @@ struct NodeInfo {
     StorageInfo storage;
     std::shared_ptr<const VoucherInfo> vouchers;  // may be null
     AttachmentInfo attachments;
+    std::vector<WebhookInfo> webhooks;
     std::int64_t attempts = 0;  // of the miner, since the start
     std::int64_t attempts_per_second = 0;
     std::int64_t disk_free = 0;         // bytes, on the disk of the data directory

@@ -14,6 +14,7 @@
 #include "api/status/organisation_status.hpp"
 #include "api/status/second_copy_status.hpp"
 #include "api/status/storage_status.hpp"
+#include "api/status/webhook_status.hpp"
 #include "api/vouchers/voucher_info.hpp"
 #include "chain/finality.hpp"
 #include "chain/genesis.hpp"
@@ -204,6 +205,7 @@ Json status_document(const engine::View& view, const NodeInfo& info) {
                                                  {"seconds", view.clock_jump}}));
     if (view.private_values) document.set("private", private_status(view));
     if (!outsiders_of(info).empty()) document.set("outsiders", outsiders_status(info));
+    if (!info.webhooks.empty()) document.set("webhooks", webhooks_status(info));
     if (info.read_model.is_on)
         document.set("read_model", Json::object({{"height", info.read_model.height.value}}));
     if (view.last_refusal) {

@@ -3,6 +3,7 @@
 
 #include <fmt/core.h>
 
+#include "base/base64.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
@@ -70,7 +71,7 @@ Note read_checkpoint(const std::string& file) {
     if (!note || note->size == 0)
         throw UsageError{file + " is not a checkpoint. `jotchain audit --save FILE` writes one."};
     for (const auto& line : note->extensions)
-        if (base::hash_from_bytes(vouchers::base64_decode(line).value_or("")))
+        if (base::hash_from_bytes(base::base64_decode(line).value_or("")))
             throw UsageError{file + " has several checkpoints. Pass each in a file of its own."};
     return *note;
 }

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/auth/metrics_tokens.hpp"
 
-#include <fcntl.h>
-#include <unistd.h>
-
 #include <algorithm>
 #include <filesystem>
 #include <system_error>
@@ -37,20 +34,7 @@ std::optional<SavedMetricsToken> read_metrics_token(const std::string& path) {
     }
 }
 
-void sync_token_folder(const std::string& path) {
-    const int folder = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
-    if (folder < 0) store::throw_errno(path);
-    const bool is_synced = ::fsync(folder) == 0;
-    ::close(folder);
-    if (!is_synced) store::throw_errno(path);
-}
-
 }  // namespace
-
-bool MetricsTokens::is_name(std::string_view text) {
-    return !text.empty() && text.size() <= 32 &&
-           text.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") == text.npos;
-}
 
 bool MetricsTokens::has_prefix(std::string_view credential) {
     return credential.starts_with(kMetricsTokenPrefix);
@@ -60,7 +44,7 @@ std::optional<std::string> MetricsTokens::verify(std::string_view token) const {
     if (!has_prefix(token)) return std::nullopt;
     const auto rest = token.substr(kMetricsTokenPrefix.size());
     std::string name{rest.substr(0, rest.find('_'))};
-    if (!is_name(name)) return std::nullopt;  // it could lead to any other file
+    if (!store::is_entry_name(name)) return std::nullopt;  // it could lead to any other file
     const auto saved = read_metrics_token(folder_ + '/' + name);
     if (!saved || saved->hash != base::hex(base::sha256(token))) return std::nullopt;
     return name;
@@ -69,7 +53,7 @@ std::optional<std::string> MetricsTokens::verify(std::string_view token) const {
 std::optional<std::string> MetricsTokens::create(const std::string& name, base::Time now) const {
     const auto path = folder_ + '/' + name;
     if (std::filesystem::exists(path)) return std::nullopt;
-    if (std::filesystem::create_directory(folder_)) sync_token_folder(folder_ + "/..");
+    if (std::filesystem::create_directory(folder_)) store::sync_directory(folder_ + "/..");
     auto token =
         std::string{kMetricsTokenPrefix} + name + '_' + base::hex(wallet::random_bytes(32));
     const auto saved =
@@ -79,8 +63,8 @@ std::optional<std::string> MetricsTokens::create(const std::string& name, base::
 }
 
 bool MetricsTokens::revoke(const std::string& name) const {
-    if (!is_name(name) || !std::filesystem::remove(folder_ + '/' + name)) return false;
-    sync_token_folder(folder_);
+    if (!store::is_entry_name(name) || !std::filesystem::remove(folder_ + '/' + name)) return false;
+    store::sync_directory(folder_);
     return true;
 }
 
@@ -89,7 +73,7 @@ std::vector<MetricsTokens::Entry> MetricsTokens::list() const {
     if (!std::filesystem::exists(folder_)) return entries;
     for (const auto& file : std::filesystem::directory_iterator{folder_}) {
         const auto name = file.path().filename().string();
-        if (!is_name(name)) continue;
+        if (!store::is_entry_name(name)) continue;
         const auto saved = read_metrics_token(file.path().string());
         entries.push_back({name, saved ? std::optional{saved->created} : std::nullopt});
     }

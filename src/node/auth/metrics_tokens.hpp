@@ -27,8 +27,6 @@ class MetricsTokens {
 
     explicit MetricsTokens(const std::string& home) : folder_{home + "/metrics_tokens"} {}
 
-    /// A name has 1 to 32 lower-case letters, digits and hyphens.
-    static bool is_name(std::string_view text);
     /// Returns true if a credential is meant to be a metrics token.  It need not be valid.
     static bool has_prefix(std::string_view credential);
 
@@ -37,7 +35,7 @@ class MetricsTokens {
 
     // The following functions throw std::system_error.  A change is on the disk when they return.
 
-    /// Returns the token, or nullopt if one has this name.  Requires: is_name(name).
+    /// Returns the token, or nullopt if one has this name.  Requires: store::is_entry_name(name).
     [[nodiscard]] std::optional<std::string> create(const std::string& name, base::Time now) const;
     /// Returns false if no token has this name.
     [[nodiscard]] bool revoke(const std::string& name) const;

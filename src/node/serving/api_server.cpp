@@ -6,6 +6,7 @@
 #include "chain/genesis.hpp"
 #include "node/peers/network.hpp"
 #include "node/vouching/voucher_service.hpp"
+#include "webhooks/webhook_service.hpp"
 
 namespace node {
 
@@ -34,6 +35,7 @@ void ApiServer::open(Network& network, std::optional<base::KeyId> key) {
     vouchers_ = std::make_unique<VoucherService>(
         options_.vouchers != nullptr ? *options_.vouchers : VoucherSettings{}, options_.home,
         [this] { return view_.get()->tip; }, network.services(), log_);
+    webhooks_ = std::make_unique<webhooks::WebhookService>(options_.home, view_.get()->tip, log_);
     if (options_.read_model)
         lists_ = std::make_unique<read_model::ReadModel>(
             options_.home + "/read_model.db", view_.get(), [this](const std::string& text) {
@@ -95,6 +97,7 @@ void ApiServer::close() {
     lists_.reset();
     files_.reset();
     vouchers_.reset();
+    webhooks_.reset();
     observer_ = nullptr;
     view_.set(nullptr);
 }
@@ -102,6 +105,7 @@ void ApiServer::close() {
 void ApiServer::publish(std::shared_ptr<const engine::View> view) {
     if (lists_ != nullptr) lists_->follow(view);
     if (files_ != nullptr) files_->follow(view);
+    if (webhooks_ != nullptr) webhooks_->follow(view->tip);
     if (observer_) replication_ = observer_(view);
     if (is_open()) metrics_.record_tip(*view_.get()->tip, *view->tip);
     const bool may_end_waits = is_open() && api::may_end_waits(*view_.get(), *view);
@@ -118,6 +122,7 @@ void ApiServer::publish(api::NodeInfo info) {
     if (lists_ != nullptr) info.read_model = lists_->info();
     if (files_ != nullptr) info.attachments = files_->info();
     if (vouchers_ != nullptr) info.vouchers = vouchers_->info();
+    if (webhooks_ != nullptr) info.webhooks = webhooks_->info();
     info_.set(std::make_shared<api::NodeInfo>(std::move(info)));
 }
 

@@ -12,14 +12,18 @@
 #include "node/tick.hpp"
 #include "store/data_dir.hpp"
 
+namespace webhooks {
+class WebhookService;
+}
+
 namespace node {
 
 class Network;
 class VoucherService;
 
-/// Opens and closes the HTTP API, the read model and the keepers of files and vouchers, and gives
-/// them the views of the engine.  The port, the certificate, the metrics and `api.key` stay when
-/// the API is opened again.  Only the loop thread may use this class.
+/// Opens and closes the HTTP API, the read model, the keepers of files and vouchers, and the
+/// webhooks, and gives them the views of the engine.  The port, the certificate, the metrics and
+/// `api.key` stay when the API is opened again.  Only the loop thread may use this class.
 class ApiServer {
   public:
     /// Throws StartupError if the certificate cannot be used.
@@ -79,6 +83,7 @@ class ApiServer {
     std::unique_ptr<read_model::ReadModel> lists_;
     std::unique_ptr<attachments::FileKeeper> files_;
     std::unique_ptr<VoucherService> vouchers_;
+    std::unique_ptr<webhooks::WebhookService> webhooks_;
     ViewObserver observer_;
     std::optional<api::ReplicationInfo> replication_;  // the last result of `observer_`
     std::unique_ptr<HttpApi> http_;

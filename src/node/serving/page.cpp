@@ -41,7 +41,7 @@ struct File {
 
 std::string type_of_page_file(std::string_view name) {
     if (name.ends_with(".css")) return "text/css";
-    return name.starts_with("docs/") ? "text/html" : "text/javascript";
+    return name.ends_with(".js") ? "text/javascript" : "text/html";
 }
 
 /// The script web/bundle describes the format of the packs.

@@ -3,6 +3,7 @@
 
 #include <stdexcept>
 
+#include "base/base64.hpp"
 #include "store/data_dir.hpp"
 #include "wallet/random.hpp"
 
@@ -23,7 +24,7 @@ LogKey open_log_key(const std::string& home, const std::string& origin) {
     if (const auto text = store::read_file(path, 4096)) {
         const auto lines = vouchers::split_at(*text + '\n', '\n');
         const auto key = NoteKey::parse(lines[0], NoteKey::Kind::log);
-        const auto seed = vouchers::base64_decode(lines[1]).value_or("");
+        const auto seed = base::base64_decode(lines[1]).value_or("");
         if (!key || seed.size() != kSeedBytes || public_key_of(key->name, key->kind, seed) != *key)
             throw std::runtime_error{"The file log.key is damaged. Restore it from a backup."};
         return {*key, seed};
@@ -34,7 +35,7 @@ LogKey open_log_key(const std::string& home, const std::string& origin) {
     if (!vouchers::is_key_name(key.name))
         throw std::invalid_argument{
             "An origin has up to 255 ASCII characters, without spaces and without +."};
-    store::write_file(path, key.text() + '\n' + vouchers::base64(seed) + '\n', 0600);
+    store::write_file(path, key.text() + '\n' + base::base64(seed) + '\n', 0600);
     return {key, seed};
 }
 

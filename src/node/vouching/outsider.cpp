@@ -3,6 +3,7 @@
 
 #include <fmt/core.h>
 
+#include "base/base64.hpp"
 #include "http/outside_request.hpp"
 #include "vouchers/consistency.hpp"
 #include "vouchers/time_stamp.hpp"
@@ -52,7 +53,7 @@ struct WitnessRequest {
                                        const CurrentTip& tip, const std::stop_token& stop) const {
         auto body = fmt::format("old {}\n", old_size);
         for (const auto& hash : vouchers::prove_consistency(*tip(), old_size, note.size))
-            body += vouchers::base64(base::view(hash)) + '\n';
+            body += base::base64(base::view(hash)) + '\n';
         body += '\n' + note.text();
         const auto* slash = witness.url.ends_with('/') ? "" : "/";
         return http::post_outside(witness.url + slash + "add-checkpoint", {"text/plain", body},

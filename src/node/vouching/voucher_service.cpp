@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "http/pause.hpp"
 #include "node/tick.hpp"
 
 namespace node {
@@ -19,14 +20,6 @@ constexpr std::int64_t kRetrySeconds = 5;  // pauses grow up to this time, or to
 constexpr std::chrono::seconds kVoucherOfferPause{10};
 /// Bounds the work that a member can cause, because only some messages wait for each round.
 constexpr std::chrono::milliseconds kVoucherRoundPause{2};
-
-/// Returns false after a stop.
-bool sleep_unless_stopped(const std::stop_token& stop, std::chrono::milliseconds time) {
-    std::mutex mutex;
-    std::unique_lock lock{mutex};
-    std::condition_variable_any{}.wait_for(lock, stop, time, [] { return false; });
-    return !stop.stop_requested();
-}
 
 }  // namespace
 
@@ -76,7 +69,7 @@ void VoucherService::follow(const Outsider& outsider, std::size_t index,
                             const std::stop_token& stop) {
     std::optional<Voucher> last;
     std::int64_t pause_seconds = 0;  // doubles with each failure
-    while (sleep_unless_stopped(stop, std::chrono::seconds{pause_seconds})) {
+    while (http::sleep_unless_stopped(stop, std::chrono::seconds{pause_seconds})) {
         try {
             if (!last) {
                 const std::scoped_lock lock{stored_->mutex};
@@ -137,7 +130,7 @@ void VoucherService::report(std::size_t index, const std::optional<Voucher>& las
 
 void VoucherService::run_exchange(const std::stop_token& stop) {
     std::map<wire::PeerId, Connection> connections;
-    while (sleep_unless_stopped(stop, kVoucherRoundPause)) {
+    while (http::sleep_unless_stopped(stop, kVoucherRoundPause)) {
         try {
             talk_to_members(connections);
         } catch (const std::exception& error) {

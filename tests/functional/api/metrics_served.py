@@ -56,7 +56,8 @@ check = subprocess.run(["promtool", "check", "metrics"], input=text, capture_out
 assert (check.returncode, check.stdout + check.stderr) == (0, ""), check
 documented = dict(re.findall(r"^\| `(\w+)` \| (\w+) \|", reference, re.M))
 for absent in ("rebuild_progress_ratio", "history_validated_height", "tls_certificate_expiry_timestamp_seconds",
-               "outsider_failing", "outsider_height",  # outsiders_vouch.py reads these
+               "outsider_failing", "outsider_height",  # outsiders_vouch.py reads these, webhook_failures.py the next
+               "webhook_failing", "webhook_height", "webhook_deliveries_total", "webhook_failures_total",
                "replication_height"):  # replicate_exactly_once.py reads this one
     del documented["jotchain_" + absent]
 assert dict(re.findall(r"^# TYPE (\w+) (\w+)$", text, re.M)) == documented

@@ -2,7 +2,7 @@
 import {computed} from "@preact/signals";
 import {linkToInvitation} from "../account/session";
 import {admins, hasRole, isManager, me, members, nameOrganisation} from "../state/network";
-import {client} from "../state/session";
+import {client, nodeAddress} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_members";
 import "../texts/en_organisations";
@@ -61,7 +61,7 @@ export const nameWithOrganisation = (id: string, own = members.value.get(id)?.or
 
 type LinkProps = {link: string; origin?: string; children: string};
 
-export function SharedLink({link, origin = location.origin, children}: LinkProps) {
+export function SharedLink({link, origin = nodeAddress, children}: LinkProps) {
   const url = `${origin}/${link}`;
   const isLocal = /^(localhost|127\.[\d.]+|\[::1\])$/.test(new URL(url).hostname);
   return <div class="shared-link" data-long={url.length > 300 || undefined}>

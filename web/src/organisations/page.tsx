@@ -12,6 +12,7 @@ import {
   findOrganisation, hasRole, isManager, listUnconfirmed, me, network, organisations, status,
 } from "../state/network";
 import {type PageProps, linkTo} from "../state/router";
+import {nodeAddress} from "../state/session";
 import {t} from "../texts";
 import {formatList, formatNumber} from "../texts/format";
 import {Button, Copyable, Empty, Facts, Heading, NotFound, Note} from "../ui/basics";
@@ -114,7 +115,7 @@ function OrganisationPage({organisation}: OrganisationProps) {
     {isManager(id) && status.value.organisation !== id && <section>
       <Note kind="lock" title={t.organisations.needsNode}>{t.organisations.needsNodeAdvice}</Note>
       <Copyable
-        text={`jotchain wallet token --send --organisation ${id} --node ${location.origin}`}/>
+        text={`jotchain wallet token --send --organisation ${id} --node ${nodeAddress}`}/>
     </section>}
     {!suspended && (hasRole("admin") || isManager(id)) && <JoinRequests organisation={id}/>}
     <section>

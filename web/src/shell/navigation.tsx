@@ -79,7 +79,7 @@ export function Sidebar() {
       pageLink("network", "network")]}/>
     <div class="me">
       {/* A new tab keeps the session and unsaved forms of this one. */}
-      <a href="/docs" target="_blank"><Icon name="paper"/>{t.navigation.documentation}</a>
+      <a href="docs/" target="_blank"><Icon name="paper"/>{t.navigation.documentation}</a>
       <Account/>
     </div>
   </nav>;

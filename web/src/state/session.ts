@@ -26,4 +26,6 @@ function onLogin(login: Login | null) {
 
 // `Client` refuses an insecure address.  The application then only explains this.
 const origin = isSecureContext ? location.origin : `https://${location.host}`;
-export const client: Client = new Client(origin, {timeoutSeconds: 15, onLogin});
+/** The address of the node.  It has a path if a proxy serves the node under one. */
+export const nodeAddress = origin + location.pathname.replace(/\/[^/]*$/, "");
+export const client: Client = new Client(nodeAddress, {timeoutSeconds: 15, onLogin});

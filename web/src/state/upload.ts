@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import {ApiError, NetworkError, hasStatus} from "jotchain/errors";
 import {backoffSeconds, sleep} from "jotchain/time";
-import {client} from "./session";
+import {client, nodeAddress} from "./session";
 
 const RETRY_MS_MAX = 120_000;
 
@@ -14,7 +14,8 @@ export function rethrow(cause: unknown, signal?: AbortSignal): never {
 async function send(path: string, body: Blob, signal?: AbortSignal) {
   await client.request("/v1/sessions", {signal});  // This renews the token, or ends the session.
   const headers = {Authorization: `Bearer ${client.login?.access_token}`};
-  const response = await fetch(path, {method: "POST", body, headers, signal, redirect: "error"})
+  const response = await fetch(nodeAddress + path,
+    {method: "POST", body, headers, signal, redirect: "error"})
     .catch((cause: unknown) => rethrow(cause, signal));
   if (response.ok) return response;
   const problem = await response.json().catch(() => ({}));  // Proxies send HTML.

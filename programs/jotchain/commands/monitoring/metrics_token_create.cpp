@@ -7,6 +7,7 @@
 #include "node/auth/metrics_tokens.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "store/data_dir.hpp"
 #include "store/data_format.hpp"
 
 namespace programs {
@@ -23,7 +24,7 @@ struct MetricsTokenCreateOptions {
 void create_metrics_token(const MetricsTokenCreateOptions& options) {
     const auto& name = options.name;
     const auto& home = options.common.home;
-    if (!node::MetricsTokens::is_name(name))
+    if (!store::is_entry_name(name))
         throw UsageError{name + " is not a name for a token. Use 1 to 32 lower-case letters, "
                                 "digits and hyphens."};
     if (!std::filesystem::exists(home))

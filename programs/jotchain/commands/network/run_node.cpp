@@ -40,9 +40,11 @@ void normalize_api_origins(node::Options& options, const Configuration& configur
     for (auto& text : options.api_origins) {
         const auto origin = api::parse_origin(text);
         if (!origin || !origin->is_secure())
-            throw UsageError{"--api-origin: " + text +
-                             " is not https://HOST, https://HOST:PORT or http://127.0.0.1:PORT." +
-                             configuration.describe_origins({"--api-origin"})};
+            throw UsageError{
+                "--api-origin: " + text +
+                " is not https://HOST, https://HOST:PORT or http://127.0.0.1:PORT. Leave "
+                "out the path under which a proxy serves the node." +
+                configuration.describe_origins({"--api-origin"})};
         text = origin->text;
         options.api_names.push_back(origin->host);
     }

@@ -274,6 +274,11 @@ std::string describe_outsider(const Json& outsider) {
                        outsider.find("problem") ? "; it fails now" : "");
 }
 
+std::string describe_webhook_row(const Json& webhook) {
+    return fmt::format("{}: at block {}{}", text_of(webhook, "name"), number_of(webhook, "height"),
+                       webhook.find("problem") ? "; it fails now" : "");
+}
+
 std::string describe_storage(const Json& storage) {
     auto text = fmt::format("saved up to block {}, base file at block {}",
                             number_of(storage, "saved"), number_of(storage, "base"));
@@ -332,6 +337,9 @@ void print_status(const Json& status) {
     if (status.find("outsiders") != nullptr)
         for (const char* name = "vouchers"; const auto& outsider : list_of(status, "outsiders"))
             print_row(std::exchange(name, ""), describe_outsider(outsider));
+    if (status.find("webhooks") != nullptr)
+        for (const char* name = "webhooks"; const auto& webhook : list_of(status, "webhooks"))
+            print_row(std::exchange(name, ""), describe_webhook_row(webhook));
     print_row("mining", describe_mining(status));
     print_row("difficulty", describe_difficulty(status));
     if (const auto wallet = text_of(status, "wallet"); !wallet.empty()) print_row("wallet", wallet);

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/commands/integration/webhook_options.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+
+#include "client/client.hpp"
+#include "client/errors.hpp"
+#include "client/home_owner.hpp"
+#include "node/files/genesis_file.hpp"
+#include "programs/jotchain/cli/common_options.hpp"
+#include "store/data_dir.hpp"
+#include "store/data_format.hpp"
+
+namespace programs {
+
+using namespace client;
+
+namespace {
+
+void require_network_in(const std::string& home) {
+    if (!std::filesystem::exists(home + '/' + node::kGenesisFile))
+        throw UsageError{home + " is not the data directory of a node. Choose one with --home."};
+    store::check_data_format(home);
+}
+
+}  // namespace
+
+void add_webhook_options(Command& command, WebhookOptions& options) {
+    command.add_text("name", options.name, "name of the webhook").required();
+    add_common_options(command, options.common);
+}
+
+webhooks::WebhookFiles open_webhook_files(const std::string& home) {
+    require_network_in(home);
+    return webhooks::WebhookFiles{become_owner_of(home)};
+}
+
+void require_webhook(const webhooks::WebhookFiles& files, const std::string& name) {
+    if (!std::ranges::binary_search(files.names(), name))
+        throw RefusedError{"There is no webhook with this name. `jotchain webhook list` shows the "
+                           "names."};
+}
+
+webhooks::Webhook read_webhook(const webhooks::WebhookFiles& files, const std::string& name) {
+    require_webhook(files, name);
+    auto webhook = files.read(name);
+    if (!webhook) throw RefusedError{webhooks::describe_damage(name)};
+    return std::move(*webhook);
+}
+
+std::optional<std::string> find_own_node(const std::string& home) {
+    require_network_in(home);
+    if (!store::find_lock_owner(home)) return std::nullopt;
+    CommonOptions common;
+    common.home = home;
+    std::ifstream{home + "/api.url"} >> common.node_url;  // $JOTCHAIN_NODE may name another node
+    return node_url(common);
+}
+
+api::ChangePosition read_after_option(const std::string& home, const std::string& text) {
+    const auto given = api::ChangePosition::parse(text);
+    if (!given && text != "now")
+        throw UsageError{
+            "--after must be the id of a change, the height of a block, start or now."};
+    const auto url = find_own_node(home);
+    if (!url && !given)
+        throw RefusedError{"Only a running node knows its present position. Start it, or pass "
+                           "--after with a position."};
+    if (!url) return *given;
+    // A node that has started from a snapshot may lack older blocks, but will get them.
+    const auto present = get(*url, "/v1/changes?after=now");
+    if (!given) {
+        const auto position = api::ChangePosition::parse(text_of(present, "next"));
+        if (!position) throw RefusedError{"The node has not answered with a position."};
+        return *position;
+    }
+    if (const auto final = number_of(present, "final"); given->height.value > final)
+        throw RefusedError{fmt::format("--after names block {}, but the last final block is {}.",
+                                       given->height.value, final)};
+    if (!given->block.empty()) (void)get(*url, "/v1/changes?limit=1&after=" + text);
+    return *given;
+}
+
+}  // namespace programs

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the commands of the group `webhook` have in common.
+#pragma once
+#include <string>
+
+#include "client/common_options.hpp"
+#include "programs/jotchain/cli/command_line.hpp"
+#include "webhooks/webhook_files.hpp"
+
+namespace programs {
+
+struct WebhookOptions {
+    client::CommonOptions common;
+    std::string name;
+};
+void add_webhook_options(Command& command, WebhookOptions& options);
+
+/// Call this after all requests to the node: see client::become_owner_of.  Throws UsageError.
+webhooks::WebhookFiles open_webhook_files(const std::string& home);
+/// Throws RefusedError if there is no such webhook.
+void require_webhook(const webhooks::WebhookFiles& files, const std::string& name);
+/// Also throws RefusedError if its file is damaged.
+webhooks::Webhook read_webhook(const webhooks::WebhookFiles& files, const std::string& name);
+
+/// Returns the address of the node of the data directory if it runs.
+std::optional<std::string> find_own_node(const std::string& home);
+/// Reads the value of --after, and lets the node check it if it runs.  Throws UsageError and
+/// RefusedError.
+api::ChangePosition read_after_option(const std::string& home, const std::string& text);
+inline constexpr const char* kAfterHelp =
+    "deliver the changes behind this position: the id of a change, the height of a block, `start` "
+    "or `now`";
+
+}  // namespace programs

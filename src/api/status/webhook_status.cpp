@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/status/webhook_status.hpp"
+
+namespace api {
+
+std::string describe_problem(const WebhookInfo& webhook) {
+    return "The webhook " + webhook.name + " fails. " + webhook.problem;
+}
+
+base::Json webhooks_status(const NodeInfo& info) {
+    base::Json::Array list;
+    for (const auto& webhook : info.webhooks) {
+        auto item = base::Json::object({{"height", webhook.height.value}, {"name", webhook.name}});
+        if (!webhook.problem.empty()) item.set("problem", webhook.problem);
+        list.push_back(std::move(item));
+    }
+    return list;
+}
+
+}  // namespace api

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "webhooks/webhook_files.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <system_error>
+
+#include "store/data_dir.hpp"
+#include "wallet/random.hpp"
+#include "webhooks/signature.hpp"
+
+namespace webhooks {
+
+using base::Json;
+
+namespace {
+
+constexpr const char* kWebhookEnding = ".webhook";
+constexpr const char* kProgressEnding = ".progress";
+constexpr std::size_t kWebhookFileBytesMax = 16 << 10;
+
+/// Returns null if the file is missing, too large or not JSON.
+Json read_webhook_json(const std::string& path) {
+    try {
+        return base::parse_json(store::read_file(path, kWebhookFileBytesMax).value_or(""))
+            .value_or(Json{});
+    } catch (const std::system_error& error) {
+        if (error.code() != std::errc::file_too_large) throw;
+        return {};
+    }
+}
+
+/// Returns an empty text if there is no such string.
+std::string string_in(const Json& json, std::string_view member) {
+    const auto* value = json.find(member);
+    return value != nullptr && value->string() != nullptr ? *value->string() : "";
+}
+
+std::optional<std::set<std::string>> strings_in(const Json& json, std::string_view member) {
+    const auto* value = json.find(member);
+    if (value == nullptr || value->array() == nullptr) return std::nullopt;
+    std::set<std::string> strings;
+    for (const auto& item : *value->array()) {
+        if (item.string() == nullptr) return std::nullopt;
+        strings.insert(*item.string());
+    }
+    return strings;
+}
+
+std::optional<std::string> name_of_file(std::string_view file, std::string_view ending) {
+    if (!file.ends_with(ending)) return std::nullopt;
+    file.remove_suffix(ending.size());
+    return store::is_entry_name(file) ? std::optional<std::string>{file} : std::nullopt;
+}
+
+}  // namespace
+
+bool is_webhook_file(std::string_view file) {
+    return name_of_file(file, kWebhookEnding) || name_of_file(file, kProgressEnding);
+}
+
+std::vector<std::string> WebhookFiles::names() const {
+    std::vector<std::string> found;
+    for (const auto& file : std::filesystem::directory_iterator{home_})
+        if (auto name = name_of_file(file.path().filename().string(), kWebhookEnding))
+            found.push_back(std::move(*name));
+    std::ranges::sort(found);
+    return found;
+}
+
+std::optional<Webhook> WebhookFiles::read(const std::string& name) const {
+    const auto json = read_webhook_json(home_ + '/' + name + kWebhookEnding);
+    const auto after = api::ChangePosition::parse(string_in(json, "after"));
+    const auto collections = strings_in(json, "collections");
+    const auto actions = strings_in(json, "actions");
+    if (!after || !collections || !actions) return std::nullopt;
+    Webhook webhook{.name = name,
+                    .url = string_in(json, "url"),
+                    .secret = string_in(json, "secret"),
+                    .filter = {*collections, *actions},
+                    .after = *after,
+                    .revision = string_in(json, "revision")};
+    if (webhook.url.empty() || webhook.revision.empty() || !is_secret(webhook.secret) ||
+        api::find_mistake(webhook.filter))
+        return std::nullopt;
+    return webhook;
+}
+
+void WebhookFiles::write(const Webhook& webhook) const {
+    const auto& [collections, actions] = webhook.filter;
+    const auto json =
+        Json::object({{"actions", Json::Array(actions.begin(), actions.end())},
+                      {"after", webhook.after.text()},
+                      {"collections", Json::Array(collections.begin(), collections.end())},
+                      {"revision", base::hex(wallet::random_bytes(8))},
+                      {"secret", webhook.secret},
+                      {"url", webhook.url}});
+    store::write_file(home_ + '/' + webhook.name + kWebhookEnding, base::write_json(json) + '\n',
+                      0600);
+}
+
+void WebhookFiles::remove(const std::string& name) const {
+    std::filesystem::remove(home_ + '/' + name + kWebhookEnding);
+    remove_progress(name);
+    store::sync_directory(home_);
+}
+
+Progress WebhookFiles::read_progress(const Webhook& webhook) const {
+    const auto json = read_webhook_json(home_ + '/' + webhook.name + kProgressEnding);
+    const auto position = api::ChangePosition::parse(string_in(json, "position"));
+    if (!position || string_in(json, "revision") != webhook.revision) return {webhook.after};
+    const auto* stopped = json.find("stopped");
+    return {*position, string_in(json, "problem"), stopped != nullptr && *stopped == Json{true}};
+}
+
+void WebhookFiles::write_progress(const Webhook& webhook, const Progress& progress) const {
+    const auto json = Json::object({{"position", progress.position.text()},
+                                    {"problem", progress.problem},
+                                    {"revision", webhook.revision},
+                                    {"stopped", progress.is_stopped}});
+    store::write_file(home_ + '/' + webhook.name + kProgressEnding, base::write_json(json) + '\n',
+                      0600);
+}
+
+void WebhookFiles::remove_progress(const std::string& name) const {
+    std::filesystem::remove(home_ + '/' + name + kProgressEnding);
+}
+
+std::string describe_damage(const std::string& name) {
+    return fmt::format("The file {0}{1} is damaged. Restore it from a backup, or run `jotchain "
+                       "webhook remove {0}` and add the webhook again.",
+                       name, kWebhookEnding);
+}
+
+}  // namespace webhooks

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "webhooks/webhook_service.hpp"
+
+#include <algorithm>
+#include <system_error>
+
+#include "http/pause.hpp"
+
+namespace webhooks {
+
+WebhookService::WebhookService(const std::string& home, chain::ValidBlockPtr tip,
+                               const logging::Logger& log)
+    : files_{home},
+      chain_{std::move(tip)},
+      log_{log},
+      thread_{[this](const std::stop_token& stop) { run(stop); }} {}
+
+std::vector<api::WebhookInfo> WebhookService::info() const {
+    const std::scoped_lock lock{mutex_};
+    std::vector<api::WebhookInfo> all;
+    all.reserve(entries_.size());
+    for (const auto& [name, entry] : entries_)
+        all.push_back(entry.delivery ? entry.delivery->info()
+                                     : api::WebhookInfo{.name = name, .problem = entry.problem});
+    return all;
+}
+
+void WebhookService::run(const std::stop_token& stop) {
+    pthread_setname_np(pthread_self(), "webhooks");
+    do {
+        try {
+            auto names = files_.names();
+            for (auto next = entries_.begin(); next != entries_.end();) {
+                const auto name = (next++)->first;
+                if (std::ranges::binary_search(names, name)) continue;
+                replace(name, std::nullopt);
+                files_.remove_progress(name);  // the delivery may have saved it once more
+            }
+            for (const auto& name : names) update(name);
+        } catch (const std::system_error&) {
+            // The deliveries continue, and the next round reads the directory again.
+        }
+    } while (http::sleep_unless_stopped(stop, std::chrono::seconds{1}));
+    for (const auto& [name, entry] : entries_)
+        if (entry.delivery) entry.delivery->request_stop();
+}
+
+void WebhookService::update(const std::string& name) {
+    const auto found = entries_.find(name);
+    const auto* running = found == entries_.end() ? nullptr : found->second.delivery.get();
+    try {
+        const auto webhook = files_.read(name);
+        if (!webhook) return replace(name, Entry{nullptr, describe_damage(name)});
+        if (running != nullptr && running->webhook() == *webhook) return;
+        replace(name, std::nullopt);  // two deliveries would mix their changes
+        replace(name, Entry{std::make_unique<Delivery>(*webhook, files_, chain_, log_)});
+    } catch (const std::system_error& error) {
+        replace(name,
+                Entry{nullptr, "The node cannot read its files: " + error.code().message() + '.'});
+    }
+}
+
+/// The old delivery ends after the lock is released, because that can take a second.
+void WebhookService::replace(const std::string& name, std::optional<Entry> entry) {
+    decltype(entries_)::node_type old;
+    const std::scoped_lock lock{mutex_};
+    old = entries_.extract(name);
+    if (entry) entries_.emplace(name, std::move(*entry));
+}
+
+}  // namespace webhooks

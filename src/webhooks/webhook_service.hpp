@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <map>
+
+#include "webhooks/delivery.hpp"
+
+namespace webhooks {
+
+/// Runs a Delivery for each webhook of a data directory.  It reads their files once per second, so
+/// that the commands need no endpoint, and nobody but the operator can set an address.
+class WebhookService {
+  public:
+    WebhookService(const std::string& home, chain::ValidBlockPtr tip, const logging::Logger& log);
+
+    // These functions wait neither for the disk nor for a receiver.
+    void follow(chain::ValidBlockPtr tip) { chain_.set(std::move(tip)); }
+    [[nodiscard]] std::vector<api::WebhookInfo> info() const;
+
+  private:
+    /// A webhook without a delivery has a problem with its files.
+    struct Entry {
+        std::unique_ptr<Delivery> delivery;
+        std::string problem = {};
+    };
+
+    void run(const std::stop_token& stop);
+    void update(const std::string& name);
+    void replace(const std::string& name, std::optional<Entry> entry);
+
+    const WebhookFiles files_;
+    FollowedChain chain_;
+    const logging::Logger& log_;
+    mutable std::mutex mutex_;  // only the thread changes `entries_`, and reads it without a lock
+    std::map<std::string, Entry> entries_;
+    std::jthread thread_;
+};
+
+}  // namespace webhooks

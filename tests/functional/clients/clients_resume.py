@@ -1,0 +1,65 @@
+"""With both libraries, a program that has saved a position continues behind it after its own restart: in the events,
+and in the final changes.  A follower of changes outlives a restart of the node."""
+import json
+import socket
+import subprocess
+
+from harness import CLIENTS, cache_passphrase_keys, course, create_network, student
+from jotchain import ApiError, Client
+from libraries import fails, run
+
+cache_passphrase_keys()
+node, = create_network("resumed", 1, "--interval", 1)
+reservation = socket.socket()  # It does not listen, so the node can use the port too.
+reservation.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+reservation.bind(("127.0.0.1", 0))
+port = reservation.getsockname()[1]
+node.start("--alone", "--api-rate", 0, "--api-port", port)
+client = Client(node.api, retry_seconds=0)
+
+
+def javascript(body):
+    return "node", "--input-type=module", "--eval", f"""
+        import {{Client, readChanges, watchEvents}} from {json.dumps(str(CLIENTS / "js/src/node.js"))};
+        const client = new Client("{node.api}"), print = (value) => console.log(JSON.stringify(value));
+        {body}"""
+
+
+def first_event(after):
+    return json.loads(run(*javascript(f"""for await (const event of
+        watchEvents(client, {{collection: "courses", after: "{after}"}})) {{ print(event); break; }}""")))
+
+
+with client.events(collection="courses") as events:
+    before = events.position
+    node.cli("submit", json.dumps([json.loads(action) for action in (course(1), course(2), student(1), course(3))]),
+             "--final")
+    first = next(events)
+assert first["key"] == "C001" and first["position"] == events.position
+with Client(node.api).events(collection="courses", after=first["position"]) as events:
+    second = next(events)
+assert second["key"] == "C002"
+assert first_event(before) == first and first_event(first["position"]) == second
+assert first_event("unknown")["type"] == "reset"
+
+changes = list(client.changes(collection="courses", limit=2))
+assert [change["key"] for change in changes] == ["C001", "C002", "C003"]
+assert list(client.changes(after=changes[0]["id"], collection=["courses"], action="add_course")) == changes[1:]
+assert run(*javascript(f"""for await (const {{key}} of readChanges(client,
+    {{after: "{changes[0]["id"]}", collection: "courses", limit: 1}})) print(key);""")).split() == ['"C002"', '"C003"']
+assert fails(ApiError, client.changes, after="1-0123456789abcdef").code == "unknown_position"
+
+follower = client.changes(after="now", collection="courses", follow=True)
+with subprocess.Popen(javascript(f"""
+    const stop = new AbortController();
+    const options = {{after: "{changes[1]["id"]}", collection: "courses", follow: true, signal: stop.signal}};
+    for await (const {{key}} of readChanges(client, options)) {{
+      print(key);
+      if (key === "C004") stop.abort();
+    }}"""), stdout=subprocess.PIPE, text=True) as program:
+    assert program.stdout.readline() == '"C003"\n'
+    node.kill()
+    node.start("--alone", "--api-port", port)
+    node.cli("submit", course(4))
+    assert program.stdout.read() == '"C004"\n'
+assert program.returncode == 0 and next(follower)["key"] == "C004"
