@@ -3,7 +3,7 @@
 import {effect, signal} from "@preact/signals";
 
 /** Returns a signal that is kept in the browser's storage, and is the same in all tabs. */
-function createPreference(key: string, fallback = "") {
+export function createPreference(key: string, fallback = "") {
   const read = () => localStorage.getItem(key) ?? fallback;
   const preference = signal(read());
   addEventListener("storage", () => preference.value = read());
@@ -17,6 +17,10 @@ export const idleMinutes = createPreference("idle-minutes", "15");
 /** The content of a wallet file, which is still encrypted, and the name of its owner. */
 export const rememberedFile = createPreference("wallet-file");
 export const rememberedName = createPreference("wallet-name");
-export const forgetFile = () => void (rememberedFile.value = rememberedName.value = "");
+export function rememberFile(text: string, name: string) {
+  rememberedFile.value = text;
+  rememberedName.value = name;
+}
+export const forgetFile = () => rememberFile("", "");
 
 effect(() => void (document.documentElement.dataset.theme = theme.value));

@@ -14,7 +14,8 @@ import {Button, Icon, Note} from "../ui/basics";
 import {listAdmins} from "../ui/values";
 import {Card, CardForm, Input} from "./card";
 import {FieldError, readBlockTime} from "./failures";
-import {forgetFile, rememberedFile, rememberedName} from "./preferences";
+import {PasskeyButtons, PasskeyChoice, offerPasskey} from "./passkey_views";
+import {forgetFile, rememberFile, rememberedFile, rememberedName} from "./preferences";
 import {applicant, linkToJoin, notice, signIn, signOut, trySignIn} from "./session";
 
 function refuseFile(error: unknown): never {
@@ -48,19 +49,24 @@ async function signInOrExplain(wallet: Wallet) {
   return true;
 }
 
+/** Leads a wallet that the network does not know to the request to join, and returns false then. */
+async function signInOrApply(wallet: Wallet) {
+  if (await signInOrExplain(wallet)) return true;
+  applicant.value = wallet;
+  navigate(linkToJoin());
+  return false;
+}
+
 async function submit(data: FormData) {
   const file = data.get("file") as File | null;
   if (file?.name === "") throw new FieldError("file", t.account.chooseFile);
   if (file && file.size > WALLET_BYTES_MAX) throw new FieldError("file", t.account.tooLarge);
   const text = file ? unwrapToken(new Uint8Array(await file.arrayBuffer())) : rememberedFile.value;
-  const wallet = await openWallet(text, String(data.get("passphrase"))).catch(refuseFile);
-  if (!await signInOrExplain(wallet)) {
-    applicant.value = wallet;
-    return navigate(linkToJoin());
-  }
-  if (!data.has("remember")) return;
-  rememberedFile.value = text;
-  rememberedName.value = client.login!.name;
+  const passphrase = String(data.get("passphrase"));
+  if (!await signInOrApply(await openWallet(text, passphrase).catch(refuseFile))) return;
+  const login = client.login!;
+  if (data.has("remember")) rememberFile(text, login.name);
+  if (data.has("passkey")) await offerPasskey(login, text, passphrase);
 }
 
 const RememberedWallet = () => <ul class="todo"><li>
@@ -80,6 +86,7 @@ export function SignInPage() {
   const isRemembered = !!rememberedFile.value;
   return <Card title={t.account.openWallet}>
     {warning || (isOutside.value && <p>{t.closed.onlyMembers}</p>)}
+    <PasskeyButtons onOpen={signInOrApply}/>
     <CardForm action={t.common.signIn} onSubmit={submit}>{(error) => <>
       {isRemembered ? <RememberedWallet/>
         : <Input name="file" type="file" label={t.account.file} error={error}/>}
@@ -88,6 +95,7 @@ export function SignInPage() {
       {!isRemembered && <label class="tickbox">
         <input type="checkbox" name="remember"/>{t.account.remember}
       </label>}
+      <PasskeyChoice/>
     </>}</CardForm>
     <p class="under">{t.account.staysHere} <code>jotchain login --browser</code></p>
     <footer>

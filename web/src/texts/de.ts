@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {Texts} from ".";
+import accountTexts from "./de_account";
 import designerTexts from "./de_designer";
 import fileTexts from "./de_files";
 import organisationTexts from "./de_organisations";
 import registerTexts from "./de_register";
 
 const texts: Texts = {
+  ...accountTexts,
   ...designerTexts,
   ...fileTexts,
   ...organisationTexts,
@@ -501,93 +503,6 @@ const texts: Texts = {
       "diesen Optionen: --api 0.0.0.0 --listen 0.0.0.0",
   },
 
-  account: {
-    openWallet: "Öffnen Sie Ihr Wallet",
-    file: "Wallet-Datei",
-    passphrase: "Passphrase",
-    remember: "Verschlüsselte Datei auf diesem Computer merken",
-    remembered: "Auf diesem Computer gemerkt",
-    otherFile: "Andere Datei",
-    staysHere: "Ihr Wallet verlässt diesen Computer nie. Liegt es in einem HSM, starten Sie",
-    haveNone: "Ich habe kein Wallet",
-    lost: "Wallet verloren",
-    signedInAs: (name) => `Angemeldet als ${name}`,
-    toOffice: "Zur Startseite",
-    signOut: "Abmelden",
-    chooseFile: "Wählen Sie Ihre Wallet-Datei.",
-    wrongPassphrase: "Diese Passphrase öffnet das Wallet nicht. Wenn sie verloren ist, " +
-      "verwenden Sie das Wiederherstellungsblatt mit „jotchain wallet recover“, oder bitten Sie " +
-      "einen Admin um einen neuen Schlüssel.",
-    noWallet: "Diese Datei ist kein Wallet.",
-    tooLarge: "Diese Datei ist kein Wallet. Ein Wallet hat höchstens 64 KiB.",
-    inHsm: "Diese Datei enthält keinen Schlüssel. Nutzen Sie für ein HSM den Befehl unten.",
-    replaced: "Dieser Schlüssel wurde ersetzt. Öffnen Sie Ihre neuere Wallet-Datei.",
-    revoked: (day, admins) => `Ihr Wallet wurde am ${day} gesperrt. Fragen Sie ${admins}.`,
-    wrongClock: (minutes, isFast) => `Die Uhr dieses Computers geht ${minutes} Minuten ` +
-      `${isFast ? "vor" : "nach"}. Stellen Sie sie richtig und versuchen Sie es erneut.`,
-    notices: {
-      idle: "Sie wurden abgemeldet, weil die Seite eine Weile nicht benutzt wurde.",
-      ended: "Ihre Sitzung ist beendet. Melden Sie sich erneut an.",
-      linkUsed: "Dieser Link ist abgelaufen oder schon benutzt. Starten Sie den Befehl erneut.",
-      signOutFirst: "Um diesen Link zu nutzen, melden Sie sich ab und öffnen Sie ihn erneut.",
-    },
-
-    welcome: "Willkommen",
-    about: "Mehrere Büros führen dieses Register gemeinsam. Keines kann es allein ändern.",
-    join: "Diesem Netzwerk beitreten",
-    joinHint: "Jemand hat Sie eingeladen.",
-    create: "Ein Netzwerk anlegen",
-    createHint: "Sie beginnen und laden die anderen ein.",
-    createIntro: "Ein neues Netzwerk braucht einen eigenen Knoten. Starten Sie dort diesen Befehl:",
-    createNext: "Er öffnet eine Seite, auf der Sie das Netzwerk benennen und Ihr Wallet erstellen.",
-    make: "Erstellen Sie Ihr Wallet",
-    makeIntro: "Es signiert, was Sie tun. Es ist eine Datei, die eine Passphrase schützt.",
-    lostIntro: "Bitten Sie die Admins, eine neue Wallet-Datei anzunehmen. Name und Rollen bleiben.",
-    notAdmitted: "Noch hat kein Admin dieses Wallet aufgenommen.",
-    replacesLost: "Diese Datei ersetzt eine verlorene",
-    name: "Ihr Name",
-    nameHint: "Er ist öffentlich und lässt sich später nicht ändern.",
-    wrongName: "Ihr Name braucht 1 bis 64 Zeichen.",
-    chooseName: "Wählen Sie Ihren Namen.",
-    passphraseHint: "Nehmen Sie mindestens vier Wörter, die Sie sich merken können.",
-    again: "Passphrase wiederholen",
-    shortPassphrase: (min) => `Die Passphrase braucht mindestens ${min} Zeichen.`,
-    otherPassphrase: "Die beiden Passphrasen sind verschieden.",
-    noRestore: "Niemand kann es wiederherstellen.",
-    keepCopy: "Bewahren Sie eine Kopie der Datei auf, und die Passphrase an einem anderen Ort.",
-    makeAndSave: "Erstellen und Datei speichern",
-    askAdmins: "Admins fragen",
-    almost: "Fast geschafft",
-    tellCode: (admins) => `Nennen Sie ${admins} diesen Code, persönlich oder am Telefon:`,
-    maySendLink: "Admins finden Ihre Anfrage unter Netzwerkmitglieder oder mit diesem Link.",
-    mustSendLink: "Senden Sie auch diesen Link. Er enthält Ihre Anfrage und nichts Geheimes.",
-    continues:
-      "Es geht von selbst weiter. Sie können sich auch später mit der neuen Datei anmelden.",
-    saveAgain: "Datei erneut speichern",
-    admitted: "Ihre Anfrage wurde angenommen",
-    signInNow: "Sie können sich jetzt mit Ihrer Wallet-Datei anmelden.",
-    declined: "Ihre Anfrage wurde abgelehnt oder ist abgelaufen",
-    ask: (admins) =>
-      `Sprechen Sie mit ${admins}. Für eine neue Anfrage melden Sie sich mit Ihrer Datei an.`,
-
-    yourWallet: "Ihr Wallet",
-    saveCopy: "Kopie speichern",
-    forget: "Datei vergessen",
-    appearance: "Darstellung",
-    themes: {
-      system: "Wie das System",
-      light: "Hell",
-      dark: "Dunkel",
-    },
-    language: "Sprache",
-    idle: "Ohne Nutzung abmelden nach",
-    idleTimes: {
-      15: "15 Minuten",
-      60: "1 Stunde",
-      240: "4 Stunden",
-    },
-  },
-
   members: {
     name: "Name",
     roles: "Rollen",
@@ -913,6 +828,7 @@ const texts: Texts = {
     tasks: {
       signIn: ["Anmelden", "Wählen Sie Ihre Wallet-Datei und geben Sie die Passphrase ein.",
         "Geben Sie beides nie weiter. Damit wird in Ihrem Namen signiert.",
+        "Mit einem Passkey genügt auf diesem Computer eine Berührung. Behalten Sie die Datei.",
         "Melden Sie sich unter Einstellungen ab, wenn Sie gehen."],
       add: ["Datensatz anlegen", "Öffnen Sie die Liste im Menü und wählen Sie dort Anlegen.",
         "Füllen Sie das Formular aus. Andere Datensätze finden Sie über einen Teil ihres Namens.",

@@ -27,6 +27,27 @@ const texts = {
       `Your wallet was revoked on ${day}. Ask an admin: ${admins}.`,
     wrongClock: (minutes: number, isFast: boolean) => `This computer’s clock is ${minutes} ` +
       `minutes ${isFast ? "fast" : "slow"}. Set it right, then try again.`,
+    usePasskey: "Use a passkey next time, without file and passphrase",
+    continueAs: (name: string) => `Continue as ${name}`,
+    orFile: "Or open a wallet file:",
+    passkeyFails: "The passkey has not unlocked the wallet. Try again, or open your wallet file.",
+    noPasskey: "No passkey was made",
+    obstacles: {
+      address: "A passkey cannot work here, because this page has an IP address and no name.",
+      certificate: "A passkey cannot work here, because the browser does not trust this page’s " +
+        "certificate.",
+      browser: "This browser cannot keep a wallet with a passkey.",
+      device: "The passkeys of this device cannot lock a wallet. They lack the extension “prf”.",
+      cancelled: "The request was cancelled, took too long, or is not allowed on this computer.",
+      tooMany: "This browser cannot keep more wallets. Remove one under Settings.",
+    },
+    tryAgain: "Try again",
+    onlyPassphrase: "You are signed in. This computer can remember your locked file instead, " +
+      "and then asks only for your passphrase.",
+    rememberInstead: "Remember the locked file",
+    passkeys: "Wallets with a passkey",
+    keepFile: "Keep the wallet file too. Only this browser has this copy.",
+    forgetWallet: "Remove from this browser",
     notices: {
       idle: "You were signed out, because the page was not used for a while.",
       ended: "Your session has ended. Sign in again.",

@@ -221,6 +221,7 @@ const texts = {
     tasks: {
       signIn: ["Sign in", "Choose your wallet file and type its passphrase.",
         "Give neither to anyone. Together they sign in your name.",
+        "With “Use a passkey next time”, one touch is enough on this computer. Keep the file.",
         "Sign out under Settings when you leave."],
       add: ["Add a record", "Open its list in the menu, and choose the button that adds one.",
         "Fill in the form. To refer to another record, type a part of its name.", "Save."],

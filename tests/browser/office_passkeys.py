@@ -1,0 +1,131 @@
+"""With Chromium's virtual authenticator, clerks sign in with one touch.  The browser keeps nothing that opens without
+the passkey.  Where no passkey works, the page says why, and can remember the locked file."""
+# Threat: kept-wallet
+import base64
+import hashlib
+import json
+import types
+
+from cryptography import x509
+from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
+
+from browser.devtools import Browser
+from browser.office import ANNA, IVO, PASSPHRASE, Page
+from harness import FOLDER, Node
+from jotchain import Wallet, WrongPassphraseError
+from libraries import fails, run
+
+node = Node(ANNA.home.name)
+node.cli("network", "create", "--name", "passkeys", "--founder", ANNA.name, "--single-admin", "--difficulty", 256,
+         "--interval", 1, *IVO.registration(IVO.roles))
+certificate, key_file = FOLDER / "api.crt", FOLDER / "api.pem"
+run("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj", "/CN=test",
+    "-addext", "subjectAltName=DNS:ledger.example", "-keyout", key_file, "-out", certificate)
+node.start("--alone", "--api-rate", 0, "--api-name", "ledger.example", "--tls-cert", certificate, "--tls-key", key_file)
+named = types.SimpleNamespace(api=node.api.replace("http://127.0.0.1", "https://ledger.example"))
+key = x509.load_pem_x509_certificate(certificate.read_bytes()).public_key()
+pin = base64.b64encode(hashlib.sha256(key.public_bytes(Encoding.DER, PublicFormat.SubjectPublicKeyInfo)).digest())
+RESOLVE = "--host-resolver-rules=MAP ledger.example 127.0.0.1"
+browser = Browser(RESOLVE, f"--ignore-certificate-errors-spki-list={pin.decode()}")
+page = Page(browser, named)
+page.call("WebAuthn.enable")
+
+
+def add_authenticator(has_prf):
+    return page.call("WebAuthn.addVirtualAuthenticator", options={
+        "protocol": "ctap2", "ctap2Version": "ctap2_1", "transport": "internal", "hasResidentKey": True,
+        "hasUserVerification": True, "isUserVerified": True, "hasPrf": has_prf})
+
+
+def kept():
+    return json.loads(page.run("localStorage['passkey-wallets'] ?? '[]'"))
+
+
+def ask_for_passkey(tab, person):
+    tab.go("#sign-in")
+    tab.click("Use a passkey")
+    tab.sign_in(person)
+
+
+def expect_fallback(tab, reason):
+    tab.see(reason, "dialog")
+    tab.check_accessibility("no_passkey")
+    tab.click("Remember the locked file")
+    tab.reload()
+    tab.go("#sign-in")
+    tab.fill("Passphrase", PASSPHRASE)
+    tab.click("Sign in")
+    tab.see(IVO.name, ".me")
+    tab.sign_out()
+
+
+old = add_authenticator(has_prf=False)
+ask_for_passkey(page, IVO)
+expect_fallback(page, "lack the extension")
+assert not kept()
+page.call("WebAuthn.removeVirtualAuthenticator", **old)
+
+# The remembered file makes way for the passkey.
+device = add_authenticator(has_prf=True)
+page.go("#sign-in")
+page.click("Use a passkey")
+page.fill("Passphrase", PASSPHRASE)
+page.click("Sign in")
+page.wait("the passkey", "!!localStorage['passkey-wallets'] && !localStorage['wallet-file']")
+page.sign_out()
+ask_for_passkey(page, ANNA)
+page.wait_until("the second passkey", lambda: len(kept()) == 2)
+
+page.reload()
+page.go("#sign-in")
+page.see(f"Continue as {ANNA.name}")
+page.check_accessibility("passkeys")
+clicks = page.clicks
+page.click(f"Continue as {IVO.name}")
+page.see(IVO.name, ".me")
+assert page.clicks == clicks + 1
+page.go("#students")
+page.click("Add a student")
+page.fill("Name", "Pilar Ivanova")
+page.fill("Department", "Law")
+page.click("Save")
+page.see("added this record")
+assert node.get("/v1/changes?collection=students")["changes"][0]["wallet"] == IVO.id
+
+stored = page.run("JSON.stringify([{...localStorage}, {...sessionStorage}])")
+assert PASSPHRASE not in stored and IVO.wallet_file.read_text().split(".")[3] not in stored
+(FOLDER / "kept.jwe").write_text(kept()[0]["file"])
+fails(WrongPassphraseError, Wallet.open, FOLDER / "kept.jwe", PASSPHRASE)
+sent = json.dumps([event["params"] for event in browser.events if event["method"] == "Network.requestWillBeSent"])
+assert "login" in sent and kept()[0]["credential"] not in sent and kept()[0]["file"].split(".")[3] not in sent
+
+# A passkey does not outlive a revocation, and opens nothing without its user.
+page.sign_out()
+page.go("#sign-in")
+ANNA.submit(node, {"action": "revoke_wallet", "wallet": IVO.id})
+page.click(f"Continue as {IVO.name}")
+page.see("Your wallet was revoked")
+page.call("WebAuthn.setUserVerified", **device, isUserVerified=False)
+page.click(f"Continue as {ANNA.name}")
+page.see("The passkey has not unlocked the wallet.")
+page.sign_in(ANNA)
+page.go("#settings")
+page.see("Wallets with a passkey")
+page.check_accessibility("passkey_settings")
+page.click("Remove from this browser", IVO.name)
+assert [one["name"] for one in kept()] == [ANNA.name]
+ANNA.submit(node, {"action": "restore_wallet", "wallet": IVO.id})
+
+numeric = Page(browser, node, "#sign-in")
+numeric.see("this page has an IP address")
+numeric.see("Remember the locked file")
+numeric.see_no("Use a passkey")
+
+# The user clicks through the warning about the certificate.
+warned = Page(Browser(RESOLVE), node)
+warned.open(named.api)
+warned.wait("the warning", "!!document.querySelector('#proceed-link')")
+warned.run("document.querySelector('#proceed-link').click()")
+warned.wait("the application", "!!document.querySelector('main')")
+ask_for_passkey(warned, IVO)
+expect_fallback(warned, "does not trust this page’s certificate")
