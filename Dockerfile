@@ -1,0 +1,23 @@
+# docker build -t jotchain .
+# Without Docker, scripts/image builds the same image.  It reads its settings from the last lines of this file.
+FROM debian:13-slim AS build
+WORKDIR /sources
+COPY scripts/setup scripts/
+RUN scripts/setup --image
+COPY . .
+RUN scripts/package && packaging/container/make_root build/jotchain_*.deb /image && chown 65532:65532 /image/data
+
+FROM scratch
+COPY --from=build /image /
+ENV PATH=/usr/bin
+ENV HOME=/data
+ENV JOTCHAIN_HOME=/data/node
+ENV JOTCHAIN_LISTEN=0.0.0.0
+ENV JOTCHAIN_API=0.0.0.0
+ENV JOTCHAIN_API_PORT=8001
+USER 65532:65532
+WORKDIR /data
+VOLUME /data
+EXPOSE 6881/tcp
+EXPOSE 8001/tcp
+ENTRYPOINT ["/usr/bin/jotchain-start"]
