@@ -87,11 +87,11 @@ OutsideConnection::Reply OutsideConnection::post(const HttpBody& body,
     long status = 0;
     curl_easy_getinfo(curl_.get(), CURLINFO_RESPONSE_CODE, &status);
     reply.status = static_cast<int>(status);
-    curl_off_t seconds = 0;
-    curl_easy_getinfo(curl_.get(), CURLINFO_RETRY_AFTER, &seconds);
-    if (seconds > 0)
+    curl_off_t retry_after = 0;
+    curl_easy_getinfo(curl_.get(), CURLINFO_RETRY_AFTER, &retry_after);
+    if (retry_after > 0)
         reply.retry_after_seconds =
-            static_cast<int>(std::min<curl_off_t>(seconds, std::numeric_limits<int>::max()));
+            static_cast<int>(std::min<curl_off_t>(retry_after, std::numeric_limits<int>::max()));
     return reply;
 }
 
