@@ -16,8 +16,9 @@ from postgres import PASSWORD, Server
 from releases.packages import ROOT, run
 
 HERE = ROOT / "packaging/container"
+(FOLDER / "empty").touch()
 compose = [*(["docker-compose"] if shutil.which("docker-compose") else ["docker", "compose"]), "--env-file",
-           "/dev/null", "--file", HERE / "compose.yaml", "config"]
+           FOLDER / "empty", "--file", HERE / "compose.yaml", "config"]
 variables = {"PATH": os.environ["PATH"], "POSTGRES_PASSWORD": PASSWORD}
 assert "Set a passphrase" in subprocess.run(compose, env=variables, capture_output=True, text=True, check=False).stderr
 services = yaml.safe_load(run(*compose, env=variables | {"JOTCHAIN_PASSPHRASE": "a passphrase for tests"}))["services"]

@@ -76,7 +76,7 @@ member.start()
 wait_for("the request", lambda: "Beta Labs" in founder.run("jotchain", "admit"))
 member.stop()
 member.start()
-code = json.loads(founder.run("jotchain", "admit", "--json"))["requests"][0]["code"]
+code = json.loads(founder.run("jotchain", "admit", "--json"))["join_requests"][0]["code"]
 founder.run("jotchain", "admit", code)
 member.wait_for("ready")
 wait_for("the ledger", lambda: "Alpha Labs" in member.run("jotchain", "organisation", "list"))

@@ -57,7 +57,8 @@ class Container:
     def open(self, command, **options):
         for target, source in self.mounts.items():
             place = ROOT_FOLDER / target.lstrip("/")
-            place.mkdir(parents=True, exist_ok=True) if source.is_dir() else place.touch()
+            place.parent.mkdir(parents=True, exist_ok=True)
+            place.mkdir(exist_ok=True) if source.is_dir() else place.touch()
         with self.host.entered():
             return subprocess.Popen(
                 ["/usr/bin/bwrap", "--ro-bind", ROOT_FOLDER, "/", "--ro-bind", HOSTS, "/etc/hosts", "--dev", "/dev",

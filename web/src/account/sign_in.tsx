@@ -66,7 +66,8 @@ async function submit(data: FormData) {
   if (!await signInOrApply(await openWallet(text, passphrase).catch(refuseFile))) return;
   const login = client.login!;
   if (data.has("remember")) rememberFile(text, login.name);
-  if (data.has("passkey")) await offerPasskey(login, text, passphrase);
+  // The next page must come first, because it closes all dialogs.
+  if (data.has("passkey")) setTimeout(() => offerPasskey(login, text, passphrase));
 }
 
 const RememberedWallet = () => <ul class="todo"><li>
