@@ -97,7 +97,8 @@ def main() -> int:
         except LoadError as error:
             print(error, file=sys.stderr)
             return 3
-    plain, working, failing = (Figures(*map(statistics.median, zip(*figures, strict=True))) for figures in runs)
+    plain, working, failing = (Figures(*(statistics.median(column) for column in zip(*figures, strict=True)))
+                               for figures in runs)
     print(ROW.format("", "webhook", "none", "ratio", "target"))
     print_row("final transactions per second", working.final_per_second, plain.final_per_second, 0.9)
     print_row(f"MiB of heap while {2 * FLOOD_RATE:,} changes wait", failing.heap_mib, plain.heap_mib, 1.1)

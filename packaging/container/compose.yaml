@@ -82,7 +82,6 @@ services:
       test: [CMD, pg_isready, -q, -h, 127.0.0.1]
       interval: 2s
       retries: 60
-    ports: ["127.0.0.1:5432:5432"]
     volumes: ["postgres:/var/lib/postgresql/data"]
 
   prometheus:

@@ -56,6 +56,7 @@ api::WebhookInfo Delivery::info() const {
 void Delivery::run(const std::stop_token& stop) {
     pthread_setname_np(pthread_self(), "webhook");
     setpriority(PRIO_PROCESS, static_cast<id_t>(gettid()), kDeliveryNiceness);
+    if (!progress_.problem.empty()) log_problem();
     while (!stop.stop_requested() && !progress_.is_stopped) {
         const auto failure = deliver_page(stop);
         if (!failure || stop.stop_requested()) continue;
@@ -67,6 +68,11 @@ void Delivery::run(const std::stop_token& stop) {
 }
 
 std::optional<Failure> Delivery::deliver_page(const std::stop_token& stop) {
+    if (progress_.position.height > chain_.tip()->finality.final)
+        return Failure{fmt::format("Its position {} is after the last final block. Unless the node "
+                                   "is catching up, choose another one with `jotchain webhook "
+                                   "replay {} --after HEIGHT`.",
+                                   progress_.position.text(), webhook_.name)};
     std::expected<api::ChangePage, std::string> page;
     try {
         // After a failure, only one change is read, because the attempt will probably fail again.
@@ -125,9 +131,12 @@ void Delivery::record(const Failure& failure) {
         ++info_.failures;
         info_.problem = problem;
     }
-    if (is_new)
-        log_.write("webhook_fails", api::describe_problem(info()),
-                   base::Json::object({{"name", webhook_.name}}), logging::Level::warning);
+    if (is_new) log_problem();
+}
+
+void Delivery::log_problem() const {
+    log_.write("webhook_fails", api::describe_problem(info()),
+               base::Json::object({{"name", webhook_.name}}), logging::Level::warning);
 }
 
 /// The delivery continues on a full disk.  An older position only repeats changes.

@@ -11,6 +11,7 @@
 #include <thread>
 
 #include "api/status/node_info.hpp"
+#include "chain/valid_block.hpp"
 #include "log/logger.hpp"
 #include "webhooks/receiver.hpp"
 
@@ -50,6 +51,7 @@ class Delivery {
     std::optional<Failure> deliver_page(const std::stop_token& stop);
     void advance(const api::ChangePosition& position, bool was_delivered);
     void record(const Failure& failure);
+    void log_problem() const;
     void save();
 
     const Webhook webhook_;

@@ -49,12 +49,13 @@ std::optional<Failure> Receiver::send(const Event& event, const std::stop_token&
              "webhook-signature: " + sign(secret_, event.id, time, event.body)},
             stop);
         if (reply.status / 100 == 2) return std::nullopt;
-        return Failure{fmt::format("The receiver has answered with the status {}{}.", reply.status,
-                                   reply.status / 100 == 3 ? ", and no redirect is followed" : ""),
-                       std::chrono::seconds{std::max(reply.retry_after_seconds, 0)},
-                       reply.status == 410};
+        const char* remark = reply.retry_after_seconds > 0 ? ", and has asked for a pause" : "";
+        if (reply.status / 100 == 3) remark = ", and no redirect is followed";
+        return Failure{
+            fmt::format("The receiver has answered with the status {}{}.", reply.status, remark),
+            std::chrono::seconds{std::max(reply.retry_after_seconds, 0)}, reply.status == 410};
     } catch (const http::ConnectionError& error) {
-        return Failure{std::string{"The receiver has not answered: "} + error.what()};
+        return Failure{std::string{"No complete answer has arrived: "} + error.what()};
     }
 }
 

@@ -108,11 +108,21 @@ void WebhookFiles::remove(const std::string& name) const {
 }
 
 Progress WebhookFiles::read_progress(const Webhook& webhook) const {
-    const auto json = read_webhook_json(home_ + '/' + webhook.name + kProgressEnding);
+    const auto file = webhook.name + kProgressEnding;
+    const bool exists = std::filesystem::exists(home_ + '/' + file);
+    const auto json = read_webhook_json(home_ + '/' + file);
     const auto position = api::ChangePosition::parse(string_in(json, "position"));
+    if (!position && exists)
+        return {webhook.after, "The file " + file + " is damaged, so changes are sent again."};
     if (!position || string_in(json, "revision") != webhook.revision) return {webhook.after};
     const auto* stopped = json.find("stopped");
     return {*position, string_in(json, "problem"), stopped != nullptr && *stopped == Json{true}};
+}
+
+std::optional<api::ChangePosition> WebhookFiles::find_position(const std::string& name) const {
+    if (const auto webhook = read(name)) return read_progress(*webhook).position;
+    return api::ChangePosition::parse(
+        string_in(read_webhook_json(home_ + '/' + name + kProgressEnding), "position"));
 }
 
 void WebhookFiles::write_progress(const Webhook& webhook, const Progress& progress) const {
@@ -130,7 +140,7 @@ void WebhookFiles::remove_progress(const std::string& name) const {
 
 std::string describe_damage(const std::string& name) {
     return fmt::format("The file {0}{1} is damaged. Restore it from a backup, or run `jotchain "
-                       "webhook remove {0}` and add the webhook again.",
+                       "webhook remove {0}` and add the webhook again with --after.",
                        name, kWebhookEnding);
 }
 

@@ -55,6 +55,8 @@ class WebhookFiles {
 
     /// If the file is missing or damaged, returns the beginning, so that no change is left out.
     [[nodiscard]] Progress read_progress(const Webhook& webhook) const;
+    /// Also finds it if only the file of the webhook is damaged.
+    [[nodiscard]] std::optional<api::ChangePosition> find_position(const std::string& name) const;
     void write_progress(const Webhook& webhook, const Progress& progress) const;
     void remove_progress(const std::string& name) const;
 

@@ -54,7 +54,8 @@ TEST_F(WebhookFilesTest, a_cut_file_never_leaves_out_a_change) {
         const auto text = store::read_file(path, 9'999).value();
         for (std::size_t size = 0; size + 1 < text.size(); size += 13) {
             store::write_file(path, text.substr(0, size), 0600);
-            EXPECT_EQ(files.read_progress(webhook), Progress{{{7}}});
+            EXPECT_EQ(files.read_progress(webhook).position, webhook.after);
+            EXPECT_TRUE(files.read_progress(webhook).problem.contains("damaged"));
             EXPECT_EQ(files.read("erp").has_value(), ending == ".progress");
         }
     }

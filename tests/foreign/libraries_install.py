@@ -1,5 +1,5 @@
-"""npm and pip install the libraries from a packed file and from a git URL.  The installed ones run the examples of their
-READMEs, and have types."""
+"""npm and pip install the libraries from a packed file and from a git URL.  The installed ones run the examples of
+their READMEs, and have types."""
 import json
 import os
 import shutil
@@ -12,8 +12,8 @@ cache_passphrase_keys()
 repository = FOLDER / "repository"
 shutil.copytree(CLIENTS, repository / "clients", ignore=shutil.ignore_patterns("__pycache__", "types", "node_modules"))
 shutil.copy(TESTS.parent / "package.json", repository)
-for command in ["init"], ["add", "."], ["-c", "user.name=test", "-c", "user.email=test@example.org", "commit", "-m", "."]:
-    run("git", "-C", repository, *command)
+for command in ["init"], ["add", "."], ["commit", "-m", "."]:
+    run("git", "-C", repository, "-c", "user.name=test", "-c", "user.email=test@example.org", *command)
 URL = f"git+file://{repository}"
 outer, inner = (json.loads((folder / "package.json").read_text()) for folder in (repository, CLIENTS / "js"))
 assert all(outer[member] == inner[member] for member in ("name", "version", "license", "engines"))

@@ -28,7 +28,8 @@ def mounts_of(service):
     """Version 1 of Compose prints SOURCE:TARGET:MODE, and later ones print objects."""
     pairs = [volume.split(":")[:2] if isinstance(volume, str) else (volume["source"], volume["target"])
              for volume in service["volumes"]]
-    return {target: pathlib.Path(source) if "/" in source else create_volume(source, target) for source, target in pairs}
+    return {target: pathlib.Path(source) if "/" in source else create_volume(source, target)
+            for source, target in pairs}
 
 
 containers = {

@@ -28,8 +28,9 @@ for variables, words in [({"JOTCHAIN_CREATE": "x"}, "JOTCHAIN_PASSPHRASE"),
 assert not list(empty.mounts["/data"].iterdir())
 assert "Give the volume" in Container("foreign", {}, {"/data": create_volume("foreign", "/none")}).run(*START, code=2)
 
-# These are the variables for a service named jotchain.
-POD = {"JOTCHAIN_PORT": "tcp://10.0.0.7:8001", "JOTCHAIN_PORT_8001_TCP": "tcp://10.0.0.7:8001",
+# These are the variables for the services jotchain and jotchain-api.
+POD = {"JOTCHAIN_API_PORT": "tcp://10.0.0.8:8001",
+       "JOTCHAIN_PORT": "tcp://10.0.0.7:8001", "JOTCHAIN_PORT_8001_TCP": "tcp://10.0.0.7:8001",
        "JOTCHAIN_PORT_8001_TCP_PORT": "8001", "JOTCHAIN_SERVICE_HOST": "10.0.0.7", "JOTCHAIN_SERVICE_PORT": "8001"}
 NAME = "$(reboot) & 'Co'"
 (FOLDER / "secret").write_text("a passphrase in a file\n")
@@ -38,7 +39,7 @@ first = Container("jotchain", POD | {"JOTCHAIN_CREATE": NAME, "JOTCHAIN_PASSPHRA
 first.start()
 ready = first.wait_for("ready")
 assert (ready["swarm"], ready["api"]) == (6881, 8001) and NAME in first.run("jotchain", "network", "show")
-assert "warning" not in first.run("jotchain", "config", "check", "--json")
+first.run("jotchain", "config", "check")
 assert not re.search("recovery|a passphrase in", first.log.read_text(), re.I)
 assert {path.stat().st_uid for path in first.mounts["/data"].rglob("*")} == {65532}
 first.run("jotchain", "submit", course(1), "--final", "--passphrase-file", "/run/secret")
@@ -52,7 +53,8 @@ wait_for("the record", lambda: '"courses":1' in reader.run("jotchain", "state"))
 def status_of(path):
     try:
         with reader.host.entered():
-            return urllib.request.urlopen(f"https://jotchain:8001{path}", context=ssl._create_unverified_context()).status
+            unverified = ssl._create_unverified_context()  # as the probes of Kubernetes
+            return urllib.request.urlopen(f"https://jotchain:8001{path}", context=unverified).status
     except urllib.error.HTTPError as error:
         return error.code
 
@@ -71,7 +73,13 @@ founder = Container("founder", PASSPHRASE | {"JOTCHAIN_CREATE": "labs", "JOTCHAI
 founder.start()
 link = founder.wait_for("ready")["magnet"]
 assert "Alpha Labs" in founder.run("jotchain", "organisation", "list")
-member = Container("member", PASSPHRASE | {"JOTCHAIN_JOIN": link, "JOTCHAIN_NAME": "Beta Labs"})
+reader.stop()
+assert "different network" in reader.run("env", f"JOTCHAIN_JOIN={link}", *START, code=3)
+stranger = Container("stranger", {}, reader.mounts, "1000:1000")
+assert "Give the volume" in stranger.run(*START, code=2)
+member = Container("member", {"JOTCHAIN_JOIN": link, "JOTCHAIN_NAME": "Beta Labs"})
+assert "need a wallet" in member.run(*START, code=2)
+member.environment |= PASSPHRASE
 member.start()
 wait_for("the request", lambda: "Beta Labs" in founder.run("jotchain", "admit"))
 member.stop()

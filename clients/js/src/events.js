@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /** @import {Client} from "./client.js" */
 /** @import {ConnectionState, EventOptions, LedgerEvent, RequestOptions} from "./types.js" */
-import {hasStatus, isTemporary, verify} from "./errors.js";
+import {InputError, hasStatus, isTemporary, verify} from "./errors.js";
 import {backoffSeconds, sleep} from "./time.js";
 import {parseAnswer} from "./transport.js";
 
@@ -47,8 +47,10 @@ async function* openStream(client, request) {
  */
 export async function* watchEvents(client, {signal, onState, after, ...query} = {}) {
   /** @type {Record<string, string>} */
-  const headers = after ? {"Last-Event-ID": after} : {};
-  const request = {query, headers, signal, timeoutSeconds: SILENCE_SECONDS_MAX};
+  const headers = {};
+  if (after === "") throw new InputError("The position in `after` is empty.");
+  const request =
+    {query: {last_event_id: after, ...query}, headers, signal, timeoutSeconds: SILENCE_SECONDS_MAX};
   let state = "";
   /** @param {ConnectionState} next */
   const enter = (next) => state === next || onState?.(state = next);

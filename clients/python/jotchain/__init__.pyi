@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # The types of all that the package exports.  The test libraries_install compares them with the code.
+from __future__ import annotations
+
 import builtins
 import os
 from collections.abc import Iterable, Iterator, Mapping

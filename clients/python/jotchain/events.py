@@ -2,7 +2,7 @@
 """Server-sent events (docs/SPEC.md, section 11, Events)."""
 import time
 
-from .errors import JotchainError, NetworkError, verify
+from .errors import InputError, JotchainError, NetworkError, verify
 from .transport import backoff_seconds, parse_answer
 
 LINE_BYTES_MAX = 1_048_576
@@ -28,6 +28,8 @@ class EventStream:
     event.  The event `reset` says that this was not possible.  With a `position` as `after`, it begins there."""
 
     def __init__(self, transport, get_token, query, after=None):
+        if after == "":
+            raise InputError("The position in `after` is empty.")
         self._transport, self._get_token, self._query = transport, get_token, query
         self.position = after  # behind the last event or heartbeat
         self._messages = self._receive()

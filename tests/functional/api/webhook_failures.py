@@ -56,7 +56,8 @@ for arguments, code, words in [
         (("remove", "../good"), 1, "no webhook"), (("test", "x"), 1, "no webhook"), (("replay", "x"), 1, "no webhook")]:
     assert words in webhook(*arguments, code=code), arguments
 typo = subprocess.run([JOTCHAIN, "webhook", "add", "typo", elsewhere.url, "--collection", "corses", "--action", "add",
-                       "--action", "staff.add", "--home", node.home], env=ENV, capture_output=True, text=True, check=True)
+                       "--action", "staff.add", "--home", node.home],
+                      env=ENV, capture_output=True, text=True, check=True)
 assert re.findall(r"no \w+ called (\S+)", typo.stderr) == ["add", "corses"], typo.stderr
 webhook("remove", "typo")
 
@@ -128,7 +129,9 @@ assert json.loads(webhook("add", "next", elsewhere.url, "--after", position, "--
 saved = json.loads((node.home / "good.webhook").read_text())
 (node.home / "good.webhook").write_text(json.dumps(saved | {"after": "1-0123456789abcdef", "revision": "other"}))
 wait_for_problem("another network", "good")
+(node.home / "good.webhook").write_text(json.dumps(saved | {"after": "9999", "revision": "third"}))
+wait_for_problem("after the last final block", "good")
 (node.home / "good.webhook").write_text("{")
 wait_for_problem("is damaged", "good")
 assert "is damaged" in listed("good")["problem"] and "is damaged" in webhook("test", "good", code=1)
-assert "Removed" in webhook("remove", "good")
+assert webhook("remove", "good").endswith("--after 9999")

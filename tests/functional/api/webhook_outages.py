@@ -50,7 +50,7 @@ def kill_node():
 
 def end_receiver():
     receiver.stop()
-    wait_for("the failure", lambda: "not answered" in node.status()["webhooks"][0].get("problem", ""))
+    wait_for("the failure", lambda: "No complete answer" in node.status()["webhooks"][0].get("problem", ""))
     receiver.start()
 
 

@@ -5,7 +5,7 @@ import socket
 import subprocess
 
 from harness import CLIENTS, cache_passphrase_keys, course, create_network, student
-from jotchain import ApiError, Client
+from jotchain import ApiError, Client, InputError
 from libraries import fails, run
 
 cache_passphrase_keys()
@@ -40,7 +40,8 @@ with Client(node.api).events(collection="courses", after=first["position"]) as e
     second = next(events)
 assert second["key"] == "C002"
 assert first_event(before) == first and first_event(first["position"]) == second
-assert first_event("unknown")["type"] == "reset"
+assert first_event(r"un\nknown")["type"] == "reset"
+fails(InputError, client.events, after="")
 
 changes = list(client.changes(collection="courses", limit=2))
 assert [change["key"] for change in changes] == ["C001", "C002", "C003"]

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // The parts of the sign-in page and of the settings that concern passkeys.
 import type {Wallet} from "jotchain";
+import type {VNode} from "preact";
 import {useState} from "preact/hooks";
 import {t} from "../texts";
 import "../texts/en_account";
 import {Button, Icon, Note} from "../ui/basics";
-import {Sheet, closeDialog, showDialog} from "../ui/sheet";
+import {Sheet, showDialog} from "../ui/sheet";
 import {explainFailure} from "./failures";
 import {
   type KeptWallet, PasskeyError, findObstacle, forgetKeptWallet, keepWallet, keptWallets,
@@ -24,10 +25,14 @@ export function PasskeyChoice() {
 
 /** If no passkey is made, a dialog says why, and offers to remember the locked file. */
 export async function offerPasskey(owner: Owner, text: string, passphrase: string) {
+  const showStep = (step: VNode) => showDialog(<Sheet title={t.account.yourPasskey}>
+    <div role="status">{step}</div>
+  </Sheet>);
   try {
+    showStep(<Note kind="lock" title={t.account.makingPasskey}/>);
     await keepWallet(owner, text, passphrase);
     if (rememberedFile.value === text) forgetFile();  // Its passphrase could be guessed.
-    closeDialog();
+    showStep(<Note kind="lock" title={t.account.passkeyReady}>{t.account.keepFile}</Note>);
   } catch (error) {
     const reason = t.account.obstacles[error instanceof PasskeyError ? error.obstacle : "browser"];
     showDialog(<Sheet title={t.account.noPasskey} action={t.account.rememberInstead}

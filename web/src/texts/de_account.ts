@@ -30,7 +30,10 @@ const texts: AccountTexts = {
     continueAs: (name) => `Weiter als ${name}`,
     orFile: "Oder öffnen Sie eine Wallet-Datei:",
     passkeyFails: "Der Passkey hat das Wallet nicht entsperrt. Versuchen Sie es erneut, oder " +
-      "öffnen Sie Ihre Wallet-Datei.",
+      "öffnen Sie Ihre Wallet-Datei. Dabei können Sie einen neuen Passkey erstellen.",
+    yourPasskey: "Ihr Passkey",
+    makingPasskey: "Bestätigen Sie die Anfrage Ihres Browsers, und lassen Sie diese Seite offen.",
+    passkeyReady: "Ihr Passkey ist bereit.",
     noPasskey: "Es wurde kein Passkey erstellt",
     obstacles: {
       address: "Ein Passkey ist hier nicht möglich, weil diese Seite eine IP-Adresse und keinen " +

@@ -30,7 +30,11 @@ const texts = {
     usePasskey: "Use a passkey next time, without file and passphrase",
     continueAs: (name: string) => `Continue as ${name}`,
     orFile: "Or open a wallet file:",
-    passkeyFails: "The passkey has not unlocked the wallet. Try again, or open your wallet file.",
+    passkeyFails: "The passkey has not unlocked the wallet. Try again, or open your wallet " +
+      "file. You can then make a new passkey.",
+    yourPasskey: "Your passkey",
+    makingPasskey: "Confirm the request of your browser, and keep this page open.",
+    passkeyReady: "Your passkey is ready.",
     noPasskey: "No passkey was made",
     obstacles: {
       address: "A passkey cannot work here, because this page has an IP address and no name.",

@@ -28,7 +28,7 @@ std::optional<std::string> find_own_node(const std::string& home);
 /// RefusedError.
 api::ChangePosition read_after_option(const std::string& home, const std::string& text);
 inline constexpr const char* kAfterHelp =
-    "deliver the changes behind this position: the id of a change, the height of a block, `start` "
+    "deliver the changes after this position: the id of a change, the height of a block, `start` "
     "or `now`";
 
 }  // namespace programs

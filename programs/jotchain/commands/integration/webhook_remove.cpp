@@ -9,14 +9,14 @@ namespace {
 void remove_webhook(const WebhookOptions& options) {
     const auto files = open_webhook_files(options.common.home);
     require_webhook(files, options.name);
-    const auto webhook = files.read(options.name);
-    const auto position = webhook ? files.read_progress(*webhook).position.text() : "";
+    const auto position = files.find_position(options.name);
     files.remove(options.name);
     if (options.common.json)
         return print_json(base::Json::object(
-            {{"position", webhook ? position : base::Json{}}, {"removed", options.name}}));
+            {{"position", position ? position->text() : base::Json{}}, {"removed", options.name}}));
     print("Removed the webhook " + options.name + '.');
-    if (webhook) print("To continue where it has stopped, add one with --after " + position);
+    if (position)
+        print("To continue where it has stopped, add one with --after " + position->text());
 }
 
 }  // namespace
