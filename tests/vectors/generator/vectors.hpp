@@ -67,7 +67,7 @@ class VectorFiles {
 /// `member 0` to `member 111` are names of further keys.
 jose::Signer& signer(const std::string& name);
 std::unique_ptr<jose::Signer> member_signer(std::size_t number);
-inline const jose::PublicKey& key(const std::string& name) { return signer(name).key(); }
+inline const jose::PublicKey& key(std::string_view name) { return signer(std::string{name}).key(); }
 
 /// Parses JSON.  Throws if it is invalid.
 Json json(std::string_view text);
