@@ -23,6 +23,15 @@ constexpr std::size_t kWidth = 80;          // columns of the help
 constexpr std::size_t kOptionColumn = 26;   // in which descriptions of options begin
 constexpr std::size_t kCommandColumn = 15;  // in which descriptions of commands begin
 
+// CLI11 2.4 refuses a command with the argument `wallet` and the option `--wallet`.  So it knows
+// each argument by a name that ends with this character.
+constexpr char kArgumentMark = '\x7f';
+
+std::string unmark_arguments(std::string text) {
+    std::erase(text, kArgumentMark);
+    return text;
+}
+
 /// Formats the text of `--help`.
 class HelpFormatter final : public CLI::Formatter {
   public:
@@ -52,7 +61,7 @@ class HelpFormatter final : public CLI::Formatter {
     }
     std::string make_option_name(const CLI::Option* option, bool is_argument) const override {
         if (!option->get_fnames().empty()) return "--[no-]" + option->get_lnames().front();
-        return CLI::Formatter::make_option_name(option, is_argument);
+        return unmark_arguments(CLI::Formatter::make_option_name(option, is_argument));
     }
     std::string make_option_opts(const CLI::Option* option) const override {
         const auto& value = option->get_option_text();
@@ -78,6 +87,10 @@ std::string unmark_id(std::string word) {
 
 /// `--home` of "--home DIR".
 std::string option_name(const std::string& name) { return name.substr(0, name.find(' ')); }
+
+std::string name_for_parser(const std::string& name) {
+    return name.starts_with('-') ? option_name(name) : option_name(name) + kArgumentMark;
+}
 
 /// `DIR` of "--home DIR"; empty if there is none.
 std::string value_name(const std::string& name) {
@@ -222,7 +235,7 @@ OptionInfo& Command::add_info(OptionInfo::Kind kind, const std::string& name, st
 Option Command::add_text(const std::string& name, std::string& value, std::string help) {
     auto& info = add_info(OptionInfo::Kind::text, name, std::move(help), value);
     info.set = [&value](const OptionValues& given) { value = given.front(); };
-    auto* option = app_->add_option(option_name(name), value, info.help);
+    auto* option = app_->add_option(name_for_parser(name), value, info.help);
     option->transform(unmark_id);
     return {option->option_text(info.value_name), info};
 }
@@ -232,7 +245,7 @@ Option Command::add_list(const std::string& name, std::vector<std::string>& valu
     auto& info = add_info(OptionInfo::Kind::list, name, std::move(help), "");
     info.preset = values;
     info.set = [&values](const OptionValues& given) { values = given; };
-    auto* option = app_->add_option(option_name(name), values, info.help);
+    auto* option = app_->add_option(name_for_parser(name), values, info.help);
     // One value after each `--peer`: the next word may be an argument.
     if (name.starts_with('-')) option->allow_extra_args(false);
     option->transform(unmark_id);
@@ -270,7 +283,7 @@ Option Command::add_checked(OptionInfo& info, const std::string& name) {
             throw CLI::ValidationError{error.what()};  // so that --help still has precedence
         }
     };
-    auto* option = app_->add_option_function<std::string>(option_name(name), parse, info.help);
+    auto* option = app_->add_option_function<std::string>(name_for_parser(name), parse, info.help);
     return {option->option_text(info.value_name), info};
 }
 
@@ -309,7 +322,7 @@ void Command::run() const {
 }
 
 OptionValues Command::given_values(const OptionInfo& option) const {
-    return app_->get_option(option.name)->results();
+    return app_->get_option(name_for_parser(option.name))->results();
 }
 
 CommandLine::CommandLine(std::string program, std::string summary, std::string version)
@@ -361,7 +374,8 @@ const Command* CommandLine::parse(int argc, const char* const* argv) {
     try {
         app_->parse(std::move(words));
     } catch (const CLI::ParseError& error) {
-        if (error.get_exit_code() != 0) throw UsageError{describe_mistake(*app_, error)};
+        if (error.get_exit_code() != 0)
+            throw UsageError{unmark_arguments(describe_mistake(*app_, error))};
         app_->exit(error);  // prints the help or the version
         return nullptr;
     }
