@@ -198,7 +198,7 @@ def main(deb):
     check_network()
     run("unshare", "--net", "sh", "-c", 'ip link set lo up && exec "$@"', "sh",  # The demo uses the default ports.
         *inside("env", "--chdir=/tmp", "jotchain", "demo", "--difficulty", 1_000_000))
-    run(*inside("apt-get", "purge", "-y", "--auto-remove", "jotchain"))
+    run(*inside("apt-get", "purge", "-y", "--auto-remove", "-o", "APT::AutoRemove::RecommendsImportant=false", "jotchain"))
     remaining = files() - before
     assert not remaining, sorted(remaining)
     assert (CHROOT / "root/.jotchain/wallet.jwe").exists(), "apt must not delete the wallet"

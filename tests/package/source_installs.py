@@ -1,4 +1,4 @@
-"""A clone from a git URL builds and installs with the commands of docs/GETTING_STARTED.md, and writes only below its
+"""A clone from a git URL builds and installs with the commands of docs/OPERATIONS.md, and writes only below its
 prefix.  Without the clone, the installed program runs its demo and creates a network.  On another system than Debian,
 scripts/setup lists what is needed, and installs nothing."""
 import os
@@ -22,7 +22,7 @@ run("mount", "-t", "tmpfs", "none", "/var/lib/dpkg")
 listed = run("sh", "-c", "scripts/setup 2>&1", cwd=clone)
 assert "nothing is installed" in listed and "libtorrent-rasterbar-dev" in listed, listed
 
-commands = re.search(r"```sh\n(scripts/setup\n.*?)```", (ROOT / "docs/GETTING_STARTED.md").read_text(), re.S)[1]
+commands = re.search(r"```bash\n(scripts/setup\n.*?)```", (ROOT / "docs/OPERATIONS.md").read_text(), re.S)[1]
 run("bash", "-ec", commands.replace("~/.local", str(prefix)), cwd=clone)
 installed = (clone / "build/release/install_manifest.txt").read_text().split()
 assert installed and all(path.startswith(f"{prefix}/") for path in installed), installed

@@ -30,6 +30,13 @@ def wait_for_problem(text, name="bad"):
     wait_for(f"the problem {text}", has_problem)
 
 
+def try_again():
+    """Returns when the attempt has ended, so that the earlier delivery sends no more."""
+    webhook("replay", "bad")
+    files = node.home / "bad.webhook", node.home / "bad.progress"
+    wait_for("the attempt", lambda: len({json.loads(file.read_text())["revision"] for file in files}) == 1)
+
+
 def metric(name):
     return float(re.search(rf'^jotchain_webhook_{name}{{name="bad"}} (\S+)', node.cli("metrics"), re.M)[1])
 
@@ -76,17 +83,17 @@ assert metric("height") < good.accepted[0]["data"]["height"]
 assert {request["event"]["data"].get("key") for request in bad.requests} == {"C001", None}
 
 bad.answer_with(307, {"Location": elsewhere.url})
-webhook("replay", "bad")
+try_again()
 wait_for_problem("no redirect")
 bad.answer_with(429, {"Retry-After": 3_000})
-webhook("replay", "bad")
+try_again()
 wait_for_problem("status 429")
 attempts = len(bad.requests)
 bad.answer_with(410)
 add_course(3)
 assert len(bad.requests) == attempts and not elsewhere.requests
 
-webhook("replay", "bad")
+try_again()
 wait_for_problem("sends no more")
 bad.answer_with(200, body=bytes(1 << 20))
 node.kill()

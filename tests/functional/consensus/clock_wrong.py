@@ -25,8 +25,10 @@ assert result.returncode == 1 and "in block" not in result.stdout, result
 for number in range(2, 8):
     founder.cli("submit", student(number))
 wait_for("the second node to notice that its clock is wrong", lambda: second.status()["clock_error"] > 3500)
+# It believes the follow-up blocks of a leader only when the witnesses have ignored some blocks of its own.
+wait_for("the second node to stop mining", lambda: not second.status()["mining"])
 status = second.status()
-assert status["mining"] is False and "ahead" in status["advice"][0], status
+assert "ahead" in status["advice"][0], status
 result = subprocess.run([JOTCHAIN, "status", "--home", second.home], env=second.env, text=True,
                         capture_output=True, timeout=30)
 assert result.returncode == 1 and "clock" in result.stderr and "ahead" in result.stderr, result

@@ -1,6 +1,7 @@
 """Builds Debian packages, of these sources and of the last release."""
 import os
 import pathlib
+import platform
 import subprocess
 import sys
 import tempfile
@@ -35,6 +36,8 @@ def build_old_package():
     """Builds it once, and keeps it in build/package/.  $JOT_OLD_PACKAGE names a package that already exists."""
     if given := os.environ.get("JOT_OLD_PACKAGE"):
         return given
+    if platform.freedesktop_os_release().get("VERSION_CODENAME") != "bookworm":
+        skip("the last release builds only on Debian 12")
     kept = ROOT / f"build/package/{OLD_COMMIT}.deb"
     if kept.exists():
         return kept
