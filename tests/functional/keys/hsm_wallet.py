@@ -14,7 +14,7 @@ output = office.cli("wallet", "new", "--name", "Office", "--hsm", uri("wallet"))
 print(re.search(r"The HSM makes .*\d signatures per second", output)[0])
 assert PIN not in (office.home / "wallet.jwe").read_text()
 listed = pkcs11_tool("--list-objects", "--type", "privkey")
-assert "always sensitive, never extractable, local" in listed and re.search(r"Usage: +sign\n", listed), listed
+assert "always sensitive, never extractable, local" in listed and re.search(r"Usage: +sign(, signRecover)?\n", listed), listed
 signed, _, signature = office.cli("wallet", "token").rpartition(".")
 (FOLDER / "signed").write_text(signed)
 pkcs11_tool("--sign", "--mechanism", "SHA256-RSA-PKCS", "-i", FOLDER / "signed", "-o", FOLDER / "signature")
