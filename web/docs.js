@@ -117,7 +117,8 @@ const index = writePage(renderIndex(documents));
 const files = [
   ["", index.replace(/href="(?!#|data:)/g, "$&docs/")],
   ["/", index],
-  ["/style.css", execFileSync("esbuild", [join(ROOT, "web/src/styles/docs.css"), "--bundle", "--minify"])],
+  ["/style.css", execFileSync(join(ROOT, "web/node_modules/.bin/esbuild"),
+    [join(ROOT, "web/src/styles/docs.css"), "--bundle", "--minify"])],
   ...documents.map((one) => [`/${basename(one.path)}`, writePage(one)]),
   ...Object.entries(moved).flatMap(([target, names]) =>
     names.map((name) => [`/${name}`, writeRedirect(target)])),

@@ -16,7 +16,8 @@ page = ImportPage(Browser(), node)
 
 def test_shared_cases():
     modules = "".join(f"export * from './src/{name}';" for name in ("forms/schema", "records/export", "state/template"))
-    page.run(subprocess.check_output(["esbuild", "--bundle", "--global-name=tested"], input=modules, text=True,
+    esbuild = TESTS.parent / "web/node_modules/.bin/esbuild"
+    page.run(subprocess.check_output([esbuild, "--bundle", "--global-name=tested"], input=modules, text=True,
                                      cwd=TESTS.parent / "web"))
     for case in CASES["write"]:
         assert page.run(f"tested.writeCell({json.dumps(case['cell'])})") == case["text"], case

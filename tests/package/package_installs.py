@@ -176,7 +176,7 @@ def check_network():
 
 def check_web_build():
     """The application can be bundled with what scripts/setup installs for it, which does not include npm."""
-    run(*inside("apt-get", "install", "-y", "--no-install-recommends", "esbuild", "nodejs", "ca-certificates"))
+    run(*inside("apt-get", "install", "-y", "--no-install-recommends", "nodejs", "ca-certificates"))
     for folder in "web", "clients/js":
         shutil.copytree(ROOT / folder, CHROOT / "root" / folder, ignore=shutil.ignore_patterns("node_modules"))
     # The registry and the trusted certificates are those of this machine.

@@ -27,6 +27,14 @@ class Certificate:
         builder = x509.CertificateBuilder(signer.subject, self.subject, self.private.public_key(),
                                           x509.random_serial_number(), now - 2 * day, now + (-day if expired else day))
         builder = builder.add_extension(x509.BasicConstraints(ca=not name, path_length=None), critical=True)
+        # Python 3.13 requires these extensions.
+        for identifier in (x509.SubjectKeyIdentifier.from_public_key(self.private.public_key()),
+                           x509.AuthorityKeyIdentifier.from_issuer_public_key(signer.private.public_key())):
+            builder = builder.add_extension(identifier, critical=False)
+        builder = builder.add_extension(x509.KeyUsage(
+            digital_signature=True, key_cert_sign=not name, crl_sign=not name, content_commitment=False,
+            key_encipherment=False, data_encipherment=False, key_agreement=False, encipher_only=False,
+            decipher_only=False), critical=True)
         if name:
             host = x509.IPAddress(ipaddress.ip_address(name)) if name[0].isdigit() else x509.DNSName(name)
             builder = builder.add_extension(x509.SubjectAlternativeName([host]), critical=False)
