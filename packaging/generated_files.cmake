@@ -23,9 +23,12 @@ jot_install_output(share/man/man1/jotchain.1.gz ${built_program} manual)
 jot_install_output(share/bash-completion/completions/jotchain ${built_program} completion bash)
 jot_install_output(share/zsh/vendor-completions/_jotchain ${built_program} completion zsh)
 jot_install_output(share/fish/vendor_completions.d/jotchain.fish ${built_program} completion fish)
-# The service runs /usr/bin/jotchain.  An installation under another prefix writes nothing outside of it.
-install(CODE [[if(CMAKE_INSTALL_PREFIX STREQUAL "/usr")]])
-install(FILES packaging/jotchain.service DESTINATION lib/systemd/system)
-# packaging/conffiles lists this file, so dpkg keeps the operator's changes in an upgrade.
-jot_install_output(/etc/jotchain/jotchain.toml ${built_program} config example --service)
-install(CODE "endif()")
+# The service runs /usr/bin/jotchain, and an installation under another prefix must write nothing outside of it.
+# packaging/conffiles lists the settings, so dpkg keeps the operator's changes in an upgrade.
+set(settings ${CMAKE_BINARY_DIR}/installed/jotchain.toml)
+install(CODE "if(CMAKE_INSTALL_PREFIX STREQUAL /usr)
+    execute_process(COMMAND \"${built_program}\" config example --service OUTPUT_FILE \"${settings}\"
+        COMMAND_ERROR_IS_FATAL ANY)
+    file(INSTALL \"${settings}\" DESTINATION /etc/jotchain)
+    file(INSTALL \"${CMAKE_CURRENT_LIST_DIR}/jotchain.service\" DESTINATION /usr/lib/systemd/system)
+endif()")

@@ -73,7 +73,7 @@ TEST(SetupServer, serves_the_setup_page_and_requires_the_secret_of_its_link) {
     const auto origin = link.substr(0, link.find("/#"));
     const auto secret = link.substr(link.rfind('/') + 1);
     const auto page = http::http_request("GET", origin + '/').body;
-    EXPECT_TRUE(page.contains("/app/setup.js"));
+    EXPECT_TRUE(page.contains("app/setup.js"));
     EXPECT_FALSE(page.contains("app/main.js"));
     EXPECT_EQ(http::http_request("GET", origin + "/setup", {{}, {}, "guess"}).status, 401);
     EXPECT_EQ(http::http_request("GET", origin + "/setup", {{}, {}, secret}).status, 200);

@@ -21,7 +21,7 @@ with tempfile.TemporaryDirectory() as name:
     sources = [path for pattern in ("*.md", "docs/**/*.md", "clients/*/*.md", "web/*.md", "tests/**/README.md")
                for path in ROOT.glob(pattern)]
     broken = find_broken_links([*sources, *packaged.glob("*.md")])
-    for path in (ROOT / "packaging").iterdir():
+    for path in filter(pathlib.Path.is_file, (ROOT / "packaging").rglob("*")):
         broken += [f"{path}: {document}" for document in re.findall(r"\b[A-Z_]+\.md\b", path.read_text())
                    if not (packaged / document).exists()]
 assert not broken, "\n".join(["These links are broken:", *broken])
