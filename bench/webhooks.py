@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """Measures a network of four nodes without a webhook, with one on its first node, and with one whose receiver is down.
-The receiver is nginx.  It needs an idle machine for about five minutes."""
+The receiver is nginx.  It needs an idle machine for about ten minutes."""
 import argparse
 import contextlib
 import functools
