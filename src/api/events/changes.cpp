@@ -147,7 +147,7 @@ std::optional<ChangePosition> ChangePosition::parse(std::string_view text) {
     };
     const auto height = parse_number(take_part());
     if (!height || *height > base::kJsonIntegerMax) return std::nullopt;
-    const ChangePosition position{{*height}, std::string{take_part()}, parse_number(rest)};
+    ChangePosition position{{*height}, std::string{take_part()}, parse_number(rest)};
     const bool names_block = position.block.size() == kPositionDigits &&
                              position.block.find_first_not_of("0123456789abcdef") == text.npos;
     if (position.text() != text || (!names_block && text.contains('-'))) return std::nullopt;
