@@ -14,7 +14,12 @@ namespace node {
 /// The longest time for which the loop waits for an event.
 inline constexpr std::chrono::milliseconds kEventWaitMax{200};
 
-inline base::Time wall_clock() { return {static_cast<std::int64_t>(std::time(nullptr))}; }
+/// std::time() would not do: it shows the previous second for up to 10 ms, so a tick at the start
+/// of a second could not make a block, and a token of this second would seem to come from the
+/// future.
+inline base::Time wall_clock() {
+    return {std::chrono::system_clock::to_time_t(std::chrono::system_clock::now())};
+}
 
 /// Seconds since the machine has started, including the time for which it has slept.
 inline std::int64_t machine_uptime() {

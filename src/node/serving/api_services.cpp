@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/serving/api_services.hpp"
 
-#include <ctime>
 #include <system_error>
 #include <utility>
 
@@ -10,6 +9,7 @@
 #include "api/records/old_blocks.hpp"
 #include "api/status/attention.hpp"
 #include "chain/next_block.hpp"
+#include "node/tick.hpp"
 #include "store/data_dir.hpp"
 #include "wallet/random.hpp"
 
@@ -67,7 +67,7 @@ api::Response ApiServices::answer(api::WorkerRequest what, const api::Request& r
     using enum api::WorkerRequest;
     const auto view = view_.get();
     const auto& tip = *view->tip;
-    const base::Time now{static_cast<std::int64_t>(std::time(nullptr))};
+    const auto now = wall_clock();
     if (what != dry_run) join_requests_.remove_finished(view->final->state, now);
     const auto list = [&] { return join_requests_.list(tip.state, now); };
     switch (what) {

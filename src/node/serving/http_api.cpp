@@ -3,7 +3,6 @@
 
 #include <atomic>
 #include <chrono>
-#include <ctime>
 #include <functional>
 #include <mutex>
 
@@ -383,7 +382,7 @@ struct HttpApi::Impl {
     }
 
     Logins::Call login_call(const api::Request& request, const chain::ValidBlock& tip) const {
-        const base::Time now{static_cast<std::int64_t>(std::time(nullptr))};
+        const auto now = wall_clock();
         return {request,
                 tip,
                 {origins.of(request, request.tls ? own_port : local_port), now},

@@ -4,7 +4,6 @@
 #include <pthread.h>
 
 #include <charconv>
-#include <ctime>
 #include <utility>
 
 #include "api/access/credentials.hpp"
@@ -16,6 +15,7 @@
 #include "ledger/functions.hpp"
 #include "node/serving/line_stream.hpp"
 #include "node/serving/table_call.hpp"
+#include "node/tick.hpp"
 #include "wallet/random.hpp"
 
 namespace node {
@@ -110,7 +110,7 @@ class TableJobs::Job {
     }
 
     api::Response dry_run() {
-        const base::Time now{static_cast<std::int64_t>(std::time(nullptr))};
+        const auto now = wall_clock();
         return api::answer_dry_run(request_.body, *jobs_.view_.get(), now, wallet::random_bytes,
                                    cache_);
     }
