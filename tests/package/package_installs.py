@@ -198,7 +198,9 @@ def main(deb):
     check_network()
     run("unshare", "--net", "sh", "-c", 'ip link set lo up && exec "$@"', "sh",  # The demo uses the default ports.
         *inside("env", "--chdir=/tmp", "jotchain", "demo", "--difficulty", 1_000_000))
-    run(*inside("apt-get", "purge", "-y", "--auto-remove", "-o", "APT::AutoRemove::RecommendsImportant=false", "jotchain"))
+    # Without these options, apt keeps a library that the minimal system only recommends or suggests.
+    options = (f"-oAPT::AutoRemove::{kind}Important=false" for kind in ("Recommends", "Suggests"))
+    run(*inside("apt-get", "purge", "-y", "--auto-remove", *options, "jotchain"))
     remaining = files() - before
     assert not remaining, sorted(remaining)
     assert (CHROOT / "root/.jotchain/wallet.jwe").exists(), "apt must not delete the wallet"
