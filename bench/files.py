@@ -16,7 +16,7 @@ import time
 from collections.abc import Callable
 from typing import Any, NamedTuple
 
-import libtorrent  # type: ignore[import]  # Debian has no stubs for it
+import libtorrent
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "tests/support"))
 from attached import download, operator, stored_path, wait_for_files
