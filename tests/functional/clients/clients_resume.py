@@ -25,22 +25,31 @@ def javascript(body):
         {body}"""
 
 
-def first_event(after):
+def next_in_javascript(after):
     return json.loads(run(*javascript(f"""for await (const event of
         watchEvents(client, {{collection: "courses", after: "{after}"}})) {{ print(event); break; }}""")))
 
 
-with client.events(collection="courses") as events:
+def next_in_python(after):
+    with Client(node.api).events(collection="courses", after=after) as stream:
+        return next(stream)
+
+
+with client.events(collection="courses", finality=True) as events:
     before = events.position
+    # A position includes the finality that its stream has seen, so this one differs from those of a replay.
+    node.cli("submit", student(2), "--final")
+    assert next(events)["type"] == "final"
     node.cli("submit", json.dumps([json.loads(action) for action in (course(1), course(2), student(1), course(3))]),
              "--final")
-    first = next(events)
-assert first["key"] == "C001" and first["position"] == events.position
-with Client(node.api).events(collection="courses", after=first["position"]) as events:
-    second = next(events)
-assert second["key"] == "C002"
-assert first_event(before) == first and first_event(first["position"]) == second
-assert first_event(r"un\nknown")["type"] == "reset"
+    live = next(event for event in events if event["type"] != "final")
+assert live["key"] == "C001" and live["position"] == events.position
+replayed = next_in_javascript(before)
+assert replayed == next_in_python(before) and replayed | {"position": live["position"]} == live
+for position in (live["position"], replayed["position"]):
+    second = next_in_python(position)
+    assert second["key"] == "C002" and next_in_javascript(position) == second
+assert next_in_javascript(r"un\nknown")["type"] == "reset"
 fails(InputError, client.events, after="")
 
 changes = list(client.changes(collection="courses", limit=2))
