@@ -29,7 +29,7 @@ def interrupt_at(key, interrupt):
     has_arrived, may_answer = threading.Event(), threading.Event()
 
     def answer(request):
-        if request["event"]["data"]["key"] != key or has_arrived.is_set():
+        if request["event"]["data"]["key"] != key or may_answer.is_set():
             return 204, {}, b""
         has_arrived.set()
         may_answer.wait()
