@@ -1,10 +1,11 @@
-# docker build -t jotchain .
+# docker build -t jotchain --build-arg JOT_COMMIT=$(git rev-parse HEAD) .
 # Without Docker, scripts/image builds the same image.  It reads its settings from the last lines of this file.
 FROM debian:13-slim AS build
 WORKDIR /sources
 COPY scripts/setup scripts/
 RUN scripts/setup --image
 COPY . .
+ARG JOT_COMMIT
 RUN scripts/package && packaging/container/make_root build/jotchain_*.deb /image && chown 65532:65532 /image/data
 
 FROM scratch

@@ -28,5 +28,10 @@ target_link_libraries(jotchain-bench-difficulty PRIVATE sim fmt::fmt)
 
 # The target `benchmarks` builds all programs above.
 get_directory_property(programs BUILDSYSTEM_TARGETS)
+if(JOT_TESTS AND CMAKE_BUILD_TYPE STREQUAL Release)  # scripts/test only checks that they build; scripts/bench measures
+    foreach(program ${programs})
+        jot_compile_for_tests(${program})
+    endforeach()
+endif()
 add_custom_target(benchmarks)
 add_dependencies(benchmarks ${programs})

@@ -24,7 +24,16 @@ if(JOT_TESTS)
     add_library(jot_test_pch OBJECT ${CMAKE_BINARY_DIR}/empty.cpp)
     target_link_libraries(jot_test_pch PRIVATE GTest::gtest_main GTest::gmock)
     target_precompile_headers(jot_test_pch PRIVATE ${standard_headers} <gtest/gtest.h> <gmock/gmock.h>)
+    target_compile_options(jot_test_pch PRIVATE -O0)
 endif()
+
+# Compiles a target that only serves the tests.  Optimising its own code would take longer than running it.
+function(jot_compile_for_tests target)
+    target_link_libraries(${target} PRIVATE GTest::gmock)
+    target_precompile_headers(${target} REUSE_FROM jot_test_pch)
+    target_compile_options(${target} PRIVATE -O0)
+    set_target_properties(${target} PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
+endfunction()
 
 # The compiler spends most of its time on templates of the standard library, again in each translation unit.  So the
 # preset `demo` makes one unit of all pure modules, and one of the others (docs/ARCHITECTURE.md).
@@ -39,9 +48,8 @@ target_compile_definitions(source_tree PRIVATE JOT_SOURCE_DIR="${PROJECT_SOURCE_
 function(jot_test name label)
     cmake_parse_arguments(TEST "" "" "SOURCES;USES;LINKS" ${ARGN})
     add_executable(${name} ${TEST_SOURCES})
-    target_link_libraries(${name} PRIVATE ${TEST_USES} ${TEST_LINKS} source_tree GTest::gtest_main GTest::gmock)
-    target_precompile_headers(${name} REUSE_FROM jot_test_pch)
-    set_target_properties(${name} PROPERTIES UNITY_BUILD OFF)
+    target_link_libraries(${name} PRIVATE ${TEST_USES} ${TEST_LINKS} source_tree GTest::gtest_main)
+    jot_compile_for_tests(${name})
     gtest_discover_tests(${name} TEST_PREFIX ${name}/ PROPERTIES LABELS ${label} DISCOVERY_MODE PRE_TEST)
 endfunction()
 

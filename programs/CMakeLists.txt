@@ -9,8 +9,13 @@ add_custom_command(OUTPUT ${generated}/contracts.cpp COMMAND jotc ${generated}/c
 add_library(jot_contracts STATIC ${generated}/contracts.cpp)
 target_include_directories(jot_contracts PUBLIC jotc)
 
+# The commit has a file of its own, so that a new one only links the program again.
+add_custom_target(commit BYPRODUCTS ${generated}/commit.cpp
+    COMMAND ${CMAKE_COMMAND} -DOUTPUT=${generated}/commit.cpp -P ${PROJECT_SOURCE_DIR}/cmake/write_commit.cmake)
+set_source_files_properties(${generated}/commit.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
+
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS jotchain/*.cpp)
-add_executable(jotchain ${sources})
+add_executable(jotchain ${sources} ${generated}/commit.cpp)
 target_include_directories(jotchain PRIVATE ${PROJECT_SOURCE_DIR})
 target_link_libraries(jotchain PRIVATE client tables design backup certificates setup notary postgres jot_contracts fmt::fmt Threads::Threads)
 target_compile_definitions(jotchain PRIVATE JOT_VERSION="${PROJECT_VERSION}")

@@ -11,6 +11,7 @@ endfunction()
 jot_check(tidy ${root}/scripts/tidy.py ${root})
 jot_check(tidy_catches ${root}/scripts/tidy.py --self-test)
 jot_check(format ${root}/scripts/format --check)
+jot_check(version_copies ${root}/scripts/version.py --check)
 jot_check(security_tables ${root}/scripts/security_tables.py --check)
 jot_check(actions_listed ${python} ${root}/tests/modules/actions_listed.py ${root})
 jot_check(lint_catches ${python} -B ${root}/tests/modules/lint_catches.py)
@@ -27,7 +28,7 @@ jot_test(released_sources_test unit SOURCES modules/released_sources_test.cpp US
 # Test vectors: the committed files are what the program computes, and a second client agrees with them.
 file(GLOB vector_sources CONFIGURE_DEPENDS vectors/generator/*.cpp)
 add_executable(jotchain_vectors ${vector_sources})
-set_target_properties(jotchain_vectors PROPERTIES UNITY_BUILD OFF)  # its files use the same names
+jot_compile_for_tests(jotchain_vectors)
 target_link_libraries(jotchain_vectors PRIVATE chain testnet lang jot_contracts source_tree)
 jot_check(vectors jotchain_vectors --check ${root}/tests/vectors)
 jot_check(second_client_vectors ${python} ${root}/tests/second_client/verify.py --vectors ${root}/tests/vectors)
@@ -45,16 +46,13 @@ foreach(name calibration membership notary)
 endforeach()
 jot_check(template_nft_pictures jotchain contract test ${root}/contracts/university/nft_pictures.jot)
 
-# Simulated networks, a fixed list of seeds: 20, or 600 with `scripts/test --long`.  The second half has protocol
-# version 1.  The second client validates all chains.
-option(JOT_LONG_TESTS "simulate more networks and crashes" OFF)
-set(simulated ${CMAKE_BINARY_DIR}/simulated)
-set(seeds 10)
-set(scenario_seeds 3)
-if(JOT_LONG_TESTS)
-    set(seeds 300)
-    set(scenario_seeds 30)
-endif()
+# Simulations have fixed seeds.  `scripts/test --long` multiplies their number.
+set(JOT_SEED_FACTOR 1 CACHE STRING "how many times as many networks the tests simulate")
+option(JOT_LONG_TESTS "let tests with real nodes try more cases" OFF)
+
+# Networks with random failures.  The second half has protocol version 1.  The second client validates all chains.
+set(simulated ${CMAKE_BINARY_DIR}/simulated_${JOT_SEED_FACTOR})
+math(EXPR seeds "5 * ${JOT_SEED_FACTOR}")
 math(EXPR second_half "${seeds} + 1")
 foreach(half first second)
     set(range --seed 1 --write ${simulated} --partitions 4)  # version 2 replaces blocks only after a failure
@@ -68,32 +66,34 @@ math(EXPR chains "2 * ${seeds}")
 jot_check(second_client_simulated ${python} ${root}/tests/second_client/validate_simulated.py
     $<TARGET_FILE:jotchain> ${simulated} ${chains})
 set_tests_properties(second_client_simulated PROPERTIES FIXTURES_REQUIRED simulated)
-jot_check(sim_scenarios jotchain-sim --scenario all --seeds ${scenario_seeds})
-jot_check(sim_scenarios_version_1 jotchain-sim --scenario all --seeds ${scenario_seeds} --protocol-version 1)
+jot_check(sim_scenarios jotchain-sim --scenario all --seeds ${JOT_SEED_FACTOR})
+jot_check(sim_scenarios_version_1 jotchain-sim --scenario all --seeds ${JOT_SEED_FACTOR} --protocol-version 1)
 
-# Strangers attack members: one seed for each attack, or 2,000 seeds with `scripts/test --long`.
-if(JOT_LONG_TESTS)
-    foreach(first RANGE 1 2000 250)
-        jot_check(sim_attacks_${first} jotchain-sim --attack all --seed ${first} --seeds 250)
-    endforeach()
-else()
-    jot_check(sim_attacks jotchain-sim --attack all --seeds 13)
-endif()
+# Strangers attack members.  Seeds take the 13 attacks in turn.
+math(EXPR seeds "13 * ${JOT_SEED_FACTOR}")
+jot_check(sim_attacks jotchain-sim --attack all --seeds ${seeds})
 jot_check(sim_attacks_version_1 jotchain-sim --attack all --seeds 13 --protocol-version 1)
+math(EXPR seconds "3600 * ${JOT_SEED_FACTOR}")
+set_tests_properties(simulated_networks_first simulated_networks_second second_client_simulated sim_scenarios
+    sim_scenarios_version_1 sim_attacks PROPERTIES LABELS simulation TIMEOUT ${seconds})
+set_tests_properties(sim_attacks_version_1 PROPERTIES LABELS long)
 
 # Programs that the scripts below start.
 add_executable(jotchain_seeding_peer support/programs/seeding_peer.cpp)
 target_link_libraries(jotchain_seeding_peer PRIVATE swarm wire)
+jot_compile_for_tests(jotchain_seeding_peer)
 add_executable(jotchain_history_writer support/programs/history_writer.cpp)
 target_link_libraries(jotchain_history_writer PRIVATE chain_store store testnet source_tree)
+jot_compile_for_tests(jotchain_history_writer)
 
 # Scripts that run real nodes on loopback or in network namespaces.  Each Python file in these folders is a test, and
 # has the name of its file; CMake refuses two tests with one name.  What they import is in support/.  To run one:
 #
 #     PYTHONPATH=tests/support /usr/bin/python3 tests/functional/cli/cli_usage.py build/dev/jotchain
 #
-# The exit code 77 means that the test could not run, because something that it needs is missing.
-foreach(label functional foreign browser network released package)
+# Only `scripts/test --long` runs those in long/.  The exit code 77 means that the test could not run, because
+# something that it needs is missing.
+foreach(label functional foreign browser network released package long)
     file(GLOB_RECURSE scripts CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} ${label}/*.py)
     list(FILTER scripts EXCLUDE REGEX "^released/[0-9a-f]+/")  # the files of a release, with the script that wrote them
     foreach(script ${scripts})
@@ -109,11 +109,16 @@ foreach(label functional foreign browser network released package)
             set_tests_properties(${name} PROPERTIES TIMEOUT 3600)
             set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT JOT_LONG_TESTS=1)
         endif()
-        if(label STREQUAL "package")  # they all run scripts/package, which has one build directory
-            set_tests_properties(${name} PROPERTIES RESOURCE_LOCK package_build TIMEOUT 3600)
+        if(label MATCHES "package|long")
+            set_tests_properties(${name} PROPERTIES FIXTURES_REQUIRED package TIMEOUT 7200)
         endif()
     endforeach()
 endforeach()
+
+# The package and the image contain the program of build/release, which scripts/test has built for all tests.
+add_test(NAME package_built COMMAND ${root}/scripts/image)
+set_tests_properties(package_built PROPERTIES LABELS package FIXTURES_SETUP package COST 2000 TIMEOUT 3600)
+set_tests_properties(readme_commands PROPERTIES FIXTURES_REQUIRED package)  # scripts/demo uses that directory too
 
 # Each attack of scripts/pentest, without measurements.
 add_test(NAME pentest_brief COMMAND ${python} ${root}/tests/pentest/brief.py $<TARGET_FILE:jotchain>)

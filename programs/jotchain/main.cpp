@@ -6,6 +6,7 @@
 #include "programs/jotchain/cli/command_line.hpp"
 #include "programs/jotchain/cli/exit_code.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/cli/version.hpp"
 #include "store/data_format.hpp"
 #include "store/format_0.hpp"
 #include "wallet/openssl_memory.hpp"
@@ -85,7 +86,7 @@ int run_command_line(int argc, char** argv) {
             "jotchain",
             "jotchain is a peer-to-peer ledger of signed records. It creates and joins "
             "networks, runs a node, and submits and verifies transactions.",
-            JOT_VERSION};
+            describe_version()};
         add_commands(line);
         const auto* command = line.parse(argc, argv);
         if (command == nullptr) return 0;

@@ -13,6 +13,7 @@
 #include <stdexcept>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "contract/disclosure.hpp"
@@ -97,10 +98,12 @@ std::vector<Json> actions(int node, std::int64_t number) {
 }
 
 sim::Participants create_participants(std::int64_t count) {
+    // Reading a key tests its primes, which takes as long as 200 signatures.
+    static std::vector<std::string> keys;
     sim::Participants participants;
-    for (std::int64_t i = 0; i < count; ++i) {
-        const auto der = wallet::private_der_from_pem(kSimKeys.at(static_cast<std::size_t>(i)));
-        participants.keys.push_back(std::move(*jose::signer_from_der(*der)));
+    for (std::size_t i = 0; std::cmp_less(i, count); ++i) {
+        if (i == keys.size()) keys.push_back(*wallet::private_der_from_pem(kSimKeys.at(i)));
+        participants.keys.push_back(std::move(*jose::signer_from_der(keys[i])));
     }
     participants.functions = programs::contract_payloads();
     // No participant issues certificates, and each simulated node would have to load these.

@@ -19,8 +19,8 @@ def parse_options() -> argparse.Namespace:
                              "(default: 30)")
     parser.add_argument("--protocol-version", type=int, choices=(1, 2), default=2,
                         help="version of the network (default: 2)")
-    parser.add_argument("--program", type=pathlib.Path, default=ROOT / "build/dev/jotchain", metavar="PATH",
-                        help="program to test (default: build/dev/jotchain)")
+    parser.add_argument("--program", type=pathlib.Path, default=ROOT / "build/release/jotchain", metavar="PATH",
+                        help="program to test (default: build/release/jotchain)")
     options = parser.parse_args()
     if not 1 <= options.faults <= 1000:
         parser.error("--faults must be from 1 to 1000.")

@@ -1,70 +1,74 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Runs clang-tidy on each file, headers included.  That takes seconds for each, so a file that has passed is skipped
-until it changes, or a file that it includes, its flags or the rules.  As with ccache, all checkouts share that."""
-import concurrent.futures
-import functools
+"""Runs clang-tidy.  It spends most of its time on the standard library, again for each file.  So it gets a few large
+units, each with the text of many sources.  A unit does not just include them, because the analyzer and some checks look
+only at the main file.  It includes the headers, and their findings count too."""
+import bisect
 import hashlib
-import json
-import os
+import itertools
 import re
-import shlex
 from pathlib import Path
 
+from .clang import check_each, find_flags, run_unless_passed
 from .files import ROOT
-from .processes import BUILD, keep_findings, run
+from .processes import BUILD, keep_findings
 
 PROGRAM = "/usr/bin/clang-tidy-19"
-PASSED = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "jotchain/clang-tidy"
+UNIT_BYTES = 300_000  # Larger units take less time together, but a change of one file checks its whole unit again.
+SEPARATOR = "#undef JOT_NEXT_FILE\n"  # After any macro, readability-duplicate-include forgets the includes before it.
 
 
-def _find_flags(path: str, commands: dict[str, str]) -> list[str]:
-    """A file that CMake does not compile, such as a header, gets the flags of the source with the most similar path."""
-    if path.endswith(".c"):
-        return []
-    nearest = max(commands, key=lambda source: len(os.path.commonprefix([source, str(ROOT / path)])))
-    words = shlex.split(commands[nearest])
-    return [*words[1:words.index("-o")], f"-I{ROOT}"]
+def _find_kind(path: str) -> str:
+    """Files of one kind can be in one unit."""
+    if path.endswith(".c") or re.search(r"\b(int main|LLVMFuzzerTestOneInput)\(", (ROOT / path).read_text()):
+        return path
+    if Path(path).stem.endswith(("_test", "_fixture")):
+        return "tests"
+    return "product" if path.startswith(("src/", "programs/")) else str(Path(path).parent)
 
 
-@functools.cache
-def _hash_file(path: str) -> str:
-    return hashlib.sha256(Path(path).read_bytes()).hexdigest() if os.path.exists(path) else ""
+def _form_units(paths: list[str]) -> list[list[str]]:
+    """Returns the largest unit first.  The files of one kind in a module stay together."""
+    def count_bytes(unit: list[str]) -> int:
+        return sum((ROOT / path).stat().st_size for path in unit)
+
+    units: list[list[str]] = []
+    for _, of_kind in itertools.groupby(sorted(paths, key=_find_kind), _find_kind):
+        units.append([])
+        for _, of_module in itertools.groupby(of_kind, lambda path: Path(path).parts[:2]):
+            if count_bytes(units[-1]) > UNIT_BYTES:
+                units.append([])
+            units[-1] += of_module
+    return sorted(units, key=count_bytes, reverse=True)
 
 
-def _hash_inputs(command: list[str], included: list[str]) -> str:
-    inputs = [PROGRAM, __file__, ".clang-tidy", *included]
-    hashes = [_hash_file(str(ROOT / path)) for path in inputs]
-    return hashlib.sha256(repr([command, hashes]).replace(str(ROOT), "").encode()).hexdigest()
+def _check_unit(paths: list[str]) -> str:
+    headers = [path for path in paths if path.endswith((".h", ".hpp"))]
+    sources = [path for path in paths if path not in headers]
+    texts = [f"{(ROOT / path).read_text()}\n{SEPARATOR}" for path in sources]
+    lines_before = list(itertools.accumulate((text.count("\n") for text in texts), initial=0))
+    suffix = ".c" if paths[0].endswith(".c") else ".cpp"
+    unit = BUILD / f"unit_{hashlib.sha256(repr(paths).encode()).hexdigest()[:16]}{suffix}"
+    unit.write_text("".join([*texts, *(f'#include "{path}"\n' for path in headers)]))
 
+    def name_source(place: re.Match[str]) -> str:
+        index = bisect.bisect_left(lines_before, int(place[1])) - 1
+        return f"{ROOT / sources[index]}:{int(place[1]) - lines_before[index]}" if index < len(sources) else place[0]
 
-def _read_included(dependencies: Path) -> list[str]:
-    """`dependencies` is a rule for make, which clang has written."""
-    return [path.removeprefix(f"{ROOT}/") for path in shlex.split(dependencies.read_text().replace("\\\n", " "))[1:]]
+    def keep(output: str) -> str:
+        # The analyzer follows calls into other files.  An error of the compiler counts anywhere: it ends the check.
+        own = ("error: ", *(f"{ROOT / path}:" for path in paths))
+        return keep_findings(re.sub(rf"{re.escape(str(unit))}:(\d+)", name_source, output), r"(?:.+:\d+:\d+: )?error: ",
+                             lambda finding: finding.startswith(own) or "[clang-diagnostic-error]" in finding)
 
-
-def _check_file(path: str, commands: dict[str, str]) -> str:
-    stamp, dependencies = PASSED / f"{path}.txt", BUILD / f"passed/{path}.d"
-    # -w leaves warnings to the compiler.
-    command = [PROGRAM, "--quiet", "--header-filter=^$", str(ROOT / path), "--", *_find_flags(path, commands), "-w",
-               f"-Wp,-MD,{dependencies}"]
-    passed, *included = stamp.read_text().split("\n") if stamp.exists() else [""]
-    if passed == _hash_inputs(command, included):
-        return ""
-    for file in stamp, dependencies:
-        file.parent.mkdir(parents=True, exist_ok=True)
-    _hash_file(str(ROOT / path))  # so that a change during the run does not count as checked
-    # The analyzer follows calls into other files.  An error of the compiler counts anywhere, because it ends the check.
-    findings = keep_findings(run(*command), r"(?:.+:\d+:\d+: )?error: ", lambda finding: bool(
-        re.match(rf"{re.escape(str(ROOT / path))}:|error: |.*\[clang-diagnostic-error\]", finding)))
-    if not findings:
-        included = _read_included(dependencies)
-        stamp.write_text("\n".join([_hash_inputs(command, included), *included]))
+    folders = dict.fromkeys(f"-iquote{ROOT / Path(path).parent}" for path in sources)
+    shown = "|".join(path.replace(".", "[.]") for path in headers)
+    findings = run_unless_passed([PROGRAM, "--quiet", f"--header-filter=(^|/)({shown or '^'})$", str(unit), "--",
+                                  *find_flags(paths), *folders], keep)
+    unit.unlink()
+    if "[clang-diagnostic-error]" in findings and len(paths) > 1:  # perhaps two files only use the same name
+        return _check_unit(paths[:len(paths) // 2]) + _check_unit(paths[len(paths) // 2:])
     return findings
 
 
 def check(paths: list[str]) -> str:
-    if failure := run("cmake", "--preset", "lint"):
-        return failure
-    commands = {entry["file"]: entry["command"] for entry in json.loads((BUILD / "compile_commands.json").read_text())}
-    with concurrent.futures.ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
-        return "".join(pool.map(lambda path: _check_file(path, commands), paths))
+    return check_each(_check_unit, _form_units(paths), paths)

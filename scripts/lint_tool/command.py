@@ -4,7 +4,8 @@ import argparse
 import subprocess
 from pathlib import Path
 
-from .files import OLDER_FILES, ROOT, find_missing_files, find_new_files, is_test, language_of
+from .files import OLDER_FILES, ROOT, find_files, find_missing_files, is_test, language_of, read_list
+from .includes import find_changed_files
 from .linters import LINTERS
 from .processes import BUILD
 
@@ -13,7 +14,8 @@ LIST = OLDER_FILES.relative_to(ROOT)
 
 def _parse_options() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=f"Runs the linters on all source files that {LIST} does not name. "
-                                     "The type checkers mypy and tsc leave out tests.")
+                                     "The type checkers mypy and tsc leave out tests. `includes` compiles C++ files "
+                                     "alone, older ones too: those that PATH names, or else the changed ones.")
     parser.add_argument("paths", type=Path, nargs="*", metavar="PATH", help="check only these files or folders")
     parser.add_argument("--only", action="append", choices=LINTERS, help="run only this linter; can be repeated")
     options = parser.parse_args()
@@ -33,15 +35,20 @@ def main() -> int:
         return 3
     BUILD.mkdir(parents=True, exist_ok=True)
     chosen = [path.resolve() for path in options.paths] or [ROOT]
-    languages = {path: language_of(path) for path in find_new_files() if any(map((ROOT / path).is_relative_to, chosen))}
+    languages = {path: language_of(path) for path in find_files() if any(map((ROOT / path).is_relative_to, chosen))}
+    older = set(read_list(OLDER_FILES))
     for named in (path.relative_to(ROOT) for path in chosen if path.is_file()):
-        if not languages.get(str(named)):
-            print(f"{named}: skipped, because it is in {LIST} or no linter knows its language")
+        if str(named) in older or not languages.get(str(named)):
+            print(f"{named}: skipped by the linters for new files, because it is in {LIST} or none knows its language")
     names, failed = options.only or list(LINTERS), 0
     for name in names:
         linter = LINTERS[name]
         paths = [path for path, language in languages.items()
                  if language == linter.language and (linter.checks_tests or not is_test(path))]
+        if not linter.checks_changes:
+            paths = [path for path in paths if path not in older]
+        elif not options.paths:
+            paths = find_changed_files(paths)
         findings = linter.check(paths) if paths else ""
         if findings:
             print(findings.rstrip())

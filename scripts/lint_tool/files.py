@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Finds the new source files.  It needs no Git, so it also works in an unpacked archive."""
+"""Finds the source files.  It needs no Git, so it also works in an unpacked archive."""
 import fnmatch
 import re
 from collections.abc import Iterator
@@ -39,11 +39,9 @@ def _walk(folder: Path, ignored: list[str]) -> Iterator[str]:
         yield from _walk(entry, ignored) if entry.is_dir() else [path]
 
 
-def find_new_files() -> list[str]:
-    """Returns the files that neither the list of older files nor .gitignore names."""
-    older = set(read_list(OLDER_FILES))
-    ignored = [".git", *(pattern.rstrip("/") for pattern in read_list(ROOT / ".gitignore"))]
-    return [path for path in _walk(ROOT, ignored) if path not in older]
+def find_files() -> list[str]:
+    """Returns the files that .gitignore does not name."""
+    return list(_walk(ROOT, [".git", *(pattern.rstrip("/") for pattern in read_list(ROOT / ".gitignore"))]))
 
 
 def find_missing_files() -> list[str]:

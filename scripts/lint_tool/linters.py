@@ -6,7 +6,7 @@ import tomllib
 from collections.abc import Callable
 from pathlib import Path
 
-from . import clang_tidy
+from . import clang_tidy, includes
 from .files import OLDER_FILES, ROOT, TOOL, read_list
 from .processes import BUILD, keep_findings, run
 
@@ -71,6 +71,7 @@ class Linter:
     language: str
     check: Callable[[list[str]], str]
     checks_tests: bool = True
+    checks_changes: bool = False  # It takes the changed files, older ones too, unless the user names paths.
 
 
 LINTERS = {
@@ -79,5 +80,6 @@ LINTERS = {
     "oxlint": Linter("javascript", _run_oxlint),
     "tsc": Linter("javascript", _run_tsc, checks_tests=False),
     "shellcheck": Linter("shell", _run_shellcheck),
+    "includes": Linter("c", includes.check, checks_changes=True),
     "clang-tidy": Linter("c", clang_tidy.check),
 }

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Migrates networks of format 0, which release 48123db wrote."""
+"""Migrates networks of format 0, which release 0.1.0 wrote."""
 import importlib
 import json
 from typing import Any

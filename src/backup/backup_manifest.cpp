@@ -21,9 +21,6 @@ using base::Json;
 
 namespace {
 
-/// Format 2 can have attached files, vouchers, webhooks and a private register.  Other backups have
-/// format 1, which older programs read.
-constexpr std::int64_t kBackupFormat = 2;
 constexpr std::size_t kManifestBytesMax = 256 << 20;                 // more than a million files
 constexpr std::int64_t kBackupFileBytesMax = std::int64_t{1} << 44;  // so that no sum overflows
 

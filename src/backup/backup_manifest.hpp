@@ -12,6 +12,9 @@ namespace backup {
 
 // The list of the files in a backup.  docs/STORAGE.md defines its format.
 
+/// Format 2 can have attached files, vouchers, webhooks and a private register.  Other backups have
+/// format 1, which older programs read.
+inline constexpr std::int64_t kBackupFormat = 2;
 inline constexpr const char* kManifestFile = "manifest.json";
 inline constexpr const char* kChecksumsFile = "SHA256SUMS";
 /// The configuration of the machine, and its name in a backup.

@@ -16,7 +16,7 @@ using base::Hash;
 namespace {
 
 /// The texts of all records by key hash.
-using Leaves = std::map<Hash, std::string>;
+using RecordTexts = std::map<Hash, std::string>;
 
 bool bit(const Hash& key, std::size_t depth) {
     return ((key.at(depth / 8) >> (7 - depth % 8)) & 1U) != 0;
@@ -24,28 +24,28 @@ bool bit(const Hash& key, std::size_t depth) {
 
 /// A simple implementation of SPEC section 3, State roots.  The keys of all leaves begin with the
 /// same `depth` bits.
-Hash simple_root(const Leaves& leaves, std::size_t depth = 0) {
+Hash simple_state_root(const RecordTexts& leaves, std::size_t depth = 0) {
     if (leaves.empty()) return {};
     if (leaves.size() == 1) {
         const auto& [key, text] = *leaves.begin();
         return base::sha256_of(
             {std::string_view{"\0", 1}, base::view(key), base::view(base::sha256(text))});
     }
-    Leaves left;
-    Leaves right;
+    RecordTexts left;
+    RecordTexts right;
     for (const auto& leaf : leaves) (bit(leaf.first, depth) ? right : left).insert(leaf);
-    return base::sha256_of({"\x01", base::view(simple_root(left, depth + 1)),
-                            base::view(simple_root(right, depth + 1))});
+    return base::sha256_of({"\x01", base::view(simple_state_root(left, depth + 1)),
+                            base::view(simple_state_root(right, depth + 1))});
 }
 
 /// A simple implementation of RFC 6962 section 2.1.
-Hash simple_list_root(std::span<const std::string> lines) {
+Hash simple_lines_root(std::span<const std::string> lines) {
     if (lines.empty()) return base::sha256("");
     if (lines.size() == 1) return base::sha256(std::string(1, '\0') + lines[0]);
     std::size_t k = 1;
     while (k * 2 < lines.size()) k *= 2;
-    return base::sha256_of({"\x01", base::view(simple_list_root(lines.first(k))),
-                            base::view(simple_list_root(lines.subspan(k)))});
+    return base::sha256_of({"\x01", base::view(simple_lines_root(lines.first(k))),
+                            base::view(simple_lines_root(lines.subspan(k)))});
 }
 
 ledger::RecordKey key_number(std::size_t n) { return {"things", "K" + std::to_string(n)}; }
@@ -99,7 +99,7 @@ TEST(RecordProof, proofs_for_random_records_lead_to_the_root_of_a_simple_tree) {
     for (const unsigned seed : {1U, 2U, 3U}) {
         std::mt19937 random{seed};
         ledger::State state;
-        Leaves leaves;
+        RecordTexts leaves;
         std::set<std::string> kinds;  // of results
         for (int step = 0; step < 3'000; ++step) {
             const auto key = key_number(random() % 80);
@@ -116,7 +116,7 @@ TEST(RecordProof, proofs_for_random_records_lead_to_the_root_of_a_simple_tree) {
             const auto there = leaves.find(ledger::key_hash(asked));
             ASSERT_EQ(proof.text.has_value(), there != leaves.end()) << seed << ' ' << step;
             ASSERT_EQ(proof.text.value_or(""), there == leaves.end() ? "" : there->second);
-            ASSERT_TRUE(check(proof, simple_root(leaves)).has_value()) << seed << ' ' << step;
+            ASSERT_TRUE(check(proof, simple_state_root(leaves)).has_value()) << seed << ' ' << step;
             kinds.insert(proof.text ? "record" : proof.other_leaf ? "other leaf" : "empty subtree");
         }
         EXPECT_EQ(kinds.size(), 3U);
@@ -202,7 +202,7 @@ TEST(LineProof, proves_every_line_of_lists_up_to_70) {
     std::vector<std::string> lines;
     for (std::int64_t size = 1; size <= 70; ++size) {
         lines.push_back("line " + std::to_string(size));
-        const auto root = simple_list_root(lines);
+        const auto root = simple_lines_root(lines);
         for (std::int64_t i = 0; i < size; ++i) {
             const auto& line = lines[static_cast<std::size_t>(i)];
             const auto proof = prove_line(lines, i);
@@ -241,7 +241,7 @@ TEST(LineProof, paths_lead_to_the_root_of_a_list_that_grew_line_by_line) {
     for (std::size_t n = 0; n < 200; ++n) {
         lines.push_back(std::to_string(n * n));
         list.append(lines.back());
-        ASSERT_EQ(list.root(), simple_list_root(lines));
+        ASSERT_EQ(list.root(), simple_lines_root(lines));
         const auto asked = static_cast<std::int64_t>(n * 7 % (n + 1));
         EXPECT_TRUE(check(prove_line(lines, asked), lines[static_cast<std::size_t>(asked)],
                           static_cast<std::int64_t>(lines.size()), list.root())

@@ -37,7 +37,7 @@ void mine_with_votes_to(TestNetwork& net, std::int64_t height) {
     while (tip(net)->height().value < height) mine_with_vote(net);
 }
 
-void mine_to(TestNetwork& net, std::int64_t height) {
+void extend_to(TestNetwork& net, std::int64_t height) {
     while (tip(net)->height().value < height) ASSERT_TRUE(net.mine({}).has_value());
 }
 
@@ -148,7 +148,7 @@ TEST(Segment, is_named_only_by_the_first_block_after_it_is_final) {
 
 TEST(Segment, several_due_segments_are_named_one_after_the_other) {
     TestNetwork net{segments_of(2)};
-    mine_to(net, 12);
+    extend_to(net, 12);
     mine_with_votes_to(net, 17);  // 12 is final by the votes for it and for 16
     ASSERT_EQ(tip(net)->finality.final, Height{12});
     for (std::int64_t number = 0; number < 6; ++number) {

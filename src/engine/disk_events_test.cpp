@@ -9,7 +9,7 @@ namespace engine {
 
 namespace {
 
-constexpr wire::PeerId kPeer{99};
+constexpr wire::PeerId kOtherNode{99};
 
 /// The archive of a node that has started from a snapshot.  It has no block before `snapshot`, and
 /// the summaries of the last eight.
@@ -69,7 +69,7 @@ class DiskEvents : public testing::Test {
     template <class Answer>
     Answer ask(std::size_t node, wire::Message question) {
         return std::get<Answer>(
-            sent_messages(nodes.receive(node, kPeer, std::move(question))).at(0));
+            sent_messages(nodes.receive(node, kOtherNode, std::move(question))).at(0));
     }
     bool has_tip(std::size_t node) { return nodes.view(node).tip->id() == net.chain->tip()->id(); }
     void TearDown() override { EXPECT_TRUE(nodes.observed.disconnect_reasons.empty()); }
@@ -104,7 +104,7 @@ TEST_F(DiskEvents, saving_frees_the_old_blocks_and_disturbs_neither_pool_nor_min
 // Threat: old-block-requests
 TEST_F(DiskEvents, answers_from_the_archive_and_charges_the_peer_even_for_an_empty_answer) {
     const auto node = add_saved_node();
-    nodes.connect_peer(node, kPeer, weak_hello(net));
+    nodes.connect_peer(node, kOtherNode, weak_hello(net));
     const wire::GetHeaders headers{{{base::sha256("unknown")}, block(6).id(), net.network()}};
     EXPECT_EQ(ask<wire::Headers>(node, headers), answer(headers, *net.chain));
     EXPECT_EQ(nodes.node(node).last_work().archive_reads, 2 + 9);
@@ -161,7 +161,7 @@ TEST_F(DiskEvents, uses_a_draft_whose_parent_was_replaced_by_a_copy) {
 TEST_F(DiskEvents, leaves_out_a_damaged_block_and_goes_on) {
     const auto node = add_saved_node();
     nodes.node(node).disk.damage("segments/" + chain::segment_name(1), 10);
-    nodes.connect_peer(node, kPeer, weak_hello(net));
+    nodes.connect_peer(node, kOtherNode, weak_hello(net));
     EXPECT_TRUE(ask<wire::Blocks>(node, wire::GetBlocks{{block(5).id()}}).lines.empty());
     EXPECT_FALSE(ask<wire::Blocks>(node, wire::GetBlocks{{block(10).id()}}).lines.empty());
     EXPECT_FALSE(has_effect<ShareFile>(nodes.handle(node, ExportRequested{1, {0}, {21}})));
@@ -172,13 +172,14 @@ TEST_F(DiskEvents, leaves_out_a_damaged_block_and_goes_on) {
 // Threat: old-block-requests
 TEST_F(DiskEvents, ignores_old_blocks_and_transactions_that_a_peer_or_the_disk_repeats) {
     for (const auto node : {add_saved_node(), add_snapshot_node()}) {
-        nodes.connect_peer(node, kPeer, better_hello());
-        nodes.receive(node, kPeer, answer(wire::GetHeaders{{net.network()}}, *net.chain));
+        nodes.connect_peer(node, kOtherNode, better_hello());
+        nodes.receive(node, kOtherNode, answer(wire::GetHeaders{{net.network()}}, *net.chain));
         for (std::int64_t height = 0; height <= 16; ++height)
             EXPECT_TRUE(
-                sent_messages(nodes.receive(node, kPeer, announcement_of(block(height)))).empty());
-        nodes.receive(node, kPeer, wire::Get{{{base::sha256(old_tx)}}});
-        nodes.receive(node, kPeer, wire::Entries{{old_tx, net.vote("founder", block(4))}});
+                sent_messages(nodes.receive(node, kOtherNode, announcement_of(block(height))))
+                    .empty());
+        nodes.receive(node, kOtherNode, wire::Get{{{base::sha256(old_tx)}}});
+        nodes.receive(node, kOtherNode, wire::Entries{{old_tx, net.vote("founder", block(4))}});
         nodes.handle(node, TransactionRestored{old_tx});
         nodes.restore_blocks(node, 1);
         EXPECT_FALSE(
@@ -199,8 +200,8 @@ TEST_F(DiskEvents, restores_a_lost_transaction_with_the_height_of_its_reverted_b
 TEST_F(DiskEvents, does_not_blame_a_peer_whose_branch_leaves_an_archived_block) {
     const auto node = add_saved_node();
     const auto other = net.block_on(block(7).parent, {}, "alice", 2);
-    nodes.connect_peer(node, kPeer, better_hello());
-    nodes.receive(node, kPeer, wire::Headers{{other.token.jws.token}});
+    nodes.connect_peer(node, kOtherNode, better_hello());
+    nodes.receive(node, kOtherNode, wire::Headers{{other.token.jws.token}});
     EXPECT_EQ(nodes.view(node).last_refusal.value().why.fault, Fault::below_final);
 }
 
@@ -211,7 +212,7 @@ TEST_F(DiskEvents, checks_a_download_that_repeats_archived_blocks_while_it_saves
     auto hello = hello_of(net);
     hello.files = {{"blocks.txt", base::torrent_v2("blocks.txt", text).id, {0}, {21}}};
     nodes.handle(node, ExportRequested{1, {0}, {1}});  // so the node does not keep the download
-    ASSERT_TRUE(has_effect<DownloadFile>(nodes.connect_peer(node, kPeer, hello)));
+    ASSERT_TRUE(has_effect<DownloadFile>(nodes.connect_peer(node, kOtherNode, hello)));
     for (auto& event : file_events("blocks.txt", text, hello.files[0].id)) {
         nodes.node(node).save();
         nodes.handle(node, std::move(event));
@@ -277,7 +278,7 @@ TEST_F(DiskEvents, a_download_waits_for_saving_but_not_for_disk_space) {
     const auto node = nodes.add_node();
     auto hello = hello_of(net);
     hello.files = {offer_of(*chain::find_segment(block(16), 0))};
-    ASSERT_TRUE(has_effect<DownloadFile>(nodes.connect_peer(node, kPeer, hello)));
+    ASSERT_TRUE(has_effect<DownloadFile>(nodes.connect_peer(node, kOtherNode, hello)));
     nodes.handle(node, PauseChanged{Pause::saving_behind});
     nodes.run_seconds(60);
     EXPECT_TRUE(has_effect<RemoveFile>(nodes.handle(node, PauseChanged{Pause::low_disk})));

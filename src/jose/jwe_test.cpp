@@ -36,7 +36,7 @@ constexpr std::string_view kFromNpmJose =
     "A6LcnEn99h_dOQ.8Qp4LnYod5xgJEzT.QqGOtuS_2hoWSKgWnjy9FB7CdCETOlEQ.eMl0_T2GrTwKW45EFmpfhw";
 
 /// Returns a JWE with another protected header.
-std::string with_header(std::string_view header) {
+std::string jwe_with_header(std::string_view header) {
     static const std::string kGood = encrypted("text");
     return base::base64url(header) + kGood.substr(kGood.find('.'));
 }
@@ -78,7 +78,7 @@ TEST(Jwe, does_not_take_a_changed_salt_or_count_for_a_wrong_passphrase) {
     for (const std::string_view value : {"600000", "c3Nz"}) {
         std::string header = *base::base64url_decode(jwe.substr(0, jwe.find('.')));
         header[header.find(value)] = '7';
-        EXPECT_EQ(decrypt_with_passphrase(with_header(header), kPassphrase).fault(),
+        EXPECT_EQ(decrypt_with_passphrase(jwe_with_header(header), kPassphrase).fault(),
                   Fault::bad_jwe);
     }
 }
@@ -88,7 +88,7 @@ TEST(Jwe, decrypts_a_jwe_of_another_library) {
 }
 
 TEST(Jwe, refuses_a_header_whose_members_were_reordered) {
-    const auto reordered = with_header(
+    const auto reordered = jwe_with_header(
         R"({"p2s":"c3Nzc3Nzc3Nzc3Nzc3Nzcw","p2c":600000,"enc":"A256GCM","cty":"jwk+json",)"
         R"("alg":"PBES2-HS512+A256KW"})");
     EXPECT_EQ(decrypt_with_passphrase(reordered, kPassphrase).fault(), Fault::bad_jwe);
@@ -125,7 +125,8 @@ TEST(Jwe, refuses_headers_with_other_algorithms_members_or_values) {
         "",
     };
     for (const auto& header : headers)
-        EXPECT_EQ(decrypt_with_passphrase(with_header(header), kPassphrase).fault(), Fault::bad_jwe)
+        EXPECT_EQ(decrypt_with_passphrase(jwe_with_header(header), kPassphrase).fault(),
+                  Fault::bad_jwe)
             << header;
 }
 

@@ -18,7 +18,7 @@ using jose::Typ;
 using jose::Verifier;
 
 // RFC 7515 appendix A.2
-constexpr std::string_view kRfcModulus =
+constexpr std::string_view kRfcSignerModulus =
     "ofgWCuLjybRlzo0tZWJjNiuSfb4p4fAkd_wWJcyQoTbji9k0l8W26mPddxHmfHQp-Vaw-4qPCJrcS2mJPMEzP1Pt0Bm4"
     "d4QlL-yRT-SFd2lZS-pCgNMsD1W_YpRPEwOWvG6b32690r2jZ47soMZo9wGzjb_7OMg0LOL-bSf63kpaSHSXndS5z5re"
     "xMdbBYUsLA9e-KXBdQOS-UTo7WTBEMa2R2CapHg665xsmtdVMTBQY4uDZlxvb3qCo5ZwKh9kG4LT6_I5IhlJH7aGhyxX"
@@ -42,7 +42,7 @@ PublicKey unused_key(unsigned number) {
 }
 
 TEST(Verifier, verifies_the_example_of_rfc_7515) {
-    const auto key = PublicKey::from_modulus(*base::base64url_decode(kRfcModulus));
+    const auto key = PublicKey::from_modulus(*base::base64url_decode(kRfcSignerModulus));
     ASSERT_TRUE(key);
     const auto signature = base::base64url_decode(kRfcSignature);
     ASSERT_TRUE(signature);

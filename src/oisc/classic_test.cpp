@@ -11,7 +11,7 @@ namespace {
 
 using Cells = std::vector<std::int64_t>;
 using namespace std::string_literals;
-constexpr auto kMin = std::numeric_limits<std::int64_t>::min();
+constexpr auto kLowestWord = std::numeric_limits<std::int64_t>::min();
 
 }  // namespace
 
@@ -24,13 +24,13 @@ TEST(Classic, reads_decimal_text) {
               (Cells{-1, std::numeric_limits<std::int32_t>::min(), 65535}));
     EXPECT_EQ(read_classic("18446744073709551615 9223372036854775808 -9223372036854775808", 64,
                            Format::text),
-              (Cells{-1, kMin, kMin}));
+              (Cells{-1, kLowestWord, kLowestWord}));
 }
 
 TEST(Classic, reads_words_lowest_byte_first) {
     EXPECT_EQ(read_classic("\x01\x02\xff\xff"s, 16, Format::automatic), (Cells{0x201, -1}));
     EXPECT_EQ(read_classic("\x01\x02\xff\xff"s, 32, Format::automatic), (Cells{-65023}));
-    EXPECT_EQ(read_classic("\0\0\0\0\0\0\0\x80"s, 64, Format::automatic), (Cells{kMin}));
+    EXPECT_EQ(read_classic("\0\0\0\0\0\0\0\x80"s, 64, Format::automatic), (Cells{kLowestWord}));
     EXPECT_EQ(read_classic("1234", 16, Format::binary), (Cells{0x3231, 0x3433}));
     EXPECT_EQ(read_classic("1234", 16, Format::automatic), (Cells{1234}));
 }

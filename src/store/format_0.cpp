@@ -13,7 +13,7 @@ namespace store {
 
 namespace {
 
-constexpr const char* kFormat = "format 0, which jotchain 48123db wrote";
+constexpr const char* kFormat = "format 0, which jotchain 0.1.0 wrote";
 
 /// Returns the payload of the token in the first line.
 std::optional<base::Json> read_payload(std::string_view text) {
@@ -55,7 +55,7 @@ bool begins_with_format_0_block(std::string_view text) {
     return payload && is_format_0_block(*payload);
 }
 
-// `format_version` says nothing here: release eab3a6f writes it into such a directory too.
+// `format_version` says nothing here: release 0.2.0 writes it into such a directory too.
 void refuse_format_0(const std::string& folder) {
     for (const char* name :
          {"registration_blocks.txt", "segments/blocks-000000.txt", "blocks.log"}) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Recognises what release 48123db has written.  Its blocks follow other consensus rules, so this
+// Recognises what release 0.1.0 has written.  Its blocks follow other consensus rules, so this
 // program would take them for damaged.  docs/UPGRADING.md describes the migration.
 #pragma once
 #include <string>

@@ -24,7 +24,7 @@ std::string generate_passphrase();
 /// can be a pipe such as /dev/stdin or /dev/fd/N.  Throws std::system_error, and Error if the line
 /// is longer than `kPassphraseBytesMax`.
 ///
-/// `first_line` receives the bytes before the first LF, which release eab3a6f took as they were.
+/// `first_line` receives the bytes before the first LF, which release 0.2.0 took as they were.
 std::string passphrase_from_file(const std::filesystem::path& path,
                                  std::string* first_line = nullptr);
 

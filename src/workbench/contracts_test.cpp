@@ -15,7 +15,7 @@ namespace {
 
 const std::vector<std::string> kFiles{"campus", "certificates", "nfts", "proposals"};
 
-lang::Contract compiled(const std::string& name) {
+lang::Contract compile_built_in(const std::string& name) {
     const auto source = source_tree::read("contracts/" + name + ".jot");
     auto contract = lang::compile(source);
     if (!contract) {
@@ -45,7 +45,7 @@ contract::Function handwritten(const lang::CompiledAction& action) {
 TEST(Contracts, pass_their_own_tests) {
     for (const auto& name : kFiles) {
         const auto source = source_tree::read("contracts/" + name + ".jot");
-        const auto contract = compiled(name);
+        const auto contract = compile_built_in(name);
         const auto results = run_tests(contract);
         EXPECT_GE(results.size(), 2U) << name;
         for (const auto& result : results)
@@ -57,7 +57,7 @@ TEST(Contracts, pass_their_own_tests) {
 
 TEST(Contracts, have_tests_for_every_instruction) {
     for (const auto& name : kFiles) {
-        const auto contract = compiled(name);
+        const auto contract = compile_built_in(name);
         const auto coverage = compute_coverage(contract, measure(contract, run_tests(contract)));
         EXPECT_EQ(coverage.size(), contract.actions.size());
         for (const auto& action : coverage) {
@@ -107,7 +107,7 @@ TEST(Coverage, lists_the_lines_that_no_test_executes) {
 TEST(Contracts, need_exactly_the_gas_that_they_report) {
     int calls = 0;
     for (const auto& name : kFiles) {
-        const auto contract = compiled(name);
+        const auto contract = compile_built_in(name);
         for (const auto& result : run_tests(contract)) {
             for (const auto& test_call : result.calls) {
                 if (!test_call.report.refusal.empty()) continue;
@@ -146,7 +146,7 @@ TEST(Contracts, need_at_most_three_times_the_instructions_of_handwritten_program
          {R"({"action":"generate_nft","nft":{"id":"N1","metadata":{"artist":"A",)"
           R"("creation_date":"2024","description":"D"},"name":"Rare"}})"}}};
     for (const auto& [file, calls] : cases) {
-        const auto contract = compiled(file);
+        const auto contract = compile_built_in(file);
         for (const auto& text : calls) {
             const auto json = *base::parse_json(text);
             const auto& action = *std::ranges::find(

@@ -9,7 +9,7 @@ from browser.attachments import attach, write_pdf
 from browser.devtools import Browser
 from browser.office import ANNA, INES, IVO, SCREENSHOTS, WEN, Page, npm
 from browser.papers import WebSite, choose_logo, count_printed_pages, scan
-from harness import FOLDER, TESTS, Node, cache_passphrase_keys, claims_of, wait_for
+from harness import FOLDER, TESTS, Node, claims_of, wait_for
 from jotchain.encoding import from_base64url
 from laboratories import register_contract, sign_in
 
@@ -23,7 +23,6 @@ certificate "Pass" for passes { show id; issue by clerk; }"""
 PHOTO = {"@file": 64 * "0", "size": 1, "sha256": 64 * "0", "type": "image/png", "name": "a.png", "key": 43 * "A"}
 REFUSED = "Status is not valid"
 
-cache_passphrase_keys()
 node = Node(ANNA.home.name)
 output = node.cli("network", "create", "--template", "calibration", "--closed", "--name", "Calibration Register",
                   "--founder", ANNA.name, "--single-admin", "--difficulty", 256, "--interval", 1)

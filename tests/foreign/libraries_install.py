@@ -5,10 +5,9 @@ import os
 import shutil
 
 from foreign import npm
-from harness import CLIENTS, FOLDER, TESTS, cache_passphrase_keys, create_network
+from harness import CLIENTS, FOLDER, TESTS, create_network
 from libraries import check_readme, run
 
-cache_passphrase_keys()
 repository = FOLDER / "repository"
 shutil.copytree(CLIENTS, repository / "clients", ignore=shutil.ignore_patterns("__pycache__", "types", "node_modules"))
 shutil.copy(TESTS.parent / "package.json", repository)

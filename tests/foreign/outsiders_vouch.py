@@ -15,7 +15,6 @@ from harness import CLIENTS, FOLDER, claims_of, course, fetch, jotchain, wait_fo
 from jotchain import Wallet
 from libraries import run
 
-harness.cache_passphrase_keys()
 authority, witness = vouchers.Authority(FOLDER / "tsa"), vouchers.Witness()
 office, member = harness.create_network("office", 2, "--interval", 1)
 log_key = office.cli("network", "log-key", "--origin", "office.example/{key}")

@@ -23,14 +23,16 @@ FAULTS = [
     ("shellcheck", "scripts/unquoted", "#!/usr/bin/env bash\nrm $1\n", "SC2086"),
     ("shellcheck", "-odd name.v2", "#!/bin/sh\nrm $1\n", "SC2086"),
     ("clang-tidy", "src/null.cpp", NULL, "modernize-use-nullptr"),
-    ("clang-tidy", "src/null.hpp", NULL, "modernize-use-nullptr"),
+    ("clang-tidy", "src/null.hpp", "#pragma once\n" + NULL.replace("find", "search"), "modernize-use-nullptr"),
+    ("clang-tidy", "src/zero.cpp", "\nint divide(int by) { return by == 0 ? 1 / by : 0; }\n", "zero.cpp:2:41: error"),
 ]
 # New files without a finding of their own.
 CLEAN = {
     "bench/user.py": "import wrong\n\nprint(wrong.count)\n",
     "web/src/user.ts": 'export {count} from "./wrong";\n',
     "src/user.cpp": '#include "null.hpp"\n#include "size.hpp"\nint size_of(Name name) { return name.size; }\n',
-    "src/size.hpp": "struct Name { int size; };\n",
+    "src/size.hpp": "#pragma once\nstruct Name { int size; };\n",
+    "src/twice.cpp": '#include "size.hpp"\nint size_of(Name) { return 1; }\n',  # cannot share a unit with user.cpp
     "tests/untyped.py": "def same(value):\n    return value\n",
     "tests/untyped.js": "export const same = (value) => value;\n",
     "build/ignored.py": "import os\n",
@@ -71,24 +73,35 @@ for path, text in [*CLEAN.items(), *(fault[1:3] for fault in FAULTS)]:
     write(path, text)
 
 lines = lint(status=1).splitlines()
-assert lines[-1] == "6 of 6 linters failed", lines
+assert lines[-1] == "6 of 7 linters failed", lines
 for linter, path, _, finding in FAULTS:
     assert any(path in line and finding in line for line in lines), (linter, path, lines)
     assert any(line.startswith(f"{linter}: FAILED") for line in lines), (linter, lines)
-assert lint("tests/unused.py", status=1).endswith("1 of 6 linters failed\n"), "one fault is enough"
+assert lint("tests/unused.py", status=1).endswith("1 of 7 linters failed\n"), "one fault is enough"
 
 OLDER_FILES.write_text("\n".join([*copied, *(fault[1] for fault in FAULTS)]))
-assert lint(status=0).endswith("0 of 6 linters failed\n")
+assert lint(status=0).endswith("0 of 7 linters failed\n")
 
 assert "tests/unused.py: skipped" in lint("tests/unused.py", status=0)
 
-# clang-tidy skips a file that has passed, until a header of it changes.
-stamp = COPY / "build/cache/jotchain/clang-tidy/src/user.cpp.txt"
-written = stamp.stat().st_mtime_ns
-lint("--only", "clang-tidy", status=0)
-assert stamp.stat().st_mtime_ns == written
-write("src/size.hpp", "struct Name { Name(const Name&); int size; };\n")
+# clang-tidy skips a unit that has passed, until a header of it changes.
+lint("src/user.cpp", status=0)
+stamps = {path: path.stat().st_mtime_ns for path in (COPY / "build/cache/jotchain/lint").iterdir()}
+lint("src/user.cpp", status=0)
+assert stamps and stamps == {path: path.stat().st_mtime_ns for path in (COPY / "build/cache/jotchain/lint").iterdir()}
+write("src/size.hpp", "#pragma once\nstruct Name { Name(const Name&); int size; };\n")
 assert "performance-unnecessary-value-param" in lint("src/user.cpp", status=1)
+
+# An include that only another file of the unit has is missed in a changed file, whether it is committed or not.
+write("src/z_lacking.cpp", "Name* last = nullptr;\n")
+assert "unknown type name 'Name'" in lint("--only", "includes", "src", status=1)
+git = ["git", "-C", COPY, "-c", "user.name=Test", "-c", "user.email=test@example.org", "-c", "commit.gpgsign=false"]
+subprocess.run([*git, "init", "--quiet"], check=True)
+for added in "src/user.cpp", "src":
+    subprocess.run([*git, "add", added], check=True)
+    subprocess.run([*git, "commit", "--quiet", "--message", "Add"], check=True)
+    assert "z_lacking.cpp:1:1: error" in lint("--only", "includes", status=1)
+
 write("src/null.hpp", "not C++")
 assert "clang-diagnostic-error" in lint("src/user.cpp", status=1), "a file that cannot be checked does not pass"
 

@@ -14,7 +14,7 @@ import urllib.parse
 import urllib.request
 
 from netns import nodes  # moves this test into its own namespaces
-from harness import FOLDER, TESTS, build_library, course, create_network, wait_for, wait_for_peers, wait_until_idle
+from harness import FOLDER, TESTS, preloading, course, create_network, wait_for, wait_for_peers, wait_until_idle
 from netns.namespaces import run
 
 MIB = 1 << 20
@@ -91,7 +91,7 @@ OPTIONS = ("--api", "0.0.0.0", "--disk-reserve", 8)
 witness.start(*OPTIONS, "--api-port", 8001, "--api-name", "witness.example.org")
 miner.start(*OPTIONS, "--api-port", 8002, "--api-name", "miner.example.org", "--tls-cert", FOLDER / "valid.crt",
             "--tls-key", FOLDER / "valid.key", link=witness.magnet,
-            environment={"LD_PRELOAD": build_library("skip_time"), "SKIPPED_SECONDS": str(skipped)})
+            environment={**preloading("skip_time"), "SKIPPED_SECONDS": str(skipped)})
 
 guide = textwrap.dedent(re.search(r"```yaml\n(.*?) *```", (TESTS.parent / "docs/MONITORING.md").read_text(), re.S)[1])
 head, heading, entry = guide.partition("scrape_configs:\n")

@@ -1,7 +1,5 @@
 """scripts/release signs the package with a temporary key.  The commands in docs/OPERATIONS.md accept the result, and
-notice a changed file and another key.  The licences name each library whose headers or code are in the program.
-
-$JOT_NEW_PACKAGE names a package that already exists.  Otherwise the test builds it."""
+notice a changed file and another key.  The licences name each library whose headers or code are in the program."""
 import json
 import os
 import pathlib
@@ -11,7 +9,8 @@ import shutil
 import subprocess
 import tempfile
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
+from releases.packages import ROOT, find_new_package
+
 # How packaging/copyright names the libraries of FOREIGN in scripts/tidy.py.
 LIBRARIES = {"CLI/": "CLI11", "boost/": "Boost", "p11-kit/": "pkcs11.h", "toml++/": "toml++", "libtorrent/": "libtorrent",
              "prometheus/": "prometheus-cpp", "jemalloc/": "jemalloc", "sqlite3.h": "SQLite", "openssl/": "OpenSSL",
@@ -78,7 +77,7 @@ def check_release(folder):
     assert "BAD signature" in verify(good, code=1)
 
 
-package = pathlib.Path(os.environ.get("JOT_NEW_PACKAGE") or ROOT / run(ROOT / "scripts/package").splitlines()[-1])
+package = find_new_package()
 with tempfile.TemporaryDirectory() as temporary:
     os.environ |= {"GNUPGHOME": temporary, "LC_ALL": "C"}
     try:

@@ -6,28 +6,11 @@ import os
 import re
 import signal
 import subprocess
-import time
 
 from archives import CERTIFICATE_SCRIPT, RELEASES, ROOT, unpack
-from harness import ENV, FOLDER, Node, clock_ahead, fetch, jotchain, wait_for
+from harness import ENV, FOLDER, clock_ahead, fetch, jotchain, wait_for
 from jotchain import Wallet, verify_proof
-
-TEN_YEARS = 10 * 365 * 86_400
-
-
-def contains(new, old):
-    """An answer may gain members."""
-    if isinstance(old, dict):
-        return isinstance(new, dict) and all(name in new and contains(new[name], old[name]) for name in old)
-    if isinstance(old, list):
-        return isinstance(new, list) and len(new) == len(old) and all(map(contains, new, old))
-    return new == old
-
-
-def make_node(folder, facts, later=0):
-    node = Node(str(folder.relative_to(FOLDER)))
-    node.env = clock_ahead(facts["time"] + 60 + later - int(time.time()))
-    return node
+from releases.recorded import TEN_YEARS, check_answers, make_node
 
 
 def start_without_mining(node, facts):
@@ -42,9 +25,7 @@ def check_data_directory(files, facts):
     node = make_node(files / "home", facts)
     start_without_mining(node, facts)
     assert node.status()["pending"] == 1
-    for command, old in facts["answers"]:
-        new = json.loads(node.cli(*command, "--json"))
-        assert contains(new, old), (command, new, old)
+    check_answers(node, facts["answers"])
     assert fetch(f"{node.api}/metrics", headers={"Authorization": f"Bearer {facts['metrics_token']}"})[0] == 200
     node.cli("site", files / "site", "--no-record")
     node.kill(signal.SIGTERM)

@@ -8,13 +8,12 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 
 from archives import ROOT, unpack
-from harness import (FOLDER, Node, cache_passphrase_keys, clock_ahead, jotchain, wait_for, wait_for_peers,
+from harness import (FOLDER, Node, clock_ahead, jotchain, wait_for, wait_for_peers,
                      wait_until_idle)
 from histories import events_named, wait_for_status
 from leaders import is_follow_up
 from wallets import Key, client_of
 
-cache_passphrase_keys()
 files = unpack("eab3a6f", FOLDER / "old")
 facts = json.loads((files / "facts.json").read_text())
 

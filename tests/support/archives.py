@@ -7,15 +7,16 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 HERE = ROOT / "tests/released"
 CERTIFICATE_SCRIPT = ROOT / "tests/support/releases/certificate.mjs"
 RELEASES = sorted(path.parent.name for path in HERE.glob("*/interface.txt"))
+CLOSED_RELEASES = sorted(path.parent.name for path in HERE.glob("*/closed.tar.xz"))
 
 
-def pack(folder, release):
+def pack(folder, release, name="files"):
     subprocess.run(["tar", "--create", "--xz", "--sort=name", "--owner=0", "--group=0", "--numeric-owner",
-                    "--file", HERE / release / "files.tar.xz", "--directory", folder, "."], check=True)
+                    "--file", HERE / release / f"{name}.tar.xz", "--directory", folder, "."], check=True)
 
 
-def unpack(release, folder):
+def unpack(release, folder, name="files"):
     folder.mkdir()
     subprocess.run(["tar", "--extract", "--preserve-permissions", "--no-same-owner",
-                    "--file", HERE / release / "files.tar.xz", "--directory", folder], check=True)
+                    "--file", HERE / release / f"{name}.tar.xz", "--directory", folder], check=True)
     return folder

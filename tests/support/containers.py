@@ -16,8 +16,7 @@ isolate()
 
 from harness import FOLDER, read_events, wait_for  # noqa: E402
 
-ARCHIVE = ROOT / run(ROOT / "scripts/image").splitlines()[-1]
-LAYOUT = ROOT / "build/image"
+ARCHIVE, LAYOUT = ROOT / "build/jotchain-image.tar", ROOT / "build/image"  # the test package_built writes them
 CONFIG = json.loads(run("skopeo", "inspect", "--config", f"oci:{LAYOUT}:latest"))["config"]
 FOLDER.chmod(0o711)
 run("umoci", "raw", "unpack", "--image", f"{LAYOUT}:latest", ROOT_FOLDER := FOLDER / "image")

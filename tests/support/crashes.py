@@ -8,7 +8,7 @@ import re
 import signal
 import time
 
-from harness import ENV, FOLDER, build_library, create_network, read_events, wait_for
+from harness import ENV, FOLDER, cache_passphrase_keys, create_network, preloading, read_events, wait_for
 from jotchain import Client, Wallet
 
 IS_LONG = os.environ.get("JOT_LONG_TESTS") == "1"
@@ -21,11 +21,11 @@ SKIPPED = FOLDER / "skipped_seconds"
 SKIPPED.touch()
 time.time = lambda: time.time_ns() / 1e9 + SKIPPED.stat().st_size
 
-FAST = {"LD_PRELOAD": f"{build_library('skip_time')} {build_library('cache_pbkdf2')}",
-        "SKIPPED_SECONDS": str(SKIPPED), "PBKDF2_CACHE": str(FOLDER)}
+cache_passphrase_keys()
+FAST = {**preloading("skip_time"), "SKIPPED_SECONDS": str(SKIPPED)}
 RECORDING, KILL_ORDER = FOLDER / "recording", FOLDER / "kill_order"
-RECORDER = FAST | {"LD_PRELOAD": f"{FAST['LD_PRELOAD']} {build_library('record_writes')}",
-                   "RECORD_WRITES": str(RECORDING), "KILL_ORDER": str(KILL_ORDER)}
+RECORDER = FAST | preloading("skip_time", "record_writes") | {"RECORD_WRITES": str(RECORDING),
+                                                              "KILL_ORDER": str(KILL_ORDER)}
 
 # A head that the API has shown, and the size of the recording just after that.
 Head = collections.namedtuple("Head", "position height id")

@@ -149,16 +149,32 @@ def build_library(name):
     return str(library)
 
 
+def preloading(*names):
+    """Returns the environment variable that adds these shims to a process."""
+    return {"LD_PRELOAD": " ".join([*map(build_library, names), ENV.get("LD_PRELOAD", "")]).strip()}
+
+
 def cache_passphrase_keys():
-    """Saves a second in each later command that opens a wallet.  All wallets must have the same passphrase."""
-    (FOLDER / "pbkdf2").mkdir()
-    ENV.update(LD_PRELOAD=build_library("cache_pbkdf2"), PBKDF2_CACHE=str(FOLDER / "pbkdf2"))
+    """Makes the program derive the real key of each key file, but only once.  A test needs this if other code reads
+    or writes its key files."""
+    (FOLDER / "pbkdf2").mkdir(exist_ok=True)
+    ENV.update(LD_PRELOAD=build_library("quick_pbkdf2"), PBKDF2_CACHE=str(FOLDER / "pbkdf2"))
+
+
+def is_script_in(*folders):
+    return any(SCRIPT.is_relative_to(TESTS / folder) for folder in folders)
+
+
+# Only benchmarks and the tests of key files spend half a second whenever they open a wallet.
+if not MEASURES_TIMES and not is_script_in("functional/keys", "foreign/wallet_formats.py"):
+    ENV |= preloading("quick_pbkdf2")
+    if is_script_in("functional/clients") or not is_script_in("functional", "network"):
+        cache_passphrase_keys()
 
 
 def clock_ahead(seconds):
     """Environment variables that set the clock of a process ahead."""
-    libraries = f"{build_library('skip_time')} {ENV.get('LD_PRELOAD', '')}"
-    return {**ENV, "LD_PRELOAD": libraries.strip(), "CLOCK_AHEAD": str(seconds)}
+    return {**ENV, **preloading("skip_time"), "CLOCK_AHEAD": str(seconds)}
 
 
 class Node:

@@ -2,12 +2,11 @@
 import json
 import os
 
-from harness import Node, cache_passphrase_keys, claims_of, course, wait_for, wait_until_idle
+from harness import Node, claims_of, course, wait_for, wait_until_idle
 
 
 def start_three_members():
     """Returns three connected nodes, which all mine and vote.  `key` is the id of a node's wallet."""
-    cache_passphrase_keys()
     founder, *others = nodes = [Node(name) for name in ("ada", "bob", "cid")]
     founder.new_wallet("")
     wallets = [word for node in others for word in node.new_wallet("miner,registrar,witness")]

@@ -34,13 +34,13 @@ class Handler(http.server.BaseHTTPRequestHandler):
 class Receiver:
     """`answer(request)` returns the status, the headers and the body."""
 
-    def __init__(self):
+    def __init__(self, address=("127.0.0.1", 0)):
         self.requests, self.accepted, self.connections = [], [], []
         self.answer_with(204)
         self.reservation = socket.socket()  # It does not listen, so connections are refused during an outage.
         self.reservation.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-        self.reservation.bind(("127.0.0.1", 0))
-        self.url = f"http://127.0.0.1:{self.reservation.getsockname()[1]}/hook"
+        self.reservation.bind(address)
+        self.url = f"http://{address[0]}:{self.reservation.getsockname()[1]}/hook"
         self.start()
 
     def answer_with(self, status, headers=None, body=b""):

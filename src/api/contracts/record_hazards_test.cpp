@@ -21,7 +21,7 @@ using testing::Not;
 
 namespace {
 
-struct Change {
+struct VersionPair {
     std::string before;
     std::string after;
     std::string words = {};  // of a hazard; empty if the change is safe
@@ -59,7 +59,7 @@ std::string items_with(const std::string& members) {
            members + " create, update; }";
 }
 
-void expect_hazard(const std::vector<std::string>& hazards, const Change& change) {
+void expect_hazard(const std::vector<std::string>& hazards, const VersionPair& change) {
     SCOPED_TRACE(change.before + "  ->  " + change.after);
     if (change.words.empty())
         EXPECT_THAT(hazards, IsEmpty());
@@ -67,7 +67,7 @@ void expect_hazard(const std::vector<std::string>& hazards, const Change& change
         EXPECT_THAT(hazards, Contains(HasSubstr(change.words)));
 }
 
-void expect_changes(std::initializer_list<Change> changes, bool are_members = true) {
+void expect_changes(std::initializer_list<VersionPair> changes, bool are_members = true) {
     const auto wrap = [&](const std::string& text) {
         return are_members ? items_with(text) : text;
     };
@@ -230,7 +230,7 @@ TEST(RecordHazards, collections_of_the_older_form_and_of_single_functions_can_be
     const std::string older = R"(type Item { id: string; a: int; } collection items: Item;
                                  action put(item: Item) { items[item.id] = item; })";
     for (const char* heading : {"contract lab", ""})
-        for (const auto& change : std::initializer_list<Change>{
+        for (const auto& change : std::initializer_list<VersionPair>{
                  {older, older},
                  {older, "collection items { key id: key; b: int was a, z; c: int default 1; }"},
                  {older, "collection items { key id: string(1..9); a: int; }", "type key(1..128)"},
@@ -254,7 +254,7 @@ TEST(RecordHazards, single_functions_are_warned_only_of_what_makes_a_call_fail) 
     versions.add(write("a: int; b: int;"), "");
     versions.add(R"(collection items: { a: int; }; action peek() { emit("a", items["a"].a); })",
                  "");
-    for (const auto& change : std::initializer_list<Change>{
+    for (const auto& change : std::initializer_list<VersionPair>{
              {"", write("a: int(0..1); b: int; c?: int;")},
              {"", write("b: int;")},
              {"", write("a: int; c: int;"),

@@ -16,12 +16,12 @@ namespace api {
 namespace {
 
 /// A node without problems.
-struct TestNode {
+struct StatusSources {
     chain::TestNetwork net;
     engine::View view;
     NodeInfo info;
 
-    TestNode() {
+    StatusSources() {
         EXPECT_TRUE(net.mine({net.tx("bob", 1, {chain::note("one")})}).has_value());
         view.genesis = net.chain->genesis();
         view.tip = net.chain->tip();
@@ -61,14 +61,14 @@ struct TestNode {
 
 struct Problem {
     const char* name;
-    std::function<void(TestNode&)> cause;
+    std::function<void(StatusSources&)> cause;
     const char* advice;  // a part of it
 };
 
 }  // namespace
 
 TEST(Advice, is_empty_if_all_is_well) {
-    TestNode node;
+    StatusSources node;
     EXPECT_TRUE(advice(node.view, node.info).empty());
     node.view.ready_peers = 0;
     node.info.started = node.view.now;
@@ -84,7 +84,7 @@ TEST(Advice, is_empty_if_all_is_well) {
 }
 
 TEST(Advice, a_node_that_needs_no_peers_ignores_the_height_that_a_stranger_claims) {
-    TestNode node;
+    StatusSources node;
     node.info.alone = true;
     node.view.best_peer_height.value += 5;
     EXPECT_TRUE(advice(node.view, node.info).empty());
@@ -92,38 +92,39 @@ TEST(Advice, a_node_that_needs_no_peers_ignores_the_height_that_a_stranger_claim
 
 TEST(Advice, names_each_problem) {
     const std::vector<Problem> problems{
-        {"disk", [](TestNode& n) { n.info.disk_free = 3 << 20; }, "nearly full: 3 MiB are free"},
-        {"slow clock", [](TestNode& n) { n.view.clock_error = -90; }, "is 90 s behind"},
-        {"fast clock", [](TestNode& n) { n.view.clock_error = 3'600; }, "is 3600 s ahead"},
-        {"no peer", [](TestNode& n) { n.view.ready_peers = 0; }, "TCP port 6881"},
-        {"behind", [](TestNode& n) { n.view.best_peer_height.value += 5; }, "is catching up"},
+        {"disk", [](StatusSources& n) { n.info.disk_free = 3 << 20; },
+         "nearly full: 3 MiB are free"},
+        {"slow clock", [](StatusSources& n) { n.view.clock_error = -90; }, "is 90 s behind"},
+        {"fast clock", [](StatusSources& n) { n.view.clock_error = 3'600; }, "is 3600 s ahead"},
+        {"no peer", [](StatusSources& n) { n.view.ready_peers = 0; }, "TCP port 6881"},
+        {"behind", [](StatusSources& n) { n.view.best_peer_height.value += 5; }, "is catching up"},
         {"block of the future",
-         [](TestNode& n) {
+         [](StatusSources& n) {
              n.view.best_peer_height.value += 5;
              n.refuse(base::Fault::time_in_future, 5);
          },
          "Check the clock of this machine"},
         {"member with another final chain",
-         [](TestNode& n) {
+         [](StatusSources& n) {
              n.view.members[{1}] = {};
              n.view.best_peer_height.value += 5;
              n.view.conflicts[{1}] = {{0}, {base::sha256("another block")}};
          },
          "may have two final chains"},
-        {"replication", [](TestNode& n) { n.info.replication = {std::nullopt, true}; },
+        {"replication", [](StatusSources& n) { n.info.replication = {std::nullopt, true}; },
          "PostgreSQL is interrupted"},
-        {"unregistered wallet", [](TestNode& n) { n.info.wallet = n.wallet("dave"); },
+        {"unregistered wallet", [](StatusSources& n) { n.info.wallet = n.wallet("dave"); },
          "an admin must admit it"},
-        {"wallet that is no miner", [](TestNode& n) { n.info.wallet = n.wallet("bob"); },
+        {"wallet that is no miner", [](StatusSources& n) { n.info.wallet = n.wallet("bob"); },
          " miner`."},
-        {"conflict", [](TestNode& n) { n.view.has_conflict = true; },
+        {"conflict", [](StatusSources& n) { n.view.has_conflict = true; },
          "jotchain chain pin HEIGHT.ID"},
-        {"equivocation", [](TestNode& n) { n.view.equivocations.push_back({"a", "b"}); },
+        {"equivocation", [](StatusSources& n) { n.view.equivocations.push_back({"a", "b"}); },
          "finality.evidence"},
-        {"witnesses offline", [](TestNode& n) { n.mine_to(13); },
+        {"witnesses offline", [](StatusSources& n) { n.mine_to(13); },
          "0 of 1 witnesses have voted for block 12, and at least 1 more must vote"},
         {"old program",
-         [](TestNode& n) {
+         [](StatusSources& n) {
              auto other = std::make_shared<chain::ValidBlock>(*n.view.tip, n.view.tip->parent,
                                                               n.view.tip->state);
              other->rules.version = 3;
@@ -131,16 +132,16 @@ TEST(Advice, names_each_problem) {
          },
          "the network uses protocol version 3"},
         {"no miner",
-         [](TestNode& n) {
+         [](StatusSources& n) {
              n.view.pending_count = 1;
              n.view.now.seconds += 301;
          },
          "have waited 5 min for a block. The miner "},
-        {"hanging loop", [](TestNode& n) { n.info.stalled_seconds = 12; }, "a step for 12 s"},
-        {"filling disk", [](TestNode& n) { n.info.disk_use_per_day = n.info.disk_free / 10; },
+        {"hanging loop", [](StatusSources& n) { n.info.stalled_seconds = 12; }, "a step for 12 s"},
+        {"filling disk", [](StatusSources& n) { n.info.disk_use_per_day = n.info.disk_free / 10; },
          "full in about 9 days"}};
     for (const auto& [name, cause, expected] : problems) {
-        TestNode node;
+        StatusSources node;
         cause(node);
         const auto sentences = advice(node.view, node.info);
         ASSERT_EQ(sentences.size(), 1U) << name;
@@ -149,7 +150,7 @@ TEST(Advice, names_each_problem) {
 }
 
 TEST(Advice, is_empty_if_votes_are_missing_only_for_the_newest_checkpoint) {
-    TestNode node;
+    StatusSources node;
     node.mine_to(12);
     EXPECT_TRUE(advice(node.view, node.info).empty());
     node.mine_to(13);
@@ -158,7 +159,7 @@ TEST(Advice, is_empty_if_votes_are_missing_only_for_the_newest_checkpoint) {
 }
 
 TEST(Advice, names_the_witnesses_that_do_not_vote) {
-    TestNode node;
+    StatusSources node;
     node.mine_to(4);
     const auto vote = node.net.vote("founder", *node.net.chain->tip());
     ASSERT_TRUE(node.net.mine({vote}).has_value());
@@ -175,7 +176,7 @@ TEST(Advice, names_the_witnesses_that_do_not_vote) {
 }
 
 TEST(Advice, says_when_a_node_votes_with_neither_the_old_nor_the_new_key_of_its_wallet) {
-    TestNode node;
+    StatusSources node;
     node.replace_key_of_founder("carol");
     node.info.wallet = node.wallet("carol");
     node.view.may_mine = true;
@@ -190,7 +191,7 @@ TEST(Advice, says_when_a_node_votes_with_neither_the_old_nor_the_new_key_of_its_
 }
 
 TEST(Advice, says_when_the_wallet_of_a_node_has_replaced_its_key) {
-    TestNode node;
+    StatusSources node;
     node.replace_key_of_founder("carol");
     node.info.wallet = node.wallet("founder");
     const auto sentences = advice(node.view, node.info);
@@ -200,14 +201,14 @@ TEST(Advice, says_when_the_wallet_of_a_node_has_replaced_its_key) {
 }
 
 TEST(Advice, is_empty_for_a_miner_that_must_wait_for_its_turn) {
-    TestNode node;
+    StatusSources node;
     node.info.wallet = node.wallet("alice");
     node.view.may_mine = false;  // because of miner_spacing
     EXPECT_TRUE(advice(node.view, node.info).empty());
 }
 
 TEST(Advice, begins_with_the_most_urgent_problem) {
-    TestNode node;
+    StatusSources node;
     node.view.ready_peers = 0;
     node.view.pending_count = 1;
     node.view.now.seconds += 301;
@@ -220,7 +221,7 @@ TEST(Advice, begins_with_the_most_urgent_problem) {
 }
 
 TEST(Advice, waits_longer_for_a_block_if_a_miner_is_connected) {
-    TestNode node;
+    StatusSources node;
     node.view.pending_count = 1;
     node.view.now.seconds += 300;
     EXPECT_TRUE(advice(node.view, node.info).at(0).contains("alice is not connected"));
@@ -232,19 +233,19 @@ TEST(Advice, waits_longer_for_a_block_if_a_miner_is_connected) {
 
 TEST(Readiness, fails_for_each_reason) {
     const std::vector<Problem> problems{
-        {"low disk", [](TestNode& n) { n.view.pauses.set(engine::Pause::low_disk, true); },
+        {"low disk", [](StatusSources& n) { n.view.pauses.set(engine::Pause::low_disk, true); },
          "nearly full"},
-        {"saving", [](TestNode& n) { n.view.pauses.set(engine::Pause::saving_behind, true); },
+        {"saving", [](StatusSources& n) { n.view.pauses.set(engine::Pause::saving_behind, true); },
          "has saved"},
         {"history",
-         [](TestNode& n) { n.view.pauses.set(engine::Pause::unvalidated_history, true); },
+         [](StatusSources& n) { n.view.pauses.set(engine::Pause::unvalidated_history, true); },
          "not validated"},
-        {"conflict", [](TestNode& n) { n.view.has_conflict = true; }, "last final block"},
-        {"clock", [](TestNode& n) { n.view.clock_error = 90; }, "90 s ahead"},
-        {"no peer", [](TestNode& n) { n.view.ready_peers = 0; }, "No peer"},
-        {"behind", [](TestNode& n) { n.view.best_peer_height.value += 5; }, "block 3 of 8"}};
+        {"conflict", [](StatusSources& n) { n.view.has_conflict = true; }, "last final block"},
+        {"clock", [](StatusSources& n) { n.view.clock_error = 90; }, "90 s ahead"},
+        {"no peer", [](StatusSources& n) { n.view.ready_peers = 0; }, "No peer"},
+        {"behind", [](StatusSources& n) { n.view.best_peer_height.value += 5; }, "block 3 of 8"}};
     for (const auto& [name, cause, expected] : problems) {
-        TestNode node;
+        StatusSources node;
         EXPECT_EQ(readiness_response(node.view, node.info).status, 200);
         cause(node);
         const auto response = readiness_response(node.view, node.info);
@@ -255,7 +256,7 @@ TEST(Readiness, fails_for_each_reason) {
 }
 
 TEST(Readiness, does_not_depend_on_the_claim_of_one_of_several_members) {
-    TestNode node;
+    StatusSources node;
     const auto status = [&] { return readiness_response(node.view, node.info).status; };
     node.view.best_peer_height = {100};
     node.view.members[{1}].height = {100};
@@ -288,7 +289,7 @@ TEST(TimeText, agrees_with_the_calendar) {
 }
 
 TEST(Status, shows_lost_transactions_until_they_are_sent_again) {
-    TestNode node;
+    StatusSources node;
     engine::LostList list;
     for (int i = 0; i < 7; ++i) {
         const auto token = "token " + std::to_string(i);
@@ -312,7 +313,7 @@ TEST(Status, shows_lost_transactions_until_they_are_sent_again) {
 }
 
 TEST(Status, shows_how_many_votes_the_newest_checkpoint_needs) {
-    TestNode node;
+    StatusSources node;
     const auto missing = [&] {
         return *status_document(node.view, node.info).find("finality")->find("missing")->integer();
     };
@@ -328,7 +329,7 @@ TEST(Status, shows_how_many_votes_the_newest_checkpoint_needs) {
 }
 
 TEST(Status, counts_a_node_with_two_connections_once) {
-    TestNode node;
+    StatusSources node;
     node.info.peers = {{"127.0.0.1:6883", "aa", true},
                        {"127.0.0.1:6883", "aa", false},
                        {"127.0.0.1:6881", "bb", true}};
@@ -338,7 +339,7 @@ TEST(Status, counts_a_node_with_two_connections_once) {
 }
 
 TEST(Status, shows_the_clock_the_difficulty_of_the_next_block_and_the_lowest) {
-    TestNode node;
+    StatusSources node;
     node.view.clock_error = 90;
     const auto document = status_document(node.view, node.info);
     EXPECT_EQ(*document.find("clock_error")->integer(), 90);

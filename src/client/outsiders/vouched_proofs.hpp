@@ -22,7 +22,7 @@ base::Json move_to_vouched_block(const std::string& url, ProofSubject subject,
 bool add_vouchers(const std::string& url, base::Json& payload);
 
 inline constexpr const char* kVouchersHelp =
-    "add the time stamps and cosignatures of outsiders. Release 0.1.0 cannot verify such a proof.";
+    "add the time stamps and cosignatures of outsiders. Release 0.2.0 cannot verify such a proof.";
 
 /// Warns of each outsider of the node that fails.  Throws RefusedError if there are no vouchers.
 void report_vouchers(const std::string& url, const base::Json& payload);

@@ -12,7 +12,7 @@ namespace client {
 /// `bytes` is the passphrase without the invisible characters that an editor puts around it.
 struct PassphraseText : jose::Secret {
     using Secret::Secret;
-    /// The bytes that the user has passed.  Release eab3a6f encrypted files with these.
+    /// The bytes that the user has passed.  Release 0.2.0 encrypted files with these.
     jose::Secret as_given{{}};
 };
 

@@ -11,7 +11,7 @@ using Messages = std::vector<wire::Message>;
 
 namespace {
 
-constexpr wire::PeerId kSender{91};
+constexpr wire::PeerId kAnnouncer{91};
 constexpr wire::PeerId kNext{92};
 constexpr wire::PeerId kOld{93};  // it does not know `new_block`
 
@@ -37,14 +37,14 @@ Messages sent_to(wire::PeerId peer, const Effects& effects) {
 /// A node with three peers that have the same tip.
 struct Gossip : testing::Test {
     Gossip() {
-        for (const auto peer : {kSender, kNext, kOld}) connect(peer);
+        for (const auto peer : {kAnnouncer, kNext, kOld}) connect(peer);
     }
     void connect(wire::PeerId peer) {
         nodes.handle(node, PeerUp{peer, base::sha256(std::to_string(peer.value)), peer != kOld});
         nodes.receive(node, peer, hello_of(net));
     }
     Effects receive(wire::Message message) {
-        return nodes.receive(node, kSender, std::move(message));
+        return nodes.receive(node, kAnnouncer, std::move(message));
     }
     Effects submit(std::int64_t seq) { return nodes.handle(node, TokenSubmitted{1, tx(seq)}); }
     std::string tx(std::int64_t seq) { return net.tx("bob", seq, {note("x")}); }
@@ -77,7 +77,7 @@ TEST_F(Gossip, pushes_the_first_transaction_at_once_and_later_ones_together) {
     nodes.now.seconds += 1;
     const auto effects = nodes.handle(node, Tick{});
     const wire::Entries pushed{{tx(2), tx(3)}};
-    EXPECT_EQ(sent_to(kSender, effects), Messages{pushed});
+    EXPECT_EQ(sent_to(kAnnouncer, effects), Messages{pushed});
     EXPECT_EQ(sent_to(kNext, effects), (Messages{pushed, wire::Inv{entry_ids({tx(4)})}}));
     submit(5);
     const auto block = net.block_on(net.chain->tip(), {tx(1), tx(2), tx(3), tx(4), tx(5)});
@@ -91,7 +91,7 @@ TEST_F(Gossip, only_announces_a_transaction_to_a_peer_with_another_tip_and_to_ma
     const auto effects = submit(1);
     EXPECT_EQ(std::ranges::count(sent_messages(effects), wire::Message{wire::Entries{{tx(1)}}}),
               wire::kPushedStrangers);
-    for (const auto peer : {kSender, wire::PeerId{110}})
+    for (const auto peer : {kAnnouncer, wire::PeerId{110}})
         EXPECT_EQ(sent_to(peer, effects), Messages{wire::Inv{entry_ids({tx(1)})}});
 }
 
@@ -182,7 +182,7 @@ TEST_F(Gossip,
     EXPECT_EQ(disconnects, std::vector{Fault::token_parts}) << "it was not executed before";
     nodes.now.seconds += FailedMiners::kKeepSeconds + 1;
     nodes.handle(node, Tick{});
-    connect(kSender);
+    connect(kAnnouncer);
     EXPECT_TRUE(has_effect<SendMessage>(receive_whole(invalid_block({"third"}))));
 }
 
@@ -204,7 +204,7 @@ TEST_F(Gossip, blames_the_sender_of_a_new_block_for_what_it_could_check) {
          {net.make_block(header, {tx(1)}, "founder", false), net.make_block(header, {tx(1)}, "bob"),
           chain::Block{valid.token, {tx(2)}}}) {
         EXPECT_FALSE(has_effect<SendMessage>(receive_whole(block)));
-        connect(kSender);
+        connect(kAnnouncer);
     }
     EXPECT_EQ(disconnects,
               (std::vector{Fault::no_work, Fault::not_a_miner, Fault::wrong_entries_root}));

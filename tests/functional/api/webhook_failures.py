@@ -7,10 +7,9 @@ import signal
 import subprocess
 import threading
 
-from harness import ENV, FOLDER, JOTCHAIN, Node, cache_passphrase_keys, course, create_network, jotchain, wait_for
+from harness import ENV, FOLDER, JOTCHAIN, Node, course, create_network, jotchain, wait_for
 from receivers import Receiver
 
-cache_passphrase_keys()
 node, = create_network("failures", 1, "--interval", 1)
 good, bad, elsewhere = Receiver(), Receiver(), Receiver()
 

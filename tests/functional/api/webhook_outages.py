@@ -4,13 +4,12 @@ import json
 import random
 import threading
 
-from harness import cache_passphrase_keys, clock_ahead, course, create_network, wait_for, wait_until_idle
+from harness import clock_ahead, course, create_network, wait_for, wait_until_idle
 from receivers import Receiver
 from wallets import Wallet, post
 
 COUNT, STEP = 10_000, 1_000
 chance = random.Random(36)
-cache_passphrase_keys()
 alice, receiver = Wallet("alice"), Receiver()
 node, = create_network("outages", 1, "--interval", 1, *alice.registration("registrar"))
 OPTIONS = "--alone", "--api-rate", 0

@@ -13,7 +13,9 @@ import subprocess
 import jwt
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 from cryptography.hazmat.primitives.keywrap import aes_key_unwrap
-from harness import ENV, FOLDER, JOTCHAIN, QUICK_DEMO, download_with_aria2, use_private_network
+from harness import ENV, FOLDER, JOTCHAIN, QUICK_DEMO, cache_passphrase_keys, download_with_aria2, use_private_network
+
+cache_passphrase_keys()
 
 use_private_network()
 

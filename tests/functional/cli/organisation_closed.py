@@ -2,10 +2,9 @@
 member.  The answer to a request does not say whether the organisation exists."""
 import json
 
-from harness import FOLDER, Node, cache_passphrase_keys, create_network
+from harness import FOLDER, Node, create_network
 from signin import Wallet, call
 
-cache_passphrase_keys()
 [admin] = create_network("test", 1, "--closed")
 admin.start("--alone", "--api-rate", 0)
 ann = Node("ann")

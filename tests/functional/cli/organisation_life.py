@@ -7,12 +7,11 @@ import pathlib
 import re
 import subprocess
 
-from harness import (ENV, FOLDER, JOTCHAIN, TESTS, Node, cache_passphrase_keys, create_network, fetch,
+from harness import (ENV, FOLDER, JOTCHAIN, TESTS, Node, create_network, fetch,
                      use_private_network, wait_for)
 from signin import Relay, Wallet, call
 
 use_private_network()
-cache_passphrase_keys()
 (FOLDER / "bin").mkdir()
 os.symlink(pathlib.Path(JOTCHAIN).resolve(), FOLDER / "bin/jotchain")
 [admin] = create_network()

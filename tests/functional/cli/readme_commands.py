@@ -1,6 +1,7 @@
 """Every block of commands in docs/GETTING_STARTED.md works when it is pasted into a terminal.  The test pastes each
 block twice: into a terminal with bracketed paste, and line by line into one without it.  It runs the program that
-scripts/demo builds.  The README has only the first of these commands, and scripts/test, which runs this test."""
+scripts/demo takes from build/release.  The README has only the first of these commands, and scripts/test, which runs
+this test."""
 import codecs
 import hashlib
 import json
@@ -12,7 +13,9 @@ import signal
 import subprocess
 import time
 
-from harness import ENV, FOLDER, JOTCHAIN, TESTS, use_private_network
+from harness import ENV, FOLDER, JOTCHAIN, TESTS, cache_passphrase_keys, use_private_network
+
+cache_passphrase_keys()
 
 ROOT = TESTS.parent
 SECONDS = 600  # for one block; the demo mines two dozen blocks
@@ -96,7 +99,6 @@ def check(terminal, outputs):
     assert record.pop("registered_by") == record.pop("changed_by"), record
     assert record == {"department": "CS", "id": "S001", "name": "Zoë"}, record
     assert "This link works only on this machine." in outputs["jotchain node"], outputs
-    assert "This program is not optimised." in outputs["jotchain node"], outputs
     token = (terminal.folder / "alice/registration_blocks.txt").read_text().split("\n")[0]
     for text in (token, token.rpartition(".")[0]):
         assert hashlib.sha256(text.encode()).hexdigest() in outputs["sha256sum"], outputs["sha256sum"]

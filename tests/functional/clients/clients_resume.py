@@ -4,11 +4,10 @@ import json
 import socket
 import subprocess
 
-from harness import CLIENTS, cache_passphrase_keys, course, create_network, student
+from harness import CLIENTS, course, create_network, student
 from jotchain import ApiError, Client, InputError
 from libraries import fails, run
 
-cache_passphrase_keys()
 node, = create_network("resumed", 1, "--interval", 1)
 reservation = socket.socket()  # It does not listen, so the node can use the port too.
 reservation.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)

@@ -8,11 +8,10 @@ import subprocess
 import sys
 from pathlib import Path
 
-from harness import (ENV, FOLDER, JOTCHAIN, TESTS, Node, cache_passphrase_keys, create_network, jotchain, read_events,
+from harness import (ENV, FOLDER, JOTCHAIN, TESTS, Node, create_network, jotchain, read_events,
                      wait_for)
 from saved_files import send_in_mails
 
-cache_passphrase_keys()
 os.chdir(FOLDER)
 NO_PASSPHRASE = {name: value for name, value in ENV.items() if name != "JOTCHAIN_PASSPHRASE"}
 register = Node(".jotchain")

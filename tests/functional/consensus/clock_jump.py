@@ -3,7 +3,7 @@
 import os
 import shutil
 
-from harness import ENV, FOLDER, build_library, course, create_network, wait_for, wait_for_peers, wait_until_idle
+from harness import ENV, FOLDER, preloading, course, create_network, wait_for, wait_for_peers, wait_until_idle
 from supervisor import check
 
 DAY = 86_400
@@ -15,7 +15,7 @@ def set_clock(node, seconds):
     path = FOLDER / f"{node.name}.skipped"
     path.touch()
     os.truncate(path, seconds)
-    node.env = {**ENV, "LD_PRELOAD": build_library("skip_time"), "SKIPPED_SECONDS": str(path)}
+    node.env = {**ENV, **preloading("skip_time"), "SKIPPED_SECONDS": str(path)}
 
 
 def expect_pause(node):

@@ -3,10 +3,9 @@ network adopts a contract and an organisation, and keeps its wallets and records
 import json
 
 from contract_sources import write_counters
-from harness import FOLDER, cache_passphrase_keys, create_network, wait_for
+from harness import FOLDER, create_network, wait_for
 from wallets import Wallet
 
-cache_passphrase_keys()
 alice, bob = Wallet("alice"), Wallet("bob")
 [node] = create_network("test", 1, "--protocol-version", 1, *alice.registration("admin"),
                         *bob.registration("registrar,teacher"))

@@ -3,11 +3,10 @@ an interrupted one continues, and no other file can take a name of the contract.
 import json
 
 from contract_sources import write_counters
-from harness import FOLDER, cache_passphrase_keys, claims_of, create_network
+from harness import FOLDER, claims_of, create_network
 from signin import Relay
 from wallets import Wallet
 
-cache_passphrase_keys()
 alice, bob = Wallet("alice"), Wallet("bob")
 [node] = create_network("test", 1, *alice.registration("admin"), *bob.registration("admin"))
 node.start("--alone", "--api-rate", 0)

@@ -4,12 +4,11 @@ import subprocess
 import urllib.error
 import urllib.request
 
-from harness import ENV, FOLDER, JOTCHAIN, TESTS, Node, cache_passphrase_keys, claims_of, jotchain, wait_for
+from harness import ENV, FOLDER, JOTCHAIN, TESTS, Node, claims_of, jotchain, wait_for
 from previews import request_preview
 from signin import Wallet
 
 CONTRACTS = TESTS.parent / "contracts"
-cache_passphrase_keys()
 first = Node("first")
 first.cli("wallet", "import", TESTS / "keys/founder.pem")
 

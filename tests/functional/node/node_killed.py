@@ -5,25 +5,22 @@ import itertools
 import json
 import random
 import signal
-import subprocess
 import threading
 import time
 
-from harness import ENV, FOLDER, TESTS, create_network, student, wait_for, wait_for_same_head
+from harness import ENV, FOLDER, cache_passphrase_keys, create_network, preloading, student, wait_for, wait_for_same_head
 import jotchain
 from wallets import client_of
 
 ROUNDS = 20
 random.seed(1)
-subprocess.run(["cc", "-shared", "-fPIC", "-o", FOLDER / "die_at_sync.so",
-                TESTS / "support/shims/die_at_sync.c", "-ldl"], check=True)
+cache_passphrase_keys()
 nodes = create_network("killed", 3)
 kill_files = [FOLDER / f"die{index}" for index in range(3)]  # a node kills itself if its file exists
 
 
 def start(index, **options):
-    nodes[index].start(environment={"LD_PRELOAD": str(FOLDER / "die_at_sync.so"),
-                                    "DIE_AT_SYNC": str(kill_files[index])}, **options)
+    nodes[index].start(environment={**preloading("die_at_sync"), "DIE_AT_SYNC": str(kill_files[index])}, **options)
 
 
 start(0)

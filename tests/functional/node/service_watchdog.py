@@ -4,7 +4,7 @@ import configparser
 import signal
 import subprocess
 
-from harness import ENV, FOLDER, JOTCHAIN, TESTS, Node, build_library, course, create_network, wait_for, wait_until_idle
+from harness import ENV, FOLDER, JOTCHAIN, TESTS, Node, preloading, course, create_network, wait_for, wait_until_idle
 from homes import build_final_chain, events_since_start, wait_until_saved, write_blocks
 from supervisor import NotifySocket, check, wait_for_check
 
@@ -20,7 +20,7 @@ assert exposure.returncode == 0 and "Overall exposure level" in exposure.stdout,
 hangs, is_full = FOLDER / "hangs", FOLDER / "is_full"
 systemd = NotifySocket("founder")
 founder, = create_network("watched", 1, "--interval", 1)
-founder.start("--alone", environment={**systemd.environment, "LD_PRELOAD": build_library("stalled_disk"),
+founder.start("--alone", environment={**systemd.environment, **preloading("stalled_disk"),
                                       "DISK_HANGS": str(hangs), "DISK_IS_FULL": str(is_full)})
 wait_for("READY=1", lambda: systemd.count("READY"))
 wait_for_check(founder, "/healthz", 200, "has finished a step in the last 10 s")

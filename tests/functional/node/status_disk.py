@@ -1,7 +1,7 @@
 """`jotchain status` says in how many days a disk that fills steadily will be full."""
 import atexit
 
-from harness import FOLDER, Node, build_library, wait_for
+from harness import FOLDER, Node, preloading, wait_for
 from homes import build_final_chain, write_blocks
 
 from netns.namespaces import isolate_mounts, run
@@ -15,7 +15,7 @@ atexit.register(run, f"umount --lazy {node.home}")
 skipped = FOLDER / "skipped"
 write_blocks(node, build_final_chain(2)).start(
     "--alone", "--disk-reserve", 8, "--read-model", "off", mine=False,
-    environment={"LD_PRELOAD": build_library("skip_time"), "SKIPPED_SECONDS": str(skipped)})
+    environment={**preloading("skip_time"), "SKIPPED_SECONDS": str(skipped)})
 
 
 def use_in_three_hours(size):

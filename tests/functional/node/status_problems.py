@@ -3,14 +3,14 @@ is ahead.  status_disk.py tests the forecast for the disk, and clock_wrong.py a 
 # Threat: false-height
 import time
 
-from harness import ENV, FOLDER, Node, build_library, course, create_network, wait_for, wait_for_peers, wait_until_idle
+from harness import ENV, FOLDER, Node, preloading, course, create_network, wait_for, wait_for_peers, wait_until_idle
 from homes import build_final_chain, write_blocks
 from hostile import HostilePeer
 from supervisor import check, wait_for_check
 from wallets import Key
 
 skipped = FOLDER / "skipped"
-CLOCK = {**ENV, "LD_PRELOAD": build_library("skip_time"), "SKIPPED_SECONDS": str(skipped)}
+CLOCK = {**ENV, **preloading("skip_time"), "SKIPPED_SECONDS": str(skipped)}
 
 
 def set_clock_ahead(seconds):

@@ -6,7 +6,7 @@ import re
 import urllib.request
 
 from closed import ask_to_join, connect_as, encrypted_files, reveals, wait_for_admission
-from harness import (FOLDER, Node, cache_passphrase_keys, course, create_network, fetch, jotchain, wait_for,
+from harness import (FOLDER, Node, course, create_network, fetch, jotchain, wait_for,
                      wait_for_same_head, wait_until_idle)
 from hostile import HostilePeer
 from previews import request_preview
@@ -17,7 +17,6 @@ OPEN = {"/", "/app/main.css", "/app/{script}", "/docs", "/docs/style.css", "/doc
         "/v1/openapi.json", "/v1/errors/{code}", "/announce", "/v1/welcome", "/v1/login/challenge", "/v1/login",
         "/v1/login/jwks.json", "/v1/browser/enter", "/v1/files/{file}", "/v1/torrents", "/v1/torrents/{file}"}
 
-cache_passphrase_keys()
 alice, bob, carol = Wallet("alice"), Wallet("bob"), Wallet("carol")
 founder, = create_network("closed", 1, "--closed", *alice.registration("registrar"), *bob.registration("registrar"))
 assert len((founder.home / "registration_blocks.txt").read_text().splitlines()) == 1

@@ -8,10 +8,9 @@ import urllib.error
 import urllib.request
 
 from closed import wait_for_admission
-from harness import ENV, FOLDER, JOTCHAIN, TESTS, Node, cache_passphrase_keys, read_events, wait_for
+from harness import ENV, FOLDER, JOTCHAIN, TESTS, Node, read_events, wait_for
 from signin import Wallet
 
-cache_passphrase_keys()
 founder, newcomer = Node("founder"), Node("newcomer")
 founder.cli("wallet", "new")
 founder.log = (FOLDER / "founder.log").open("a")

@@ -1,10 +1,9 @@
 """A node of a closed network that was off while its only peer got a new key catches up.  The question that it asks
 an unproved peer shows nothing of its chain, and does not depend on what this peer claims."""
 # Threat: closed-gossip
-from harness import TESTS, Node, cache_passphrase_keys, course, create_network, wait_for, wait_until_idle
+from harness import TESTS, Node, course, create_network, wait_for, wait_until_idle
 from hostile import HostilePeer
 
-cache_passphrase_keys()
 founder, stale, relay = create_network("closed", 3, "--closed")
 founder.start("--alone")
 for node in stale, relay:

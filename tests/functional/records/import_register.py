@@ -4,13 +4,12 @@ import json
 import os
 import subprocess
 
-from harness import ENV, FOLDER, JOTCHAIN, TESTS, cache_passphrase_keys, jotchain
+from harness import ENV, FOLDER, JOTCHAIN, TESTS, jotchain
 from sheets import Sheet, parse
 
 HOME = FOLDER / "dev"
 OWN = "--home", HOME, "--passphrase-file", HOME / "passphrase"
 os.chdir(FOLDER)
-cache_passphrase_keys()
 assert "has no sample data" in jotchain("dev", "--template", "none", "--sample", code=2)
 dev = subprocess.Popen([JOTCHAIN, "dev", "--template", "calibration", "--sample", "--json", "--home", HOME,
                         "--wallet", "bob=clerk"], text=True, env=ENV, stdout=subprocess.PIPE)

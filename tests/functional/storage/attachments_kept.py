@@ -11,12 +11,11 @@ import urllib.request
 
 from attached import (attach, download, operator, register_papers, request_file, send_file, stored_path, upload,
                       wait_for_files)
-from harness import FOLDER, Node, cache_passphrase_keys, course, fetch, wait_for
+from harness import FOLDER, Node, course, fetch, wait_for
 from signin import Wallet, call
 
 MIB = 1 << 20
 SECRET = b"The diagnosis of Zoe Example"
-cache_passphrase_keys()
 office, mirror, branch, reader = (Node(name) for name in ("office", "mirror", "branch", "reader"))
 carol = Wallet("carol")
 office.cli("wallet", "new")

@@ -9,11 +9,11 @@ import shutil
 import signal
 import subprocess
 
-from harness import ENV, FOLDER, JOTCHAIN, Node, build_library, jotchain, wait_for
+from harness import ENV, FOLDER, JOTCHAIN, Node, preloading, jotchain, wait_for
 from histories import HEIGHT, complete_source, make_source, wait_until_stuck
 from homes import build_final_chain, wait_until_saved, write_blocks
 
-PRELOAD = {**ENV, "LD_PRELOAD": build_library("die_at_sync")}
+PRELOAD = {**ENV, **preloading("die_at_sync")}
 LINE = "a" * 64 + " header..iv.text.tag\n"
 chain = build_final_chain(65)
 node = write_blocks(Node("node"), build_final_chain(25)).start(mine=False, port=-1)

@@ -7,14 +7,13 @@ import signal
 
 from closed import encrypted_files, mirror_with_aria2, reveals
 from cryptography.hazmat.primitives.ciphers import Cipher, algorithms, modes
-from harness import FOLDER, Node, cache_passphrase_keys, course, create_network, wait_for, wait_until_idle
+from harness import FOLDER, Node, course, create_network, wait_for, wait_until_idle
 from histories import events_named, wait_for_status
 from postgres import Server, start_replicate
 
 MARKER = "Marker of a public member"
 BASES = "--base-changes", 5
 
-cache_passphrase_keys()
 founder, rebuilt, late = create_network("closed", 3, "--closed", "--segment-blocks", 3, "--interval", 1)
 
 # Before its first block, the founder's backup is the only other copy of blocks 1 and 2.

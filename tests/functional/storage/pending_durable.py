@@ -3,7 +3,7 @@
 import http.client
 import json
 
-from harness import build_library, course, create_network, wait_for, wait_for_peers
+from harness import preloading, course, create_network, wait_for, wait_for_peers
 from wallets import Wallet, post
 
 clerk = Wallet("alice")
@@ -34,7 +34,7 @@ for node, pending in (first, 1), (second, 2), (second, 2):
     node.kill()
 
 # A node that dies before the sync has not answered.
-second.start(mine=False, environment={"LD_PRELOAD": build_library("die_at_sync"), "DIE_AT_SYNC_OF": "pending.txt"})
+second.start(mine=False, environment={**preloading("die_at_sync"), "DIE_AT_SYNC_OF": "pending.txt"})
 try:
     submit(second, 3)
     raise AssertionError("The node has answered before the sync.")

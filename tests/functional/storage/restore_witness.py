@@ -5,13 +5,12 @@ import json
 import shutil
 import signal
 
-from harness import FOLDER, TESTS, Node, cache_passphrase_keys, wait_for
+from harness import FOLDER, TESTS, Node, wait_for
 from homes import FOUNDER, build_final_chain, wait_until_saved, write_blocks
 from hostile import HostilePeer
 
 LAST_VOTE = 44
 ACTION = json.dumps({"action": "set_roles", "wallet": FOUNDER.kid, "give": ["registrar"], "take": []})
-cache_passphrase_keys()
 witness = write_blocks(Node("witness"), build_final_chain(25))
 witness.cli("wallet", "import", TESTS / "keys/founder.pem")
 wait_until_saved(witness.start(mine=False))

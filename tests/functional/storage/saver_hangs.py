@@ -1,6 +1,6 @@
 """A saver thread that hangs fails the health checks, starves the watchdog and is named by `status`.  A slow one
 does none of this."""
-from harness import FOLDER, Node, build_library, wait_for
+from harness import FOLDER, Node, preloading, wait_for
 from homes import build_final_chain, write_blocks
 from supervisor import NotifySocket, check, wait_for_check
 
@@ -10,7 +10,7 @@ chain = build_final_chain(10)
 def start(name, sync_seconds):
     node, systemd, delay = write_blocks(Node(name), chain), NotifySocket(name + ".socket"), FOLDER / f"{name}.delay"
     delay.write_text("." * sync_seconds)
-    node.start(mine=False, environment={**systemd.environment, "LD_PRELOAD": build_library("slow_saver"),
+    node.start(mine=False, environment={**systemd.environment, **preloading("slow_saver"),
                                         "SYNC_SECONDS": str(delay)})
     return node, systemd, delay
 

@@ -8,7 +8,7 @@ import os
 import shutil
 import signal
 
-from harness import FOLDER, build_library, course, create_network, student, wait_for, wait_until_idle
+from harness import FOLDER, preloading, course, create_network, student, wait_for, wait_until_idle
 from homes import wait_until_saved
 
 from netns.namespaces import isolate_mounts, run
@@ -71,7 +71,7 @@ check_only_reads()
 height = node.status()["height"]
 node.kill(signal.SIGTERM)
 order = FOLDER / "full_at_block"
-node.start(*OPTIONS, environment={"LD_PRELOAD": build_library("full_at_block"), "FULL_AT_BLOCK": str(order),
+node.start(*OPTIONS, environment={**preloading("full_at_block"), "FULL_AT_BLOCK": str(order),
                                   "FULL_AT_VOTE": str(vote_order)})
 check_only_reads()
 assert (node.status()["height"], node.status()["mining"]) == (height, False)

@@ -19,12 +19,14 @@ from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 from cryptography.hazmat.primitives.keywrap import aes_key_wrap
 
 from browser.devtools import Tab
-from harness import ENV, FOLDER, Node, wait_for, wait_for_peers
+from harness import ENV, FOLDER, Node, cache_passphrase_keys, wait_for, wait_for_peers
 from jotchain.encoding import to_base64url
 from keyfiles import derive_key
 from wallets import Wallet
 
 from foreign import npm
+
+cache_passphrase_keys()
 
 PASSPHRASE = ENV["JOTCHAIN_PASSPHRASE"]
 READS = "reads_certificates,reads_grades,reads_students"

@@ -1,4 +1,4 @@
-"""old_client.py URL WALLET_FILE NETWORK_ID STUDENT PROOF_FILE…: a program on the Python library of the last release.
+"""old_client.py URL WALLET_FILE NETWORK_ID STUDENT PROOF_FILE…: a program on the Python library of an earlier release.
 
 It registers the student, and prints what it has learnt as JSON.  old_client.mjs does the same in JavaScript."""
 import json

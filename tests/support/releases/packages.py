@@ -1,4 +1,5 @@
-"""Builds Debian packages, of these sources and of the last release."""
+"""Builds Debian packages, of these sources and of earlier releases."""
+import fcntl
 import os
 import pathlib
 import platform
@@ -7,7 +8,7 @@ import sys
 import tempfile
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
-OLD_COMMIT = "eab3a6f0326601e8586f81a3eada7c93f70b49f5"
+CACHE = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache") / "jotchain/releases"
 
 
 def skip(why):
@@ -25,24 +26,30 @@ def build_package(sources):
     return sources / run(sources / "scripts/package").splitlines()[-1]
 
 
-def extract_old_sources(folder, *paths):
-    if subprocess.run(["git", "-C", ROOT, "cat-file", "-e", OLD_COMMIT], capture_output=True, check=False).returncode:
-        skip(f"the history does not contain the commit {OLD_COMMIT}")
-    run("git", "-C", ROOT, "archive", "--output", f"{folder}/sources.tar", OLD_COMMIT, *paths)
+def find_new_package():
+    """Returns what the test package_built has built, or the package that $JOT_NEW_PACKAGE names."""
+    built = (ROOT / "build/release/package").glob("jotchain_*.deb")
+    return pathlib.Path(os.environ.get("JOT_NEW_PACKAGE") or next(built, None) or build_package(ROOT))
+
+
+def extract_old_sources(release, folder, *paths):
+    if subprocess.run(["git", "-C", ROOT, "cat-file", "-e", release], capture_output=True, check=False).returncode:
+        skip(f"the history does not contain the commit {release}")
+    folder.mkdir(exist_ok=True)
+    run("git", "-C", ROOT, "archive", "--output", f"{folder}/sources.tar", release, *paths)
     run("tar", "-xf", "sources.tar", cwd=folder)
+    return folder
 
 
-def build_old_package():
-    """Builds it once, and keeps it in build/package/.  $JOT_OLD_PACKAGE names a package that already exists."""
-    if given := os.environ.get("JOT_OLD_PACKAGE"):
-        return given
-    if platform.freedesktop_os_release().get("VERSION_CODENAME") != "bookworm":
-        skip("the last release builds only on Debian 12")
-    kept = ROOT / f"build/package/{OLD_COMMIT}.deb"
-    if kept.exists():
-        return kept
-    kept.parent.mkdir(parents=True, exist_ok=True)
-    with tempfile.TemporaryDirectory(dir=kept.parent) as folder:
-        extract_old_sources(folder)
-        build_package(pathlib.Path(folder)).rename(kept)
+def build_old_package(release):
+    """Builds it once, and keeps it for all checkouts.  You can also put the package of the release there."""
+    system = platform.freedesktop_os_release().get("VERSION_CODENAME")
+    if release == "eab3a6f" and system != "bookworm":
+        skip("release 0.2.0 builds only on Debian 12")
+    kept = CACHE / f"{release}_{system}.deb"
+    CACHE.mkdir(parents=True, exist_ok=True)
+    with open(CACHE / "lock", "w") as lock, tempfile.TemporaryDirectory(dir=CACHE) as folder:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if not kept.exists():
+            build_package(extract_old_sources(release, pathlib.Path(folder))).rename(kept)
     return kept

@@ -95,7 +95,7 @@ void add_stolen_key(const VersionVectors& vectors) {
 }
 
 /// Four admins need three approvals, so the record of a change can list two keys.
-void add_records(VectorFiles& out) {
+void add_approval_records(VectorFiles& out) {
     auto net = three_admins(2);
     mine_action(net, "bob", approve(mine_action(net, "founder", propose({appoint_carol()}))));
     replace_key(net, "bob", "bob", "dave");
@@ -116,7 +116,7 @@ void add_approvals_by_version(VectorFiles& out) {
         add_old_proposals({out, version});
         add_stolen_key({out, version});
     }
-    add_records(out);
+    add_approval_records(out);
 }
 
 }  // namespace vectors

@@ -9,17 +9,17 @@ namespace vectors {
 
 namespace {
 
-Json bare(const char* action) { return Json::object({{"action", action}}); }
+Json action_named(const char* action) { return Json::object({{"action", action}}); }
 Json raise_interval() { return set_params(json(R"({"interval_seconds":9})")); }
 Json withdraw(const std::string& proposal) { return on_change("withdraw_change", proposal); }
 
-struct Case {
+struct ChangeCase {
     const char* name;
     Rule rule;
     const char* who;
     std::vector<Json> actions;
 };
-void add_all(VectorFiles& out, const Network& net, const std::vector<Case>& cases) {
+void add_change_cases(VectorFiles& out, const Network& net, const std::vector<ChangeCase>& cases) {
     for (const auto& [name, rule, who, actions] : cases)
         add_refused_entry(out, name, rule, net, net.try_tx(who, actions));
 }
@@ -44,8 +44,8 @@ void add_important_actions(VectorFiles& out) {
              {"register_function", register_function(note_payload(2))},
              {"retire_function", retire},
              {"restore_wallet", wallet_action("restore_wallet", "carol")},
-             {"register_function without its argument", bare("register_function")},
-             {"set_key without its arguments", bare("set_key")},
+             {"register_function without its argument", action_named("register_function")},
+             {"set_key without its arguments", action_named("set_key")},
              {"register_wallet with invalid roles", odd_roles}})
         add_refused_entry(out, "one of three admins: " + name, "5.19", net,
                           net.try_tx("founder", {action}));
@@ -79,9 +79,9 @@ void add_proposals(VectorFiles& out) {
     const auto nothing = set_roles("carol", {});
     auto more = propose({nothing});
     more.set("x", 1);
-    add_all(
+    add_change_cases(
         out, net,
-        {{"propose_change without actions", "5.03", "founder", {bare("propose_change")}},
+        {{"propose_change without actions", "5.03", "founder", {action_named("propose_change")}},
          {"propose_change with an unknown argument", "5.03", "founder", {more}},
          {"propose_change of no actions", "5.03", "founder", {propose({})}},
          {"propose_change of 65 actions", "5.03", "founder", {propose(Json::Array(65, nothing))}},
@@ -104,7 +104,7 @@ void add_proposals(VectorFiles& out) {
          {"order: fixed gas before the list of proposed actions",
           "5.04",
           "founder",
-          {propose(Json::Array(13, bare("register_function"))), note("x")}}});
+          {propose(Json::Array(13, action_named("register_function"))), note("x")}}});
     auto most = net;
     mine_action(most, "founder", propose(Json::Array(64, nothing)));
     add_valid_chain(out, "a change of 64 actions", most);
@@ -119,20 +119,21 @@ void add_approvals(VectorFiles& out) {
     };
     auto capitals = *approve(change).find("change")->string();
     for (auto& c : capitals) c = static_cast<char>(c >= 'a' ? c - 32 : c);
-    add_all(out, net,
-            {{"approve_change by the proposer", "5.21", "founder", {approve(change)}},
-             {"approve_change by a wallet without the role", "5.02", "carol", {approve(change)}},
-             {"approve_change without its argument", "5.03", "bob", {bare("approve_change")}},
-             {"approve_change of a short id", "5.03", "bob", {with_id("00")}},
-             {"approve_change of an id in upper case", "5.03", "bob", {with_id(capitals.c_str())}},
-             {"approve_change of an unknown change", "5.20", "bob", {approve("x")}},
-             {"approve_change with another action", "5.03", "bob", {approve(change), note("x")}},
-             {"order: approve_change finds the change before it is alone",
-              "5.20",
-              "bob",
-              {approve("x"), note("x")}},
-             {"withdraw_change by another admin", "5.02", "bob", {withdraw(change)}},
-             {"withdraw_change of an unknown change", "5.20", "bob", {withdraw("x")}}});
+    add_change_cases(
+        out, net,
+        {{"approve_change by the proposer", "5.21", "founder", {approve(change)}},
+         {"approve_change by a wallet without the role", "5.02", "carol", {approve(change)}},
+         {"approve_change without its argument", "5.03", "bob", {action_named("approve_change")}},
+         {"approve_change of a short id", "5.03", "bob", {with_id("00")}},
+         {"approve_change of an id in upper case", "5.03", "bob", {with_id(capitals.c_str())}},
+         {"approve_change of an unknown change", "5.20", "bob", {approve("x")}},
+         {"approve_change with another action", "5.03", "bob", {approve(change), note("x")}},
+         {"order: approve_change finds the change before it is alone",
+          "5.20",
+          "bob",
+          {approve("x"), note("x")}},
+         {"withdraw_change by another admin", "5.02", "bob", {withdraw(change)}},
+         {"withdraw_change of an unknown change", "5.20", "bob", {withdraw("x")}}});
     auto invalid = net;
     mine_action(invalid, "alice", wallet_action("revoke_wallet", "carol"));
     add_refused_entry(out, "approve_change of an action that is no longer valid", "5.14", invalid,

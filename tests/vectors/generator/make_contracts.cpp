@@ -36,7 +36,7 @@ BlockCases library(VectorFiles& out) {
     return {out, "contracts", net};
 }
 
-void add_payloads(VectorFiles& out) {
+void add_contract_payloads(VectorFiles& out) {
     const auto valid = contract_payload("library", 1, {renew()});
     const auto add = [&](const std::string& name, Rule rule, const Json& payload) {
         add_token(out, "contract: " + name, rule,
@@ -251,7 +251,7 @@ void add_retirements(const BlockCases& cases) {
 }  // namespace
 
 void add_contracts(VectorFiles& out) {
-    add_payloads(out);
+    add_contract_payloads(out);
     const auto cases = library(out);
     add_uploads(cases);
     add_refused_registrations(cases);

@@ -154,7 +154,7 @@ void add_window(VectorFiles& out, std::int64_t interval) {
     add_valid_chain(out, name("follow-up blocks resume after a stall"), resumed);
 }
 
-void add_difficulty(VectorFiles& out) {
+void add_follow_up_difficulty(VectorFiles& out) {
     ledger::Params params;
     params.difficulty_min = 1;
     auto net = led_by_founder(params);
@@ -192,7 +192,7 @@ void follow_after(Network& net, const std::vector<std::int64_t>& gaps) {
             net.block({net.vote("founder", net.height())}, {.after = after, .follows_up = true}));
 }
 
-void add_segments(VectorFiles& out) {
+void add_follow_up_segments(VectorFiles& out) {
     auto params = with_checkpoints(1);
     params.segment_blocks_max = 3;
     auto net = led_by_founder(params);
@@ -221,8 +221,8 @@ void add_follow_ups(VectorFiles& out) {
     add_spacing(out);
     add_window(out, 1);
     add_window(out, 2);
-    add_difficulty(out);
-    add_segments(out);
+    add_follow_up_difficulty(out);
+    add_follow_up_segments(out);
 }
 
 }  // namespace vectors

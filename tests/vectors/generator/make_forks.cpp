@@ -70,7 +70,7 @@ void add_work(VectorFiles& out) {
              lower ? one : other);
 }
 
-void add_votes(VectorFiles& out) {
+void add_forks_with_votes(VectorFiles& out) {
     ledger::Params params;
     params.checkpoint_interval = 2;
     Network net{params};
@@ -132,7 +132,7 @@ void add_two_voters(VectorFiles& out) {
 }
 
 /// Version 2: the founder adds follow-up blocks, and alice competes with a full block.
-void add_leaders(VectorFiles& out) {
+void add_forks_of_leaders(VectorFiles& out) {
     const auto net = led_by_founder(with_checkpoints(1));
     auto leader = net;
     leader.follow_to(6);
@@ -164,9 +164,9 @@ void add_leaders(VectorFiles& out) {
 
 void add_forks(VectorFiles& out) {
     add_work(out);
-    add_votes(out);
+    add_forks_with_votes(out);
     add_two_voters(out);
-    add_leaders(out);
+    add_forks_of_leaders(out);
 }
 
 }  // namespace vectors

@@ -7,7 +7,7 @@ namespace vectors {
 
 namespace {
 
-struct Case {
+struct HeaderCase {
     const char* name;
     Rule rule;
     std::int64_t height;
@@ -32,7 +32,7 @@ chain::Header header_after(const chain::BlockToken& parent, std::int64_t after, 
     return header;
 }
 
-void add_case(VectorFiles& out, const Case& one) {
+void add_case(VectorFiles& out, const HeaderCase& one) {
     const ledger::Rules rules{one.version, {}};
     chain::Header header;
     header.height = {one.height - 2};
@@ -58,7 +58,7 @@ void add_case(VectorFiles& out, const Case& one) {
 }  // namespace
 
 void add_stateless_headers(VectorFiles& out) {
-    for (const auto& one : std::vector<Case>{
+    for (const auto& one : std::vector<HeaderCase>{
              {"follow-up block 512", kValid, 512},
              {"follow-up block 1,023", kValid, 1'023},
              {"follow-up block 1,024", "3.23", 1'024},

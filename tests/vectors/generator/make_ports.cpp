@@ -70,7 +70,7 @@ void require_all_ports(const PortCases& cases, VectorFiles& out) {
 }
 
 /// List 2 gives the organisation the handle n + 3, which moves those of all results.
-void add_lists(VectorFiles& out) {
+void add_list_ports(VectorFiles& out) {
     const auto add = [&](const std::string& name, std::int64_t list, const Moves& moves,
                          const char* expected) {
         auto image = make_function(moves).image;
@@ -118,7 +118,7 @@ void add_ports(VectorFiles& out) {
         add_call(out, name, payload_of(function.image), expected, 1'000'000, reads);
     }
     require_all_ports(all, out);
-    add_lists(out);
+    add_list_ports(out);
 }
 
 }  // namespace vectors

@@ -9,13 +9,13 @@ namespace vectors {
 
 namespace {
 
-struct Case {
+struct ActionCase {
     const char* name;
     Rule rule;
     Json action;
 };
 
-void add_all(VectorFiles& out, const Network& net, const std::vector<Case>& cases) {
+void add_all(VectorFiles& out, const Network& net, const std::vector<ActionCase>& cases) {
     for (const auto& [name, rule, action] : cases)
         add_refused_entry(out, name, rule, net, net.try_tx("founder", {action}));
 }

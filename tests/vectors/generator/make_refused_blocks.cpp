@@ -205,7 +205,7 @@ void add_wrong_miners(VectorFiles& out) {
                       {2});
 }
 
-void add_segments(VectorFiles& out) {
+void add_wrong_segments(VectorFiles& out) {
     ledger::Params params;
     params.checkpoint_interval = 1;
     params.segment_blocks_max = 1;
@@ -234,7 +234,7 @@ void add_refused_blocks(VectorFiles& out) {
     add_wrong_headers(out);
     add_shapes(out);
     add_wrong_miners(out);
-    add_segments(out);
+    add_wrong_segments(out);
 }
 
 }  // namespace vectors

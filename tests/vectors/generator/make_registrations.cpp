@@ -59,7 +59,7 @@ void add_names(VectorFiles& out) {
                   {"wallet+jwt", sign(Typ::wallet, wallet_text("alice", "name", label), "alice")});
 }
 
-void add_wallets(VectorFiles& out) {
+void add_wallet_registrations(VectorFiles& out) {
     const auto& modulus = key("alice").modulus();
     auto even = modulus;
     even.back() = static_cast<char>(even.back() & ~1);
@@ -129,7 +129,7 @@ Json names(int n) {
     return Json(std::move(list));
 }
 
-void add_functions(VectorFiles& out) {
+void add_function_registrations(VectorFiles& out) {
     auto no_image = note_payload();
     no_image.erase("image");
     auto image_and_params = note_payload();
@@ -189,8 +189,8 @@ void add_functions(VectorFiles& out) {
 
 void add_registrations(VectorFiles& out) {
     add_names(out);
-    add_wallets(out);
-    add_functions(out);
+    add_wallet_registrations(out);
+    add_function_registrations(out);
 }
 
 }  // namespace vectors

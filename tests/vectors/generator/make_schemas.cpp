@@ -251,8 +251,8 @@ void add_schemas(VectorFiles& out) {
 
 namespace {
 
-constexpr auto kMin = std::numeric_limits<std::int64_t>::min();
-constexpr auto kMax = std::numeric_limits<std::int64_t>::max();
+constexpr auto kInt64Min = std::numeric_limits<std::int64_t>::min();
+constexpr auto kInt64Max = std::numeric_limits<std::int64_t>::max();
 
 oisc::Image small() {
     oisc::Image image;
@@ -275,9 +275,10 @@ void add_valid_images(VectorFiles& out) {
     auto& one = cases.emplace_back("one cell", small()).image;
     one.cells = {0};
     auto& values = cases.emplace_back("every size of number", small()).image;
-    values.cells = {0,    -1,    1,        -64,      63,        64,
-                    -65,  8'191, 8'192,    -8'192,   -8'193,    1 << 20,
-                    kMax, kMin,  kMax - 1, kMin + 1, 1LL << 62, -(1LL << 55)};
+    values.cells = {
+        0,         -1,          1,      -64,     63,        64,        -65,           8'191,
+        8'192,     -8'192,      -8'193, 1 << 20, kInt64Max, kInt64Min, kInt64Max - 1, kInt64Min + 1,
+        1LL << 62, -(1LL << 55)};
     auto& all = cases.emplace_back("every field", small()).image;
     all.entry = 2;
     all.code = 3;

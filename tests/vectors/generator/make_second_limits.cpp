@@ -55,7 +55,7 @@ void add_bytes_and_entries(VectorFiles& out) {
 }
 
 /// Each call of `burn` fails, and uses 650,000 gas.
-void add_gas(VectorFiles& out) {
+void add_gas_per_second(VectorFiles& out) {
     const auto burn = Json::object({{"action", "burn"}});
     const auto with_gas = [&](std::int64_t block_gas_max) {
         ledger::Params params;
@@ -81,7 +81,7 @@ void add_gas(VectorFiles& out) {
 
 void add_second_limits(VectorFiles& out) {
     add_bytes_and_entries(out);
-    add_gas(out);
+    add_gas_per_second(out);
 }
 
 }  // namespace vectors

@@ -74,7 +74,7 @@ int compare(const fs::path& folder, const std::map<std::string, std::string>& fi
     return differ;
 }
 
-int run(const std::vector<std::string>& arguments) {
+int write_or_check(const std::vector<std::string>& arguments) {
     const bool check = arguments.size() == 2 && arguments[0] == "--check";
     if (!check && arguments.size() != 1) {
         std::cerr << "usage: jotchain_vectors [--check] DIR\n";
@@ -187,7 +187,7 @@ Json json(std::string_view text) {
 
 int main(int count, char** arguments) {
     try {
-        return vectors::run({arguments + 1, arguments + count});
+        return vectors::write_or_check({arguments + 1, arguments + count});
     } catch (const std::exception& error) {
         std::cerr << "jotchain_vectors: " << error.what() << '\n';
         return 3;

@@ -303,6 +303,7 @@ void print_status(const Json& status) {
     print_row("network", text_of(status, "name") + "  " + text_of(status, "network"));
     if (status.find("closed") != nullptr && flag_of(status, "closed"))
         print_row("", "closed: only members can read it");
+    print_row("program", "jotchain " + text_of(status, "version"));
     print_row("head", describe_head(status));
     print_row("final", describe_finality(status));
     if (status.find("protocol_version") != nullptr)

@@ -1,15 +1,16 @@
-"""A node of the last release and a new one share a network, whichever of them has created it.  Each mines and votes,
+"""A node of an earlier release and a new one share a network, whichever of them has created it.  Each mines and votes,
 both votes are needed for finality, and private values travel both ways.  The commands of each version use the node of
 the other."""
 import harness
-from releases.programs import NEW, OLD, using
+from releases.programs import NEW, unpack_program, using
 
-for label, first, second in ("old", OLD, NEW), ("new", NEW, OLD):
+
+def check(label, first, second, *options):
     nodes = founder, member = harness.Node(f"{label}_founder"), harness.Node(f"{label}_member")
     registration = using(second, member).new_wallet("miner,witness,registrar,reads_students")
     using(first, founder).cli("wallet", "new")
     founder.cli("network", "create", "--name", label, "--single-admin", "--difficulty", 256, "--interval", 1,
-                *registration, *(("--protocol-version", 1) if first == NEW else ()))
+                *registration, *options)
     founder.start()
     using(second, member).start(link=founder.magnet)
     harness.wait_for_peers(*nodes)
@@ -25,3 +26,12 @@ for label, first, second in ("old", OLD, NEW), ("new", NEW, OLD):
         assert not [event for event in node.events() if event["event"] == "disconnected"], node.events()
     for node in nodes:
         node.kill()
+
+
+old = unpack_program("eab3a6f")
+check("old_1", old, NEW)
+check("new_1", NEW, old, "--protocol-version", 1)
+old = unpack_program("54274d0")
+for kind, *closed in ("open",), ("closed", "--closed"):
+    check(f"old_{kind}", old, NEW, *closed)
+    check(f"new_{kind}", NEW, old, "--protocol-version", 2, *closed)

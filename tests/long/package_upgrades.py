@@ -1,10 +1,9 @@
-"""dpkg upgrades the package of the last release while two of its nodes run.  The nodes restart one after the other.
+"""dpkg upgrades the package of each earlier release while two of its nodes run.  The nodes restart one after the other.
 They keep their blocks, saved state, wallets, private values and votes, and old and new nodes work together.
 
 package_upgrades.py /usr/bin/jotchain
 
-The test builds the old package once, and keeps it in build/package/.  $JOT_OLD_PACKAGE and $JOT_NEW_PACKAGE name
-packages that already exist.  dpkg changes only overlays of /etc, /usr and /var in a private mount namespace.
+dpkg changes only overlays of /etc, /usr and /var in a private mount namespace.
 The test needs root, and the old commit in the history.  Otherwise it is skipped (exit code 77)."""
 import os
 import pathlib
@@ -12,7 +11,8 @@ import signal
 import subprocess
 import sys
 
-from releases.packages import ROOT, build_old_package, build_package, run, skip
+from archives import RELEASES
+from releases.packages import ROOT, build_old_package, find_new_package, run, skip
 
 OWN_MOUNTS = ["unshare", "--mount", "--propagation", "private"]
 
@@ -98,7 +98,10 @@ def check_upgrade(old, new):
 if os.geteuid() != 0 or subprocess.run([*OWN_MOUNTS, "true"]).returncode:
     skip("root and a mount namespace are needed")
 if "--in-namespace" not in sys.argv:
-    packages = build_old_package(), os.environ.get("JOT_NEW_PACKAGE") or build_package(ROOT)
-    os.execvp("unshare", [*OWN_MOUNTS, sys.executable, __file__, sys.argv[1], "--in-namespace", *map(str, packages)])
+    for release in RELEASES:
+        packages = build_old_package(release), find_new_package()
+        if code := subprocess.call([*OWN_MOUNTS, sys.executable, __file__, sys.argv[1], "--in-namespace", *packages]):
+            sys.exit(code)
+    sys.exit()
 mount_overlays()
 check_upgrade(*sys.argv[3:])

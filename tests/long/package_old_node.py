@@ -1,11 +1,13 @@
-"""A node of the last release cannot follow protocol version 2.  It says so, damages nothing, and continues after its
+"""A node of release 0.2.0 cannot follow protocol version 2.  It says so, damages nothing, and continues after its
 upgrade.  The old program still verifies proofs that span the switch."""
 import signal
 
-from harness import (FOLDER, Node, cache_passphrase_keys, course, jotchain, wait_for, wait_for_peers,
+from harness import (FOLDER, Node, course, jotchain, wait_for, wait_for_peers,
                      wait_for_same_head, wait_until_idle)
 from homes import hash_home
-from releases.programs import NEW, OLD, using
+from releases.programs import NEW, unpack_program, using
+
+OLD = unpack_program("eab3a6f")
 
 
 def create(name, *options):
@@ -23,7 +25,6 @@ def check_stopped(node):
     assert set(node.records("courses")) == {"C001"}
 
 
-cache_passphrase_keys()
 
 # The old program does not join a network that has begun with version 2.
 modern, refused = create("modern"), Node("refused")

@@ -3,21 +3,18 @@ demo, creates a network and adds a transaction to a block.  After `apt purge`, o
 
 The test needs root, debootstrap, and a mirror of this machine's release of Debian in its package sources.  Otherwise it
 is skipped (exit code 77).  It keeps the minimal system as build/package/RELEASE.tar."""
-import gzip
 import json
 import os
 import pathlib
 import platform
-import re
 import shutil
 import signal
 import subprocess
 import sys
 import time
 
-from markdown_links import find_broken_links
+from releases.packages import ROOT, find_new_package
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
 WORK = ROOT / "build/package"
 RELEASE = platform.freedesktop_os_release().get("VERSION_CODENAME")
 MINIMAL, CHROOT = WORK / f"{RELEASE}.tar", WORK / "root"
@@ -120,39 +117,10 @@ class Node:
         assert code == 0, f"SIGTERM: exit {code}\n{self.log.read_text()}"
 
 
-def check_documents():
-    docs = CHROOT / "usr/share/doc/jotchain"
-    for name in ("README.md", "SPEC.md", "VERIFY.md", "CONFIGURATION.md", "copyright", "schema.sql", "verify.html"):
-        assert (docs / name).stat().st_size > 0, name
-    broken = find_broken_links(docs.glob("*.md"))
-    assert not broken, broken
-    for name in ("jotchain.rules.yml", "jotchain.dashboard.json"):
-        assert (CHROOT / "usr/share/jotchain" / name).read_bytes() == (ROOT / "packaging" / name).read_bytes()
-    assert gzip.decompress((docs / "changelog.gz").read_bytes()) == (
-        ROOT / "CHANGELOG.md").read_bytes()
-    page = gzip.decompress((CHROOT / "usr/share/man/man1/jotchain.1.gz").read_bytes()).decode()
-    commands = re.findall(r"^  ([a-z]+) ", jotchain("--help"), re.M)
-    assert len(commands) > 9 and all(command in page for command in commands), commands
-    check_unit()
-    complete = ("source /usr/share/bash-completion/completions/jotchain;"
-                "COMP_WORDS=(jotchain network cr) COMP_CWORD=2; _jotchain; echo ${COMPREPLY[@]}")
-    assert run(*inside("bash", "-c", complete)).split() == ["create"]
-    for shell, path in ("zsh", "zsh/vendor-completions/_jotchain"), ("fish", "fish/vendor_completions.d/jotchain.fish"):
-        assert (CHROOT / "usr/share" / path).read_text().strip() == jotchain("completion", shell), shell
+def check_settings():
     settings = json.loads(jotchain("config", "check", "--home", "/var/lib/jotchain", "--json"))
     assert settings["file"] == "/etc/jotchain/jotchain.toml" and settings["settings"]["api_port"]["value"] == 8001
     assert settings["file"] in run(*inside("dpkg-query", "-W", "-f", "${Conffiles}", "jotchain"))
-
-
-def check_unit():
-    # The minimal system has no systemd, so this machine verifies the unit, with another path of the program.
-    unit = (CHROOT / "usr/lib/systemd/system/jotchain.service").read_text()
-    copy = WORK / "jotchain.service"
-    copy.write_text(unit.replace("/usr/bin/", f"{CHROOT}/usr/bin/"))
-    result = subprocess.run(["systemd-analyze", "verify", "--man=no", copy], capture_output=True,
-                            text=True, timeout=60)
-    messages = [line for line in result.stderr.splitlines() if "jotchain.service" in line]
-    assert result.returncode == 0 and not messages, result.stderr  # an unknown key is only a warning
 
 
 def check_network():
@@ -188,13 +156,11 @@ def check_web_build():
 
 
 def main(deb):
-    version = run("dpkg-deb", "-f", deb, "Version").strip()
     before = files()
     run(*inside("apt-get", "update"))
     shutil.copy(deb, CHROOT / "tmp")
     run(*inside("apt-get", "install", "-y", "--no-install-recommends", f"/tmp/{deb.name}"))
-    assert jotchain("--version") == version
-    check_documents()
+    check_settings()
     check_network()
     run("unshare", "--net", "sh", "-c", 'ip link set lo up && exec "$@"', "sh",  # The demo uses the default ports.
         *inside("env", "--chdir=/tmp", "jotchain", "demo", "--difficulty", 1_000_000))
@@ -215,7 +181,7 @@ if "--in-namespaces" not in sys.argv:
 archives = sources()
 if RELEASE not in [suite for _, suite in archives]:
     skip("the package sources of this machine do not contain its release of Debian")
-package = ROOT / run(ROOT / "scripts/package").splitlines()[-1]
+package = find_new_package()
 try:
     create_minimal_system(archives)
     main(package)

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/cli/version.hpp"
+
+#include <fmt/core.h>
+
+#include <cstdint>
+
+#include "backup/backup_manifest.hpp"
+#include "ledger/protocol_version.hpp"
+#include "store/data_format.hpp"
+
+namespace programs {
+
+extern const char* const kCommit;  // cmake/write_commit.cmake defines it
+
+std::string describe_version() {
+    const auto up_to = [](std::int64_t highest) {
+        std::string list = "1";
+        for (std::int64_t next = 2; next <= highest; ++next) list += fmt::format(", {}", next);
+        return list;
+    };
+    return fmt::format("{}\n"
+                       "commit             {}\n"
+                       "protocol versions  {}\n"
+                       "data formats       {} (0 after jotchain-migrate)\n"
+                       "backup formats     {}",
+                       JOT_VERSION, kCommit, up_to(ledger::highest_protocol_version()),
+                       up_to(store::kDataFormat), up_to(backup::kBackupFormat));
+}
+
+}  // namespace programs
