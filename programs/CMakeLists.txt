@@ -15,14 +15,16 @@ add_custom_target(commit BYPRODUCTS ${generated}/commit.cpp
 set_source_files_properties(${generated}/commit.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
 
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS jotchain/*.cpp)
-add_executable(jotchain ${sources} ${generated}/commit.cpp)
-target_include_directories(jotchain PRIVATE ${PROJECT_SOURCE_DIR})
-target_link_libraries(jotchain PRIVATE client tables design backup certificates setup notary postgres jot_contracts fmt::fmt Threads::Threads)
-target_compile_definitions(jotchain PRIVATE JOT_VERSION="${PROJECT_VERSION}")
+add_library(jot_commands OBJECT ${sources})  # it does not wait for the contracts; only the linker does
+target_include_directories(jot_commands PRIVATE ${PROJECT_SOURCE_DIR} jotc)
+target_link_libraries(jot_commands PRIVATE client tables design backup certificates setup notary postgres fmt::fmt
+    PkgConfig::toml Threads::Threads)
+target_compile_definitions(jot_commands PRIVATE JOT_VERSION="${PROJECT_VERSION}")
+add_executable(jotchain ${generated}/commit.cpp)
+target_link_libraries(jotchain PRIVATE jot_commands jot_contracts)
 # The assembler includes the hand-written part of the man page.
 set_source_files_properties(jotchain/cli/man_page.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${PROJECT_SOURCE_DIR}/packaging"
     OBJECT_DEPENDS ${PROJECT_SOURCE_DIR}/packaging/jotchain.1.in SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
-target_link_libraries(jotchain PRIVATE PkgConfig::toml)
 
 # The simulator contains the keys of the tests, so that it needs no files.
 set(sim_keys "")
@@ -45,7 +47,7 @@ target_include_directories(jotchain-sim PRIVATE ${generated})
 target_link_libraries(jotchain-sim PRIVATE sim wallet jot_contracts jot_allocator fmt::fmt)
 
 if(JOT_PCH)
-    foreach(program jotc jotchain jotchain-sim)
+    foreach(program jotc jot_commands jotchain-sim)
         target_precompile_headers(${program} REUSE_FROM jot_pch)
     endforeach()
 endif()

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Runs clang-tidy.  It spends most of its time on the standard library, again for each file.  So it gets a few large
-units, each with the text of many sources.  A unit does not just include them, because the analyzer and some checks look
-only at the main file.  It includes the headers, and their findings count too."""
+"""Runs clang-tidy.  It reads the standard library and instantiates its templates again for each file.  So it gets a
+few large units, each with the text of many sources.  A unit does not just include them, because the analyzer and some
+checks look only at the main file.  It includes the headers, and their findings count too."""
 import bisect
 import hashlib
 import itertools
@@ -12,14 +12,14 @@ from .clang import check_each, find_flags, run_unless_passed
 from .files import ROOT
 from .processes import BUILD, keep_findings
 
-PROGRAM = "/usr/bin/clang-tidy-19"
+PROGRAM = "/usr/bin/clang-tidy-22"  # Earlier versions also check the system's headers, which takes most of the time.
 UNIT_BYTES = 300_000  # Larger units take less time together, but a change of one file checks its whole unit again.
 SEPARATOR = "#undef JOT_NEXT_FILE\n"  # After any macro, readability-duplicate-include forgets the includes before it.
 
 
 def _find_kind(path: str) -> str:
     """Files of one kind can be in one unit."""
-    if path.endswith(".c") or re.search(r"\b(int main|LLVMFuzzerTestOneInput)\(", (ROOT / path).read_text()):
+    if path.endswith(".c") or re.search(r"\b(int main|FUZZ)\(", (ROOT / path).read_text()):
         return path
     if Path(path).stem.endswith(("_test", "_fixture")):
         return "tests"

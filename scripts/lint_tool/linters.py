@@ -38,9 +38,10 @@ def _find_import_root(path: str) -> Path:
 
 
 def _run_mypy(paths: list[str]) -> str:
-    """Runs once for each folder from which modules are imported, because two of them can have the same name."""
+    """Runs once for each folder from which modules are imported, because two of them can have the same name.
+    The runs share a cache, so the standard library is checked once."""
     return "".join(
-        run("env", f"MYPYPATH={folder}", "/usr/bin/mypy", "--cache-dir", BUILD / "mypy" / folder, *group)
+        run("env", f"MYPYPATH={folder}", "/usr/bin/mypy", "--cache-dir", BUILD / "mypy", *group)
         for folder, group in _group(paths, _find_import_root).items())
 
 

@@ -5,7 +5,9 @@ import json
 import re
 
 from browser.devtools import Browser, Tab
-from harness import CLIENTS, ENV, Node, create_network, student
+from harness import CLIENTS, ENV, Node, cache_passphrase_keys, create_network, student
+
+cache_passphrase_keys()
 
 node = create_network("browser", 1, "--interval", 1)[0].start("--alone")
 tab = Tab(Browser())

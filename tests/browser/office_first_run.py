@@ -8,9 +8,11 @@ import signal
 import socket
 
 from browser.devtools import Browser
-from harness import ENV, FOLDER, Node, fetch, wait_for
+from harness import ENV, FOLDER, Node, cache_passphrase_keys, fetch, wait_for
 from browser.office import PASSPHRASE, READS, WEN, Page
 from browser.terminal import Setup
+
+cache_passphrase_keys()
 
 REQUEST = {"name": "Hijacked", "token": WEN.registration_request(WEN.name)}
 

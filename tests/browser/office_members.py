@@ -3,10 +3,12 @@
 import json
 
 from browser.devtools import Browser, Tab
-from harness import FOLDER, claims_of, student, wait_for
+from harness import FOLDER, cache_passphrase_keys, claims_of, student, wait_for
 from keyfiles import decrypt, write_line
 from saved_files import send_in_mails
 from browser.office import ANNA, INES, IVO, PASSPHRASE, WEN, Page, Person, start_office
+
+cache_passphrase_keys()
 
 node, second, _ = start_office()
 browser = Browser("--host-resolver-rules=MAP office.test 127.0.0.1")

@@ -11,9 +11,11 @@ from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
 from browser.devtools import Browser
 from browser.office import ANNA, IVO, PASSPHRASE, Page
-from harness import FOLDER, Node
+from harness import FOLDER, Node, cache_passphrase_keys
 from jotchain import Wallet, WrongPassphraseError
 from libraries import fails, run
+
+cache_passphrase_keys()
 
 node = Node(ANNA.home.name)
 node.cli("network", "create", "--name", "passkeys", "--founder", ANNA.name, "--single-admin", "--difficulty", 256,

@@ -7,9 +7,11 @@ from urllib.parse import quote
 
 from browser.devtools import Browser
 from browser.explorer import Explorer, set_certificate_site, list_pages
-from harness import FOLDER, create_network, fetch, wait_for, wait_until_idle
+from harness import FOLDER, cache_passphrase_keys, create_network, fetch, wait_for, wait_until_idle
 from jotchain.encoding import from_base64url, to_base64url
 from wallets import Wallet
+
+cache_passphrase_keys()
 
 IMAGE = "<img src=x onerror=window.hacked=1>"
 SCRIPT = "\"><script>window.hacked=1</script>"

@@ -15,11 +15,13 @@ from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
 from browser.devtools import Browser, Tab
 from browser.office import SCREENSHOTS, Page
-from harness import FOLDER, TESTS, Node, claims_of, wait_for
+from harness import FOLDER, TESTS, Node, cache_passphrase_keys, claims_of, wait_for
 from jotchain.encoding import to_base64url
 from saved_files import send_in_mails
 from vouchers import Authority, Witness
 from wallets import Wallet
+
+cache_passphrase_keys()
 
 PAGE = TESTS.parent / "web/verify.html"
 subprocess.run([TESTS.parent / "web/bundle", FOLDER / "web"], check=True)

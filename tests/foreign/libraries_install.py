@@ -1,5 +1,5 @@
 """npm and pip install the libraries from a packed file and from a git URL.  The installed ones run the examples of
-their READMEs, and have types."""
+their READMEs, and have types.  Only the long tests use the packed files."""
 import json
 import os
 import shutil
@@ -13,6 +13,7 @@ shutil.copytree(CLIENTS, repository / "clients", ignore=shutil.ignore_patterns("
 shutil.copy(TESTS.parent / "package.json", repository)
 for command in ["init"], ["add", "."], ["commit", "-m", "."]:
     run("git", "-C", repository, "-c", "user.name=test", "-c", "user.email=test@example.org", *command)
+IS_LONG = "JOT_LONG_TESTS" in os.environ
 URL = f"git+file://{repository}"
 outer, inner = (json.loads((folder / "package.json").read_text()) for folder in (repository, CLIENTS / "js"))
 assert all(outer[member] == inner[member] for member in ("name", "version", "license", "engines"))
@@ -29,8 +30,8 @@ def run_example(library, interpreter, file):
                                    {"action": "erase_student", "student": moved}]))
 
 
-archive = FOLDER / run("npm", "pack", "--silent", repository / "clients/js").strip()
-for name, source in ("packed", archive), ("cloned", URL):
+packed = [("packed", FOLDER / run("npm", "pack", "--silent", repository / "clients/js").strip())] if IS_LONG else []
+for name, source in *packed, ("cloned", URL):
     (FOLDER / name).mkdir()
     run("npm", "install", "--offline", "--prefix", name, source)
     run_example("js", "node", f"{name}/example.mjs")
@@ -40,7 +41,7 @@ for name, source in ("packed", archive), ("cloned", URL):
 
 # Without isolation, pip needs no index.  It builds with the setuptools of this machine.
 OFFLINE = "--quiet", "--no-index", "--no-build-isolation"
-for name, source in ("wheel", None), ("git", URL + "#subdirectory=clients/python"):
+for name, source in *([("wheel", None)] if IS_LONG else []), ("git", URL + "#subdirectory=clients/python"):
     run("/usr/bin/python3", "-m", "venv", "--system-site-packages", name)
     python = FOLDER / name / "bin/python"
     if not source:

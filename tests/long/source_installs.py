@@ -23,7 +23,8 @@ listed = run("sh", "-c", "scripts/setup 2>&1", cwd=clone)
 assert "nothing is installed" in listed and "libtorrent-rasterbar-dev" in listed, listed
 
 run("web/install", cwd=clone)  # the demo gets a network namespace, in which it cannot download
-assert "All 4 state roots are equal" in run("unshare", "--net", "sh", "-c", "ip link set lo up && scripts/demo", cwd=clone)
+story = run("unshare", "--net", "sh", "-c", "ip link set lo up && scripts/demo", cwd=clone)
+assert "All 4 state roots are equal" in story, story
 node = Node("unoptimised")
 assert "This program is not optimised." in run(
     "sh", "-c", f"build/demo/jotchain node --home {node.home} 2>&1 || true", cwd=clone)

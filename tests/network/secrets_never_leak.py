@@ -15,13 +15,11 @@ import urllib.parse
 import urllib.request
 
 from netns import nodes  # moves this test into its own namespaces
-from harness import ENV, FOLDER, JOTCHAIN, QUICK_DEMO, Node, cache_passphrase_keys, fetch, student, wait_for
+from harness import ENV, FOLDER, JOTCHAIN, QUICK_DEMO, Node, fetch, student, wait_for
 from encoding import from_base64url
 from jwe import decrypt_key_file, decrypt_private_log
 from netns.leaks import Capture, find_leaks
 from netns.namespaces import run
-
-cache_passphrase_keys()
 
 CANARY = "Zoë Canary-Ünal the Third"
 PLANTED = "Émile Planted-Łęak the Fourth"  # submitted as a public value

@@ -17,7 +17,8 @@ VERSION = run("dpkg-deb", "--field", DEB, "Version").strip()
 
 def check_documents():
     docs = USR / "share/doc/jotchain"
-    for name in (*(path.name for path in ROOT.glob("docs/*.md")), "README.md", "copyright", "schema.sql", "verify.html"):
+    pages = [path.name for path in ROOT.glob("docs/*.md")]
+    for name in (*pages, "README.md", "copyright", "schema.sql", "verify.html"):
         assert (docs / name).stat().st_size > 0, name
     broken = find_broken_links(docs.glob("*.md"))
     assert not broken, broken
@@ -43,7 +44,7 @@ def check_service():
     assert settings in run("dpkg-deb", "--info", DEB, "conffiles")
     unit = FOLDER / "jotchain.service"
     unit.write_text((USR / "lib/systemd/system/jotchain.service").read_text().replace("/usr/bin/", f"{USR}/bin/"))
-    result = subprocess.run(["systemd-analyze", "verify", "--man=no", unit], capture_output=True, text=True, timeout=600)
+    result = subprocess.run(["systemd-analyze", "verify", "--man=no", unit], capture_output=True, text=True)
     messages = [line for line in result.stderr.splitlines() if "jotchain.service" in line]
     assert result.returncode == 0 and not messages, result.stderr  # an unknown key is only a warning
 

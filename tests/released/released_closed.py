@@ -12,7 +12,7 @@ from receivers import Receiver
 from releases.recorded import TEN_YEARS, WEBHOOK_ADDRESS, check_answers, make_node
 
 CUSTOMERS = {"alpha": "Zoë O'Neill", "beta": "Customer of Beta"}
-VOUCHED = "--authority-cert", "root.pem", "--require-stamp", "--witness-policy", "witnesses.policy", "--require-witnesses"
+VOUCHED = "--authority-cert=root.pem", "--require-stamp", "--witness-policy=witnesses.policy", "--require-witnesses"
 
 
 def check_records(node, organisation, facts):

@@ -1,5 +1,5 @@
-"""The libraries of earlier releases work with a node of protocol version 2, in a closed network too.  They submit, wait,
-read and listen, and verify its proofs, also after all witnesses were replaced."""
+"""The libraries of earlier releases work with a node of protocol version 2, in a closed network too.  They submit,
+wait, read and listen, and verify its proofs, also after all witnesses were replaced."""
 import itertools
 import json
 import sys

@@ -3,7 +3,7 @@ import hashlib
 import json
 import time
 
-from harness import ENV, TESTS, Node, cache_passphrase_keys, fetch, wait_for
+from harness import ENV, TESTS, Node, fetch, wait_for
 import jotchain
 from disclosures import digest_of, seal_value
 from hostile import IDENTITY, HostilePeer
@@ -79,7 +79,6 @@ def wait_for_each_other(laboratories):
 
 def start_laboratories(network_name):
     """Returns the running nodes.  The wallet of alpha is the only admin."""
-    cache_passphrase_keys()
     alpha, *others = all_three = [Laboratory(*names) for names in
                                   (("alpha", "alice"), ("beta", "bob"), ("gamma", "carol"))]
     alpha.cli("network", "create", "--closed", "--name", network_name, "--single-admin", "--difficulty", 256,

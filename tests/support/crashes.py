@@ -8,7 +8,7 @@ import re
 import signal
 import time
 
-from harness import ENV, FOLDER, cache_passphrase_keys, create_network, preloading, read_events, wait_for
+from harness import ENV, FOLDER, create_network, preloading, read_events, wait_for
 from jotchain import Client, Wallet
 
 IS_LONG = os.environ.get("JOT_LONG_TESTS") == "1"
@@ -21,7 +21,6 @@ SKIPPED = FOLDER / "skipped_seconds"
 SKIPPED.touch()
 time.time = lambda: time.time_ns() / 1e9 + SKIPPED.stat().st_size
 
-cache_passphrase_keys()
 FAST = {**preloading("skip_time"), "SKIPPED_SECONDS": str(SKIPPED)}
 RECORDING, KILL_ORDER = FOLDER / "recording", FOLDER / "kill_order"
 RECORDER = FAST | preloading("skip_time", "record_writes") | {"RECORD_WRITES": str(RECORDING),

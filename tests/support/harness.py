@@ -3,6 +3,7 @@ import atexit
 import base64
 import ctypes
 import functools
+import hashlib
 import json
 import os
 import pathlib
@@ -155,20 +156,26 @@ def preloading(*names):
 
 
 def cache_passphrase_keys():
-    """Makes the program derive the real key of each key file, but only once.  A test needs this if other code reads
-    or writes its key files."""
+    """Makes all keys of key files the real ones, each derived only once.  A test needs this if the program shares key
+    files with JavaScript or with an earlier release."""
     (FOLDER / "pbkdf2").mkdir(exist_ok=True)
     ENV.update(LD_PRELOAD=build_library("quick_pbkdf2"), PBKDF2_CACHE=str(FOLDER / "pbkdf2"))
+
+
+def derive_key_as_the_shim(digest, passphrase, salt, iterations, size):
+    return derive_real_key(digest, passphrase, salt, iterations if "PBKDF2_CACHE" in ENV else 2, size)
 
 
 def is_script_in(*folders):
     return any(SCRIPT.is_relative_to(TESTS / folder) for folder in folders)
 
 
-# Only benchmarks and the tests of key files spend half a second whenever they open a wallet.
-if not MEASURES_TIMES and not is_script_in("functional/keys", "foreign/wallet_formats.py"):
+# Only benchmarks and the test of the formats of key files spend half a second whenever they open a wallet.
+derive_real_key = functools.cache(hashlib.pbkdf2_hmac)
+if not MEASURES_TIMES and not is_script_in("foreign/wallet_formats.py"):
     ENV |= preloading("quick_pbkdf2")
-    if is_script_in("functional/clients") or not is_script_in("functional", "network"):
+    hashlib.pbkdf2_hmac = derive_key_as_the_shim
+    if is_script_in("functional/clients", "foreign", "released", "long", "support/releases"):
         cache_passphrase_keys()
 
 

@@ -1,6 +1,5 @@
 """Reads key files as SPEC describes them, without jotchain, and prepares tests of them."""
 import base64
-import functools
 import hashlib
 import json
 import re
@@ -10,8 +9,6 @@ from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 from cryptography.hazmat.primitives.keywrap import InvalidUnwrap, aes_key_unwrap
 
 from harness import FOLDER
-
-derive_key = functools.cache(hashlib.pbkdf2_hmac)
 
 
 def decode(text):
@@ -25,7 +22,7 @@ def decrypt(path, passphrase):
     header = json.loads(header)
     salt = header["alg"].encode() + b"\0" + decode(header["p2s"])
     try:
-        key = aes_key_unwrap(derive_key("sha512", passphrase.encode(), salt, header["p2c"], 32), wrapped)
+        key = aes_key_unwrap(hashlib.pbkdf2_hmac("sha512", passphrase.encode(), salt, header["p2c"], 32), wrapped)
     except InvalidUnwrap:
         return None
     return json.loads(AESGCM(key).decrypt(iv, ciphertext + tag, parts[0].encode()))

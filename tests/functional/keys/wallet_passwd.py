@@ -8,13 +8,13 @@ import shutil
 import signal
 import subprocess
 
-from harness import ENV, FOLDER, JOTCHAIN, build_library, create_network, jotchain
+from harness import ENV, FOLDER, JOTCHAIN, create_network, jotchain, preloading
 from keyfiles import decrypt, find_recovery_code, recover_passphrase, write_line
 
 OLD, NEW = ENV["JOTCHAIN_PASSPHRASE"], "the new passphrase"
 NAMES = ["private.jwe", "wallet.jwe"]
 RECOVERY = "wallet.recovery.jwe"
-LIBRARY, NEW_FILE = build_library("die_at_sync"), write_line("new", NEW)
+DYING, NEW_FILE = preloading("die_at_sync"), write_line("new", NEW)
 node, = create_network("passwd")
 node.cli("wallet", "passwd", "--new-passphrase-file", write_line("old", OLD), "--recovery-sheet", FOLDER / "sheet")
 old_code = find_recovery_code((FOLDER / "sheet").read_text())
@@ -35,7 +35,7 @@ for number in itertools.count(1):
     for name in (*NAMES, RECOVERY):
         shutil.copy(node.home / name, home)
     result = subprocess.run([JOTCHAIN, "wallet", "passwd", "--home", home, "--new-passphrase-file", NEW_FILE],
-                            env={**ENV, "LD_PRELOAD": LIBRARY, "DIE_AT_FSYNC": str(number)}, capture_output=True)
+                            env={**ENV, **DYING, "DIE_AT_FSYNC": str(number)}, capture_output=True)
     assert result.returncode in (0, -signal.SIGKILL), result
     if number == 2:
         shutil.copytree(home, FOLDER / "interrupted")

@@ -9,10 +9,12 @@ import subprocess
 
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 from cryptography.hazmat.primitives.keywrap import aes_key_wrap
-from harness import CLIENTS, FOLDER, Node
+from harness import CLIENTS, FOLDER, Node, cache_passphrase_keys
 from jotchain import Wallet
 from keyfiles import decrypt, find_recovery_code, recover_passphrase, write_line
 from saved_files import save_in_editors, send_in_mails
+
+cache_passphrase_keys()
 
 PASSPHRASE = "zwölf Boxkämpfer"
 MARKED = "\ufeff" + PASSPHRASE

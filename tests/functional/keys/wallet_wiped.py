@@ -4,7 +4,7 @@ import pathlib
 import signal
 import sys
 
-from harness import ENV, FOLDER, JOTCHAIN, Node, build_library
+from harness import ENV, FOLDER, JOTCHAIN, Node, preloading
 from keyfiles import decode, decrypt, find_recovery_code, write_line
 
 if any(name in pathlib.Path(JOTCHAIN).read_bytes() for name in (b"__asan_init", b"__tsan_init")):
@@ -14,7 +14,7 @@ PASSPHRASE = "x7Kq-p2Zw-m9T"
 PLANTED = "a text that is freed without wiping"
 FILE, DUMP = write_line("passphrase", PASSPHRASE), FOLDER / "memory"
 node = Node(PLANTED)
-node.env = {**ENV, "LD_PRELOAD": build_library("dump_memory"), "DUMP_MEMORY": str(DUMP)}
+node.env = {**ENV, **preloading("dump_memory"), "DUMP_MEMORY": str(DUMP)}
 
 
 def check_memory(command, *codes):
@@ -50,7 +50,7 @@ pem = (FOLDER / "plain.pem").read_text()
 node.cli("wallet", "import", FOLDER / "plain.pem", "--wallet", "wide", "--passphrase-file", WIDE)
 check_memory("a key in UTF-16", pem.split("\n")[-4], pem.split("\n")[-4].encode("utf-16-le").decode())
 
-node.start("--member", "--passphrase-file", FILE, mine=False, environment={"LD_PRELOAD": ""}).kill(signal.SIGTERM)
+node.start("--member", "--passphrase-file", FILE, mine=False, environment=preloading()).kill(signal.SIGTERM)
 node.cli("wallet", "passwd", "--passphrase-file", FILE, "--new-passphrase-file", FILE, "--recovery-sheet", FOLDER / "sheet")
 code = find_recovery_code((FOLDER / "sheet").read_text())
 check_memory("wallet passwd", code)

@@ -1,5 +1,5 @@
-"""scripts/bad-days with one fault of each kind, in both protocol versions: no acknowledged write is lost or applied
-twice."""
+"""scripts/bad-days with one fault of each kind: no acknowledged write is lost or applied twice.  The long tests have
+more faults, and protocol version 1 too."""
 import os
 import re
 import subprocess
@@ -8,10 +8,10 @@ import sys
 from harness import JOTCHAIN, TESTS
 
 # With this seed, the series begins with a kill of all four nodes.
-FAULTS = 24 if os.environ.get("JOT_LONG_TESTS") else 6
+FAULTS, VERSIONS = (24, [1, 2]) if os.environ.get("JOT_LONG_TESTS") else (6, [2])
 runs = {version: subprocess.Popen([sys.executable, TESTS.parent / "scripts/bad-days", "--program", JOTCHAIN,
                                    "--seed=14", f"--faults={FAULTS}", f"--protocol-version={version}"],
-                                  stdout=subprocess.PIPE, text=True) for version in (1, 2)}
+                                  stdout=subprocess.PIPE, text=True) for version in VERSIONS}
 outputs = {version: run.communicate()[0] for version, run in runs.items()}
 print(*outputs.values(), sep="\n")
 for version, output in outputs.items():

@@ -5,7 +5,7 @@ import signal
 import subprocess
 import sys
 
-from harness import FOLDER, JOTCHAIN, TESTS, is_running, wait_for
+from harness import ENV, FOLDER, JOTCHAIN, TESTS, is_running, wait_for
 
 PREPARED = FOLDER / "load"
 COMMAND = [sys.executable, str(TESTS.parent / "scripts/load"), "--program", JOTCHAIN, "--folder", str(PREPARED),
@@ -13,7 +13,7 @@ COMMAND = [sys.executable, str(TESTS.parent / "scripts/load"), "--program", JOTC
 
 
 def load(*arguments, code=0):
-    result = subprocess.run([*COMMAND, *arguments], capture_output=True, text=True)
+    result = subprocess.run([*COMMAND, *arguments], env=ENV, capture_output=True, text=True)
     assert result.returncode == code, (result.returncode, result.stdout, result.stderr)
     return result
 
@@ -47,7 +47,7 @@ def fails_if_the_nodes_refuse():
 
 
 def stops_its_nodes(signal_number, code):
-    with subprocess.Popen(COMMAND, stderr=subprocess.PIPE, text=True) as process:
+    with subprocess.Popen(COMMAND, env=ENV, stderr=subprocess.PIPE, text=True) as process:
         pids = re.findall(r"\d+", next(line for line in process.stderr if "process ids" in line))
         process.send_signal(signal_number)
         assert process.wait() == code

@@ -8,13 +8,12 @@ import signal
 import threading
 import time
 
-from harness import ENV, FOLDER, cache_passphrase_keys, create_network, preloading, student, wait_for, wait_for_same_head
+from harness import ENV, FOLDER, create_network, preloading, student, wait_for, wait_for_same_head
 import jotchain
 from wallets import client_of
 
 ROUNDS = 20
 random.seed(1)
-cache_passphrase_keys()
 nodes = create_network("killed", 3)
 kill_files = [FOLDER / f"die{index}" for index in range(3)]  # a node kills itself if its file exists
 

@@ -8,14 +8,12 @@ import time
 from cryptography.hazmat.primitives.asymmetric.x25519 import X25519PrivateKey
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
-from harness import ENV, Node, cache_passphrase_keys, create_network, fetch, student, wait_for
+from harness import ENV, Node, create_network, fetch, student, wait_for
 from disclosures import digest_of, open_disclosure, seal_value
 from encoding import base64url, canonical, from_base64url
 from hostile import IDENTITY, HostilePeer
 from jwe import decrypt_deposit, decrypt_key_file, decrypt_private_log
 from wallets import Wallet, post
-
-cache_passphrase_keys()
 
 clerk, teacher = Wallet("alice"), Wallet("bob")
 node, = create_network("private", 1, *clerk.registration("reads_students,registrar"),

@@ -10,11 +10,8 @@ import re
 import shutil
 import subprocess
 
-from harness import (ENV, FOLDER, JOTCHAIN, TESTS, Node, cache_passphrase_keys, course, student, use_private_network,
-                     wait_for, wait_for_peers)
+from harness import ENV, FOLDER, JOTCHAIN, TESTS, Node, course, student, use_private_network, wait_for, wait_for_peers
 from keyfiles import decrypt, find_recovery_code
-
-cache_passphrase_keys()
 
 use_private_network()
 

@@ -10,6 +10,7 @@ While you write a test, set PAGE_WAIT_SECONDS=10, so that it fails sooner.  With
 accessibility also saves pictures."""
 import concurrent.futures
 import functools
+import hashlib
 import json
 import os
 import pathlib
@@ -19,14 +20,11 @@ from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 from cryptography.hazmat.primitives.keywrap import aes_key_wrap
 
 from browser.devtools import Tab
-from harness import ENV, FOLDER, Node, cache_passphrase_keys, wait_for, wait_for_peers
+from harness import ENV, FOLDER, Node, derive_real_key, wait_for, wait_for_peers
 from jotchain.encoding import to_base64url
-from keyfiles import derive_key
 from wallets import Wallet
 
 from foreign import npm
-
-cache_passphrase_keys()
 
 PASSPHRASE = ENV["JOTCHAIN_PASSPHRASE"]
 READS = "reads_certificates,reads_grades,reads_students"
@@ -72,7 +70,7 @@ SET_VALUE = """((field, text) => {
 })"""
 
 
-def encrypt_key(jwk):
+def encrypt_key(jwk, derive_key):
     """Returns a wallet file.  All files have the same salt, so that the slow derivation runs only once."""
     salt, key, iv = bytes(16), os.urandom(32), os.urandom(12)
     fields = {"alg": "PBES2-HS512+A256KW", "cty": "jwk+json", "enc": "A256GCM", "p2c": 600_000,
@@ -91,20 +89,28 @@ class Person(Wallet):
         self.name, self.roles = name, roles
 
     @functools.cached_property
-    def home(self):
-        """A data directory that contains the wallet, for commands."""
+    def private_jwk(self):
         key = self.signer.private.private_numbers()
         numbers = {"d": key.d, "p": key.p, "q": key.q, "dp": key.dmp1, "dq": key.dmq1, "qi": key.iqmp}
         secrets = {name: to_base64url(n.to_bytes((n.bit_length() + 7) // 8, "big")) for name, n in numbers.items()}
-        file = FOLDER / self.file.stem / "wallet.jwe"
+        return self.jwk | secrets
+
+    @functools.cached_property
+    def home(self):
+        """A data directory that contains the wallet, for commands."""
+        return self.write_wallet(self.file.stem, hashlib.pbkdf2_hmac).parent
+
+    @functools.cached_property
+    def wallet_file(self):
+        """The wallet for a browser, which always derives the real key."""
+        return self.write_wallet(f"{self.file.stem}_browser", derive_real_key)
+
+    def write_wallet(self, folder, derive_key):
+        file = FOLDER / folder / "wallet.jwe"
         file.parent.mkdir(0o700, exist_ok=True)
         file.touch(0o600)
-        file.write_text(encrypt_key(self.jwk | secrets) + "\n")
-        return file.parent
-
-    @property
-    def wallet_file(self):
-        return self.home / "wallet.jwe"
+        file.write_text(encrypt_key(self.private_jwk, derive_key) + "\n")
+        return file
 
 
 # Anna creates the network.  She is its only admin and witness, and the first node has her wallet.

@@ -43,15 +43,15 @@ node.cli("proof", "students/S001", "--disclose", "name", "--out", OUT / "student
 node.cli("backup", OUT / "backup")
 metrics_token = json.loads(node.cli("metrics-token", "create", "scraper", "--json"))["token"]
 
-# These commands give the same answers as long as nobody mines.
+# These commands give the same answers as long as nobody mines.  The restart drops the votes that are in no block.
+node.kill(signal.SIGTERM)
+node.start("--member", mine=False, port=node.port)
 commands = [("state", "students", "S001"), ("state", "grades"), ("state", "books"), ("history", "students", "S001"),
             ("tx", transaction), ("block", "4"), ("chain",), ("network", "params"), ("wallet", "show"),
             ("wallet", "list"), ("actions", "add_book"), ("verify", "student.proof")]
 os.chdir(OUT)
 answers = [[command, json.loads(node.cli(*command, "--json"))] for command in commands]
 head = node.head()
-node.kill(signal.SIGTERM)
-node.start("--member", mine=False, port=node.port)
 node.cli("submit", "--no-wait", student(2, "Pending Name"))
 node.kill(signal.SIGTERM)
 

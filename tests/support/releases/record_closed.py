@@ -65,9 +65,13 @@ receiver.wait_for("A2")
 wait_for_files(alpha, stored=1, only_here=0)
 height = alpha.get("/v1/records/instruments?key=A1")["records"][0]["height"]
 wait_for("both vouchers", lambda: all(one.get("height", 0) >= height for one in alpha.status()["outsiders"]))
-alpha.cli("proof", "instruments/A1", "--disclose", "customer", "--vouchers", "--at", height, "--out", "instrument.proof")
+alpha.cli("proof", "instruments/A1", "--disclose", "customer", "--vouchers", "--at", height, "-o", "instrument.proof")
 
-# These commands give the same answers as long as nobody mines.
+# These commands give the same answers as long as nobody mines.  The restart drops the votes that are in no block.
+for node in nodes:
+    node.kill(signal.SIGTERM)
+for node in nodes:
+    node.start("--member", "--alone", mine=False, port=node.port)
 commands = [("state", "instruments"), ("state", "calibrations"), ("history", "instruments", "A1"),
             ("state", "instruments", "--search", "acme"), ("organisation", "list"), ("organisation", "show", "beta"),
             ("contract", "list"), ("wallet", "list"), ("chain",)]

@@ -2,7 +2,7 @@
 // For LD_PRELOAD: saves the half second in which PBKDF2 derives the key of a key file.
 //
 // If PBKDF2_CACHE names a folder, each key is derived once and kept there.  Otherwise PBKDF2 makes
-// one iteration, so only processes with this library can open the files.
+// two iterations, so only processes with this library can open the files.
 #define _GNU_SOURCE  // NOLINT(bugprone-reserved-identifier): glibc declares RTLD_NEXT only with it
 #include <dlfcn.h>
 #include <fcntl.h>
@@ -16,7 +16,7 @@ int PKCS5_PBKDF2_HMAC(const char* passphrase, int length, const unsigned char* s
         derive = dlsym(dlopen("libcrypto.so.3", RTLD_LAZY), "PKCS5_PBKDF2_HMAC");
     const char* const cache = getenv("PBKDF2_CACHE");
     if (cache == NULL)
-        return derive(passphrase, length, salt, salt_length, 1, digest, key_length, key);
+        return derive(passphrase, length, salt, salt_length, 2, digest, key_length, key);
 
     // The name of the file depends on the passphrase, the salt and the iterations.
     unsigned char name[33] = {0};
