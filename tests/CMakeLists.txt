@@ -125,14 +125,12 @@ add_test(NAME pentest_brief COMMAND ${python} ${root}/tests/pentest/brief.py $<T
 set_tests_properties(pentest_brief PROPERTIES LABELS functional TIMEOUT 1800)
 
 # Long tests start first, so that the run does not end with a few tests that only wait.
-set_tests_properties(docs_verify demo_story demo_json second_client_files readme_commands secrets_never_leak node_killed
-    second_copy swarm_reconnects witness_new_key office_certificates site_checks office_changes office_members
-    replicate_records proof_eras metrics_alerts members_change finality_recover status_problems contract_dev
-    simulated_networks_first sim_attacks sim_attacks_version_1
-    package_mixed package_upgrades package_released PROPERTIES COST 1000)
-set_tests_properties(package_installs PROPERTIES COST 800)
-set_tests_properties(simulated_networks_second second_client_random sim_scenarios sim_scenarios_version_1
-    pentest_brief PROPERTIES COST 100)
+set_tests_properties(sim_attacks sim_scenarios sim_scenarios_version_1 simulated_networks_first simulated_networks_second
+    office_organisations office_members office_certificates office_tabs office_register office_designer
+    second_client_random second_client_files libraries_install record_certificates bad_days_short docs_verify
+    secrets_never_leak node_killed second_copy swarm_reconnects metrics_alerts storage_restart finality_recover
+    status_problems readme_commands package_mixed package_upgrades package_installs source_installs PROPERTIES COST 1000)
+set_tests_properties(pentest_brief second_client_simulated lint_catches PROPERTIES COST 100)
 # Each of these tests uses up to four of the eleven default ports.  Without a network namespace for each, they run one
 # after the other.
 execute_process(COMMAND unshare --net true RESULT_VARIABLE lacks_namespaces OUTPUT_QUIET ERROR_QUIET)

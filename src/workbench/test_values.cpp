@@ -16,6 +16,7 @@ using lang::Type;
 
 namespace {
 
+// NOLINTNEXTLINE(bugprone-return-const-ref-from-parameter): no caller passes a temporary
 const Type& plain_type(const Type& type) { return type.is(Type::Kind::sealed) ? *type.item : type; }
 
 /// Returns the type of a member or, for a list, of its items.

@@ -116,6 +116,7 @@ const Expr& resolve_constant(const Expr& expr, const File& file) {
     // The checker refuses constants with parts later.  They could multiply the size of a literal.
     const bool is_constant = expr.kind == Expr::Kind::name && constant != file.constants.end() &&
                              constant->value.parts.empty();
+    // NOLINTNEXTLINE(bugprone-return-const-ref-from-parameter): no caller passes a temporary
     return is_constant ? constant->value : expr;
 }
 

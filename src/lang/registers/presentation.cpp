@@ -27,6 +27,7 @@ std::unexpected<Diagnostic> make_error(Position position, std::string message,
 
 /// Returns the type of the items of a list, or of the plain value of a private one.
 const Type& innermost_type(const Type& type) {
+    // NOLINTNEXTLINE(bugprone-return-const-ref-from-parameter): no caller passes a temporary
     return type.item ? innermost_type(*type.item) : type;
 }
 

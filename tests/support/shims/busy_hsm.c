@@ -47,6 +47,7 @@ static CK_RV generate(CK_SESSION_HANDLE session, CK_MECHANISM* how, CK_ATTRIBUTE
 }
 
 CK_RV C_GetFunctionList(CK_FUNCTION_LIST** list) {
+    // NOLINTNEXTLINE(clang-analyzer-optin.taint.GenericTaint): the test names the module
     void* library = dlopen(getenv("HSM_MODULE"), RTLD_NOW | RTLD_LOCAL);
     const CK_RV result = ((CK_C_GetFunctionList)dlsym(library, "C_GetFunctionList"))(&real);
     changed = *real;
