@@ -15,7 +15,8 @@ LIST = OLDER_FILES.relative_to(ROOT)
 def _parse_options() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=f"Runs the linters on all source files that {LIST} does not name. "
                                      "The type checkers mypy and tsc leave out tests. `includes` compiles C++ files "
-                                     "alone, older ones too: those that PATH names, or else the changed ones.")
+                                     "alone, older ones too: those that PATH names, or else the uncommitted "
+                                     "ones and those that were committed last.")
     parser.add_argument("paths", type=Path, nargs="*", metavar="PATH", help="check only these files or folders")
     parser.add_argument("--only", action="append", choices=LINTERS, help="run only this linter; can be repeated")
     options = parser.parse_args()
@@ -37,10 +38,11 @@ def main() -> int:
     chosen = [path.resolve() for path in options.paths] or [ROOT]
     languages = {path: language_of(path) for path in find_files() if any(map((ROOT / path).is_relative_to, chosen))}
     older = set(read_list(OLDER_FILES))
-    for named in (path.relative_to(ROOT) for path in chosen if path.is_file()):
-        if str(named) in older or not languages.get(str(named)):
-            print(f"{named}: skipped by the linters for new files, because it is in {LIST} or none knows its language")
     names, failed = options.only or list(LINTERS), 0
+    for named in (path.relative_to(ROOT) for path in chosen if path.is_file()):
+        is_exempt = str(named) in older and not all(LINTERS[name].checks_changes for name in names)
+        if is_exempt or not languages.get(str(named)):
+            print(f"{named}: skipped by the linters for new files, because it is in {LIST} or none knows its language")
     for name in names:
         linter = LINTERS[name]
         paths = [path for path, language in languages.items()

@@ -80,6 +80,8 @@ def check_upgrade(old, new):
         "JOTCHAIN_PASSPHRASE": "short"})
     for number, node in enumerate(nodes, 2):
         assert os.readlink(f"/proc/{node.process.pid}/exe").endswith("(deleted)"), "the old program still runs"
+        shown = subprocess.run([harness.JOTCHAIN, "status", "--home", node.home], capture_output=True, text=True)
+        assert "jotchain 0.3.0 or older" in shown.stdout, shown
         restart(node)
         assert (node.home / "format_version").exists()
         register(node, number)  # `first` is the only witness, so its votes.json has survived

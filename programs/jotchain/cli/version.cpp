@@ -22,7 +22,7 @@ std::string describe_version() {
     return fmt::format("{}\n"
                        "commit             {}\n"
                        "protocol versions  {}\n"
-                       "data formats       {} (0 after jotchain-migrate)\n"
+                       "data formats       {} (format 0 needs jotchain-migrate)\n"
                        "backup formats     {}",
                        JOT_VERSION, kCommit, up_to(ledger::highest_protocol_version()),
                        up_to(store::kDataFormat), up_to(backup::kBackupFormat));

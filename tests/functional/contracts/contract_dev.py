@@ -215,7 +215,8 @@ assert json.loads(dev.cli("state", "phones", "desk")) == {"number": "555 0100"}
 
 # Control-C stops the node and deletes the files.  The difficulty has not increased.
 assert dev.get("/v1/status")["difficulty"] == 256, dev.get("/v1/status")
-assert dev.get("/v1/status")["head_age"] >= 0, "the last block is in the future"
+# After many blocks in a row, a leader's time can be ahead by kLeaderAheadSeconds + 1, but no more.
+assert dev.get("/v1/status")["head_age"] >= -4, dev.get("/v1/status")
 dev.end()
 assert json.loads(dev.output().splitlines()[-1])["event"] == "stopped"
 assert not list(TEMPORARY.iterdir()) and not is_running(dev.nodes[0])
