@@ -85,12 +85,12 @@ assert lint(status=0).endswith("0 of 7 linters failed\n")
 assert "tests/unused.py: skipped" in lint("tests/unused.py", status=0)
 
 # clang-tidy skips a unit that has passed, until a header of it changes.
-lint("src/user.cpp", status=0)
+lint("--only", "clang-tidy", "src/user.cpp", status=0)
 stamps = {path: path.stat().st_mtime_ns for path in (COPY / "build/cache/jotchain/lint").iterdir()}
-lint("src/user.cpp", status=0)
+lint("--only", "clang-tidy", "src/user.cpp", status=0)
 assert stamps and stamps == {path: path.stat().st_mtime_ns for path in (COPY / "build/cache/jotchain/lint").iterdir()}
 write("src/size.hpp", "#pragma once\nstruct Name { Name(const Name&); int size; };\n")
-assert "performance-unnecessary-value-param" in lint("src/user.cpp", status=1)
+assert "performance-unnecessary-value-param" in lint("--only", "clang-tidy", "src/user.cpp", status=1)
 
 # An include that only another file of the unit has is missed in a changed file, whether it is committed or not.
 write("src/z_lacking.cpp", "Name* last = nullptr;\n")
@@ -103,7 +103,7 @@ for added in "src/user.cpp", "src":
     assert "z_lacking.cpp:1:1: error" in lint("--only", "includes", status=1)
 
 write("src/null.hpp", "not C++")
-assert "clang-diagnostic-error" in lint("src/user.cpp", status=1), "a file that cannot be checked does not pass"
+assert "clang-diagnostic-error" in lint("--only", "clang-tidy", "src/user.cpp", status=1), "a file that cannot be checked does not pass"
 
 (COPY / "tests/unused.py").unlink()
 output = lint(status=2)
