@@ -103,7 +103,8 @@ for added in "src/user.cpp", "src":
     assert "z_lacking.cpp:1:1: error" in lint("--only", "includes", status=1)
 
 write("src/null.hpp", "not C++")
-assert "clang-diagnostic-error" in lint("--only", "clang-tidy", "src/user.cpp", status=1), "a file that cannot be checked does not pass"
+output = lint("--only", "clang-tidy", "src/user.cpp", status=1)
+assert "clang-diagnostic-error" in output, "a file that cannot be checked does not pass"
 
 (COPY / "tests/unused.py").unlink()
 output = lint(status=2)
