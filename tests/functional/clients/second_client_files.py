@@ -140,11 +140,9 @@ proofs = {name: node.cli("proof", *arguments) for name, arguments in {
     "pinned": ("students/S999", "--at", "3", "--pin", f"{pin['height']}.{pin['id']}"),
     "receipt": ("--transaction", sent["id"])}.items()}
 disclosed = node.cli("proof", "students/S002", "--disclose", "name")
-for number in range(2, 100):  # a segment also needs its time, and ends only with a block
-    if (node.home / "segments/blocks-000002.txt").exists():
-        break
-    node.cli("submit", course(number))
-wait_for("three segments", (node.home / "segments/blocks-000002.txt").exists)
+numbers = iter(range(2, 100_000))  # a segment also needs its time, and ends only with a block
+wait_for("three segments", lambda: (node.home / "segments/blocks-000002.txt").exists()
+         or not node.cli("submit", course(next(numbers))))
 height = node.status()["height"]
 node.cli("block", "export", "0", str(height))
 node.kill()

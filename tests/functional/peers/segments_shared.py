@@ -1,6 +1,7 @@
 """Every node writes the same segment files, and blocks contain their info-hashes.  New nodes download them, and
 aria2c can use their v1 torrents.  After a restart, a node keeps intact segments and replaces damaged ones."""
 import hashlib
+import itertools
 
 from harness import (FOLDER, create_network, download_with_aria2, fetch_torrent, student, wait_for,
                      wait_for_peers, wait_for_same_head, wait_until_idle)
@@ -36,12 +37,15 @@ def v2_hash(torrent):
     return hashlib.sha256(torrent[at:end]).hexdigest()
 
 
-count = 0
-while len(named_segments(founder)) < 2:
-    count += 1
-    assert count < 20, "no block names a segment"
-    founder.cli("submit", student(count))
+def add_student_until_two_segments():
+    """A segment also needs its time, so no number of transactions is enough on every machine."""
+    founder.cli("submit", student(next(numbers)))
     wait_until_idle([founder, second])
+    return len(named_segments(founder)) >= 2
+
+
+numbers = itertools.count(1)
+wait_for("blocks that name two segments", add_student_until_two_segments)
 assert named_segments(founder) == named_segments(second)
 (height, first_id), (_, second_id) = named_segments(founder)[:2]
 assert height > BLOCKS
