@@ -51,7 +51,7 @@ jot_module(design             USES base text sheets contract ledger lang api htt
                          TESTS_USE workbench)
 jot_module(backup             USES base chain chain_store store wallet log attachments webhooks node client)
 jot_module(certificates       USES base jose text contract ledger api store wallet log client
-                         TESTS_USE lang LINKS jot_built_in PkgConfig::zlib)
+                         TESTS_USE lang chain testnet LINKS jot_built_in PkgConfig::zlib)
 jot_module(setup              USES base jose ledger chain chain_store api store miner wallet http node client lang templates)
 jot_module(notary             USES base jose text chain api wallet client LINKS Threads::Threads)
 

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
+#include <unistd.h>
 #include <csignal>
+#include <cstdlib>
 
 #include "client/errors.hpp"
 #include "log/notes.hpp"
@@ -114,6 +116,10 @@ int run_command_line(int argc, char** argv) {
 
 int main(int argc, char** argv) {
     std::signal(SIGPIPE, SIG_IGN);  // a client that disconnects must not end the node
+    // The first process of a container gets no signal for which it has no handler.
+    if (::getpid() == 1)
+        for (const int number : {SIGINT, SIGTERM, SIGHUP})
+            std::signal(number, [](int received) { std::_Exit(128 + received); });
     logging::set_note_handler(programs::print_error);
     return programs::run_command_line(argc, argv);
 }

@@ -1,18 +1,22 @@
 """Compares the records of the nodes with what they have acknowledged."""
+import contextlib
 import dataclasses
 from collections.abc import Iterable
 from typing import Any
 
+from harness import FOLDER
+from jotchain import JotchainError, files
 from jotchain.disclosures import reveal_answer
 
 from .members import Member
-from .writers import private_text
+from .writers import Writers, private_text, scan_of
 
 
 @dataclasses.dataclass
 class Audit:
     lost: set[str] = dataclasses.field(default_factory=set)  # a node lacks the record, or a reader its value
     twice: set[str] = dataclasses.field(default_factory=set)
+    exposed: set[str] = dataclasses.field(default_factory=set)  # to another organisation, or after its erasure
 
 
 def read_notes(member: Member) -> dict[str, Any]:
@@ -27,11 +31,34 @@ def read_notes(member: Member) -> dict[str, Any]:
         after = f"&after={page['next']}"
 
 
-def audit(members: Iterable[Member], acknowledged: list[str]) -> Audit:
+def has_scan(member: Member, key: str, value: Any) -> bool:
+    copy = FOLDER / "audit.scan"
+    with contextlib.suppress(JotchainError):
+        files.download(member.connect().transport, member.node.api_key(), value, copy, replace=True)
+        return bool(copy.read_bytes() == scan_of(key))
+    return False
+
+
+def audit(members: Iterable[Member], writers: Writers, acknowledged: list[str], with_files: bool = False) -> Audit:
     result = Audit()
     for member in members:
         notes = read_notes(member)
-        result.lost |= {key for key in acknowledged
-                        if key not in notes or member.is_reader and notes[key]["text"] != private_text(key)}
+        for key in acknowledged:
+            if key not in notes:
+                result.lost.add(key)
+            elif member.may_read(key) and key not in writers.erasers:
+                if notes[key]["text"] != private_text(key) or (
+                        with_files and key in writers.scans and not has_scan(member, key, notes[key]["scan"])):
+                    result.lost.add(key)
         result.twice |= {key for key, note in notes.items() if note["count"] != 1}
+        result.exposed |= {key for key, note in notes.items()
+                           if note.get("text") == private_text(key) and not member.may_read(key)}
     return result
+
+
+def find_unerased(members: Iterable[Member], writers: Writers) -> set[str]:
+    """The history of a record shows each value that a node still has."""
+    erased = [key for key, eraser in writers.erasers.items()
+              if key in writers.acknowledged and eraser in writers.acknowledged]
+    return {key for member in members for key in erased if private_text(key) in
+            str(reveal_answer(member.node.get(f"/v1/private/notes/{key}/history", signed_in=True)))}

@@ -1,6 +1,6 @@
 """Runs four nodes under a steady stream of writes with private values, and puts them through a series of kills, pauses,
-lost disks, restores, rollbacks and clock jumps.  The exit status is 0 if no acknowledged write is lost, none is applied
-twice, and the network has recovered from each fault."""
+lost disks, restores, rollbacks and wrong clocks.  The exit status is 0 if no acknowledged write is lost, none is
+applied twice, no node shows a value that it must not have, and the network has recovered from each fault."""
 import argparse
 import os
 import pathlib
@@ -15,15 +15,19 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--seed", type=int, default=random.randrange(1_000_000), metavar="N",
                         help="chooses the faults, their nodes and their durations (default: a random one)")
     parser.add_argument("--faults", type=int, default=30, metavar="N",
-                        help="length of the series, from 1 to 1000; each six faults have one of each kind "
+                        help="length of the series, from 1 to 1000; each eight faults have one of each kind "
                              "(default: 30)")
     parser.add_argument("--protocol-version", type=int, choices=(1, 2), default=2,
                         help="version of the network (default: 2)")
+    parser.add_argument("--closed", action="store_true",
+                        help="a closed network of two organisations, whose writers also attach files and erase values")
     parser.add_argument("--program", type=pathlib.Path, default=ROOT / "build/release/jotchain", metavar="PATH",
                         help="program to test (default: build/release/jotchain)")
     options = parser.parse_args()
     if not 1 <= options.faults <= 1000:
         parser.error("--faults must be from 1 to 1000.")
+    if options.closed and options.protocol_version == 1:
+        parser.error("--closed needs protocol version 2.")
     if not options.program.is_file() or not os.access(options.program, os.X_OK):
         parser.error(f"{options.program} is not a program. Build it, or pass --program.")
     return options
@@ -33,4 +37,4 @@ def main() -> int:
     options = parse_options()
     sys.argv[1:] = [str(options.program.resolve())]  # harness.py reads this when it is imported
     from .series import run_series
-    return 0 if run_series(options.seed, options.faults, options.protocol_version) else 1
+    return 0 if run_series(options.seed, options.faults, options.protocol_version, options.closed) else 1

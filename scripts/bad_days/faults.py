@@ -1,6 +1,6 @@
 """The faults.  Each function causes one, and then does what docs/OPERATIONS.md tells the operator to do.
 
-A private value is promised to survive the loss of one disk, so only kills and pauses hit several nodes at once."""
+A private value is promised to survive the loss of one disk, so two disks are lost only when all readers have it."""
 import random
 import shutil
 import time
@@ -55,6 +55,17 @@ def restore(members: list[Member], chance: random.Random) -> None:
     member.start()
 
 
+def restore_two(members: list[Member], chance: random.Random) -> None:
+    """The other two witnesses are too few for finality.  Requires: each reader has all acknowledged values."""
+    victims = chance.choice(members[:2]), chance.choice(members[2:])  # each value keeps a reader
+    announce("two restores", *victims)
+    for member in victims:
+        member.lose_disk()
+    for member in victims:
+        member.node.cli("restore", member.backup, "--old-node-is-gone")
+        member.start()
+
+
 def roll_back(members: list[Member], chance: random.Random) -> None:
     """The machine returns to a snapshot of its disk.  If its operator does not notice that, the witness may contradict
     itself, which four witnesses survive."""
@@ -76,8 +87,20 @@ def jump_clock(members: list[Member], chance: random.Random) -> None:
     member.set_clock(0)
 
 
+def restart_with_wrong_clock(members: list[Member], chance: random.Random) -> None:
+    member, seconds = chance.choice(members), chance.randint(3, 15)
+    error = chance.choice((-YEAR_SECONDS, -3_600, -75, 75, 3_600))
+    announce(f"restart with a clock error of {error:+} s for {seconds} s", member)
+    member.kill()
+    member.set_clock(error)
+    member.start()
+    time.sleep(seconds)
+    member.set_clock(0)
+
+
 def shuffle_faults(chance: random.Random) -> Iterator[Fault]:
     """Yields all kinds in a random order, again and again."""
-    kinds: list[Fault] = [kill, pause, lose_disk, restore, roll_back, jump_clock]
+    kinds: list[Fault] = [kill, pause, lose_disk, restore, restore_two, roll_back, jump_clock,
+                          restart_with_wrong_clock]
     while True:
         yield from chance.sample(kinds, len(kinds))

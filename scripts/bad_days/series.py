@@ -10,10 +10,10 @@ from collections.abc import Callable
 
 from harness import FOLDER, use_private_network, wait_for, wait_until_idle
 
-from .audit import audit
-from .faults import shuffle_faults
+from .audit import audit, find_unerased
+from .faults import restore_two, shuffle_faults
 from .members import Member, start_network
-from .writers import Writers, register_writers
+from .writers import Writers
 
 QUIET_WRITES = 8  # between two faults
 KEYS_SHOWN_MAX = 20
@@ -29,9 +29,10 @@ def wait_calmly(what: str, condition: Callable[[], object]) -> None:
     wait_for(what, is_met)
 
 
-def wait_for_writes(members: list[Member], writers: Writers) -> None:
+def wait_for_writes(members: list[Member], writers: Writers, with_files: bool = False) -> None:
     keys = list(writers.acknowledged)
-    wait_calmly("all nodes to have the acknowledged writes", lambda: not audit(members, keys).lost)
+    wait_calmly("all nodes to have the acknowledged writes",
+                lambda: not audit(members, writers, keys, with_files).lost)
 
 
 def wait_for_recovery(members: list[Member], writers: Writers) -> None:
@@ -55,10 +56,17 @@ def run_faults(members: list[Member], writers: Writers, seed: int, count: int) -
                 wait_for_recovery(members, writers)
             print(f"{number + 1} of {count}, after {len(writers.acknowledged)} writes: ", end="")
             writers.wait_for_next()  # the newest write is the easiest to lose
-            fault(members, chance)
+            if fault is restore_two:
+                with writers.held():
+                    wait_until_idle([member.node for member in members])
+                    wait_for_writes(members, writers, with_files=True)
+                    fault(members, chance)
+            else:
+                fault(members, chance)
             wait_for_recovery(members, writers)
     wait_until_idle([member.node for member in members])
-    wait_for_writes(members, writers)
+    wait_for_writes(members, writers, with_files=True)
+    wait_calmly("all nodes to delete the erased values", lambda: not find_unerased(members, writers))
 
 
 def keep_files(members: list[Member]) -> None:
@@ -73,12 +81,12 @@ def keep_files(members: list[Member]) -> None:
     print(f"The logs and the data directories are in {FOLDER}.")
 
 
-def run_series(seed: int, count: int, protocol_version: int) -> bool:
+def run_series(seed: int, count: int, protocol_version: int, is_closed: bool) -> bool:
     """Returns True if the network has kept its promises."""
-    print(f"Seed {seed}, protocol version {protocol_version}.", flush=True)
+    print(f"Seed {seed}, {'closed' if is_closed else 'open'} network, protocol version {protocol_version}.", flush=True)
     use_private_network()
     os.environ["XDG_STATE_HOME"] = str(FOLDER)  # for the files of idempotency keys
-    members = start_network(protocol_version, register_writers())
+    members = start_network(protocol_version, is_closed)
     writers, has_recovered = Writers(members, seed), True
     try:
         run_faults(members, writers, seed, count)
@@ -88,13 +96,14 @@ def run_series(seed: int, count: int, protocol_version: int) -> bool:
     running = [member for member in members if member.node.process.poll() is None]
     with contextlib.suppress(AssertionError):  # pending writes would count as lost
         wait_until_idle([member.node for member in running], seconds=6)
-    result = audit(running, writers.acknowledged)
-    for title, keys in ("Lost", result.lost), ("Applied twice", result.twice):
+    result = audit(running, writers, writers.acknowledged, with_files=True)
+    result.exposed |= find_unerased(running, writers)
+    for title, keys in ("Lost", result.lost), ("Applied twice", result.twice), ("Exposed", result.exposed):
         if keys:
             print(f"{title}: {', '.join(sorted(keys)[:KEYS_SHOWN_MAX])}")
-    has_passed = has_recovered and running == members and not result.lost and not result.twice
+    has_passed = has_recovered and running == members and not result.lost | result.twice | result.exposed
     if not has_passed:
         keep_files(members)
     print(f"acknowledged writes: {len(writers.acknowledged)}, lost: {len(result.lost)}, "
-          f"applied twice: {len(result.twice)}")
+          f"applied twice: {len(result.twice)}, exposed: {len(result.exposed)}")
     return has_passed

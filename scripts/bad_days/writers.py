@@ -6,25 +6,29 @@ import threading
 import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
+from typing import Any
 
+from harness import FOLDER
 from jotchain import JotchainError
 from wallets import Key
 
-from .members import Member
+from .members import WRITERS, Member
 
-NAMES = "alice", "bob", "carol", "dave"
 PAUSE_SECONDS = 0.3
 REPEATED_SHARE = 0.2  # of the accepted writes, as if the program had crashed before it noted the answer
 PATIENCE_SECONDS = 120  # for the previous write, which may be lost
+SCAN_BYTES = 40_000
+SCAN_PERIOD = 4  # in a closed network, every fourth write has a file
+ERASE_PERIOD = 5  # and every fifth erases the values of an earlier one
+ERASE_DISTANCE = 3
 
 
 def private_text(key: str) -> str:
     return f"the secret of {key}"
 
 
-def register_writers() -> list[str]:
-    """Returns options for `network create`."""
-    return [word for name in NAMES for word in Key(name).registration("writer")]
+def scan_of(key: str) -> bytes:
+    return random.Random(key).randbytes(SCAN_BYTES)
 
 
 class Writers:
@@ -34,16 +38,27 @@ class Writers:
         self._members, self._seed = members, seed
         self._stop, self._has_new = threading.Event(), threading.Event()
         self.acknowledged: list[str] = []  # the keys of the records
+        self.scans: set[str] = set()  # keys whose record has a file
+        self.erasers: dict[str, str] = {}  # for a key, the write that erases it
+        self._is_closed = members[0].organisation is not None
+        self._attempts = {name: threading.Lock() for name in WRITERS}
 
     @contextlib.contextmanager
     def running(self) -> Iterator[None]:
-        with ThreadPoolExecutor(len(NAMES)) as threads:
-            results = threads.map(self._write_steadily, NAMES)
+        with ThreadPoolExecutor(len(WRITERS)) as threads:
+            results = threads.map(self._write_steadily, WRITERS)
             try:
                 yield
             finally:
                 self._stop.set()
                 list(results)  # raises the exception that has ended a thread
+
+    @contextlib.contextmanager
+    def held(self) -> Iterator[None]:
+        with contextlib.ExitStack() as stack:
+            for lock in self._attempts.values():
+                stack.enter_context(lock)
+            yield
 
     def wait_for_next(self) -> None:
         """Returns in the moment in which a write is acknowledged."""
@@ -54,24 +69,41 @@ class Writers:
         wallet, chance, previous = Key(name), random.Random(f"{self._seed} {name}"), None
         for number in itertools.count(1):
             key = f"{name}-{number}"
-            if self._submit(wallet, key, previous, chance):
-                self.acknowledged.append(key)
-                self._has_new.set()
+            if self._is_closed and number % SCAN_PERIOD == 0:
+                self.scans.add(key)
+            if self._is_closed and number % ERASE_PERIOD == 0:
+                self.erasers[f"{name}-{number - ERASE_DISTANCE}"] = key
+            self._submit(wallet, key, previous, chance)
             if chance.random() < REPEATED_SHARE:
                 self._submit(wallet, key, previous, chance)
             if self._stop.is_set():
                 return
             previous = key
 
-    def _submit(self, wallet: Key, key: str, previous: str | None, chance: random.Random) -> bool:
-        """Returns True if the write is acknowledged.  A node that lacks the previous write of the wallet would give its
-        sequence number to this one, so it is not used."""
+    def _submit(self, wallet: Key, key: str, previous: str | None, chance: random.Random) -> None:
+        """A node that lacks the previous write of the wallet would give its sequence number to this one, so it is not
+        used."""
         deadline = time.monotonic() + PATIENCE_SECONDS
+        members = [member for member in self._members if member.serves(wallet.name)]
         while not self._stop.wait(PAUSE_SECONDS):
-            client = chance.choice(self._members).connect()
-            with contextlib.suppress(JotchainError):
-                if client and (not previous or client.record("notes", previous) or time.monotonic() > deadline):
-                    answer = client.submit({"action": "write_note", "id": key, "text": private_text(key)},
-                                           wallet=wallet, idempotency_key=key)
-                    return bool(answer.get("private") == "saved")
-        return False
+            with self._attempts[wallet.name], contextlib.suppress(JotchainError):
+                if not (client := chance.choice(members).connect()):
+                    continue
+                if self._is_closed:
+                    client.sign_in(wallet)
+                if previous and not client.record("notes", previous) and time.monotonic() < deadline:
+                    continue
+                answer = client.submit(*self._make_actions(client, key), wallet=wallet, idempotency_key=key)
+                if answer.get("private") == "saved" and key not in self.acknowledged:
+                    self.acknowledged.append(key)
+                    self._has_new.set()
+                return
+
+    def _make_actions(self, client: Any, key: str) -> list[dict[str, Any]]:
+        write = {"action": "write_note", "id": key, "text": private_text(key)}
+        if key in self.scans:
+            file = FOLDER / f"{key}.scan"
+            file.write_bytes(scan_of(key))
+            write |= {"action": "write_scan", "scan": client.upload(file, action="write_scan", argument="scan")}
+        erased = [old for old, eraser in list(self.erasers.items()) if eraser == key]
+        return [write, *({"action": "erase_note", "id": old} for old in erased)]

@@ -14,6 +14,7 @@
 #include "api/functions/functions.hpp"
 #include "api/handler_checks.hpp"
 #include "api/openapi.hpp"
+#include "api/problems.hpp"
 #include "api/records/attached_files.hpp"
 #include "api/records/documents.hpp"
 #include "api/records/entry_search.hpp"
@@ -26,6 +27,7 @@
 #include "api/status/health.hpp"
 #include "api/status/protocol_switch.hpp"
 #include "api/status/status.hpp"
+#include "api/status/stop_guard.hpp"
 #include "api/vouchers/voucher_endpoints.hpp"
 #include "base/bencode.hpp"
 #include "base/torrent.hpp"
@@ -270,6 +272,9 @@ Outcome submit_token(const NodeRequest& request) {
     if (token.size() > ledger::kEntryBytesMax) return refused(Fault::token_too_large);
     if (!disclosures.empty() && !request.http.loopback && !request.http.tls)
         return problem(403, "Forbidden", "Send private values only over HTTPS.");
+    if (query_value(request.http.query, "force") != "true")
+        if (auto reason = find_network_stop(token, request.view, request.info); !reason.empty())
+            return problem(kStopsNetwork, std::move(reason));
     return Command{SubmitToken{std::move(token), std::move(disclosures)}};
 }
 

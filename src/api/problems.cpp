@@ -52,9 +52,9 @@ std::vector<ProblemType> list_problem_types() {
     std::vector types{kNotFinal,         kVotesMissing,        kWitnessesReplaced,
                       kTransactionFails, kPrivateValuesBehind, kBeforeSnapshot,
                       kNotIndexed,       kIndexBehind,         kStateNotKept,
-                      kMembersOnly,      kFileUnknown,         kFileErased,
-                      kFileFetching,     kFileKeyWrong,        kFileQuota,
-                      kFileUnclaimed,    kUnknownPosition};
+                      kStopsNetwork,     kMembersOnly,         kFileUnknown,
+                      kFileErased,       kFileFetching,        kFileKeyWrong,
+                      kFileQuota,        kFileUnclaimed,       kUnknownPosition};
     for (const auto& [status, code] : kCodesByStatus) types.push_back({code, status, {}});
     for (const auto& rule : base::all_rules()) types.push_back(problem_type_of(rule));
     return types;

@@ -31,6 +31,7 @@ inline constexpr ProblemType kPrivateValuesBehind{"private_values_behind", 503,
 inline constexpr ProblemType kBeforeSnapshot{"before_snapshot", 409, "Before the snapshot"};
 inline constexpr ProblemType kNotIndexed{"not_indexed", 409, "Old transactions are not indexed"};
 inline constexpr ProblemType kIndexBehind{"index_behind", 503, "Service Unavailable"};
+inline constexpr ProblemType kStopsNetwork{"stops_network", 409, "The network would stop"};
 inline constexpr ProblemType kStateNotKept{"state_not_kept", 410, "The state is no longer kept"};
 inline constexpr ProblemType kUnknownPosition{"unknown_position", 409, "Not in this chain"};
 inline constexpr ProblemType kFileUnknown{"file_unknown", 404, "No record names the file"};

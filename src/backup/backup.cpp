@@ -5,6 +5,7 @@
 #include <system_error>
 
 #include "backup/output_folder.hpp"
+#include "client/clock.hpp"
 #include "client/errors.hpp"
 #include "client/wallets/key_files.hpp"
 #include "log/notes.hpp"
@@ -30,10 +31,10 @@ void require_keys_or_network(const std::string& home) {
 }
 
 /// From now on, the node counts the deposits for its own key as copies.
-void note_backup_of_data_keys(const std::string& home) {
+void note_backup_of_data_keys(const std::string& home, base::Time begun) {
     const auto path = home + '/' + node::kBackedUpFile;
     try {
-        if (!std::filesystem::exists(path)) store::write_file(path, "", 0600);
+        store::write_file(path, std::to_string(begun.seconds) + '\n', 0600);
     } catch (const std::system_error& error) {
         logging::write_note(std::string{"warning: The node does not learn of this backup: "} +
                             error.what());
@@ -53,8 +54,9 @@ BackupResult back_up(const std::string& home, const std::string& folder, bool wi
         throw UsageError{folder + " is inside the data directory, so it would be lost with "
                                   "it. Choose a directory on another disk."};
     require_empty_folder(folder, {}, "Choose a new directory for each backup.");
+    const auto begun = now();
     auto result = write_backup(home, folder, with_segments, with_files);
-    if (result.manifest.contains(kDataKeysFile)) note_backup_of_data_keys(home);
+    if (result.manifest.contains(kDataKeysFile)) note_backup_of_data_keys(home, begun);
     return result;
 }
 

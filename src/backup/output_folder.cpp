@@ -92,7 +92,7 @@ void require_empty_folder(const std::string& path, std::initializer_list<std::st
     if (!fs::is_directory(path)) throw UsageError{path + " is not a directory. " + advice};
     for (const auto& entry : fs::directory_iterator{path}) {
         const auto name = entry.path().filename().string();
-        if (name != "lost+found" && std::ranges::find(ignored, name) == ignored.end())
+        if (name != store::kLostAndFound && std::ranges::find(ignored, name) == ignored.end())
             throw UsageError{path + " is not empty: it contains " + name + ". " + advice};
     }
 }

@@ -314,6 +314,19 @@ bool Json::operator==(const Json& other) const { return value_ == other.value_; 
 
 Result<Json> parse_json(std::string_view text) { return JsonReader{text}.document(); }
 
+bool has_at_most_values(std::string_view text, std::size_t count) {
+    if (text.size() <= count) return true;
+    std::size_t values = 1;
+    bool is_in_string = false;
+    for (std::size_t at = 0; at < text.size() && values <= count; ++at) {
+        const char c = text[at];
+        if (c == '\\') ++at;
+        if (c == '"') is_in_string = !is_in_string;
+        if (!is_in_string && (c == ',' || c == '[' || c == '{')) ++values;
+    }
+    return values <= count;
+}
+
 std::size_t json_fault_position(std::string_view text) {
     JsonReader reader{text};
     (void)reader.document();

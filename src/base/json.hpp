@@ -76,6 +76,9 @@ inline constexpr int kJsonDepthMax = 32;
 /// members, numbers that do not match `-?(0|[1-9][0-9]*)`, -0, integers of more than 53 bits, and
 /// more than 32 levels.
 Result<Json> parse_json(std::string_view text);
+/// Returns false if the text has more values.  A value of 2 bytes can need 100 bytes of memory, so
+/// call this before `parse_json` for a text of many megabytes that anyone may have written.
+bool has_at_most_values(std::string_view text, std::size_t count);
 /// Returns the number of bytes before the mistake in a text that `parse_json` refuses.
 std::size_t json_fault_position(std::string_view text);
 

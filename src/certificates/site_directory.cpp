@@ -28,7 +28,8 @@ SiteDirectory::SiteDirectory(std::filesystem::path path, const std::string& netw
     std::filesystem::create_directories(path_);
     if (read("site.json").contains(network)) return;
     for (const auto& entry : std::filesystem::directory_iterator{path_})
-        if (!entry.path().filename().string().starts_with('.'))
+        if (const auto name = entry.path().filename().string();
+            !name.starts_with('.') && name != store::kLostAndFound)
             throw UsageError{path_.string() + " contains files, but no site of this network. "
                                               "Choose a new or empty directory."};
 }

@@ -3,6 +3,7 @@
 
 #include <zlib.h>
 
+#include <algorithm>
 #include <stdexcept>
 #include <vector>
 
@@ -52,18 +53,23 @@ std::string sign_status_list(jose::Signer& signer, const std::string& issuer,
     constexpr const char* kType = "statuslist+jwt";
     constexpr int kCacheSeconds = 300;
     constexpr std::int64_t kClockSkewSeconds = 300;  // Verifiers refuse a time in their future.
-    auto payload =
-        Json::object({{"iat", api::loose::number_or(read_jwt_part(previous, 1), "iat", 0)},
-                      {"iss", issuer},
-                      {"status_list", list},
-                      {"sub", uri},
-                      {"ttl", kCacheSeconds}});
+    constexpr std::int64_t kRenewSeconds = 86'400;
+    constexpr std::int64_t kValidSeconds = 30 * kRenewSeconds;
+    const auto iat = std::clamp<std::int64_t>(
+        api::loose::number_or(read_jwt_part(previous, 1), "iat", 0), 0, now.seconds);
+    auto payload = Json::object({{"exp", iat + kValidSeconds},
+                                 {"iat", iat},
+                                 {"iss", issuer},
+                                 {"status_list", list},
+                                 {"sub", uri},
+                                 {"ttl", kCacheSeconds}});
     const auto input = write_jwt_input(signer, kType, payload);
-    if (previous.starts_with(input + '.')) {
+    if (now.seconds < iat + kRenewSeconds && previous.starts_with(input + '.')) {
         const auto signature = base::base64url_decode(previous.substr(input.size() + 1));
         if (signature && jose::Verifier{}.verify(input, *signature, signer.key())) return previous;
     }
     payload.set("iat", now.seconds - kClockSkewSeconds);
+    payload.set("exp", now.seconds - kClockSkewSeconds + kValidSeconds);
     return sign_jwt(signer, kType, payload);
 }
 

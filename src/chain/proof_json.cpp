@@ -282,6 +282,9 @@ std::string proof_payload(const Json& proof, const jose::PublicKey& signer, base
 }
 
 base::RuleResult<SignedProof> read_proof(const jose::Jws& jws) {
+    constexpr std::size_t kProofValuesMax = 2'000'000;  // 64 MiB have at most a million hashes
+    if (!base::has_at_most_values(jws.payload, kProofValuesMax))
+        return base::Refusal{Fault::bad_proof, "it has more than 2,000,000 JSON values"};
     const auto payload = base::parse_json(jws.payload);
     if (!payload) return payload.fault();
     if (!has_valid_members(*payload)) return Fault::payload_members;

@@ -147,12 +147,13 @@ Json acceptance_of(const Json& transaction) {
     return answer;
 }
 
-http::HttpReply post_transaction(const std::string& url, std::string_view token) {
+http::HttpReply post_transaction(const std::string& url, std::string_view token, bool force) {
     const auto id = base::hex(base::sha256(token.substr(0, token.find('~'))));
     http::HttpReply reply;
     std::string why;
     try {
-        reply = send_request("POST", full_url(url, "/v1/tokens"), {"application/jwt", token});
+        reply = send_request("POST", full_url(url, force ? "/v1/tokens?force=true" : "/v1/tokens"),
+                             {"application/jwt", token});
         why = "The submission got HTTP status " + std::to_string(reply.status) + '.';
     } catch (const http::ConnectionError& error) {
         why = error.what();

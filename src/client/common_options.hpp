@@ -11,6 +11,7 @@ struct CommonOptions {
     std::string passphrase_file;  // empty: $JOTCHAIN_PASSPHRASE, or a prompt
     std::string node_url;         // empty: $JOTCHAIN_NODE, or the node of `home`
     bool json = false;            // print JSON instead of text
+    bool force = false;           // submit actions although the network may stop after them
 };
 
 }  // namespace client

@@ -30,6 +30,23 @@ std::string describe_failure(const Source& source, const workbench::TestResult& 
     return text + '\n';
 }
 
+std::string find_mismatch_in(int generation, const Json& function) {
+    const Json* source = function.find("source");
+    if (source == nullptr || source->string() == nullptr) return "its token contains no source";
+    const auto contract = lang::compile(*source->string(), generation);
+    if (!contract) return "the source does not compile";
+    const auto name = text_of(function, "name");
+    const auto action = std::ranges::find(contract->actions, name, &lang::CompiledAction::name);
+    if (action == contract->actions.end()) return "the source has no action with this name";
+    const auto compiled = lang::payload(*action, {});
+    for (const auto& member : *compiled.members()) {
+        const Json* registered = function.find(member.name);
+        if (registered == nullptr || *registered != member.value)
+            return "member " + member.name + " differs";
+    }
+    return {};
+}
+
 }  // namespace
 
 Source compile_file(const std::string& file) {
@@ -80,20 +97,11 @@ TestReport run_tests(const Source& source) {
 }
 
 std::string find_source_mismatch(const Json& function) {
-    const Json* source = function.find("source");
-    if (source == nullptr || source->string() == nullptr) return "its token contains no source";
-    const auto contract = lang::compile(*source->string());
-    if (!contract) return "the source does not compile";
-    const auto name = text_of(function, "name");
-    const auto action = std::ranges::find(contract->actions, name, &lang::CompiledAction::name);
-    if (action == contract->actions.end()) return "the source has no action with this name";
-    const auto compiled = lang::payload(*action, {});
-    for (const auto& member : *compiled.members()) {
-        const Json* registered = function.find(member.name);
-        if (registered == nullptr || *registered != member.value)
-            return "member " + member.name + " differs";
-    }
-    return {};
+    // The token of a function does not say which generation has compiled it.
+    auto mismatch = find_mismatch_in(lang::kGeneration, function);
+    for (int older = 1; older < lang::kGeneration && !mismatch.empty(); ++older)
+        if (find_mismatch_in(older, function).empty()) mismatch.clear();
+    return mismatch;
 }
 
 std::string join(const std::vector<std::string>& words, const char* separator) {

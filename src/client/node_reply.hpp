@@ -20,7 +20,9 @@ bool is_absent(const http::HttpReply& reply);
 
 /// Sends a transaction with its disclosures.  If the answer is lost, asks the node for the
 /// transaction.  Returns an acceptance or a refusal, or calls `throw_unconfirmed`.
-http::HttpReply post_transaction(const std::string& url, std::string_view token);
+/// For `force`, see api/status/stop_guard.hpp.
+http::HttpReply post_transaction(const std::string& url, std::string_view token,
+                                 bool force = false);
 /// Like `read_reply`, and writes the warning of the node as a note.
 base::Json read_acceptance(const http::HttpReply& reply);
 /// Returns the answer to the submission of a transaction, given its status.

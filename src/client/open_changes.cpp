@@ -7,6 +7,7 @@
 #include <iterator>
 #include <utility>
 
+#include "api/contracts/contract_rights.hpp"
 #include "api/records/documents.hpp"
 #include "api/request.hpp"
 #include "api/status/change_warnings.hpp"
@@ -233,6 +234,10 @@ std::string OpenChanges::describe_organisation_action(const Json& action) const 
                            text_of(action, "id"), base::quote_json(text_of(action, "name")),
                            name_applicant(action), roles("roles"), explain("roles"));
     const auto id = text_of(action, "organisation");
+    if (const auto guarded = api::read_role_guard(action); !guarded.empty())
+        return fmt::format(
+            "Demand approval for giving the role {}. The organisation {} cannot give it.",
+            join(guarded), id);
     if (name == "organisation.grant")
         return fmt::format("Change the roles that {} may give to its staff: grant {}, take {}.{}",
                            id, roles("give"), roles("take"), explain("give"));

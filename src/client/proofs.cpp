@@ -8,7 +8,7 @@
 #include "api/request.hpp"
 #include "client/clock.hpp"
 #include "client/errors.hpp"
-#include "client/pasted_link.hpp"
+#include "client/links/pasted_link.hpp"
 #include "wire/magnet.hpp"
 
 namespace client {

@@ -31,6 +31,8 @@ using base::Json;
 namespace {
 
 constexpr std::size_t kNonceCharacters = 24;  // of two bits each
+/// As in the libraries.  A miner whose clock is behind would not take a transaction from now.
+constexpr std::int64_t kBackdatedSeconds = 300;
 /// For how long a submission competes for a number, or waits until an earlier attempt is excluded.
 constexpr std::chrono::seconds kSubmissionTime{120};
 
@@ -46,6 +48,8 @@ class Submitter {
     void use_key(const std::string& key) {
         log_.emplace(network_.hex(), text_of(request_wallet(), "id"), key, actions_);
     }
+
+    void force() { force_ = true; }
 
     Submission submit(bool may_propose) {
         for (;; std::this_thread::sleep_for(std::chrono::milliseconds{50})) {
@@ -145,7 +149,8 @@ class Submitter {
         const SignedAttempt attempt{base::hex(base::sha256(token)), seq,
                                     now().seconds + ledger::kTxLifetimeMax, is_proposal_};
         if (log_ && !log_->add(attempt)) return std::nullopt;
-        const auto reply = post_transaction(url_, contract::write_sd_jwt({token, disclosures}));
+        const auto reply =
+            post_transaction(url_, contract::write_sd_jwt({token, disclosures}), force_);
         if (!has_code(reply, "seq_used") || !has_time() || !find_rival(attempt))
             return describe(read_acceptance(reply), attempt);
         excluded_.insert(attempt.id);
@@ -164,6 +169,7 @@ class Submitter {
     base::NetworkId network_ = parse_network_id(text_of(get(url_, "/v1/network"), "id"));
     std::string wallet_;
     bool is_proposal_ = false;
+    bool force_ = false;
     std::optional<AttemptLog> log_;
     std::set<std::string> excluded_;  // ids of attempts that can never apply
     std::chrono::steady_clock::time_point deadline_ =
@@ -174,7 +180,7 @@ class Submitter {
 
 std::string sign_unique(jose::Signer& signer, const base::NetworkId& network, std::int64_t seq,
                         std::vector<Json> sealed) {
-    const auto time = now();
+    const base::Time time{now().seconds - kBackdatedSeconds};
     auto payload = ledger::tx_payload(
         {network, seq, time, {time.seconds + ledger::kTxLifetimeMax}, std::move(sealed)});
     for (const char byte : wallet::random_bytes(kNonceCharacters)) payload += " \t\n\r"[byte & 3];
@@ -199,8 +205,9 @@ Json submit_transaction(jose::Signer& signer, const std::string& url, std::vecto
 Submission submit_or_propose(jose::Signer& signer, const std::string& url,
                              std::vector<Json> actions,
                              const std::vector<contract::Disclosure>& disclosures,
-                             const std::string& idempotency_key) {
+                             const std::string& idempotency_key, bool force) {
     Submitter submitter{signer, url, std::move(actions), disclosures};
+    if (force) submitter.force();
     if (!idempotency_key.empty()) submitter.use_key(idempotency_key);
     return submitter.submit(true);
 }

@@ -8,6 +8,7 @@
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/node_reply.hpp"
+#include "client/outcome.hpp"
 #include "client/transaction_polls.hpp"
 #include "ledger/witnesses.hpp"
 #include "log/notes.hpp"
@@ -37,9 +38,15 @@ auto ask_about(const std::string& id, const Request& request) {
     }
 }
 
-/// Throws RefusedError if the transaction is neither pending nor in the chain.
-void check_not_lost(const Json& transaction) {
-    if (text_of(transaction, "status") != "lost") return;
+/// Throws RefusedError if the transaction is lost, or if a final block has refused it.
+Outcome check_outcome(const Json& transaction) {
+    const auto outcome = decide_outcome(transaction);
+    if (outcome == Outcome::refused) {
+        const Json& failure = member_of(transaction, "failure");
+        throw RefusedError{"The contract refused the transaction: " + text_of(failure, "message") +
+                           " (" + place_of(failure) + ')'};
+    }
+    if (outcome != Outcome::lost) return outcome;
     const Json* block = transaction.find("was_in_block");
     throw RefusedError{
         (block == nullptr ? "The transaction did not get into a block: "
@@ -48,12 +55,13 @@ void check_not_lost(const Json& transaction) {
         text_of(transaction, "reason") + ". To submit its actions again, run `jotchain resubmit`."};
 }
 
-/// Throws RefusedError if the transaction is in a block, but its contract refused it.
-void check_applied(const Json& transaction) {
-    if (number_of(member_of(transaction, "receipt"), "status") == 0) return;
-    const Json& failure = member_of(transaction, "failure");
-    throw RefusedError{"The contract refused the transaction: " + text_of(failure, "message") +
-                       " (" + place_of(failure) + ')'};
+/// For a wait that has ended.  Throws if the transaction has failed in a block that is not final.
+void check_not_failing(const Json& transaction) {
+    if (const Json* failure = transaction.find("failure"))
+        throw_unconfirmed(text_of(transaction, "id"),
+                          "In block " + std::to_string(number_of(transaction, "height")) +
+                              ", the transaction fails with \"" + text_of(*failure, "message") +
+                              "\". That block is not final, so the result can change.");
 }
 
 /// Returns true if only one wallet may mine, so that no other node can replace a block.  The node
@@ -88,23 +96,18 @@ class FinalityProgress {
 
 Json wait_for_shared_block(const std::string& url, const std::string& id, api::WaitGoal goal,
                            int seconds) {
-    std::optional<std::int64_t> height;  // of a block that only this node has
+    Json found;
     for (TransactionPolls polls{id, goal, seconds}; polls.has_time();) {
-        const auto found = ask_about(id, [&] { return get(url, polls.next_path()); });
-        check_not_lost(found);
-        height.reset();
-        if (in_block(found)) {
-            if (flag_of(found, "shared") ||
-                ask_about(id, [&] { return has_only_one_miner(url); })) {
-                check_applied(found);
-                return found;
-            }
-            height = number_of(found, "height");
-        }
+        found = ask_about(id, [&] { return get(url, polls.next_path()); });
+        if (in_block(found) && !flag_of(found, "shared") &&
+            ask_about(id, [&] { return has_only_one_miner(url); }))
+            found.set("shared", true);
+        if (check_outcome(found) != Outcome::waiting) return found;
     }
+    check_not_failing(found);
     const auto time = std::to_string(seconds) + " s";
-    if (height)
-        throw RefusedError{"Block " + std::to_string(*height) +
+    if (found.find("height"))
+        throw RefusedError{"Block " + std::to_string(number_of(found, "height")) +
                            " of this node contains transaction " + id + ", but after " + time +
                            " no other member has confirmed that block. Only nodes that run with "
                            "--member, --vote or --mine can do this. See `jotchain status`."};
@@ -143,17 +146,18 @@ Json wait_until_final(const std::string& url, Json found, int seconds,
     const auto id = text_of(found, "id");
     TransactionPolls polls{id, api::WaitGoal::final, seconds};
     FinalityProgress progress;
-    while (!flag_of(found, "final")) {
-        if (!polls.has_time())
+    while (check_outcome(found) != Outcome::final) {
+        if (!polls.has_time()) {
+            check_not_failing(found);
             throw RefusedError{"The transaction is not final after " + std::to_string(seconds) +
                                " s. See `jotchain status` and `jotchain tx " + id + "`."};
+        }
         if (report) progress.update(ask_about(id, [&] { return get(url, "/v1/status"); }), report);
         const auto hint =
             in_block(found) ? "&height=" + std::to_string(number_of(found, "height")) : "";
         auto next = ask_about(id, [&] { return find(url, polls.next_path() + hint); });
         if (!next) throw_unconfirmed(id, "The node no longer knows the transaction.");
-        check_not_lost(*next);
-        if (in_block(*next)) check_applied(*next);
+        check_outcome(*next);
         if (report && in_block(found) && !in_block(*next))
             report(
                 "a reorganisation has removed the transaction from its block; it is pending again");

@@ -38,11 +38,12 @@ struct Submission {
 base::Json submit_transaction(jose::Signer& signer, const std::string& url,
                               std::vector<base::Json> actions);
 /// Does the same.  If more than one admin must approve the actions, proposes them as a change
-/// instead.  If an earlier call with the same key was accepted, returns its transaction.
+/// instead.  If an earlier call with the same key was accepted, returns its transaction.  With
+/// `force`, the node accepts actions after which the network may stop.
 Submission submit_or_propose(jose::Signer& signer, const std::string& url,
                              std::vector<base::Json> actions,
                              const std::vector<contract::Disclosure>& disclosures = {},
-                             const std::string& idempotency_key = {});
+                             const std::string& idempotency_key = {}, bool force = false);
 
 /// Waits until the wallet has no pending transaction, and returns its next number.  Throws
 /// RefusedError after this time.
@@ -51,8 +52,8 @@ std::int64_t wait_for_pending(const std::string& url, const std::string& wallet,
 /// Waits until the transaction is in a block that another member has, too.  If no other wallet may
 /// mine, the node's own block is enough.
 ///
-/// Returns the node's description of the transaction.  Throws RefusedError if the contract refused
-/// the transaction, if it was lost, or after this time.
+/// Returns the node's description of the transaction.  Throws RefusedError if a final block
+/// has refused the transaction, if it was lost, or after this time.
 base::Json wait_for_block(const std::string& url, const std::string& id, int seconds);
 
 /// Does the same, but in a network with fast finality it waits until the transaction is final.

@@ -4,7 +4,7 @@
 #include <fmt/core.h>
 
 #include "client/errors.hpp"
-#include "client/pasted_link.hpp"
+#include "client/links/pasted_link.hpp"
 #include "client/user_files.hpp"
 #include "text/saved_text.hpp"
 

@@ -150,7 +150,7 @@ Choices parse_choices(const Json& json) {
 }
 
 Edit parse_edit(const Json& json) {
-    constexpr std::array<std::string_view, 3> kVerbs{"rename", "add", "remove"};
+    constexpr std::array<std::string_view, 4> kVerbs{"rename", "add", "remove", "correct"};
     const OptionalMembers given{json,
                                 {"choices", "collection", "decimals", "label", "language", "member",
                                  "public", "target", "type", "value", "verb"}};

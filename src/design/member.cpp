@@ -16,7 +16,7 @@ std::string write_member_type(const Member& member) {
     switch (member.kind) {
         case Kind::string: return fmt::format("string(1..{})", member.characters);
         case Kind::decimal: return fmt::format("decimal({})", member.decimals);
-        case Kind::ref: return "ref " + member.target;
+        case Kind::ref: return (member.is_for_owner ? "ref(owner) " : "ref ") + member.target;
         case Kind::choice: {
             auto choices = member.choices;
             for (auto& choice : choices) choice = base::quote_json(choice);

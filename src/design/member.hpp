@@ -30,7 +30,7 @@ struct Member {
     bool is_key = false;
     bool is_optional = false;
     bool is_private = false;
-    bool is_for_owner = false;
+    bool is_for_owner = false;  // `private(owner)` or `ref(owner)`
     std::string default_literal = {};
 };
 

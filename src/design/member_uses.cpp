@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "design/member_uses.hpp"
 
+#include "lang/builtins.hpp"
+
 #include "base/json.hpp"
 
 namespace design {
@@ -46,7 +48,9 @@ class UseRenamer {
         for (const auto item : text_.list_items(collection)) {
             if (find_member_name(text_, item) != 0) continue;
             const auto word = text_.is(item.first, "check") ? item.first : text_.find(item, "if");
-            if (word != 0) rename_in_condition({word + 1, item.last});
+            // In a right, `caller` and `organisation` are meant to say who has it.
+            if (word != 0 && (word == item.first || !lang::is_caller_value(renaming_.from)))
+                rename_in_condition({word + 1, item.last});
         }
     }
 
@@ -70,8 +74,11 @@ class UseRenamer {
                 !text_.is(declaration.first + 1, collection))
                 continue;
             for (const auto item : text_.list_items(declaration))
-                if (text_.is(find_member_name(text_, item), member))
-                    return text_.is(text_.find(item, "ref") + 1, renaming_.collection);
+                if (text_.is(find_member_name(text_, item), member)) {
+                    const auto next = text_.find(item, "ref") + 1;
+                    return text_.is(text_.is(next, "(") ? text_.find_partner(next) + 1 : next,
+                                    renaming_.collection);
+                }
         }
         return false;
     }

@@ -6,6 +6,7 @@
 #include "api/json_response.hpp"
 #include "client/changes/compared_contract.hpp"
 #include "client/client.hpp"
+#include "design/corrections.hpp"
 #include "design/design_json.hpp"
 #include "http/in_process.hpp"
 #include "lang/parser.hpp"
@@ -83,6 +84,7 @@ Json compile_draft(const std::string& source, const std::function<void()>& tick)
     answer.set("draft",
                Json::object({{"contract", contract.draft.payload},
                              {"functions", contract.draft.functions},
+                             {"guards", difference.guards},
                              {"new_readers", ledger::strings_to_json(difference.new_readers)},
                              {"obstacles", ledger::strings_to_json(difference.obstacles)},
                              {"sentences", ledger::strings_to_json(difference.sentences)},
@@ -108,9 +110,12 @@ api::Response serve_compiler(const node::TableCall& call) {
         return api::problem(413, "Payload Too Large",
                             "The source is larger than 32 KiB. Split the contract.");
     const auto tick = start_time_limit(call);
-    if (!edits.empty()) source = edit_source(std::move(source), edits);
+    const auto next =
+        edits.empty() ? CorrectedSource{source, {}} : correct_source(edit_source(source, edits));
     tick();
-    return api::json_response(Json::object({{"compiled", compile_draft(source, tick)}}));
+    auto compiled = compile_draft(next.source, tick);
+    compiled.set("corrections", ledger::strings_to_json(next.sentences));
+    return api::json_response(Json::object({{"compiled", std::move(compiled)}}));
 }
 
 }  // namespace

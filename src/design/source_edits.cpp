@@ -76,6 +76,7 @@ class SourceEditor {
             case Edit::Verb::rename: rename_member(); break;
             case Edit::Verb::add: add_member(); break;
             case Edit::Verb::remove: remove_member(); break;
+            case Edit::Verb::correct: break;
         }
         return text_.finish();
     }
@@ -211,6 +212,11 @@ class SourceEditor {
         // A collection cannot have values for all readers beside values for one organisation.
         for (auto index = collection_.first; index < collection_.last; ++index)
             if (text_.is(index, "private") && text_.is(index + 1, "(")) member.is_for_owner = true;
+        const auto is_owned = [this](const std::string& name) {
+            return std::ranges::find(file_.collections, name, &lang::Collection::name)->is_owned;
+        };
+        if (member.kind == Kind::ref)
+            member.is_for_owner = is_owned(edit_.collection) && is_owned(member.target);
         text_.add_after(list_members().back(), write_member(member));
     }
 
@@ -243,11 +249,15 @@ class SourceEditor {
 
 }  // namespace
 
+std::string apply_edit(const std::string& source, const Edit& edit) {
+    return edit.verb == Edit::Verb::correct ? source : SourceEditor{source, edit}.run();
+}
+
 std::string edit_source(std::string source, std::span<const Edit> edits) {
     if (edits.size() > kEditsMax)
         refuse("too_many_edits", fmt::format("One version can have {} changes.", kEditsMax));
     const auto version = parse_edited_source(source).version;
-    for (const auto& edit : edits) source = SourceEditor{source, edit}.run();
+    for (const auto& edit : edits) source = apply_edit(source, edit);
     return lang::with_version(source, std::min(version, base::kJsonIntegerMax) + 1);
 }
 

@@ -13,7 +13,7 @@ namespace design {
 inline constexpr std::size_t kEditsMax = 64;
 
 struct Edit {
-    enum class Verb : std::uint8_t { rename, add, remove };
+    enum class Verb : std::uint8_t { rename, add, remove, correct };  // `correct` changes nothing
     Verb verb = Verb::rename;
     std::string collection = {};
     /// `rename` and `remove` use its `name`.  `rename` and `add` make the new name of its `label`.
@@ -24,6 +24,9 @@ struct Edit {
     /// For `rename`: the label in this language changes too.
     std::string language = {};
 };
+
+/// Returns the source after one edit, with the same version.  Throws tables::ImportError.
+std::string apply_edit(const std::string& source, const Edit& edit);
 
 /// Returns the next version of a source that declares a `contract`.  It may not compile, for
 /// example if a check uses a removed member.  Throws tables::ImportError.

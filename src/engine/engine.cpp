@@ -71,6 +71,9 @@ Effects Engine::step(Event event, base::Time now, std::optional<std::int64_t> up
     entry_gossip_.send_held_lists();
     outbox_.work().signatures += cache_.verifier.count() - signatures;
     outbox_.work().failed_gas = transactions_.take_failed_gas();
+    const auto& tip = *chain_.tip();
+    pauses_.set(Pause::clock_behind,
+                tip.header().iat.seconds > now.seconds + tip.params().future_seconds_max);
     voting_.request_votes(mining_.judge_leader().vetoes_follow_ups());
     mining_.update();
     if (auto change = clock_.take_change()) outbox_.log(std::move(*change));
@@ -180,6 +183,7 @@ void Engine::publish_view() {
     view->clock_jump = clock_guard_.jump();
     view->pauses = pauses_;
     view->clock_error = clock_.error();
+    view->block_age = clock_.age_of_new_blocks();
     view->last_refusal = outbox_.last_refusal();
     updates_.describe(*view);
     transactions_.describe(*view);

@@ -19,6 +19,8 @@ enum class Pause {
     second_copy,
     /// See ClockGuard.  The node also refuses submits.
     clock_jump,
+    /// The time of the last block is further ahead of the clock than the rules allow.
+    clock_behind,
 };
 
 /// The reasons that apply now.  They begin and end independently.

@@ -116,6 +116,7 @@ struct View {
     bool is_mining = false;
     Pauses pauses;
     std::int64_t clock_error = 0;  // see ClockCheck::error
+    std::int64_t block_age = 0;    // see ClockCheck::age_of_new_blocks
 
     bool is_downloading = false;         // a file of blocks
     std::vector<wire::FileOffer> files;  // that this node seeds

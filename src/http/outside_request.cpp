@@ -4,6 +4,7 @@
 #include <curl/curl.h>
 
 #include <algorithm>
+#include <cstdlib>
 #include <limits>
 
 #include "http/addresses.hpp"
@@ -13,6 +14,8 @@ namespace http {
 namespace {
 
 constexpr std::size_t kOutsideReplyBytesMax = std::size_t{64} * 1024;
+/// A longer answer is dropped, but it counts only if it ends.
+constexpr std::size_t kOutsideReadBytesMax = std::size_t{16} << 20;
 
 std::string url_part(const std::string& url, CURLUPart which) {
     const std::unique_ptr<CURLU, decltype(&curl_url_cleanup)> parts{curl_url(), curl_url_cleanup};
@@ -24,11 +27,31 @@ std::string url_part(const std::string& url, CURLUPart which) {
     return value;
 }
 
+struct ReceivedReply {
+    std::string body;  // its capacity is reserved, so nothing is thrown through libcurl
+    std::size_t bytes = 0;
+};
+
 std::size_t append_outside_reply(const char* bytes, std::size_t, std::size_t size, void* reply) {
-    auto& body = *static_cast<std::string*>(reply);
-    if (body.size() + size > kOutsideReplyBytesMax) return 0;
-    body.append(bytes, size);  // its capacity is reserved, so nothing is thrown through libcurl
-    return size;
+    auto& received = *static_cast<ReceivedReply*>(reply);
+    received.bytes += size;
+    if (received.bytes <= kOutsideReplyBytesMax) received.body.append(bytes, size);
+    return received.bytes <= kOutsideReadBytesMax ? size : 0;
+}
+
+/// Returns null unless the variable has a value.
+const char* read_trust_variable(const char* name) {
+    const char* value = std::getenv(name);  // NOLINT(concurrency-mt-unsafe): nothing sets it
+    return value != nullptr && *value != '\0' ? value : nullptr;
+}
+
+std::string describe_outside_error(CURLcode result) {
+    if (result == CURLE_WRITE_ERROR) return "Its answer has not ended after 16 MiB.";
+    auto text = curl_easy_strerror(result) + std::string{"."};
+    if (result != CURLE_PEER_FAILED_VERIFICATION && result != CURLE_SSL_CACERT_BADFILE) return text;
+    return text + (read_trust_variable("SSL_CERT_FILE") != nullptr
+                       ? " Check the certificates in SSL_CERT_FILE."
+                       : " To trust an authority of your own, set SSL_CERT_FILE or SSL_CERT_DIR.");
 }
 
 int abort_if_stopped(void* stop, curl_off_t, curl_off_t, curl_off_t, curl_off_t) {
@@ -58,17 +81,18 @@ OutsideConnection::Reply OutsideConnection::post(const HttpBody& body,
     std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)> lines{nullptr, curl_slist_free_all};
     for (const auto& line : headers) lines.reset(curl_slist_append(lines.release(), line.c_str()));
     const auto check = [](CURLcode result) {
-        if (result != CURLE_OK)
-            throw ConnectionError{curl_easy_strerror(result) + std::string{"."}};
+        if (result != CURLE_OK) throw ConnectionError{describe_outside_error(result)};
     };
     const auto set = [&](CURLoption option, auto value) {
         check(curl_easy_setopt(curl_.get(), option, value));
     };
-    Reply reply;
-    reply.body.reserve(kOutsideReplyBytesMax);
+    ReceivedReply received;
+    received.body.reserve(kOutsideReplyBytesMax);
     set(CURLOPT_URL, url_.c_str());
     set(CURLOPT_PROTOCOLS_STR, "http,https");
     if (is_loopback_host(url_part(url_, CURLUPART_HOST))) set(CURLOPT_PROXY, "");
+    if (const char* file = read_trust_variable("SSL_CERT_FILE")) set(CURLOPT_CAINFO, file);
+    if (const char* folder = read_trust_variable("SSL_CERT_DIR")) set(CURLOPT_CAPATH, folder);
     set(CURLOPT_NOSIGNAL, 1L);
     set(CURLOPT_TIMEOUT, long{kOutsideTimeoutSeconds});
     set(CURLOPT_USERAGENT, "jotchain");  // some firewalls refuse a request without one
@@ -76,14 +100,16 @@ OutsideConnection::Reply OutsideConnection::post(const HttpBody& body,
     set(CURLOPT_POSTFIELDSIZE, std::ssize(body.bytes));
     set(CURLOPT_POSTFIELDS, body.bytes.data());
     set(CURLOPT_WRITEFUNCTION, &append_outside_reply);
-    set(CURLOPT_WRITEDATA, &reply.body);
+    set(CURLOPT_WRITEDATA, &received);
     set(CURLOPT_NOPROGRESS, 0L);
     set(CURLOPT_XFERINFOFUNCTION, &abort_if_stopped);
     set(CURLOPT_XFERINFODATA, &stop);
     const auto result = curl_easy_perform(curl_.get());
     set(CURLOPT_NOPROGRESS, 1L);  // `stop` may be gone when the connection closes
-    reply.is_cut = result == CURLE_WRITE_ERROR;
-    if (!reply.is_cut) check(result);
+    check(result);
+    Reply reply;
+    reply.body = std::move(received.body);
+    reply.is_cut = received.bytes > kOutsideReplyBytesMax;
     long status = 0;
     curl_easy_getinfo(curl_.get(), CURLINFO_RESPONSE_CODE, &status);
     reply.status = static_cast<int>(status);
@@ -91,7 +117,7 @@ OutsideConnection::Reply OutsideConnection::post(const HttpBody& body,
     curl_easy_getinfo(curl_.get(), CURLINFO_RETRY_AFTER, &retry_after);
     if (retry_after > 0)
         reply.retry_after_seconds =
-            static_cast<int>(std::min<curl_off_t>(retry_after, std::numeric_limits<int>::max()));
+            static_cast<int>(std::min<curl_off_t>(retry_after, kRetryAfterSecondsMax));
     return reply;
 }
 

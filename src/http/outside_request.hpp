@@ -11,6 +11,7 @@
 namespace http {
 
 inline constexpr int kOutsideTimeoutSeconds = 30;
+inline constexpr int kRetryAfterSecondsMax = 3'600;  // that a server can demand
 
 /// Returns HOST:PORT, without the secrets that the rest may contain.  Returns nullopt unless this
 /// is an address with http:// or https://.
@@ -20,7 +21,8 @@ std::optional<std::string> outside_host(const std::string& url);
 bool is_readable_on_the_way(const std::string& url);
 
 /// Sends POST requests to one address.  Unlike `http_request`, it allows http:// and
-/// USER:PASSWORD@, uses the proxy of the environment and the certificates of the system, and
+/// USER:PASSWORD@, uses the proxy of the environment and the certificates of the system or
+/// of SSL_CERT_FILE and SSL_CERT_DIR, and
 /// follows no redirect.  It keeps the connection open, and repeats a request that finds it closed.
 class OutsideConnection {
   public:

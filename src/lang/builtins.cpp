@@ -85,4 +85,11 @@ const Builtin* find_builtin(std::string_view name) {
     return at == kTable.end() ? nullptr : &*at;
 }
 
+bool is_builtin_value(std::string_view name) {
+    return is_caller_value(name) || name == "height" || name == "time" || name == "today" ||
+           name == "none";
+}
+
+bool is_caller_value(std::string_view name) { return name == "caller" || name == "organisation"; }
+
 }  // namespace lang

@@ -45,5 +45,9 @@ struct Builtin {
 std::span<const Builtin> builtins();
 /// Returns null if the language has no function with this name.
 const Builtin* find_builtin(std::string_view name);
+/// Returns true for the names that have a value in each contract, such as `caller`.
+bool is_builtin_value(std::string_view name);
+/// Returns true for those of them that depend on who calls.
+bool is_caller_value(std::string_view name);
 
 }  // namespace lang

@@ -15,6 +15,7 @@
 #include "lang/lexer.hpp"
 #include "lang/parser.hpp"
 #include "lang/registers/expansion.hpp"
+#include "lang/registers/faults.hpp"
 
 namespace lang {
 
@@ -165,7 +166,7 @@ void compile_actions(Contract& contract, const TypeTable& types, std::string_vie
     }
 }
 
-std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source,
+std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source, int generation,
                                                          std::string_view only) {
     std::vector<Diagnostic> diagnostics;
     if (const int line = find_invalid_line(source))
@@ -175,12 +176,20 @@ std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source
     contract.file = parse(source, diagnostics);
     // After a syntax error the tree is incomplete, and the checker would report unknown names.
     if (!diagnostics.empty()) return std::unexpected{sorted(std::move(diagnostics))};
+    contract.file.generation = generation;
     TypeTable types{contract.file, diagnostics};
+    resolve_collections(contract.file, types);
+    std::vector<RightsFault> faults;
+    if (generation >= 2 && diagnostics.empty()) faults = find_rights_faults(contract.file);
     contract.expansion = expand(contract.file, types, diagnostics);
     // The checker would miss the generated actions.
     if (!contract.file.name.empty() && !diagnostics.empty())
         return std::unexpected{sorted(std::move(diagnostics))};
     contract.warnings = check(contract.file, types, diagnostics);
+    if (diagnostics.empty())
+        for (const auto& fault : faults)
+            (fault.diagnostic.is_warning ? contract.warnings : diagnostics)
+                .push_back(fault.diagnostic);
     if (!diagnostics.empty()) return std::unexpected{sorted(std::move(diagnostics))};
     compile_actions(contract, types, only, diagnostics);
     if (!contract.file.name.empty() && only.empty() && diagnostics.empty()) {
@@ -203,8 +212,8 @@ int line_at(const std::vector<int>& lines, std::int64_t pc) {
     return pc >= 0 && at < lines.size() ? lines[at] : 0;
 }
 
-std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source) {
-    auto contract = compile(source, {});
+std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source, int generation) {
+    auto contract = compile(source, generation, {});
     if (!contract) return contract;
     auto& warnings = contract->warnings;
     std::ranges::move(find_uncleared_members(contract->file), std::back_inserter(warnings));
@@ -259,11 +268,21 @@ std::vector<int> source_lines(const Json& function_payload) {
     const Json* name = function_payload.find("name");
     const Json* image = function_payload.find("image");
     if (source == nullptr || name == nullptr || image == nullptr) return {};
-    auto contract = compile(*source->string(), *name->string());
-    if (!contract) return {};
-    auto& action = contract->actions.front();
-    if (base::base64url(oisc::encode(action.image)) != *image->string()) return {};
-    return std::move(action.lines);
+    // Only the record of the newest version of a contract says which generation has compiled it.
+    for (int generation = kGeneration; generation >= 1; --generation) {
+        auto contract = compile(*source->string(), generation, *name->string());
+        if (contract &&
+            base::base64url(oisc::encode(contract->actions.front().image)) == *image->string())
+            return std::move(contract->actions.front().lines);
+    }
+    return {};
+}
+
+int read_generation(const Json& contract) {
+    const Json* description = contract.find("description");
+    const Json* number = description == nullptr ? nullptr : description->find("compiler");
+    if (number == nullptr || number->integer() == nullptr) return 1;
+    return static_cast<int>(std::clamp<std::int64_t>(*number->integer(), 1, kGeneration + 1));
 }
 
 }  // namespace lang

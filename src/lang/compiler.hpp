@@ -46,7 +46,12 @@ struct Contract {
 };
 
 /// Compiles a source (docs/CONTRACTS.md).  Returns the errors if it has any, sorted by position.
-std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source);
+std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source,
+                                                         int generation = kGeneration);
+
+/// Returns the generation of the compiler that has made a contract, from its token or its record.
+/// It is above kGeneration if a newer program has made it.
+int read_generation(const base::Json& contract);
 
 /// Returns the source with another version number.  All lines keep their numbers.
 std::string with_version(std::string_view source, std::int64_t version);

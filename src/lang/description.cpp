@@ -112,6 +112,7 @@ Json describe_collections(const File& file, std::string_view source, const TypeT
 Json describe_contract(const File& file, const Json& collections, const TypeTable& types,
                        std::vector<Diagnostic>& diagnostics) {
     auto description = describe_presentation(file, types, diagnostics);
+    if (file.generation > 1) description.set("compiler", file.generation);
     if (diagnostics.empty() &&
         base::write_json(collections).size() + base::write_json(description).size() >
             kDescriptionBytesMax)

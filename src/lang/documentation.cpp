@@ -124,6 +124,7 @@ Documentation read_documentation(std::string_view source, std::string_view actio
     auto file = parse(source, diagnostics);
     if (!diagnostics.empty()) return {};
     TypeTable types{file, diagnostics};
+    resolve_collections(file, types);
     expand(file, types, diagnostics);
     const auto found = std::ranges::find(file.functions, action, &Function::name);
     if (found == file.functions.end()) return {};

@@ -403,7 +403,9 @@ void ExpressionCode::branch(const Expr& condition, const Operand& label, bool wh
     builder_.place(next);
 }
 
-void ExpressionCode::assign(const Expr& target, const Expr& expr, const std::string& writer) {
+void ExpressionCode::assign(const Statement& statement) {
+    const Expr& target = statement.parts[0];
+    const Expr& expr = statement.parts[1];
     if (target.kind == Expr::Kind::name) {
         const auto result = value_for(target.type, expr);
         return builder_.store(variable(target.variable), result);
@@ -419,9 +421,9 @@ void ExpressionCode::assign(const Expr& target, const Expr& expr, const std::str
     } else if (const auto* owned = root->collection ? find_owned(target) : nullptr) {
         result = save(result);
         keys_[root] = save(value(root->parts[1]));
-        result = owners_.set_owner(*owned, keys_[root], result);
+        result = owners_.set_owner(*owned, keys_[root], result, statement.hands_over);
     }
-    put_into(target, result, writer);
+    put_into(target, result, statement.writer);
 }
 
 const Collection* ExpressionCode::find_owned(const Expr& record) {

@@ -41,7 +41,7 @@ class ExpressionCode {
     Operand unboxed_result(const Type& type);
     /// Jumps to the label if the condition is equal to `when`.
     void branch(const Expr& condition, const Operand& label, bool when);
-    void assign(const Expr& target, const Expr& expr, const std::string& writer);
+    void assign(const Statement& statement);
     void delete_record(const Expr& record, const std::string& deleter);
     void emit(const Expr& text, const Expr& data);
 

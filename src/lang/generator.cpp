@@ -107,7 +107,7 @@ class Generator {
         switch (statement.kind) {
             case Statement::Kind::let:
                 return builder_.store(code_.variable(statement.variable), code_.value(parts[0]));
-            case Statement::Kind::assign: return code_.assign(parts[0], parts[1], statement.writer);
+            case Statement::Kind::assign: return code_.assign(statement);
             case Statement::Kind::delete_statement:
                 return code_.delete_record(parts[0], statement.writer);
             case Statement::Kind::if_statement: return generate_if(statement);

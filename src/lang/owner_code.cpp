@@ -44,8 +44,8 @@ void OwnerCode::check(const Collection& collection, const Operand& key) {
     builder_.place(is_allowed);
 }
 
-Operand OwnerCode::set_owner(const Collection& collection, const Operand& key,
-                             const Operand& value) {
+Operand OwnerCode::set_owner(const Collection& collection, const Operand& key, const Operand& value,
+                             bool hands_over) {
     auto owner = Builder::port(Port::ORGANISATION);
     check(collection, key);
     if (for_any_owner_) {
@@ -59,6 +59,14 @@ Operand OwnerCode::set_owner(const Collection& collection, const Operand& key,
         require_staff();
         builder_.store(cell(owner_), owner);
         builder_.place(has_owner);
+        owner = cell(owner_);
+    }
+    if (hands_over) {
+        const auto is_chosen = builder_.new_label();
+        if (!for_any_owner_) builder_.store(cell(owner_), owner);
+        call_or_jump(Port::FIELD, value, builder_.handle(kOwnerMember), is_chosen);
+        builder_.store(cell(owner_), Builder::port(Port::R));
+        builder_.place(is_chosen);
         owner = cell(owner_);
     }
     builder_.append(value, Builder::port(Port::X));

@@ -21,8 +21,9 @@ class OwnerCode {
     /// Refuses the call if the record exists and belongs to another organisation, or to none.
     void check(const Collection& collection, const Operand& key);
     /// Does the same, and returns R, which has `value` with the owner of the record.  That of a new
-    /// record is the caller's organisation.
-    Operand set_owner(const Collection& collection, const Operand& key, const Operand& value);
+    /// record is the caller's organisation.  With `hands_over`, an owner in `value` stays.
+    Operand set_owner(const Collection& collection, const Operand& key, const Operand& value,
+                      bool hands_over);
 
   private:
     /// Uses a port with two operands, and jumps if its result is 0.

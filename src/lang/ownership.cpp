@@ -32,6 +32,9 @@ class OwnershipChecker {
         if (type.has_own && !collection.is_owned)
             report(at, "`private(owner)` needs records that have an owner",
                    "write `collection " + collection.name + " owned: …`");
+        if (!collection.is_owned && has_part(type, is_own_ref))
+            report(at, "`ref(owner)` needs records that have an owner",
+                   "write `collection " + collection.name + " owned`");
         if (!collection.is_owned || type.is(Type::Kind::unknown)) return;
         if (!type.is(Type::Kind::record))
             return report(at, "the values of an `owned` collection must be records");

@@ -24,8 +24,18 @@ void parse_limits(Cursor& cursor, TypeExpr& type) {
     cursor.expect(")");
 }
 
+void parse_reference(Cursor& cursor, TypeExpr& type) {
+    if (cursor.accept("(")) {
+        constexpr const char* kHint = "write `ref(owner)` or `ref(any)` before the collection";
+        type.ref_owner = cursor.accept("any") ? RefOwner::any : RefOwner::same;
+        if (type.ref_owner == RefOwner::same) cursor.expect("owner", kHint);
+        cursor.expect(")", kHint);
+    }
+    type.target = cursor.expect_name("the collection after `ref`").text;
+}
+
 void parse_format_argument(Cursor& cursor, TypeExpr& type) {
-    if (type.name == "ref") type.target = cursor.expect_name("the collection after `ref`").text;
+    if (type.name == "ref") parse_reference(cursor, type);
     if (type.name != "decimal") return;
     constexpr const char* kHint = "write decimal(2) for a number with two decimals";
     cursor.expect("(", kHint);

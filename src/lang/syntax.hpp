@@ -17,12 +17,22 @@ namespace lang {
 
 struct Field;
 
+/// A correction that changes generated code begins a new generation of the compiler.  The
+/// description of a contract has its generation, so a later program can reproduce the contract.
+///
+/// 1: jotchain 0.3.0 and earlier.  2: corrects what registers/faults.hpp lists.
+inline constexpr int kGeneration = 2;
+
+/// Whose records a `ref` may name: `ref`, `ref(owner)` or `ref(any)`.
+enum class RefOwner : std::uint8_t { unsaid, same, any };
+
 /// What the source of a type says beyond its kind.
 struct TypeLimits {
     std::optional<std::int64_t> min;  // of an int, or of the length of a string or list
     std::optional<std::int64_t> max;
     std::vector<std::string> choices;
     std::string target;  // the collection of a `ref`
+    RefOwner ref_owner = RefOwner::unsaid;
 };
 
 /// The type of a value.  The machine holds integers, booleans, dates (as days since 1970) and
@@ -82,6 +92,7 @@ struct TypeExpr {
     bool is_for_owner = false;    // `private(owner)`
     int decimals = 0;             // of `decimal`
     std::string target = {};      // of `ref`
+    RefOwner ref_owner = RefOwner::unsaid;
 };
 struct TypeExpr::Member {
     Position position;
@@ -148,6 +159,7 @@ struct Statement {
     /// Set by the checker: the generated function that writes or deletes the record, if it needs
     /// one.
     std::string writer = {};
+    bool hands_over = false;  // it writes a whole record whose `owner` the source has set
 };
 
 struct Variable {
@@ -319,6 +331,7 @@ struct Test {
 struct File {
     std::string name;  // of `contract NAME`; if it is empty, the actions are single functions
     std::int64_t version = 1;
+    int generation = kGeneration;  // of the compiler whose code it gets
     std::vector<TypeDeclaration> types;
     std::vector<Collection> collections;
     std::vector<Constant> constants;

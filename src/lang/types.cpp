@@ -133,6 +133,10 @@ bool contains_value(const Type& type) {
                                [](const Field& field) { return contains_value(field.type); });
 }
 
+bool is_own_ref(const Type& type) {
+    return type.limits && type.limits->ref_owner == RefOwner::same;
+}
+
 bool is_ref(const Type& type) { return type.limits && !type.limits->target.empty(); }
 
 bool has_part(const Type& type, bool (*is_wanted)(const Type&)) {
@@ -195,7 +199,8 @@ Type TypeTable::resolve(const TypeExpr& type_expr) {
     check_limits(type_expr, type);
     if (type_expr.min || !type_expr.choices.empty() || !type_expr.target.empty())
         type.limits = std::make_shared<const TypeLimits>(
-            TypeLimits{type_expr.min, type_expr.max, type_expr.choices, type_expr.target});
+            TypeLimits{type_expr.min, type_expr.max, type_expr.choices, type_expr.target,
+                       type_expr.ref_owner});
     return type;
 }
 
@@ -243,6 +248,11 @@ Type TypeTable::resolve_format(const TypeExpr& type_expr) {
             diagnostics_.size() < kDiagnosticsMax ? suggest_name(type_expr.target, targets) : "";
         report(type_expr.position, "this contract has no collection " + quoted(type_expr.target),
                hint.empty() ? "a `ref` stays within one contract" : hint);
+    } else if (type_expr.ref_owner == RefOwner::same &&
+               !std::ranges::find(file_.collections, type_expr.target, &Collection::name)
+                    ->is_owned) {
+        report(type_expr.position, "the records of " + quoted(type_expr.target) + " have no owner",
+               "write " + quoted("ref " + type_expr.target));
     }
     return basic_type(text);
 }
@@ -379,8 +389,8 @@ Json TypeTable::object_schema(const std::vector<TypeExpr::Member>& members,
 }
 
 Json TypeTable::schema(const TypeExpr& type_expr, std::size_t& bytes) const {
-    const auto& [position, name, min, max, choices, item, members, is_for_owner, decimals, target] =
-        type_expr;
+    const auto& [position, name, min, max, choices, item, members, is_for_owner, decimals, target,
+                 ref_owner] = type_expr;
     std::size_t length = std::string_view{R"({"type":"boolean"})"}.size();  // the shortest schema
     for (const auto& choice : choices) length += choice.size() + 3;
     if (!take(bytes, length)) return {};

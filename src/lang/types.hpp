@@ -33,6 +33,8 @@ inline constexpr std::size_t kSchemaBytesMax = 64 * 1024;
 bool contains_value(const Type& type);
 
 bool is_ref(const Type& type);
+/// Returns true for `ref(owner)`.
+bool is_own_ref(const Type& type);
 /// Returns whether the type, or a public part of it, `is_wanted`.
 bool has_part(const Type& type, bool (*is_wanted)(const Type&));
 

@@ -29,10 +29,8 @@ using base::WalletId;
 
 /// Returns true if the list has a role that one admin alone cannot give.
 bool has_powerful_role(const Json* roles, const contract::RecordView& state) {
-    return std::ranges::any_of(strings_in(roles), [&](const std::string& role) {
-        return is_network_role(role) || role.starts_with("reads_") ||
-               is_role_of_organisations(state, role);
-    });
+    return std::ranges::any_of(
+        strings_in(roles), [&](const std::string& role) { return is_powerful_role(role, state); });
 }
 
 /// Returns true if the argument `wallet` names a wallet with a role that keeps the network running.
@@ -143,6 +141,11 @@ bool may_use(const ProtocolAction& action, const base::Json& arguments, const Wa
         case Permission::any_wallet: return true;
     }
     std::unreachable();
+}
+
+bool is_powerful_role(std::string_view role, const contract::RecordView& state) {
+    return is_network_role(role) || role.starts_with("reads_") ||
+           is_role_of_organisations(state, role);
 }
 
 }  // namespace ledger

@@ -53,4 +53,7 @@ std::int64_t gas_of(const ProtocolAction& action, const base::Json& arguments,
 /// Returns true if this wallet may use the action with these arguments.
 bool may_use(const ProtocolAction& action, const base::Json& arguments, const Wallet& sender);
 
+/// Returns true if one of several admins cannot give the role alone.
+bool is_powerful_role(std::string_view role, const contract::RecordView& state);
+
 }  // namespace ledger

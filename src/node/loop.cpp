@@ -75,6 +75,7 @@ engine::Options Loop::engine_options() {
     if (key && options.data_keys != nullptr) {
         to.exchange = exchange_ = std::make_shared<private_data::Exchange>(
             *key, options.data_keys, node_.random_bytes, options.alone);
+        exchange_->set_deposit_limit(options.deposit_limit << 20);
         private_file_ = std::make_unique<PrivateFile>(options.home, options.data_keys,
                                                       node_.random_bytes, *exchange_, node_.log);
         update_circumstances();
@@ -105,7 +106,7 @@ void Loop::run() {
         if (is_ending()) return;
         if (pinned_.is_new()) return take_new_pin();
         serve();
-        if (!fork_) return;
+        if (!fork_) return storage_.prepare_stop();
         leave_chain(*fork_);
         write_when_possible([this] { pinned_.write_fork(*fork_); });
     } catch (const StoppedOnFullDisk&) {
@@ -293,7 +294,8 @@ void Loop::check_clock() {
 
 void Loop::update_circumstances() {
     if (exchange_)
-        exchange_->set_circumstances({node_.disk.exists(kBackedUpFile), !abandoned_file_.empty()});
+        exchange_->set_circumstances({node_.disk.exists(kBackedUpFile), !abandoned_file_.empty(),
+                                      read_backup_time(node_.options.home)});
 }
 
 void Loop::share_bases() {

@@ -76,6 +76,7 @@ struct Options {
     /// With more MiB of blocks that are not final, the node takes no transactions while finality is
     /// late.
     std::int64_t unfinal_limit = 512;
+    std::int64_t deposit_limit = 64;    // MiB for each other member
     bool keeps_all_files = true;        // false: only the attached files of its organisation
     std::int64_t file_quota = 51'200;   // MiB
     std::int64_t file_expiry = 86'400;  // seconds until an upload that no block names is deleted

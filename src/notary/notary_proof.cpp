@@ -59,6 +59,8 @@ class NotaryReader {
     }
 
     [[nodiscard]] Json read_envelope(std::string_view text) const {
+        require(base::has_at_most_values(text, 4 * kBatchFilesMax),
+                fmt::format("it has more values than a proof of {} files", kBatchFilesMax));
         auto json = base::parse_json(text.substr(std::min(text.find('{'), text.size())));
         require(json.has_value(), "it is not valid JSON. It may be cut off or edited");
         require(get(*json, "format", &Json::string) == kNotaryFormat,

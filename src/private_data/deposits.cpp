@@ -27,7 +27,7 @@ bool Deposits::add(const wire::PrivateItem& item, const base::WalletId& from, ba
         bytes_[from] -= old->second.bytes();
         deposits_.erase(old);
     }
-    if (bytes_[from] + deposit.bytes() > kDepositBytesMax) return false;
+    if (bytes_[from] + deposit.bytes() > limit_) return false;
     put(key, deposit);
     writes.emplace_back(key.hash(),
                         base::write_json(Json::object({{"deposit", item.text},
@@ -37,6 +37,13 @@ bool Deposits::add(const wire::PrivateItem& item, const base::WalletId& from, ba
                                                        {"received", now.seconds},
                                                        {"transaction", item.transaction.hex()}})));
     return true;
+}
+
+DepositUse Deposits::describe_use() const {
+    DepositUse use{limit_, {}};
+    for (const auto& [wallet, bytes] : bytes_)
+        if (bytes > limit_ / 5 * 4) use.largest.emplace(wallet, bytes);
+    return use;
 }
 
 void Deposits::put(const Key& key, const Deposit& deposit) {

@@ -11,7 +11,12 @@
 namespace private_data {
 
 inline constexpr std::int64_t kDepositSeconds = 30 * 24 * 60 * 60;
-inline constexpr std::int64_t kDepositBytesMax = 64 << 20;  // of one wallet
+inline constexpr std::int64_t kDepositBytesMax = 64 << 20;  // of one wallet, by default
+
+struct DepositUse {
+    std::int64_t limit = 0;                          // in bytes, for each wallet
+    std::map<base::WalletId, std::int64_t> largest;  // the bytes of those above four fifths of it
+};
 
 /// Values that this node keeps for readers who are not connected.  It cannot decrypt them, so it
 /// cannot tell true ones from false ones.  Each wallet therefore has its own deposits and its own
@@ -28,6 +33,8 @@ class Deposits {
 
     [[nodiscard]] std::vector<wire::PrivateItem> find(const ValueId& id,
                                                       const wire::ReaderId& reader) const;
+    void set_limit(std::int64_t bytes) { limit_ = bytes; }
+    [[nodiscard]] DepositUse describe_use() const;
     [[nodiscard]] std::int64_t count() const { return std::ssize(deposits_); }
 
   private:
@@ -48,6 +55,7 @@ class Deposits {
 
     std::map<Key, Deposit> deposits_;
     std::map<base::WalletId, std::int64_t> bytes_;
+    std::int64_t limit_ = kDepositBytesMax;
     Key next_swept_;
 };
 

@@ -102,6 +102,7 @@ Output Exchange::submit(std::uint64_t ticket, const std::string& token,
             for (const auto& item : message.items) ++copies[item.id];
             output_.messages.emplace_back(peer, wire::Entries{{token}});
             put(peer, std::move(message));
+            submission.keepers.insert(peer);
             submission.deadline = {situation.now.seconds + kHandOverSeconds};
         }
     };
@@ -190,7 +191,7 @@ bool Exchange::suits(const ValueId& id, const ledger::Wallet& member, std::span<
 void Exchange::repeat_hand_over(CopyCheck& check, const Situation& situation) {
     std::vector<PeerId> idle;
     for (const auto& [id, peer] : peers_)
-        if (peer.open_puts == 0) idle.push_back(id);
+        if (peer.open_puts == 0 && !peer.refusals.pauses(situation.now)) idle.push_back(id);
     if (values_.due().empty() || idle.empty() || !is_current_) return;
     const auto due = take_due(situation);
     std::ranges::rotate(idle, std::ranges::find(idle, choose(idle)));
@@ -258,10 +259,12 @@ void Exchange::on(PeerId from, const wire::PrivateStored& message, const Situati
     auto& peer = peers_[from];
     peer.open_puts = std::max(peer.open_puts - 1, 0);
     peer.last_answer = situation.now;
+    if (message.ids.empty()) return note_refusal(from, situation);
     const auto& keeper = *situation.members.at(from).wallet;
     auto check = copy_check(situation);
     for (const auto& id : message.ids) {
         const auto deposit = peer.deposited.extract(id);
+        if (deposit) peer.refusals.clear();
         const auto* stored = values_.find(id);
         const auto* value = stored ? situation.find_used(id, stored->origin.transaction) : nullptr;
         // Anyone can compute the ids, so only a member that can have the value may confirm it.
@@ -271,6 +274,19 @@ void Exchange::on(PeerId from, const wire::PrivateStored& message, const Situati
                     : Copy{Copy::Kind::reader, keeper.id, situation.now};
         values_.confirm(id, copy, !deposit || check.counts(copy, *value), output_.writes);
     }
+}
+
+/// A client need not wait for a keeper that is full.
+void Exchange::note_refusal(PeerId from, const Situation& situation) {
+    auto& peer = peers_[from];
+    if (peer.deposited.empty()) return;
+    if (peer.refusals.is_full() || situation.members.at(from).has_our_tip)
+        peer.refusals.add(situation.now);
+    if (!peer.refusals.is_full()) return;
+    if (peer.open_puts == 0) peer.deposited.clear();
+    for (auto& submission : submissions_)
+        if (submission.keepers.erase(from) > 0 && submission.keepers.empty())
+            submission.deadline = situation.now;
 }
 
 // Pulling missing values.
@@ -481,11 +497,17 @@ Output Exchange::finish(const Situation& situation) {
         output_.answers.push_back(answer);
         return true;
     });
+    std::vector<base::WalletId> full_keepers;
+    for (const auto& [id, member] : situation.members)
+        if (const auto peer = peers_.find(id);
+            peer != peers_.end() && peer->second.refusals.is_full())
+            full_keepers.push_back(member.wallet->id);
     snapshot_ = std::make_shared<const Snapshot>(
         Snapshot{key_, values_.all(), values_.count(), values_.cleared(), missing_.count(),
                  std::ssize(values_.only_here()), deposits_.count(), is_current_,
                  values_.deleted_up_to(), deleted_by_members_,
-                 shortfall_seconds_ > kHandOverSeconds, circumstances_, values_.restricted()});
+                 shortfall_seconds_ > kHandOverSeconds, circumstances_, values_.restricted(),
+                 values_.count_since_backup(), deposits_.describe_use(), std::move(full_keepers)});
     return std::exchange(output_, {});
 }
 

@@ -22,6 +22,7 @@
 #include "jose/data_keys.hpp"
 #include "jose/value_jwe.hpp"
 #include "private_data/deposits.hpp"
+#include "private_data/keeper_refusals.hpp"
 #include "private_data/missing_values.hpp"
 #include "private_data/readers.hpp"
 #include "private_data/snapshot.hpp"
@@ -57,7 +58,12 @@ class Exchange {
     void restore(const base::Hash& key, const base::Json& saved);
     /// Takes the `reader+jwt` of this node.
     void set_token(std::string token) { own_token_ = std::move(token); }
-    void set_circumstances(const Circumstances& circumstances) { circumstances_ = circumstances; }
+    void set_circumstances(const Circumstances& circumstances) {
+        circumstances_ = circumstances;
+        values_.set_backup_time(circumstances.backup_time);
+    }
+    /// Sets how many bytes of deposits this node keeps for one wallet.
+    void set_deposit_limit(std::int64_t bytes) { deposits_.set_limit(bytes); }
 
     /// Takes the values of a pending transaction.  This or a later output has the answer.
     Output submit(std::uint64_t ticket, const std::string& token,
@@ -84,6 +90,7 @@ class Exchange {
         std::deque<wire::PeerId> askers;  // of the requests that were forwarded to this peer
         base::Time last_answer;
         std::map<ValueId, wire::ReaderId> deposited;  // and not yet confirmed, with the opener
+        KeeperRefusals refusals;
         std::uint64_t sent_readers = 0;
         std::optional<base::Height> sent_height;
     };
@@ -91,6 +98,7 @@ class Exchange {
         Output::Answer answer;
         std::vector<ValueId> ids;
         base::Time deadline;
+        std::set<wire::PeerId> keepers = {};  // that have got values, and may still store them
     };
 
     void on(wire::PeerId from, const wire::PrivateStatus& message, const Situation& situation);
@@ -126,6 +134,7 @@ class Exchange {
         const auto own = own_wallet(situation);
         return own ? own->id : base::WalletId{};
     }
+    void note_refusal(wire::PeerId from, const Situation& situation);
     void count_shortfall();
     void forward(wire::PeerId from, wire::GetPrivate request, const Situation& situation);
     void request_missing(const Situation& situation);

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <map>
 
+#include "private_data/deposits.hpp"
 #include "private_data/values.hpp"
 
 namespace private_data {
@@ -25,6 +26,9 @@ struct Snapshot {
     bool lacks_copies = false;
     Circumstances circumstances;
     RestrictedCopies restricted = {};
+    std::int64_t since_backup = 0;  // see Values::count_since_backup
+    DepositUse deposit_use = {};
+    std::vector<base::WalletId> full_keepers = {};  // connected members that refuse our deposits
 };
 
 }  // namespace private_data

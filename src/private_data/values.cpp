@@ -125,7 +125,7 @@ void Values::confirm(const ValueId& id, const Copy& copy, bool counts, Writes& w
 
 void Values::put(const ValueId& id, StoredValue value) {
     ids_.insert(id);
-    set_member(only_here_, id, value.is_only_here);
+    set_only_here(id, value.origin.received, value.is_only_here);
     set_member(due_, id, value.is_only_here);
     values_ = values_.put(id.hash, std::move(value));
 }
@@ -150,7 +150,7 @@ void Values::check_copy(const ValueId& id, const Situation& situation, CopyCheck
         if (forgets_copy) writes.emplace_back(id.hash, saved_text(changed));
         put(id, std::move(changed));
     }
-    set_member(only_here_, id, used != nullptr && is_only_here);
+    set_only_here(id, find(id)->origin.received, used != nullptr && is_only_here);
     set_member(due_, id, used != nullptr && (is_only_here || is_old));
     if (used != nullptr && !used->organisations.empty()) {
         auto& counts = restricted_in_sweep_;
@@ -161,6 +161,18 @@ void Values::check_copy(const ValueId& id, const Situation& situation, CopyCheck
     if (!copy) return;
     auto& oldest = oldest_in_sweep_.try_emplace(copy->keeper, copy->confirmed).first->second;
     oldest = std::min(oldest, copy->confirmed);
+}
+
+void Values::set_only_here(const ValueId& id, base::Time received, bool is_only_here) {
+    set_member(only_here_, id, is_only_here);
+    set_member(since_backup_, id, is_only_here && backup_time_ && received >= *backup_time_);
+}
+
+void Values::set_backup_time(std::optional<base::Time> time) {
+    if (std::exchange(backup_time_, time) == time) return;
+    since_backup_.clear();
+    for (const auto& id : only_here_)
+        if (time && find(id)->origin.received >= *time) since_backup_.insert(id);
 }
 
 void Values::save_confirmations(Writes& writes) {
@@ -197,7 +209,7 @@ void Values::sweep(const Situation& situation, const Circumstances& circumstance
         }
         writes.emplace_back(id.hash, std::nullopt);
         values_ = values_.erase(id.hash);
-        for (auto* ids : {&only_here_, &due_, &ids_}) ids->erase(id);
+        for (auto* ids : {&only_here_, &since_backup_, &due_, &ids_}) ids->erase(id);
     }
     next_swept_ = next == ids_.end() ? ValueId{} : *next;
     if (next != ids_.end()) return;

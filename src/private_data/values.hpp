@@ -26,6 +26,7 @@ struct Circumstances {
     bool has_backup = false;  // of its key for deposits
     /// It has left a chain whose transactions are not all submitted again.  They need their values.
     bool has_abandoned_transactions = false;
+    std::optional<base::Time> backup_time = {};  // the last backup has all earlier values
 
     /// Returns true if the value must stay, whatever `must_delete` says.
     [[nodiscard]] bool keeps(const ValueId& id, const chain::ValidBlock& tip) const {
@@ -80,7 +81,12 @@ class Values {
     /// All values that blocks up to this height have removed are deleted.
     [[nodiscard]] base::Height deleted_up_to() const { return deleted_up_to_; }
 
+    void set_backup_time(std::optional<base::Time> time);
+    /// How many values are only here, and newer than the backup.
+    [[nodiscard]] std::int64_t count_since_backup() const { return std::ssize(since_backup_); }
+
   private:
+    void set_only_here(const ValueId& id, base::Time received, bool is_only_here);
     void put(const ValueId& id, StoredValue value);
     void check_copy(const ValueId& id, const Situation& situation, CopyCheck& check,
                     Writes& writes);
@@ -90,6 +96,8 @@ class Values {
     std::set<ValueId> ids_;
     std::set<ValueId> only_here_;
     std::set<ValueId> due_;
+    std::optional<base::Time> backup_time_;
+    std::set<ValueId> since_backup_;  // those of `only_here_` that it lacks; empty without a backup
     /// For each keeper, the oldest confirmation of its copies.  The node saves only these times,
     /// because it would otherwise rewrite every value four times a day.
     std::map<base::WalletId, base::Time> saved_oldest_;

@@ -77,12 +77,14 @@ struct PrivateLoader {
     base::Json open(const ledger::RecordKey& key, const std::string& digest, PrivateTerms& terms) {
         const auto* id = tip.digests.find_id(key, digest, height);
         if (id == nullptr) return {};
-        const auto& readers = tip.digests.find(*id)->organisations;
+        const auto& found = *tip.digests.find(*id);
+        const auto& readers = found.organisations;
         if (!readers.empty() && !readers.contains(organisation)) return {};
         const auto* stored = view.private_values->values.find(id->hash);
         terms.lacks_values |= stored == nullptr;
         if (stored == nullptr) return {};
         (readers.empty() ? terms.has_common : terms.has_own) = true;
+        if (!readers.empty() && !found.first_collections.contains(name)) terms.moved.push_back(*id);
         auto value = contract::parse_disclosure(stored->disclosure)->value;
         append_words(value, terms.words);
         return value;

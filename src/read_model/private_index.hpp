@@ -18,8 +18,10 @@ struct PrivateTerms {
     base::Height height{-1};  // of its last change
     bool exists = false;
     bool lacks_values = false;
-    bool has_common = false;       // a value that is not restricted to organisations
-    bool has_own = false;          // a value that is
+    bool has_common = false;  // a value that is not restricted to organisations
+    bool has_own = false;     // a value that is
+    /// The restricted values that a contract has moved here.  Other roles open them.
+    std::vector<ledger::ValueId> moved;
     std::uint64_t beginnings = 0;  // the bits of all words; a search skips most records by them
     std::string words;             // each between spaces
     /// With the name of the member.  The keys of the items of a list follow that of the list.

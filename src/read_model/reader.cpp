@@ -121,7 +121,8 @@ std::expected<api::RecordPage, std::string> Reader::list_records(const api::Reco
         database_.find_integer("SELECT id FROM collections WHERE name = ?", {query.collection})
             .value_or(0);
     const auto* terms = query.reads_private || query.reads_own ? private_index_.find(id) : nullptr;
-    const Collection collection{database_, id, terms, query.reads_private, query.reads_own};
+    const Collection collection{database_,     id, terms, query.reads_private, query.reads_own,
+                                query.may_read};
     auto page = read_page(collection, query);
     if (!page) return page;
     check_rows(query.collection, *page, at);

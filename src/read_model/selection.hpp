@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Finds the records that meet the conditions of a query.
 #pragma once
+#include <algorithm>
+#include <functional>
 #include "api/records/queries.hpp"
 #include "read_model/filters.hpp"
 #include "read_model/private_index.hpp"
@@ -23,6 +25,7 @@ struct Collection {
     const PrivateCollection* private_terms = nullptr;  // null unless the caller may read them
     bool reads_common = true;                          // see api::RecordQuery
     bool reads_own = false;
+    std::function<bool(const ledger::ValueId&)> may_read = {};
     Members members = read_members(database, id);
     api::CollectionDescription description = read_description(database, id);
 
@@ -30,7 +33,13 @@ struct Collection {
     /// the record behaves like one without any.
     [[nodiscard]] const PrivateTerms& visible(const PrivateTerms& terms) const {
         static const PrivateTerms kNone;
-        return (terms.has_common && !reads_common) || (terms.has_own && !reads_own) ? kNone : terms;
+        const auto is_hidden = [this](const ledger::ValueId& value) {
+            return !may_read || !may_read(value);
+        };
+        return (terms.has_common && !reads_common) || (terms.has_own && !reads_own) ||
+                       std::ranges::any_of(terms.moved, is_hidden)
+                   ? kNone
+                   : terms;
     }
     [[nodiscard]] std::int64_t first_record() const;
     [[nodiscard]] std::int64_t count_records() const;

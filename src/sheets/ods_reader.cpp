@@ -103,7 +103,8 @@ class OdsReader : public XmlHandler {
 
     bool open(const XmlTag& tag) override {
         const auto name = tag.name;
-        if (is_in_cell_) return cell_.open(tag);
+        if (is_in_cell_) count_cell();
+        if (is_in_cell_) return builder_.needs_rows() && cell_.open(tag);
         if (name == "table-cell" || name == "covered-table-cell") return open_cell(tag);
         if (name == "table-row") return open_row(tag);
         if (name == "table") return open_table(tag);
@@ -119,7 +120,7 @@ class OdsReader : public XmlHandler {
                name.ends_with("-rows") || name.ends_with("-columns");
     }
     void add_text(std::string_view piece) override {
-        if (is_in_cell_) cell_.add_text(piece);
+        if (is_in_cell_ && builder_.needs_rows()) cell_.add_text(piece);
     }
     void close(std::string_view name) override {
         if (is_in_cell_ && (name == "table-cell" || name == "covered-table-cell"))
@@ -155,7 +156,15 @@ class OdsReader : public XmlHandler {
         column_ = 0;
         row_cells_.clear();
         row_bytes_ = 0;
-        return builder_.needs_rows();
+        return true;
+    }
+    /// A few bytes can repeat a cell a million times, and a caller may read one sheet after the
+    /// other.  So the limit is for the whole file, and applies before a cell is repeated.
+    void count_cell() {
+        if (std::exchange(is_cell_counted_, true)) return;
+        cells_ += std::min<std::uint64_t>(row_count_, kRowsMax + kOtherRowsMax + 1) *
+                  std::min<std::uint64_t>(column_count_, kColumnsMax + 1);
+        if (cells_ > kCellsMax) refuse_size(kCellsMax, "cells");
     }
     bool open_cell(const XmlTag& tag) {
         column_count_ = tag.get_count("number-columns-repeated", 1);
@@ -163,12 +172,15 @@ class OdsReader : public XmlHandler {
         const std::uint64_t columns = std::max(1U, tag.get_count("number-columns-spanned", 1));
         if (rows > 1 || columns > 1)
             builder_.merge({row_, row_ + rows - 1, column_, column_ + columns - 1});
-        cell_.begin(tag);
+        is_cell_counted_ = false;
+        if (!tag.get("value-type").empty()) count_cell();
+        if (builder_.needs_rows()) cell_.begin(tag);
         is_in_cell_ = true;
         return true;
     }
     void close_cell() {
         is_in_cell_ = false;
+        if (!builder_.needs_rows()) return;
         auto cell = cell_.make_cell();
         // The builder refuses the sheet at the first cell beyond the limit, and needs no further
         // one.
@@ -198,6 +210,8 @@ class OdsReader : public XmlHandler {
     };
 
     SheetBuilder& builder_;
+    std::uint64_t cells_ = 0;  // that are not empty, in all sheets
+    bool is_cell_counted_ = false;
     std::string style_;
     std::set<std::string> hidden_styles_;
     std::uint64_t described_columns_ = 0;

@@ -35,7 +35,8 @@ class XlsxLinks : public XmlHandler {
         if (tag.name != "Relationship") return true;
         if (links_.size() == kZipEntriesMax) refuse_size(kZipEntriesMax, "parts");
         const auto type = tag.get("Type");
-        const auto target = tag.get("Target").substr(0, 500);
+        std::string target{tag.get("Target").substr(0, 500)};
+        std::ranges::replace(target, '\\', '/');
         links_.push_back({std::string{tag.get("Id").substr(0, 100)},
                           std::string{type.substr(type.rfind('/') + 1, 100)}, resolve(target)});
         return false;

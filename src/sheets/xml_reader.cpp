@@ -21,6 +21,12 @@ std::string_view remove_xml_prefix(std::string_view name) {
     return name.substr(name.find(':') + 1);
 }
 
+/// A reader that knows no extension takes the content of mc:Fallback in the place of
+/// mc:AlternateContent, and skips each mc:Choice (ECMA-376, part 3).
+bool is_alternative(std::string_view name) {
+    return name == "AlternateContent" || name == "Fallback";
+}
+
 class XmlParser {
   public:
     explicit XmlParser(XmlHandler& handler) : handler_{handler} {
@@ -69,11 +75,14 @@ class XmlParser {
         if (++depth_ > kXmlDepthMax) refuse_damaged("its XML is nested too deeply");
         count_name(name);
         for (const char** at = attributes; *at != nullptr; at += 2) count_name(*at);
-        if (skipped_depth_ == 0 && !handler_.open({remove_xml_prefix(name), attributes}))
+        const auto local_name = remove_xml_prefix(name);
+        if (skipped_depth_ == 0 && !is_alternative(local_name) &&
+            (local_name == "Choice" || !handler_.open({local_name, attributes})))
             skipped_depth_ = depth_;
     }
     void close(const char* name) {
-        if (skipped_depth_ == 0) handler_.close(remove_xml_prefix(name));
+        const auto local_name = remove_xml_prefix(name);
+        if (skipped_depth_ == 0 && !is_alternative(local_name)) handler_.close(local_name);
         if (skipped_depth_ == depth_--) skipped_depth_ = 0;
     }
     void add_text(const char* text, int size) {

@@ -27,6 +27,14 @@ zip_t* open_zip(const ZipSource& source, int flags) {
     return archive;
 }
 
+/// Some programs on Windows separate the folders in a name with backslashes.
+zip_int64_t locate_part(zip_t* archive, std::string name) {
+    std::ranges::replace(name, '\\', '/');
+    const auto index = zip_name_locate(archive, name.c_str(), ZIP_FL_NOCASE);
+    std::ranges::replace(name, '/', '\\');
+    return index >= 0 ? index : zip_name_locate(archive, name.c_str(), ZIP_FL_NOCASE);
+}
+
 std::size_t count_signatures(std::string_view bytes, std::string_view signature) {
     std::size_t count = 0;
     for (auto at = bytes.find(signature); at != bytes.npos; at = bytes.find(signature, at + 1))
@@ -46,13 +54,15 @@ ZipReader::ZipReader(std::string_view bytes) : archive_{nullptr, zip_discard} {
 }
 
 bool ZipReader::contains(const std::string& name) const {
-    return zip_name_locate(archive_.get(), name.c_str(), ZIP_FL_NOCASE) >= 0;
+    return locate_part(archive_.get(), name) >= 0;
 }
 
 void ZipReader::read(const std::string& name,
                      const std::function<bool(std::string_view)>& consume) {
     zip_stat_t entry;
-    if (zip_stat(archive_.get(), name.c_str(), ZIP_FL_NOCASE, &entry) != 0)
+    if (const auto index = locate_part(archive_.get(), name);
+        index < 0 ||
+        zip_stat_index(archive_.get(), static_cast<zip_uint64_t>(index), 0, &entry) != 0)
         refuse_damaged("a part is missing");
     if (entry.encryption_method != ZIP_EM_NONE) refuse_encrypted();
     if (entry.size > kUnpackedBytesMax - unpacked_bytes_)

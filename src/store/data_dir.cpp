@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <charconv>
 #include <filesystem>
@@ -160,6 +161,13 @@ void DataDir::write_file(const std::string& name, const NextPart& next_part, uns
 std::optional<std::string> DataDir::read_file(const std::string& name,
                                               std::size_t bytes_max) const {
     return store::read_file(folder_ + '/' + name, bytes_max);
+}
+
+bool is_missing_or_empty(const std::string& path) {
+    if (!std::filesystem::is_directory(path)) return !std::filesystem::exists(path);
+    return std::ranges::all_of(std::filesystem::directory_iterator{path}, [](const auto& entry) {
+        return entry.path().filename() == kLostAndFound;
+    });
 }
 
 }  // namespace store

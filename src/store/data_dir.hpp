@@ -58,6 +58,10 @@ std::optional<int> find_lock_owner(const std::string& folder);
 
 /// Like DataDir::read_file, for any path.
 std::optional<std::string> read_file(const std::string& path, std::size_t bytes_max);
+/// The top of a new volume has this folder, so it does not count as content.
+inline constexpr std::string_view kLostAndFound = "lost+found";
+/// Returns true if the path does not exist, or is a folder without content.
+bool is_missing_or_empty(const std::string& path);
 /// Like DataDir::write_file, for any path.
 void write_file(const std::string& path, std::string_view text, unsigned mode);
 void write_file(const std::string& path, const NextPart& next_part, unsigned mode);

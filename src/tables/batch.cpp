@@ -3,9 +3,13 @@
 
 #include <chrono>
 #include <thread>
+#include <utility>
 
+#include "client/argument_fields.hpp"
 #include "client/errors.hpp"
+#include "client/node_reply.hpp"
 #include "ledger/limits.hpp"
+#include "log/notes.hpp"
 #include "wallet/random.hpp"
 
 namespace tables {
@@ -52,13 +56,25 @@ bool ActionBatch::add(const SealedAction& sealed, std::int64_t gas) {
 
 http::HttpReply retry_while_busy(int seconds, const std::function<http::HttpReply()>& request) {
     const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds{seconds};
-    for (;;) {
+    for (bool has_warned = false;;) {
         auto reply = request();
+        if (client::has_code(reply, "low_disk_space") && !std::exchange(has_warned, true))
+            logging::write_note(
+                "warning: The disk of the node is full. The import waits for up to " +
+                std::to_string(seconds) + " s until its operator has freed space.");
         if ((reply.status != 429 && reply.status != 503) ||
             std::chrono::steady_clock::now() > deadline)
             return reply;
         std::this_thread::sleep_for(std::chrono::milliseconds{500});
     }
+}
+
+void require_same_fields(const std::string& url, const std::string& action,
+                         const contract::Schema& schema) {
+    if (client::ArgumentFields::request(url, action).schema().document() != schema.document())
+        throw client::RefusedError{"The register has changed during the import: " + action +
+                                   " has other fields now. `jotchain actions " + action +
+                                   "` lists them. Check that the columns of the file still fit."};
 }
 
 }  // namespace tables

@@ -49,4 +49,9 @@ class ActionBatch {
 /// Sends a request.  Repeats it for up to `seconds` while the node is busy or its pool is full.
 http::HttpReply retry_while_busy(int seconds, const std::function<http::HttpReply()>& request);
 
+/// Throws RefusedError if a new version has given the action another schema.  The errors of the
+/// node would then name fields that the user has never seen.
+void require_same_fields(const std::string& url, const std::string& action,
+                         const contract::Schema& schema);
+
 }  // namespace tables

@@ -9,9 +9,11 @@
 #include "client/errors.hpp"
 #include "client/organisations/staff.hpp"
 #include "client/organisations/value_readers.hpp"
+#include "client/outcome.hpp"
 #include "client/transactions.hpp"
 #include "contract/contract.hpp"
 #include "ledger/limits.hpp"
+#include "tables/batch.hpp"
 #include "tables/record_search.hpp"
 #include "tables/registers/correction.hpp"
 #include "tables/registers/register_checker.hpp"
@@ -39,7 +41,12 @@ void check_import_role(const std::string& action, const Json& function, const Js
 /// Returns 0 unless the transaction is in the chain and was applied.
 std::int64_t request_applied_height(const std::string& url, const std::string& id) {
     const auto found = find(url, "/v1/transactions/" + id);
-    if (!found || text_of(*found, "status") != "in_block" || found->find("failure")) return 0;
+    if (!found || text_of(*found, "status") != "in_block") return 0;
+    if (decide_outcome(*found) == Outcome::refused) return 0;
+    if (found->find("failure"))
+        throw RefusedError{"A block that is not final has refused rows of an earlier run, so they "
+                           "may still be saved. Try again when `jotchain tx " +
+                           id + "` says final."};
     return number_of(*found, "height");
 }
 
@@ -142,6 +149,7 @@ void Import::check_rows(const std::string& wallet, jose::Signer* signer,
                          Json::object({{"field", row->empty_field}}),
                          columns_.columns_of(row->empty_field).front()});
     }
+    require_same_fields(url_, settings_.action, columns_.fields().schema());
     recognise_sent_rows(valid);
     refuse_duplicates(&ImportRow::record);
     refuse_outdated_rows(runner, signer == nullptr);
@@ -213,10 +221,10 @@ void Import::send(jose::Signer& signer, const RowProgress& progress) {
     const auto unsaved = select_rows(&ImportRow::is_unsaved);
     if (unsaved.empty()) return;
     journal_.keep_only(rows_);
-    RowSender sender{
-        {url_, columns_.fields().schema(), seq_, settings_.wait_seconds, settings_.prints_warning},
-        signer,
-        journal_};
+    RowSender sender{{url_, settings_.action, columns_.fields().schema(), seq_,
+                      settings_.wait_seconds, settings_.prints_warning},
+                     signer,
+                     journal_};
     sender.send(unsaved, progress);
     is_final_ = sender.wait_if_finality_is_fast();
 }

@@ -7,6 +7,7 @@
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/node_reply.hpp"
+#include "client/outcome.hpp"
 #include "client/transaction_polls.hpp"
 #include "client/transactions.hpp"
 #include "contract/contract.hpp"
@@ -51,7 +52,12 @@ void RowSender::send(const RowList& rows, const RowProgress& progress) {
 bool RowSender::submit_next() {
     ActionBatch batch{gas_max_};
     Submission sent;
+    const auto find_lost = [this](const ImportRow* row) {
+        const auto found = lost_in_.find(row);
+        return found == lost_in_.end() ? std::string_view{} : found->second;
+    };
     for (auto* row : queue_) {
+        if (find_lost(row) != find_lost(queue_.front())) break;
         if (!batch.add(SealedAction::seal(settings_.schema, row->action).value(), row->gas)) break;
         sent.rows.push_back(row);
     }
@@ -66,6 +72,8 @@ bool RowSender::submit_next() {
     if (has_code(reply, "seq_gap")) return false;
     if (has_code(reply, "seq_used"))
         throw RefusedError{"Another program has used this wallet since the rows were checked."};
+    if (has_code(reply, "bad_arguments") || answer.find("failure"))
+        require_same_fields(settings_.url, settings_.action, settings_.schema);
     queue_.erase(queue_.begin(), queue_.begin() + std::ssize(sent.rows));
     if (answer.find("failure")) {
         const auto again = remove_failed_row(sent.rows, answer);
@@ -82,10 +90,11 @@ bool RowSender::submit_next() {
 Json RowSender::wait_for_result(const std::string& id) const {
     for (TransactionPolls polls{id, api::WaitGoal::block, settings_.wait_seconds};;) {
         auto found = get(settings_.url, polls.next_path());
-        const auto status = text_of(found, "status");
-        if (status == "lost" || (status == "in_block" && flag_of(found, "shared"))) return found;
+        if (decide_outcome(found) != Outcome::waiting) return found;
         if (!polls.has_time())
-            throw RefusedError{"No block that other members have contains the rows after " +
+            throw RefusedError{(found.find("failure")
+                                    ? "A block that refuses a row is not final after "
+                                    : "No block that other members have contains the rows after ") +
                                std::to_string(settings_.wait_seconds) +
                                " s. `jotchain status` shows why."};
     }
@@ -93,15 +102,19 @@ Json RowSender::wait_for_result(const std::string& id) const {
 
 RowList RowSender::await(const Submission& sent) {
     const auto found = wait_for_result(sent.id);
-    const bool is_lost = text_of(found, "status") == "lost";
+    const auto outcome = decide_outcome(found);
+    const bool is_lost = outcome == Outcome::lost;
     if (!is_lost) ++settings_.seq;
-    if (is_lost || found.find("failure")) {
-        for (auto* row : sent.rows) row->receipt = {};
+    if (is_lost || outcome == Outcome::refused) {
+        for (auto* row : sent.rows) {
+            row->receipt = {};
+            if (is_lost) lost_in_[row] = sent.id;
+        }
         return is_lost ? sent.rows : remove_failed_row(sent.rows, found);
     }
     for (auto* row : sent.rows) row->receipt.height = number_of(found, "height");
     last_saved_ = sent.id;
-    if (!flag_of(found, "final"))
+    if (outcome != Outcome::final)
         unfinal_blocks_[text_of(found, "block")] =
             sent.id + "?height=" + std::to_string(number_of(found, "height"));
     return {};

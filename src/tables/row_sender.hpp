@@ -21,6 +21,7 @@ class RowSender {
   public:
     struct Settings {
         std::string url;
+        std::string action;
         contract::Schema schema;
         /// The wallet's next number at the time when the rows were checked.  The sender never asks
         /// for a newer one.  So the node refuses to continue after a transaction that the check has
@@ -57,6 +58,9 @@ class RowSender {
     std::int64_t gas_max_ = 0;
     std::deque<ImportRow*> queue_;
     std::vector<Submission> pending_;
+    /// The id of the transaction in which a row was lost.  Other nodes may still have it, so its
+    /// rows stay together and get its number again.  Under another number, they could apply twice.
+    std::map<const ImportRow*, std::string> lost_in_;
     std::string last_saved_;  // id of a transaction
     /// For the id of each block that was not final yet: how to ask for one of its transactions.
     std::map<std::string, std::string> unfinal_blocks_;

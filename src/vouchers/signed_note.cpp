@@ -93,6 +93,13 @@ std::optional<NoteKey> NoteKey::parse(std::string_view text, Kind kind) {
     return key;
 }
 
+bool NoteKey::has_other_type(std::string_view text) {
+    const auto key_at = text.substr(0, text.find('+')).size() + 2 + (2 * kKeyIdBytes);
+    const auto typed = base::base64_decode(text.substr(std::min(key_at, text.size()))).value_or("");
+    return typed.size() > 1 + kKeyBytes && typed[0] != static_cast<char>(Kind::log) &&
+           typed[0] != static_cast<char>(Kind::witness);
+}
+
 std::string NoteKey::text() const {
     return name + '+' + base::hex(id()) + '+' + base::base64(static_cast<char>(kind) + bytes);
 }

@@ -37,6 +37,8 @@ struct NoteKey {
 
     /// Reads NAME+ID+KEY, which C2SP calls a vkey.
     static std::optional<NoteKey> parse(std::string_view text, Kind kind);
+    /// Returns true for an intact vkey of a type that `parse` does not know.
+    static bool has_other_type(std::string_view text);
     [[nodiscard]] std::string text() const;
     [[nodiscard]] std::string id() const;  // 4 bytes
     bool operator==(const NoteKey&) const = default;

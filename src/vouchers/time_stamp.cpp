@@ -23,6 +23,7 @@ namespace {
 using jose::OpenSslPtr;
 
 void free_certificates(STACK_OF(X509) * list) { sk_X509_pop_free(list, X509_free); }
+void free_sequence(ASN1_SEQUENCE_ANY* list) { sk_ASN1_TYPE_pop_free(list, ASN1_TYPE_free); }
 using Certificates = OpenSslPtr<STACK_OF(X509), free_certificates>;
 using StampInfo = OpenSslPtr<TS_TST_INFO, TS_TST_INFO_free>;
 using MemoryBio = OpenSslPtr<BIO, BIO_free_all>;
@@ -70,6 +71,47 @@ std::optional<base::Time> time_of(const ASN1_TIME* time) {
     int seconds = 0;
     if (ASN1_TIME_diff(&days, &seconds, epoch.get(), time) != 1 || days < 1) return std::nullopt;
     return base::Time{(std::int64_t{days} * 86'400) + seconds};
+}
+
+/// Returns the seconds that must be added to the whole seconds of a stamp, so that the true time is
+/// not later.  Returns nullopt for an accuracy that is negative, or worse than a day.
+std::optional<std::int64_t> margin_of(TS_TST_INFO* info) {
+    const std::int64_t fraction = content_of(TS_TST_INFO_get_time(info)).contains('.') ? 1 : 0;
+    const auto* accuracy = TS_TST_INFO_get_accuracy(info);
+    if (accuracy == nullptr) return fraction;
+    const long seconds = ASN1_INTEGER_get(TS_ACCURACY_get_seconds(accuracy));
+    if (seconds < 0 || seconds > 86'400) return std::nullopt;
+    const bool has_part =
+        TS_ACCURACY_get_millis(accuracy) != nullptr || TS_ACCURACY_get_micros(accuracy) != nullptr;
+    return fraction + seconds + (has_part ? 1 : 0);
+}
+
+/// Returns the encoding of an item of the list, or nothing if that is not a sequence.
+std::string_view nested_sequence(const ASN1_SEQUENCE_ANY* list, int index) {
+    const auto* item = list != nullptr ? sk_ASN1_TYPE_value(list, index) : nullptr;
+    return item != nullptr && item->type == V_ASN1_SEQUENCE ? content_of(item->value.sequence) : "";
+}
+
+/// Returns sentences with a space before each.
+std::string describe_refusal(const TS_STATUS_INFO* status) {
+    constexpr std::size_t kReasonBytesMax = 200;
+    std::string text;
+    const auto* bits = TS_STATUS_INFO_get0_failure_info(status);
+    for (const auto& [bit, name] : {std::pair{TS_INFO_BAD_ALG, "badAlg"},
+                                    {TS_INFO_BAD_REQUEST, "badRequest"},
+                                    {TS_INFO_BAD_DATA_FORMAT, "badDataFormat"},
+                                    {TS_INFO_TIME_NOT_AVAILABLE, "timeNotAvailable"},
+                                    {TS_INFO_UNACCEPTED_POLICY, "unacceptedPolicy"},
+                                    {TS_INFO_UNACCEPTED_EXTENSION, "unacceptedExtension"},
+                                    {TS_INFO_ADD_INFO_NOT_AVAILABLE, "addInfoNotAvailable"},
+                                    {TS_INFO_SYSTEM_FAILURE, "systemFailure"}})
+        if (ASN1_BIT_STRING_get_bit(bits, bit) == 1)
+            text += fmt::format(" The reason is {}.", name);
+    if (const auto* first = sk_ASN1_UTF8STRING_value(TS_STATUS_INFO_get0_text(status), 0))
+        if (const auto words = content_of(first).substr(0, kReasonBytesMax);
+            base::is_utf8(words) && !base::has_control(words))
+            text += fmt::format(" It says: {}", base::quote_json(words));
+    return text;
 }
 
 std::string name_of(const X509* certificate) {
@@ -141,19 +183,29 @@ std::string write_stamp_request(const base::Hash& hash, std::string_view random)
     return fmt::format("{}{}\x02\x08{}\x01\x01\xff", start, base::view(hash), nonce_of(random));
 }
 
+// d2i_TS_RESP reads the token as PKCS #7, which allows no attribute certificates or OCSP answers.
 Checked<std::string> take_stamp(std::string_view response, std::string_view random) {
+    constexpr const char* kNoStamp = "Its answer is not a time stamp. Check the address.";
     const ErrorQueueCleaner cleaner;
-    const auto parsed = from_der<TS_RESP_free>(d2i_TS_RESP, response);
-    if (!parsed) return std::unexpected{"Its answer is not a time stamp. Check the address."};
-    auto* info = TS_RESP_get_tst_info(parsed.get());
-    if (info == nullptr)
-        return std::unexpected{fmt::format(
-            "It has refused the request with the status {} of RFC 3161.",
-            ASN1_INTEGER_get(TS_STATUS_INFO_get0_status(TS_RESP_get_status_info(parsed.get()))))};
-    const auto* nonce = TS_TST_INFO_get_nonce(info);
+    const auto parts = from_der<free_sequence>(d2i_ASN1_SEQUENCE_ANY, response);
+    const auto status =
+        from_der<TS_STATUS_INFO_free>(d2i_TS_STATUS_INFO, nested_sequence(parts.get(), 0));
+    if (!status) return std::unexpected{kNoStamp};
+    if (const long code = ASN1_INTEGER_get(TS_STATUS_INFO_get0_status(status.get()));
+        code != TS_STATUS_GRANTED && code != TS_STATUS_GRANTED_WITH_MODS)
+        return std::unexpected{
+            fmt::format("It has refused the request with the status {} of RFC 3161.{}", code,
+                        describe_refusal(status.get()))};
+    const auto cms =
+        from_der<CMS_ContentInfo_free>(d2i_CMS_ContentInfo, nested_sequence(parts.get(), 1));
+    auto* const* content = cms ? CMS_get0_content(cms.get()) : nullptr;
+    if (content == nullptr || *content == nullptr) return std::unexpected{kNoStamp};
+    const auto info = from_der<TS_TST_INFO_free>(d2i_TS_TST_INFO, content_of(*content));
+    if (!info) return std::unexpected{kNoStamp};
+    const auto* nonce = TS_TST_INFO_get_nonce(info.get());
     if (nonce == nullptr || content_of(nonce) != nonce_of(random))
         return std::unexpected{"Its time stamp answers another request."};
-    return to_der<PKCS7>(i2d_PKCS7, TS_RESP_get_token(parsed.get()));
+    return to_der<CMS_ContentInfo>(i2d_CMS_ContentInfo, cms.get());
 }
 
 std::size_t count_certificates(std::string_view pem) {
@@ -185,8 +237,13 @@ Checked<TimeStamp> check_stamp(std::string_view token, const base::Hash& hash,
         return std::unexpected{"A time stamp is not signed with SHA-256, SHA-384 or SHA-512."};
     if (!may_stamp(signer, *time))
         return std::unexpected{"The certificate in a time stamp was not valid for that purpose."};
+    const auto margin = margin_of(info.get());
+    if (!margin) return std::unexpected{"A time stamp is not accurate to a day."};
     const Certificates included{CMS_get1_certs(cms.get())};
-    return TimeStamp{*time, name_of(signer), hash_certificates(included.get()),
+    return TimeStamp{{time->seconds + *margin},
+                     name_of(signer),
+                     hash_certificates(included.get()),
+                     base::sha256(to_der<X509_NAME>(i2d_X509_NAME, X509_get_issuer_name(signer))),
                      leads_to(read_certificates(trusted_pem).get(), signer, included.get(), *time)};
 }
 

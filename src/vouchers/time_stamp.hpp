@@ -15,9 +15,10 @@ std::string write_stamp_request(const base::Hash& hash, std::string_view random)
 Checked<std::string> take_stamp(std::string_view response, std::string_view random);
 
 struct TimeStamp {
-    base::Time time;
+    base::Time time;            // the latest that its accuracy allows
     std::string authority;      // the name in its certificate
     base::Hash certificates{};  // of all those in the token
+    base::Hash issuer{};        // of the name of that which has issued the signer's certificate
     bool is_trusted = false;    // a certificate of the verifier vouches for the name
 };
 

@@ -99,8 +99,8 @@ Checked<Voucher> check_voucher(const Json& content, const chain::ValidBlock& tip
     if (base::has_members(content, {"stamp"})) {
         const auto stamp = check_stamp(stamp_in(content), block.id.hash);
         if (!stamp) return std::unexpected{stamp.error()};
-        return Voucher{block, base::hex(stamp->certificates), stamp->authority, stamp->time,
-                       content};
+        return Voucher{block,   base::hex(stamp->certificates), stamp->authority, stamp->time,
+                       content, base::hex(stamp->issuer)};
     }
     const auto note = Note::parse(text_in(content, "checkpoint"));
     const auto log = NoteKey::parse(text_in(content, "log"), NoteKey::Kind::log);

@@ -18,6 +18,8 @@ struct Voucher {
     std::string by;  // the name that the signer claims
     base::Time time;
     base::Json content;  // {"stamp"} or {"checkpoint","log","witness"}
+    /// The same for the sources of one authority, which signs with many units.  It may be empty.
+    std::string outsider = {};
 };
 
 base::Json stamp_content(std::string_view token);

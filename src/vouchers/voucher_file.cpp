@@ -2,6 +2,7 @@
 #include "vouchers/voucher_file.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace vouchers {
 
@@ -26,6 +27,7 @@ std::string write_voucher_line(const Voucher& voucher, const Supplier& supplier)
                                                      {"from", supplier.name},
                                                      {"height", voucher.block.height.value},
                                                      {"id", voucher.block.id.hex()},
+                                                     {"outsider", voucher.outsider},
                                                      {"own", supplier.is_own},
                                                      {"source", voucher.source},
                                                      {"time", voucher.time.seconds}}));
@@ -50,6 +52,7 @@ std::optional<std::pair<Voucher, Supplier>> parse_voucher_line(std::string_view 
                     read("by", &Json::string),
                     {read("time", &Json::integer)},
                     *json->find("content")};
+    if (json->find("outsider") != nullptr) voucher.outsider = read("outsider", &Json::string);
     Supplier supplier{read("own", &Json::boolean), read("from", &Json::string)};
     if (!is_whole || voucher.block.height.value < 0) return std::nullopt;
     return std::pair{std::move(voucher), std::move(supplier)};
@@ -74,7 +77,12 @@ void VoucherFile::index(const Voucher& voucher, const Supplier& supplier, std::u
     lines_.push_back({offset, bytes, id_of(voucher)});
     ids_.insert(lines_.back().id);
     const auto [source, is_new] = sources_.try_emplace(voucher.source, Source{false, number});
-    source->second.is_own = source->second.is_own || supplier.is_own;
+    // A member can claim any issuer, so its vouchers share places only with its other ones.
+    if (supplier.is_own && !std::exchange(source->second.is_own, true))
+        source->second.outsider = supplier.name;
+    else if (is_new)
+        source->second.outsider =
+            supplier.name + ' ' + (voucher.outsider.empty() ? voucher.source : voucher.outsider);
     source->second.lines.emplace(voucher.block.height, number);
     auto& supplied = suppliers_[supplier];
     supplied = {supplied.bytes + bytes, supplied.sources + (is_new ? 1 : 0), number};
@@ -111,11 +119,11 @@ std::optional<Voucher> VoucherFile::last_from(const Supplier& supplier) const {
     return found != suppliers_.end() ? read(found->second.last_line) : std::nullopt;
 }
 
-std::vector<Voucher> VoucherFile::find(const chain::ValidBlock& tip, base::Height at) const {
-    std::map<std::pair<bool, std::size_t>, const Source*> ranked;
-    for (const auto& [id, source] : sources_) ranked[{!source.is_own, source.first_line}] = &source;
+std::vector<Voucher> VoucherFile::find_earliest(const std::vector<const Source*>& sources,
+                                                const chain::ValidBlock& tip,
+                                                base::Height at) const {
     std::vector<Voucher> found;
-    for (const auto& [rank, source] : ranked) {
+    for (const auto* source : sources)
         // A voucher can be for a chain that the node has left.
         for (auto line = source->lines.lower_bound(at);
              line != source->lines.end() && line->first <= tip.finality.final; ++line) {
@@ -124,8 +132,28 @@ std::vector<Voucher> VoucherFile::find(const chain::ValidBlock& tip, base::Heigh
             found.push_back(std::move(*voucher));
             break;
         }
-        if (found.size() == kProofVouchersMax) break;
+    std::ranges::stable_sort(found, {}, &Voucher::time);
+    if (found.size() > kOutsiderVouchersMax) found.resize(kOutsiderVouchersMax);
+    return found;
+}
+
+std::vector<Voucher> VoucherFile::find(const chain::ValidBlock& tip, base::Height at) const {
+    std::map<std::pair<bool, std::size_t>, const Source*> ranked;
+    for (const auto& [id, source] : sources_) ranked[{!source.is_own, source.first_line}] = &source;
+    std::map<std::string, std::vector<const Source*>> by_outsider;
+    for (const auto& [rank, source] : ranked) by_outsider[source->outsider].push_back(source);
+    std::vector<std::vector<Voucher>> lists;
+    for (const auto& [rank, source] : ranked) {
+        const auto& sources = by_outsider.at(source->outsider);
+        if (source != sources.front() || lists.size() == kProofVouchersMax) continue;
+        if (auto list = find_earliest(sources, tip, at); !list.empty())
+            lists.push_back(std::move(list));
     }
+    std::vector<Voucher> found;
+    for (std::size_t round = 0; round < kOutsiderVouchersMax; ++round)
+        for (auto& list : lists)
+            if (round < list.size() && found.size() < kProofVouchersMax)
+                found.push_back(std::move(list[round]));
     return found;
 }
 

@@ -13,6 +13,8 @@ namespace vouchers {
 inline constexpr const char* kVoucherFile = "vouchers.txt";
 /// Of the vouchers that one member has sent.
 inline constexpr std::uint64_t kMemberVoucherBytesMax = std::uint64_t{256} << 20U;
+/// In one proof, each outsider gets a place before any gets two.  Renewing it adds later outsiders.
+inline constexpr std::size_t kOutsiderVouchersMax = 4;
 inline constexpr std::size_t kMemberSourcesMax = 256;
 
 /// Where a voucher has come from.
@@ -55,12 +57,17 @@ class VoucherFile {
         bool is_own = false;
         std::size_t first_line = 0;
         std::multimap<base::Height, std::size_t> lines = {};
+        std::string outsider = {};  // the same for the sources of one authority
     };
     struct Supplied {
         std::uint64_t bytes = 0;
         std::size_t sources = 0;
         std::size_t last_line = 0;
     };
+    /// Returns the first voucher of each source for this block or a later one, the earliest first.
+    [[nodiscard]] std::vector<Voucher> find_earliest(const std::vector<const Source*>& sources,
+                                                     const chain::ValidBlock& tip,
+                                                     base::Height at) const;
     void index(const Voucher& voucher, const Supplier& supplier, std::uint64_t offset,
                std::size_t bytes);
 

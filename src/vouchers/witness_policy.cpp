@@ -45,8 +45,15 @@ class PolicyReader {
     }
 
     const char* read_witness(const PolicyWords& words) {
-        const auto key = NoteKey::parse(words[2], NoteKey::Kind::witness);
-        if (!key) return "This is not the Ed25519 key of a witness. Copy it again.";
+        auto key = NoteKey::parse(words[2], NoteKey::Kind::witness);
+        // Some witnesses publish their key with the type of a log, and cosign with it nevertheless.
+        if (!key) key = NoteKey::parse(words[2], NoteKey::Kind::log);
+        if (!key)
+            return NoteKey::has_other_type(words[2])
+                       ? "This type of key is not supported, such as ML-DSA or ECDSA. Ask the "
+                         "witness for its Ed25519 key."
+                       : "This is not the Ed25519 key of a witness. Copy it again.";
+        key->kind = NoteKey::Kind::witness;
         for (const auto& other : policy.witnesses)
             if (other.key.bytes == key->bytes) return "Another witness has this key.";
         policy.witnesses.push_back({words[1], *key, words.size() > 3 ? words[3] : ""});

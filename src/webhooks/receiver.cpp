@@ -17,7 +17,6 @@ using base::Json;
 namespace {
 
 constexpr std::chrono::seconds kRetryPauseMax{300};
-constexpr std::chrono::seconds kRetryAfterMax{3'600};
 
 base::Time time_of_attempt() { return {static_cast<std::int64_t>(std::time(nullptr))}; }
 
@@ -61,7 +60,7 @@ std::optional<Failure> Receiver::send(const Event& event, const std::stop_token&
 
 std::chrono::seconds pause_after(std::int64_t failures, const Failure& last) {
     const std::chrono::seconds doubled{1 << std::clamp<std::int64_t>(failures - 1, 0, 16)};
-    return std::max(std::min(doubled, kRetryPauseMax), std::min(last.retry_after, kRetryAfterMax));
+    return std::max(std::min(doubled, kRetryPauseMax), last.retry_after);
 }
 
 }  // namespace webhooks

@@ -18,7 +18,7 @@ const B = "urn:uuid:00000000-0000-4000-8000-00000000000b";
 const LINK = "AAAAAAAAAAAAAAAAAAAAAA.AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA";
 const HASH = "0000000000000000000000000000000000000000000000000000000000000000";
 collection others foreign: { name: string; };
-collection makers { key id: string(1..9); name: private string; create; }
+collection makers { key id: string(1..9); name: private string; create, erase; }
 collection seals owned { key id: string(1..9); last?: date; create; }
 collection tools {
     key id: string(1..9); maker?: ref makers; note?: string; size?: decimal(1); last?: date;

@@ -28,7 +28,7 @@ collection teams {
     create, update, delete;
 }
 collection mascots: ref teams;
-action hand_over(id: string, to: string) for any owner {
+action hand_over(id: string, to: string) by clerk for any owner {
     require(exists(people[id]), "there is no such person");
     people[id].owner = to;
 }
@@ -42,7 +42,24 @@ action adopt(id: string, to: string) { mascots[id] = to; }
 action release(id: string, to: string) { delete mascots[id]; }
 )";
 
+/// It also has the notes that deletions leave in the index.
 using Model = std::map<contract::RecordKey, Json>;
+
+contract::RecordKey name_note(const std::string& collection, const std::string& id) {
+    return {"teams_index", base::hex(base::sha256(collection + '#' + id))};
+}
+
+void leave_note(Model& model, const std::string& collection, Json record) {
+    const auto id = *record.find("id")->string();
+    for (const char* member : {"id", "code", "boss", "members"}) record.erase(member);
+    model[name_note(collection, id)] = std::move(record);
+}
+
+std::int64_t take_last_revision(Model& model, const std::string& collection,
+                                const std::string& id) {
+    const auto note = model.extract(name_note(collection, id));
+    return note ? *note.mapped().find("revision")->integer() : 0;
+}
 
 bool keeps_rules(const Model& model) {
     const auto has = [&](const char* collection, const Json& key) {
@@ -74,7 +91,7 @@ class RandomChange {
             change_declared(random_.one_in(3) ? "teams" : "people");
     }
 
-    Invocation call{{}, Json::object(), "ann", {}, {}};
+    Invocation call{{}, Json::object(), "ann", {}, {"clerk"}};
     bool is_allowed = true;
 
   private:
@@ -94,9 +111,11 @@ class RandomChange {
         call.action = verb + (is_person ? "_person" : "_team");
         is_allowed = old.empty() == (verb == "create") &&
                      (!old || !is_person || *old.mapped().find("owner") == Json{call.organisation});
+        if (verb == "delete" && old) leave_note(model_, collection, old.mapped());
         if (verb == "delete") return call.arguments.set("id", id);
         call.arguments.set("record", record);
-        const auto revision = old ? *old.mapped().find("revision")->integer() : 0;
+        const auto revision = old ? *old.mapped().find("revision")->integer()
+                                  : take_last_revision(model_, collection, id);
         if (verb == "update") call.arguments.set("revision", revision);
         record.set("revision", revision + 1);
         if (is_person) record.set("owner", call.organisation);
@@ -119,8 +138,9 @@ class RandomChange {
         is_allowed = model_.contains({"teams", id}) && !model_.contains({"teams", to});
         if (!is_allowed) return;
         Json& team = model_[{"teams", to}] = model_.extract({"teams", id}).mapped();
+        leave_note(model_, "teams", team);
         team.set("id", to);
-        team.set("revision", 1);
+        team.set("revision", take_last_revision(model_, "teams", to) + 1);
     }
 
     Random& random_;
@@ -151,7 +171,12 @@ TEST(Rules, unique_and_ref_agree_with_a_plain_model) {
             model = std::move(changed);
             // The same records, and an index that is counted from nothing.
             Session expected{contract, functions};
-            for (const auto& [key, record] : model) put_given(expected, key, record);
+            for (const auto& [key, record] : model) {
+                if (key.collection == "teams_index")
+                    expected.records.put(key, record);
+                else
+                    put_given(expected, key, record);
+            }
             ASSERT_EQ(base::write_json(session.records.to_json()),
                       base::write_json(expected.records.to_json()));
         }

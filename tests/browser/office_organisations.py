@@ -220,7 +220,9 @@ manager.click("Confirm")
 guest.see_no("This is not confirmed.")
 
 # The approval of a contract has the node's words.  The form then says that its readers have changed.
-register_contract(beta_node, CONTRACT.replace("version 1", "version 2").replace("private(owner)", "private"))
+# A member cannot get more readers, so the new version has another collection.
+register_contract(beta_node, CONTRACT.replace("version 1", "version 2").replace("private(owner)", "private")
+                  .replace("instruments", "devices"))
 admin.go(f"#approvals/{find_change()}")
 admin.see("Register the contract lab, version 2", "h1")
 admin.see("The source code matches.")
@@ -231,8 +233,9 @@ admin.click("Approve")
 admin.see("The admins have approved this.")
 clerk.sign_in(INES)
 clerk.go("#functions/add_instrument")
-clerk.see("In version 1 of this function, the private values were only for your organisation.")
+clerk.see("In version 1 of this function, these fields were only for your organisation: Customer.")
 clerk.see("not limited to your organisation")
+clerk.see("Others may read what I enter here.")
 clerk.check_accessibility("form_changed")
 
 # A role counts only while it is granted.

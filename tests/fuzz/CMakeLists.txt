@@ -24,7 +24,7 @@ jot_fuzz(json      USES base contract)
 jot_fuzz(magnet    USES wire)
 jot_fuzz(message   USES wire)
 # Uses single files, because `client` depends on most other modules.
-jot_fuzz(saved_text USES wire text fmt::fmt SOURCES ${PROJECT_SOURCE_DIR}/src/client/pasted_link.cpp)
+jot_fuzz(saved_text USES wire text fmt::fmt SOURCES ${PROJECT_SOURCE_DIR}/src/client/links/pasted_link.cpp)
 jot_fuzz(ods       USES sheets)
 jot_fuzz(sheet     USES sheets)
 jot_fuzz(token     USES jose)

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// text/saved_text and client/pasted_link: tolerance never changes what the strict parsers accept,
-// and neither the encoding nor the size of the pieces changes a result.
+// text/saved_text and client/links/pasted_link: tolerance never changes what the strict parsers
+// accept, and neither the encoding nor the size of the pieces changes a result.
 #include <algorithm>
 #include <string>
 
 #include "base/json.hpp"
-#include "client/pasted_link.hpp"
+#include "client/links/pasted_link.hpp"
 #include "fuzz.hpp"
 #include "text/saved_text.hpp"
 

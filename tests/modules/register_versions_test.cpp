@@ -135,7 +135,7 @@ class Series {
 
     void write(const std::string& key) {
         const auto old = model_.contains(key) ? model_.at(key) : ModelRecord{};
-        ModelRecord next{{}, old.revision + 1, register_.version};
+        ModelRecord next{{}, std::max(old.revision, last_revisions_[key]) + 1, register_.version};
         auto record = Json::object({{register_.key.names.front(), key}});
         bool is_duplicate = false;
         for (const auto& member : register_.members) {
@@ -169,7 +169,7 @@ class Series {
         EXPECT_EQ(call("delete_item", {{register_.key.names.front(), key}}).refusal, "")
             << register_.write();
         EXPECT_FALSE(records_.get({"items", key}).has_value());
-        model_.erase(key);
+        last_revisions_[key] = model_.extract(key).mapped().revision;
     }
 
     Dice dice_;
@@ -179,6 +179,7 @@ class Series {
     std::map<std::string, contract::Function> functions_;
     workbench::Records records_;
     std::map<std::string, ModelRecord> model_;
+    std::map<std::string, decltype(ModelRecord::revision)> last_revisions_;  // of deleted records
 };
 
 }  // namespace

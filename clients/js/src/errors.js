@@ -45,6 +45,8 @@ export class ArgumentError extends InputError {
 
 /** Private values are for certain organisations, and the node belongs to none of them. */
 export class WrongOrganisationError extends InputError {}
+/** A new version of a function gives values of the sender's organisation further readers. */
+export class NewReadersError extends InputError {}
 
 /** The node has answered with a problem document. */
 export class ApiError extends JotchainError {

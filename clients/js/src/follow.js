@@ -4,6 +4,7 @@
 import {
   ApiError, LostError, RefusedError, SignedOutError, UnconfirmedError, isTemporary,
 } from "./errors.js";
+import {decideOutcome} from "./outcome.js";
 import {sleep} from "./time.js";
 import {apiPath} from "./transport.js";
 
@@ -14,14 +15,14 @@ const WAITING_REQUESTS_MAX = 2;
 /** @type {WeakMap<Client, number>} */
 const waitingRequests = new WeakMap();
 
-/** A refusal counts only at the end, because a reorganisation can change the result.
- * @param {Transaction} transaction @param {FollowOptions["until"]} until */
-function isComplete({id, status, reason, final, shared, failure, receipt}, until) {
-  if (status === "lost")
+/** @param {Transaction} transaction @param {FollowOptions["until"]} until */
+function isComplete(transaction, until) {
+  const {id, reason, failure, receipt} = transaction;
+  const outcome = decideOutcome(transaction);
+  if (outcome === "lost")
     throw new LostError(`Transaction ${id} is no longer valid: ${reason}. Submit it again.`);
-  if (!final && !(until === "block" && shared)) return false;
-  if (receipt?.status !== 0) throw new RefusedError(failure ?? {message: receipt?.message});
-  return true;
+  if (outcome === "refused") throw new RefusedError(failure ?? {message: receipt?.message});
+  return outcome === "final" || (outcome === "saved" && until === "block");
 }
 
 /**

@@ -11,7 +11,7 @@ export {isSiteUrl, isTranscript, verifyCredential} from "./credential.js";
 export {isSealed} from "./disclosures.js";
 export {
   ApiError, ArgumentError, CertificateError, FunctionChangedError, InputError, JotchainError,
-  LostError, NetworkError, NotFinalError, RefusedError, SignedOutError, UnconfirmedError,
+  LostError, NetworkError, NewReadersError, NotFinalError, RefusedError, SignedOutError, UnconfirmedError,
   VerificationError, WrongOrganisationError, WrongPassphraseError,
 } from "./errors.js";
 export {watchEvents} from "./events.js";

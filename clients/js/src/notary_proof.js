@@ -23,6 +23,7 @@ import {verifyProof} from "./verify_proof.js";
 export const NOTARY_FORMAT = "jotchain-notary-1";
 export const NOTARY_COLLECTION = "notarisations";
 export const NOTARY_PROOF_BYTES_MAX = 67_108_864;
+const NOTARY_VALUES_MAX = 1_000_000;
 /** WebCrypto hashes only what is in memory. */
 export const NOTARY_FILE_BYTES_MAX = 1_073_741_824;
 const BATCH_FILES_MAX = 250_000;
@@ -74,7 +75,11 @@ function readNotaryProof(saved) {
   verify(saved.length <= NOTARY_PROOF_BYTES_MAX,
     "The file is too large for a proof of notarised files. The limit is 64 MiB.");
   verify(isNotaryProof(saved), "This is not a proof of notarised files.");
-  const json = parseJson(toBytes(unwrapToken(saved).replace(/^json/, "")));
+  const text = unwrapToken(saved).replace(/^json/, "");
+  // A value of two characters can need a hundred bytes of memory.
+  verify(text.split(/[,[{]/, NOTARY_VALUES_MAX + 1).length <= NOTARY_VALUES_MAX,
+    "The proof has more values than a proof of notarised files can have.");
+  const json = parseJson(toBytes(text));
   const {format, proof, files, index, count, path} = json;
   verify(format === NOTARY_FORMAT, "The proof has an unknown format. A newer version may read it.");
   verify(proof !== undefined || !json.wallet,

@@ -14,12 +14,22 @@ export const [LOG, WITNESS] = [1, 4];
 export const fromBase64 = (text) =>
   fromBase64url(text.replace(/={1,2}$/, "").replaceAll("+", "-").replaceAll("/", "_"));
 
-/** @param {string} text @param {number} kind @returns {Promise<NoteKey | undefined>} */
+/**
+ * Some witnesses publish their key with the type of a log, and cosign with it nevertheless.
+ * @param {string} text @param {number} kind @returns {Promise<NoteKey | undefined>}
+ */
 export async function readNoteKey(text, kind) {
-  const [, name, id, key] = /^([!-*,-~]{1,255})\+([0-9a-f]{8})\+([\w+/]{44})$/.exec(text) ?? [];
-  const typed = fromBase64(key ?? "");
-  const isValid = typed[0] === kind && toHex(await sha256(name, "\n", typed)).startsWith(id);
-  return isValid ? {name, kind, id, bytes: typed.slice(1)} : undefined;
+  const [, name, id, key] = /^([!-*,-~]{1,255})\+([0-9a-f]{8})\+([\w+/]{44,}=*)$/.exec(text) ?? [];
+  if (!key || key.length % 4 !== 0) return undefined;
+  const typed = fromBase64(key);
+  const [type, bytes] = [typed[0], typed.slice(1)];
+  if (bytes.length > 32 && type !== LOG && type !== WITNESS)
+    throw new InputError(`The key of ${name} has a type that is not supported, such as ML-DSA or ` +
+      "ECDSA. Ask for its Ed25519 key.");
+  /** @param {number} as */
+  const findId = async (as) => toHex(await sha256(name, "\n", Uint8Array.of(as), bytes)).slice(0, 8);
+  const isValid = bytes.length === 32 && [kind, LOG].includes(type) && await findId(type) === id;
+  return isValid ? {name, kind, id: await findId(kind), bytes} : undefined;
 }
 
 /** @param {string} text */

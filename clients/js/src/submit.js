@@ -11,7 +11,7 @@ import {
   ApiError, ArgumentError, FunctionChangedError, InputError, NetworkError, RefusedError,
   UnconfirmedError, VerificationError, isAbsent,
 } from "./errors.js";
-import {checkReceiver} from "./readers.js";
+import {checkReaders, checkReceiver} from "./readers.js";
 import {findRival} from "./rivals.js";
 import {READERS, Sealer} from "./schema.js";
 import {CLOCK_TOLERANCE_SECONDS, nowSeconds} from "./time.js";
@@ -38,9 +38,10 @@ function checkProposal(proposal) {
 /**
  * Asks for the schemas each time, because a new version can make an argument private.
  * @param {Client} client @param {string} sender a wallet or its key @param {Action[]} actions
- * @param {SubmitOptions["functions"]} expected
+ * @param {SubmitOptions} options
  */
-export async function sealActions(client, sender, actions, expected = []) {
+export async function sealActions(client, sender, actions, options) {
+  const {functions: expected = [], acceptNewReaders} = options;
   if (actions.length < 1 || actions.length > ACTIONS_MAX)
     throw new InputError(`A transaction has 1 to ${ACTIONS_MAX} actions, not ${actions.length}.`);
   const sealer = new Sealer();
@@ -48,9 +49,11 @@ export async function sealActions(client, sender, actions, expected = []) {
   /** @param {Action} call */
   const sealCall = async ({action, ...values}) => {
     if (!schemas.has(action)) {
-      const {params, version} = await client.request(apiPath("functions", action));
+      const called = await client.request(apiPath("functions", action));
+      const {params, version} = called;
       if (expected.some((one) => one.name === action && one.version !== version))
         throw new FunctionChangedError(`The function ${action} now has version ${version}.`);
+      if (!acceptNewReaders) await checkReaders(client, sender, called);
       schemas.set(action, params);
     }
     return {action, ...await sealer.seal(schemas.get(action), values)};
@@ -71,13 +74,14 @@ export async function sealActions(client, sender, actions, expected = []) {
 
 /**
  * @param {Client} client @param {string} token @param {string[]} disclosures
- * @returns {Promise<Accepted>}
+ * @param {boolean} [force] @returns {Promise<Accepted>}
  */
-async function sendTransaction(client, token, disclosures) {
+async function sendTransaction(client, token, disclosures, force) {
   const id = await hashText(token);
-  const resend = () => sendTransaction(client, token, disclosures);
+  const resend = () => sendTransaction(client, token, disclosures, force);
   try {
-    const answer = await client.request("/v1/tokens", {body: joinSdJwt(token, disclosures)});
+    const answer = await client.request("/v1/tokens",
+      {body: joinSdJwt(token, disclosures), query: force ? {force} : {}});
     return {...answer, id, resend};
   } catch (error) {
     const problem = error instanceof ApiError ? error.problem : undefined;
@@ -113,7 +117,7 @@ async function signUnique(wallet, payload) {
  * @param {SubmitOptions} options @returns {Promise<Accepted>}
  */
 export async function signAndSubmit(client, wallet, actions, options) {
-  const {orPropose, signal, onSigned, functions, idempotencyKey} = options;
+  const {orPropose, signal, onSigned, idempotencyKey} = options;
   const deadline = Date.now() + SUBMISSION_MS;
   const log = idempotencyKey === undefined ? undefined
     : await AttemptLog.open(client, wallet, actions, options);
@@ -131,7 +135,8 @@ export async function signAndSubmit(client, wallet, actions, options) {
     if (await log?.add(attempt) === false) return;
     await onSigned?.(attempt.id);
     try {
-      return {...await sendTransaction(client, token, disclosures), ...proposed && {proposed}};
+      const accepted = await sendTransaction(client, token, disclosures, options.force);
+      return {...accepted, ...proposed && {proposed}};
     } catch (error) {
       const {code} = Object(error instanceof UnconfirmedError ? error.cause : error);
       if (code !== "seq_used" || options.seq !== undefined || Date.now() > deadline ||
@@ -143,7 +148,7 @@ export async function signAndSubmit(client, wallet, actions, options) {
   for (;;) {
     const earlier = await log?.review(deadline, signal);
     if (typeof earlier === "object") return earlier;
-    const {sealed, disclosures} = await sealActions(client, wallet.keyId, actions, functions);
+    const {sealed, disclosures} = await sealActions(client, wallet.keyId, actions, options);
     const seq = options.seq ?? earlier ?? (await client.member(wallet.keyId)).next_seq;
     const accepted = await send(sealed, disclosures, seq).catch((error) => {
       if (!(orPropose && error instanceof ApiError && error.code === "needs_approval")) throw error;

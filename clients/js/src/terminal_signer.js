@@ -40,10 +40,11 @@ export class TerminalSigner {
    * @param {Client} client @param {Action[]} actions @param {SubmitOptions} options
    * @returns {Promise<Accepted>}
    */
-  async submit(client, actions, {signal, functions, idempotencyKey} = {}) {
+  async submit(client, actions, options = {}) {
+    const {signal, idempotencyKey} = options;
     if (idempotencyKey !== undefined) throw new InputError("An idempotency key needs a `Wallet`.");
     // This reports wrong arguments as a wallet does.  The command must show the plain values.
-    await sealActions(client, client.login?.wallet ?? "", actions, functions);
+    await sealActions(client, client.login?.wallet ?? "", actions, options);
     return this.#ask(client, {actions}, signal);
   }
 

@@ -3,7 +3,7 @@
 import {DAMAGED, Der} from "./der.js";
 import {toBytes, toHex} from "./encoding.js";
 import {verify} from "./errors.js";
-import {Certificate, HASHES} from "./x509.js";
+import {Certificate, HASHES, UnsupportedError} from "./x509.js";
 
 const STAMP_BYTES_MAX = 16_384;
 const STAMP_INFO = "2a864886f70d0109100104";
@@ -22,8 +22,20 @@ async function verifySignature(signature, signer, content) {
   "The signature of a time stamp is wrong.");
 }
 
+/** Returns the seconds to add, so that the true time is not later. @param {Der} info */
+function readMargin(info) {
+  const accuracy = info.items[5]?.tag === 0x30 ? info.at(5) : undefined;
+  const number = accuracy?.find(0x02);
+  const seconds = parseInt(number?.hex ?? "0", 16);
+  verify(seconds <= 86_400 && (number?.content[0] ?? 0) < 0x80,
+    "A time stamp is not accurate to a day.");
+  const parts = [info.at(4).text.includes("."), accuracy?.items.some(({tag}) => tag !== 0x02)];
+  return seconds + parts.filter(Boolean).length;
+}
+
 /**
- * Certificates are checked at the time of the stamp, so it outlives them.
+ * A stamp that this file cannot check is `unchecked`, and not trusted.  Certificates are
+ * checked at the time of the stamp, so it outlives them.
  * @param {Uint8Array} token @param {string} hash in hexadecimal @param {Certificate[]} authorities
  */
 export async function checkStamp(token, hash, authorities) {
@@ -35,12 +47,18 @@ export async function checkStamp(token, hash, authorities) {
     .map((der) => new Certificate(der));
   const signer = included.find((one) => one.isNamedBy(signature.at(1)));
   verify(signer, "A time stamp lacks the certificate of its signer.");
-  await verifySignature(signature, signer, info);
   verify(HASHES[info.at(2, 0, 0).hex] === "SHA-256" && info.at(2, 1).hex === hash,
     "A time stamp is not about this block.");
   const time = info.at(4).seconds;
   verify(signer.mayStamp && signer.isValidAt(time),
     "The certificate in a time stamp was not valid for that purpose.");
-  const trusted = authorities.length > 0 && await signer.leadsTo(authorities, included, time);
-  return {time, by: signer.name, trusted};
+  const stamp = {time: time + readMargin(info), by: signer.name};
+  try {
+    await verifySignature(signature, signer, info);
+    const trusted = authorities.length > 0 && await signer.leadsTo(authorities, included, time);
+    return {...stamp, trusted};
+  } catch (error) {
+    if (!(error instanceof UnsupportedError)) throw error;
+    return {...stamp, trusted: false, unchecked: true};
+  }
 }

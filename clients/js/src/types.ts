@@ -68,6 +68,10 @@ export interface SubmitOptions extends Abortable {
   orPropose?: boolean;
   /** Nothing is signed if an action calls one of these, and it has another version by now. */
   functions?: {name: string; version: number}[];
+  /** Signs even if an earlier version of a function kept an argument within the organisation. */
+  acceptNewReaders?: boolean;
+  /** Only for a `Wallet`: prevents the error `stops_network`. */
+  force?: boolean;
   /** Only for a `Wallet`: the number of the transaction.  By default, the client asks the node. */
   seq?: number;
   /** Only for a `Wallet`: gets each id.  The transaction is sent when this has succeeded. */
@@ -208,6 +212,8 @@ export interface LedgerFunction {
   name: string; version: number; params: Schema; roles: string[]; collections: string[];
   contract?: {id: string; name?: string; description?: string}; description?: string;
   examples: Record<string, Json>[];
+  /** Private arguments of an earlier version that now have more readers. */
+  opened?: {version: number; arguments: string[]; restricted: boolean};
 }
 export interface Member {
   id: string; jwk: PublicKey; kid: string; name: string; roles: string[]; next_seq: number;
@@ -226,6 +232,7 @@ export interface CollectionDescription {
 export interface Contract {
   name: string; version: number; functions: string[]; source_id: string; height: number;
   collections: Record<string, CollectionDescription>; retired?: number;
+  description?: {compiler?: number};
 }
 export interface Appointment {
   number: number; manager: string; confirmed: boolean; nodes: string[];

@@ -94,4 +94,4 @@ export async function checkVouchers(text, {authorities = "", policy = ""} = {}) 
 }
 
 /** @typedef {{time: number, by: string}} Statement */
-/** @typedef {Statement & {trusted: boolean}} Stamp */
+/** @typedef {Statement & {trusted: boolean, unchecked?: boolean}} Stamp */

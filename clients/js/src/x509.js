@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// Certificates of time-stamping authorities, with RSA or ECDSA.  A certificate with a critical
-// extension that this file does not know, such as name constraints, leads to no trusted one.
+// Certificates of time-stamping authorities, with RSA or ECDSA.  If OpenSSL can check something
+// that this file cannot, such as other curves or name constraints, it throws UnsupportedError.
 import {DAMAGED, Der} from "./der.js";
-import {fromHex, toHex} from "./encoding.js";
+import {fromHex, toBytes, toHex} from "./encoding.js";
 import {verify} from "./errors.js";
 
 const CHAIN_MAX = 8;
@@ -24,10 +24,21 @@ const CURVES = {
 };
 const [KEY_ID, KEY_USAGE, OTHER_NAMES, CONSTRAINTS, POLICIES, PURPOSES] =
   ["551d0e", "551d0f", "551d11", "551d13", "551d20", "551d25"];
-const KNOWN_EXTENSIONS = new Set([KEY_USAGE, OTHER_NAMES, CONSTRAINTS, POLICIES, PURPOSES]);
+const NAME_CONSTRAINTS = "551d1e";
+/** The last four are about revocation and policies, which the command does not check either. */
+const KNOWN_EXTENSIONS = new Set([KEY_USAGE, OTHER_NAMES, CONSTRAINTS, POLICIES, PURPOSES,
+  "551d1f", "551d21", "551d24", "551d36"]);
 const TIME_STAMPING = "2b06010505070308";
 const [COMMON_NAME, ORGANISATION] = ["550403", "55040a"];
 const [SIGNS, SIGNS_CERTIFICATES] = [0xc0, 0x04];
+
+export class UnsupportedError extends Error {}
+
+/** Web Crypto imports no key of the type RSASSA-PSS. @param {Der} key */
+function asPlainRsaKey(key) {
+  const content = toBytes(fromHex(`300d0609${RSA}010500`), key.at(1).bytes);
+  return toBytes(fromHex(`3082${content.length.toString(16).padStart(4, "0")}`), content);
+}
 
 export class Certificate {
   /** @param {Der} der */
@@ -97,12 +108,15 @@ export class Certificate {
       hash = HASHES[algorithm.at(1).find(0xa0)?.at(0, 0).hex ?? ""];
       saltLength = parseInt(algorithm.at(1).find(0xa2)?.at(0).hex ?? "14", 16);
     }
+    const keyType = this.key.at(0, 0).hex;
+    if (!hash || !(curve || keyType.startsWith(RSA))) throw new UnsupportedError();
     if (curve)
       signature = fromHex(new Der(signature).items
         .map((number) => number.hex.replace(/^(00)+/, "").padStart(2 * curve[1], "0")).join(""));
     const name = curve ? "ECDSA" : id === RSA_PSS ? "RSA-PSS" : "RSASSA-PKCS1-v1_5";
     const options = {name, hash, saltLength, namedCurve: curve?.[0]};
-    return crypto.subtle.importKey("spki", this.key.bytes, options, false, ["verify"])
+    const spki = keyType === RSA_PSS ? asPlainRsaKey(this.key) : this.key.bytes;
+    return crypto.subtle.importKey("spki", spki, options, false, ["verify"])
       .then((key) => crypto.subtle.verify(options, key, signature.slice(), data.slice()))
       .catch(() => false);
   }
@@ -123,6 +137,7 @@ export class Certificate {
    * @returns {Promise<boolean>}
    */
   async leadsTo(trusted, others, time, between = 0) {
+    if (this.extensions.has(NAME_CONSTRAINTS)) throw new UnsupportedError();
     if ([...this.extensions].some(([id, {isCritical}]) => isCritical && !KNOWN_EXTENSIONS.has(id)))
       return false;
     if (trusted.some(({der}) => toHex(der.bytes) === toHex(this.der.bytes))) return true;

@@ -147,12 +147,14 @@ class Client:
         seq = self.request(api_path("wallets", wallet.key_id))["next_seq"]
         return sign_unique(wallet, self.network_id(), seq, sealed), disclosures
 
-    def submit(self, *actions, wallet=None, idempotency_key=None):
+    def submit(self, *actions, wallet=None, idempotency_key=None, accept_new_readers=False, force=False):
         """Submits one transaction, by default for the wallet that is signed in.  Returns the answer with its `id`.
-        If an earlier call with the same `idempotency_key` was accepted, returns its transaction."""
+        If an earlier call with the same `idempotency_key` was accepted, returns its transaction.
+        `accept_new_readers` prevents NewReadersError, and `force` the error `stops_network`."""
         wallet = wallet or self._require_session().wallet
         with self._submitting:
-            return Submission(self, wallet, actions, idempotency_key).run()
+            return Submission(self, wallet, actions, idempotency_key,
+                              accepts_new_readers=accept_new_readers, force=force).run()
 
     def follow(self, transaction_id, *, until="final", timeout_seconds=600):
         """Returns the transaction when it is final, or with until="block" when its block is not only on this node.

@@ -49,6 +49,10 @@ class ArgumentError(InputError):
         self.path, self.reason, self.action = path, reason, 0
 
 
+class NewReadersError(InputError):
+    """A new version of a function gives values of the sender's organisation further readers."""
+
+
 class WrongOrganisationError(InputError):
     """Private values are for certain organisations, and the node belongs to none of them."""
 

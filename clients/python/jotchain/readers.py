@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from typing import Any
 
-from .errors import ApiError, WrongOrganisationError
+from .errors import ApiError, NewReadersError, WrongOrganisationError
 from .schema import READERS, Sealer
 from .transactions import PROTOCOL_ACTIONS
 from .transport import api_path
@@ -16,6 +16,16 @@ def _has_restricted_values(client: Any, call: dict[str, Any]) -> bool:
     if READERS in schema.get("properties", {}):
         sealer.seal(schema, {name: value for name, value in call.items() if name != "action"})
     return bool(sealer.disclosures)
+
+
+def check_readers(client: Any, actions: Iterable[dict[str, Any]]) -> None:
+    """Raises NewReadersError if staff may rely on an earlier version, which kept arguments within an organisation."""
+    for name in sorted({call["action"] for call in actions}.difference(PROTOCOL_ACTIONS)):
+        opened = client.request(api_path("functions", name)).get("opened", {})
+        if opened.get("restricted"):
+            raise NewReadersError(f"In version {opened['version']} of {name}, only your organisation and those that "
+                                  f"you named could read {', '.join(opened['arguments'])}. Now others can, so nothing "
+                                  "was sent. If you agree, pass accept_new_readers=True.")
 
 
 def check_receiver(client: Any, sender: str, actions: Iterable[dict[str, Any]]) -> None:

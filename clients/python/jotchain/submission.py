@@ -8,7 +8,7 @@ from typing import Any
 from .attempts import Attempt, AttemptLog
 from .encoding import sha256
 from .errors import ApiError, JotchainError, UnconfirmedError
-from .readers import check_receiver
+from .readers import check_readers, check_receiver
 from .schema import READERS
 from .tokens import is_signed_by, read_token, signing_input
 from .transactions import seal_actions, send_transaction
@@ -34,7 +34,9 @@ def sign_unique(wallet: Wallet, network: str, seq: int, sealed: Sequence[Documen
 class Submission:
     """One call of `Client.submit`."""
 
-    def __init__(self, client: Any, wallet: Wallet, actions: Sequence[Document], key: str | None) -> None:
+    def __init__(self, client: Any, wallet: Wallet, actions: Sequence[Document], key: str | None, *,
+                 accepts_new_readers: bool, force: bool) -> None:
+        self._accepts_new_readers, self._force = accepts_new_readers, force
         self._client, self._wallet, self._actions = client, wallet, actions
         self._log = None if key is None else AttemptLog(client.network_id(), self._member()["id"], key, actions)
         self._excluded: set[str] = set()  # ids of attempts that can never apply
@@ -104,6 +106,8 @@ class Submission:
     def _send(self, member: Document) -> Document | None:
         """Returns None if another program was faster."""
         sealed, disclosures = seal_actions(self._client, self._actions)
+        if member.get("organisation") and not self._accepts_new_readers:
+            check_readers(self._client, self._actions)
         if any(READERS in action for action in sealed):
             check_receiver(self._client, member["id"], self._actions)
         token = sign_unique(self._wallet, self._client.network_id(), member["next_seq"], sealed)
@@ -112,7 +116,7 @@ class Submission:
         if self._log and not self._log.add(attempt):
             return None
         try:
-            answer: Document = send_transaction(self._client, token, disclosures)
+            answer: Document = send_transaction(self._client, token, disclosures, self._force)
         except JotchainError as error:
             code = error.code or getattr(error.__cause__, "code", None)
             if code != "seq_used" or not self._has_time() or not self._confirms_rival(attempt, member):

@@ -7,6 +7,7 @@ from .disclosures import join_sd_jwt
 from .encoding import sha256
 from .errors import (ApiError, ArgumentError, InputError, JotchainError, LostError, NetworkError, RefusedError,
                      SignedOutError, UnconfirmedError, VerificationError)
+from .outcome import decide_outcome
 from .schema import Sealer
 from .transport import api_path
 
@@ -50,11 +51,12 @@ def seal_actions(client, actions):
     return sealed, sealer.disclosures
 
 
-def send_transaction(client, token, disclosures):
+def send_transaction(client, token, disclosures, force=False):
     """Never signs again after a failure: a node could pretend one, and then have the actions executed twice."""
     transaction_id = sha256(token).hex()
     try:
-        return client.request("/v1/tokens", body=join_sd_jwt(token, disclosures)) | {"id": transaction_id}
+        return client.request("/v1/tokens", {"force": "true" if force else None},
+                              join_sd_jwt(token, disclosures)) | {"id": transaction_id}
     except (ApiError, NetworkError, VerificationError) as error:
         if isinstance(error, ApiError) and "failure" in error.problem:
             raise RefusedError(error.problem["failure"]) from None
@@ -73,14 +75,13 @@ def send_transaction(client, token, disclosures):
 
 
 def _is_complete(transaction, until):
-    """A refusal counts only at the end, because a reorganisation can change the result."""
-    if transaction["status"] == "lost":
+    outcome = decide_outcome(transaction)
+    if outcome == "lost":
         raise LostError(f"Transaction {transaction['id']} is no longer valid: {transaction['reason']}. "
                         "Submit it again.")
-    is_complete = transaction["final"] or (until == "block" and transaction.get("shared"))
-    if is_complete and transaction["receipt"]["status"] != 0:
+    if outcome == "refused":
         raise RefusedError(transaction["failure"])
-    return is_complete
+    return outcome == "final" or (outcome == "saved" and until == "block")
 
 
 def follow_transaction(client, transaction_id, until, timeout_seconds):

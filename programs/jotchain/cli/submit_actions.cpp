@@ -40,7 +40,8 @@ bool submit_actions(const CommonOptions& common, std::vector<Json> actions,
 bool submit_actions(const CommonOptions& common, jose::Signer& signer, std::vector<Json> actions,
                     const WaitOptions& options, const std::string& idempotency_key) {
     const auto url = node_url(common);
-    const auto submitted = submit_or_propose(signer, url, std::move(actions), {}, idempotency_key);
+    const auto submitted =
+        submit_or_propose(signer, url, std::move(actions), {}, idempotency_key, common.force);
     const auto& id = submitted.id;
     if (!common.json) print("accepted " + id);
     if (options.no_wait) {

@@ -10,6 +10,9 @@
 
 namespace programs {
 
+inline constexpr const char* kForceHelp =
+    "make the change even if the network loses a witness or a miner that it needs";
+
 /// How long a command waits after it has submitted a transaction.
 struct WaitOptions {
     bool no_wait = false;

@@ -35,7 +35,7 @@ std::string temporary_home() {
 }
 
 std::string new_home(const std::string& path) {
-    if (fs::exists(path) && !(fs::is_directory(path) && fs::is_empty(path)))
+    if (!store::is_missing_or_empty(path))
         throw UsageError{path + " is not empty. Pass a new directory with --home."};
     fs::create_directories(path);
     fs::permissions(path, fs::perms::owner_all);

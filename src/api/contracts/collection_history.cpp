@@ -32,7 +32,8 @@ void add_assigned_collections(const std::vector<lang::Statement>& body,
 /// A source that only reads a collection, or changes some members, may declare fewer than the
 /// records have.  `only_written` leaves such collections out.
 Json describe_source_collections(const std::string& source, bool only_written) {
-    const auto contract = lang::compile(source);
+    // The first generation refuses the fewest of the sources that networks have.
+    const auto contract = lang::compile(source, 1);
     if (!contract) return {};
     std::vector<lang::Diagnostic> ignored;
     const lang::TypeTable types{contract->file, ignored};

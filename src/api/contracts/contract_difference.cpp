@@ -9,6 +9,7 @@
 
 #include "api/contracts/certificate_difference.hpp"
 #include "api/contracts/collection_history.hpp"
+#include "api/contracts/contract_rights.hpp"
 #include "api/contracts/description_difference.hpp"
 #include "api/loose_json.hpp"
 #include "ledger/contracts/ownership.hpp"
@@ -233,7 +234,9 @@ class ContractComparison {
 ContractDifference compare_contract(const ContractDraft& draft, const contract::RecordView& state,
                                     const std::vector<std::string>& functions,
                                     const FunctionSources& sources) {
-    return ContractComparison{draft, state, functions, sources}.run();
+    auto difference = ContractComparison{draft, state, functions, sources}.run();
+    difference.guards = make_role_guards(draft, state);
+    return difference;
 }
 
 std::string announce_contract(const Json& payload, const contract::RecordView& state) {

@@ -31,6 +31,8 @@ struct ContractDifference {
     std::vector<std::string> hazards;
     /// The single functions that could no longer use one of their collections at all.
     std::vector<std::string> cut_off;
+    /// Actions that the change needs after the registration; see contract_rights.hpp.
+    base::Json::Array guards;
 };
 
 /// Returns the source of a single function, or an empty text if it is not available.  Only the

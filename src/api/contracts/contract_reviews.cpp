@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "api/contracts/contract_rights.hpp"
 #include "api/functions/functions.hpp"
 #include "api/loose_json.hpp"
 #include "api/records/documents.hpp"
@@ -46,7 +47,9 @@ Json warn_of_source(const std::string& name, const std::string& problem) {
 }  // namespace
 
 std::string find_contract_mismatch(const ContractDraft& draft, const std::string& source) {
-    const auto compiled = lang::compile(source);
+    const int generation = lang::read_generation(draft.payload);
+    if (generation > lang::kGeneration) return "a newer version of jotchain has compiled it";
+    const auto compiled = lang::compile(source, generation);
     if (!compiled) return "it does not compile";
     if (compiled->file.name.empty()) return "it declares no contract";
     const auto expected = lang::contract_payload(*compiled, source, {});
@@ -85,6 +88,7 @@ void ContractReviews::begin(const ledger::State& state, FunctionSources sources)
 // The ledger has validated the actions when they were proposed.
 Json::Array ContractReviews::review(const Json::Array& actions, Json::Array& warnings) {
     Json::Array items;
+    std::set<std::string> roles;
     for (std::int64_t index = -1; const Json& action : actions) {
         ++index;
         const auto& name = *action.find("action")->string();
@@ -94,11 +98,14 @@ Json::Array ContractReviews::review(const Json::Array& actions, Json::Array& war
             const auto& found = find_review(*action.find("token")->string());
             items.push_back(found.item);
             warnings.insert(warnings.end(), found.warnings.begin(), found.warnings.end());
+            roles.insert(found.roles.begin(), found.roles.end());
         } else {
             continue;
         }
         items.back().set("action", index);
     }
+    std::ranges::move(warn_of_role_holders(std::move(roles), actions, state_),
+                      std::back_inserter(warnings));
     return items;
 }
 
@@ -130,6 +137,7 @@ const ContractReviews::Review& ContractReviews::find_review(const std::string& t
     const auto& source = *payload.find("source")->string();
     review.basis.clear();
     review.warnings.clear();
+    review.roles.clear();
     review.item =
         Json::object({{"name", name},
                       {"sentences", strings_to_json({announce_contract(payload, state_)})},
@@ -181,6 +189,10 @@ void ContractReviews::complete(Review& review, const Json& payload,
     else
         review.warnings.push_back(warn_of_source(name, *review.mismatch));
     review.item.set("sentences", strings_to_json(sentences));
+    if (auto faults = describe_rights_faults(payload, *source.find("source")->string());
+        !faults.empty())
+        review.warnings.push_back(make_warning("contract_faults", faults));
+    review.roles = list_roles_for_any_owner(draft);
     if (!difference.hazards.empty())
         review.warnings.push_back(make_warning(
             "contract_breaks_records",

@@ -2,6 +2,7 @@
 #pragma once
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -37,6 +38,7 @@ class ContractReviews {
         std::string basis;  // changes with the records from which it was made
         base::Json item;
         base::Json::Array warnings = {};
+        std::set<std::string> roles = {};          // of its actions for any owner
         std::optional<std::string> mismatch = {};  // it depends only on the token
     };
 

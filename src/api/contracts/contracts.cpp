@@ -20,14 +20,20 @@ Json summarise_contract(Json record) {
 
 }  // namespace
 
-Response list_contracts(const ChainRequest& request) {
+Json::Array read_contract_records(const ledger::State& state) {
     const auto first = ledger::contract_key("");
-    Json::Array contracts;
-    request.tip.state.for_each_from(first, [&](auto collection, auto key, auto text) {
+    Json::Array records;
+    state.for_each_from(first, [&](auto collection, auto key, auto text) {
         if (collection != first.collection || !key.starts_with(first.key)) return false;
-        contracts.push_back(summarise_contract(*base::parse_json(text)));
+        records.push_back(*base::parse_json(text));
         return true;
     });
+    return records;
+}
+
+Response list_contracts(const ChainRequest& request) {
+    auto contracts = read_contract_records(request.tip.state);
+    for (Json& contract : contracts) contract = summarise_contract(std::move(contract));
     return json_response(Json::object({{"contracts", std::move(contracts)}}));
 }
 

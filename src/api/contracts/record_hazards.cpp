@@ -7,6 +7,7 @@
 #include <map>
 #include <utility>
 
+#include "api/contracts/schema_members.hpp"
 #include "api/loose_json.hpp"
 #include "base/nearest.hpp"
 #include "contract/disclosure.hpp"
@@ -26,6 +27,11 @@ bool is_among(const std::string& name, const MemberNames& names) {
     return std::ranges::count(names, name) > 0;
 }
 
+bool has_private_part(const Json& type) {
+    return std::ranges::any_of(list_schema_members(&type),
+                               [](const auto& part) { return part.second.is_private; });
+}
+
 struct StoredMember {
     Json type;
     MemberNames names;  // the present one, then those after `was`
@@ -41,7 +47,8 @@ struct RecordLayout {
           key{ledger::strings_in(entry.find("key"))},
           removed{ledger::strings_in(entry.find("removed"))},
           is_declared{entry.find("singular") != nullptr},
-          is_owned{entry.find("owned") != nullptr} {
+          is_owned{entry.find("owned") != nullptr},
+          is_for_owner{loose::text_or_empty(entry, "private") == "owner"} {
         const auto required = ledger::strings_in(schema.find("required"));
         const auto unique = ledger::strings_in(entry.find("unique"));
         for (const auto& [name, type] :
@@ -63,6 +70,7 @@ struct RecordLayout {
     MemberNames removed;
     bool is_declared;
     bool is_owned;
+    bool is_for_owner;  // its private values
     std::map<std::string, StoredMember> members;
 };
 
@@ -134,6 +142,10 @@ class HazardSearch {
                               ? narrow_to_key(old->type, member.type)
                               : old->type,
                           member.type);
+        if (old != nullptr && old_.is_for_owner && !new_.is_for_owner &&
+            has_private_part(old->type) && has_private_part(member.type))
+            report(name, "is `private(owner)` in {origin}, so its writers expect that other "
+                         "organisations cannot read it. Keep that, or use a new collection.");
         if (old != nullptr && member.is_unique && !old->is_unique)
             report_missing_index(name, "unique");
         const bool is_always_stored = old != nullptr && old->is_required && !old->fallback;

@@ -197,7 +197,7 @@ TEST(RecordHazards, the_key_and_the_owners_stay) {
             {items("", "key a: int; key b: int;"), items("", "key b: int; key a: int;"),
              "has the key (a, b)"},
             {items("", id), items("owned", id), "Add an action `for any owner`"},
-            {items("", id), items("owned", "key id: int; update by admin for any owner;")},
+            {items("", id), items("owned", "key id: int; update by auditor for any owner;")},
             {items("owned", id), items("", id), "Add `removed owner;`."},
             {items("owned", id), items("", "key id: int; removed owner;")},
             {items("owned", unique), items("", unique), "Keep `owned`, or drop `unique`."},

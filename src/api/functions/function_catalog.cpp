@@ -5,6 +5,7 @@
 
 #include "api/functions/examples.hpp"
 #include "api/functions/functions.hpp"
+#include "api/functions/opened_arguments.hpp"
 #include "api/json_response.hpp"
 #include "lang/documentation.hpp"
 
@@ -32,6 +33,19 @@ void add_documentation(Json& function) {
     function.set("examples", choose_examples(params, found.calls));
 }
 
+Json::Array read_earlier_versions(const ledger::State& state, const std::string& name,
+                                  std::int64_t version) {
+    Json::Array earlier;
+    const auto prefix = name + '@';
+    state.for_each_from({"functions", prefix}, [&](auto collection, auto key, auto text) {
+        if (collection != "functions" || !key.starts_with(prefix)) return false;
+        if (auto record = *base::parse_json(text); *record.find("version")->integer() < version)
+            earlier.push_back(std::move(record));
+        return true;
+    });
+    return earlier;
+}
+
 }  // namespace
 
 std::shared_ptr<const Response> FunctionCatalog::respond(const FunctionRequest& request,
@@ -57,6 +71,9 @@ const FunctionCatalog::Entry* FunctionCatalog::find(const chain::ValidBlock& tip
     auto function = function_document(tip, name, version);
     if (!function) return nullptr;
     add_documentation(*function);
+    if (auto opened = find_opened_arguments(*function->find("params"),
+                                            read_earlier_versions(tip.state, name, version)))
+        function->set("opened", std::move(*opened));
     auto response = std::make_shared<const Response>(json_response(*function));
     for (const char* member : {"cells", "image", "source", "token"}) function->erase(member);
     entry = {std::string{*record}, std::move(*function), std::move(response)};

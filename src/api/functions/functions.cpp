@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/functions/functions.hpp"
 
+#include "api/contracts/contract_rights.hpp"
+
 #include <algorithm>
 
 #include "api/records/documents.hpp"
@@ -82,6 +84,7 @@ Json::Array list_contract_notices(const ledger::State& state) {
                 std::ranges::all_of(used.recognised_by, has_had))
                 notices.emplace_back(fault.notice);
         }
+    for (auto& notice : list_rights_notices(state)) notices.emplace_back(std::move(notice));
     return notices;
 }
 

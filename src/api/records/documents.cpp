@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/records/documents.hpp"
 
+#include "api/contracts/contract_rights.hpp"
+
 #include <algorithm>
 #include <set>
 #include <utility>
@@ -242,7 +244,9 @@ Json network_document(const engine::View& view, const NodeInfo& info) {
     for (const auto& record : view.tip->state.collection("functions"))
         if (!record.key.key.contains('@') && !base::parse_json(record.text)->find("retired"))
             functions.emplace_back(record.key.key);
+    const auto unguarded = list_unguarded_roles(view.tip->state);
     return Json::object({{"contract_notices", list_contract_notices(view.tip->state)},
+                         {"unguarded_roles", Json::Array(unguarded.begin(), unguarded.end())},
                          {"difficulty", view.tip->header().difficulty},
                          {"founder", *genesis.header().network->find("founder")},
                          {"functions", std::move(functions)},

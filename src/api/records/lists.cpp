@@ -131,6 +131,7 @@ Response answer_records(RecordRequest request, Queries& queries, const engine::V
     if (auto mistake = find_query_mistake(query, description)) return bad_request(*mistake);
     query.reads_private = reader != nullptr && reader->reads_common();
     query.reads_own = reader != nullptr && reader->reads_own();
+    if (reader != nullptr) query.may_read = std::bind_front(&PrivateReader::may_show, reader);
     const auto page = queries.list_records(query);
     if (!page) return problem(400, "Bad Request", page.error());
     const auto at = query.at.value_or(queries.height());

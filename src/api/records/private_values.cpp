@@ -139,6 +139,12 @@ bool PrivateReader::reads_own() const {
            ledger::is_confirmed_for(node_->id, *caller_);
 }
 
+bool PrivateReader::may_show(const ledger::ValueId& id) const {
+    const auto* value = view_.tip->digests.find(id);
+    return value != nullptr && may_read(*node_, *value) && may_give(node_->id, *caller_, *value) &&
+           (value->organisations.empty() || reads_own());
+}
+
 void PrivateReader::add(const ledger::Record& record, const chain::ValidBlock& tip,
                         base::Height height) {
     for (const auto digest : contract::find_digests(record.text))
@@ -183,9 +189,7 @@ Json PrivateReader::describe(const ledger::ValueId* id) const {
     const auto* value = id ? view_.tip->digests.find(*id) : nullptr;
     if (value == nullptr)
         return Json::object({{"by", "the contract"}, {"missing", "not_delivered"}});
-    // The value may have moved to a collection that the caller may not read.
-    const bool is_allowed = may_read(*node_, *value) && may_give(node_->id, *caller_, *value) &&
-                            (value->organisations.empty() || reads_own());
+    const bool is_allowed = may_show(*id);
     auto item = Json::object({{"missing", "deleted"}});
     if (const auto* stored = is_allowed ? find_stored(view_, *id) : nullptr)
         item = Json::object({{"disclosure", stored->disclosure},
@@ -261,15 +265,19 @@ Json private_status(const engine::View& view) {
             members.push_back(Json::object({{"deleted_up_to", height.value},
                                             {"name", wallet->name},
                                             {"wallet", base::text(id)}}));
-    return Json::object({{"cleared", snapshot.cleared},
-                         {"deleted_up_to", snapshot.deleted_up_to.value},
-                         {"held_for_others", snapshot.deposits},
-                         {"is_current", snapshot.is_current},
-                         {"members", std::move(members)},
-                         {"missing", snapshot.missing},
-                         {"only_here", snapshot.only_here},
-                         {"reads", std::move(reads)},
-                         {"values", snapshot.count}});
+    auto status = Json::object({{"cleared", snapshot.cleared},
+                                {"deleted_up_to", snapshot.deleted_up_to.value},
+                                {"held_for_others", snapshot.deposits},
+                                {"is_current", snapshot.is_current},
+                                {"members", std::move(members)},
+                                {"missing", snapshot.missing},
+                                {"only_here", snapshot.only_here},
+                                {"reads", std::move(reads)},
+                                {"values", snapshot.count}});
+    if (const auto& time = snapshot.circumstances.backup_time)
+        status.set("backup", Json::object({{"time", time->seconds},
+                                           {"values_since", snapshot.since_backup}}));
+    return status;
 }
 
 }  // namespace api

@@ -21,6 +21,9 @@ class PrivateReader {
     /// Whether both may read the values of the node's organisation.  Staff of other organisations
     /// get no restricted values here, even those that they may read on their own nodes.
     [[nodiscard]] bool reads_own() const;
+    /// Whether both may read this value.  It may have moved here from another collection.
+    [[nodiscard]] bool may_show(const ledger::ValueId& id) const;
+
     /// Adds the values of a record as it is after the block at this height of the chain of `tip`.
     void add(const ledger::Record& record, const chain::ValidBlock& tip, base::Height height);
     /// Adds the values of a version in the chain of `tip`.  Requires: it is not a deletion.

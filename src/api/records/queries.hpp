@@ -45,6 +45,8 @@ struct RecordQuery {
     std::int64_t limit = 50;
     bool reads_private = false;  // the caller may read the values that are not restricted
     bool reads_own = false;      // the caller may read those of the node's organisation
+    /// Decides about the values for which the roles of this collection do not count.
+    std::function<bool(const ledger::ValueId&)> may_read = {};
 };
 
 struct RecordPage {

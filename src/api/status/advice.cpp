@@ -344,9 +344,11 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
             "If you have resolved two final chains with a pin, restart this node instead.");
     const auto pending = pending_advice(view, info);
     add(pending);
+    add(slow_miner_advice(view));
     // A node that lacks peers or blocks cannot tell what the leader does.
     if (pending.empty() && sync.empty() && view.ready_peers > 0) add(late_leader_advice(view));
     for (auto& text : failed_leader_advice(view)) add(std::move(text));
+    for (auto& text : deposit_advice(view)) add(std::move(text));
     add(copies_advice(view));
     for (const auto& outsider : outsiders_of(info))
         if (!outsider.problem.empty()) add(describe_problem(outsider));

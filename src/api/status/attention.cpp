@@ -13,6 +13,7 @@
 #include "api/respond.hpp"
 #include "api/status/change_warnings.hpp"
 #include "api/status/protocol_switch.hpp"
+#include "api/status/stop_guard.hpp"
 #include "chain/next_block.hpp"
 #include "ledger/approvals.hpp"
 #include "ledger/members.hpp"
@@ -76,6 +77,9 @@ class AttentionLists {
             auto warnings = warn_of_change(id, change, *view_.tip, replacements, blocks);
             std::ranges::move(warn_of_switch(change.actions, view_, info),
                               std::back_inserter(warnings));
+            if (const auto stop = find_network_stop(change.actions, change.proposer, view_, info);
+                !stop.empty())
+                warnings.push_back(make_warning("stops_network", stop));
             item.set("contracts", contracts.review(change.actions, warnings));
             item.set("warnings", std::move(warnings));
             if (wallet_) try_approval(id, item, cache);

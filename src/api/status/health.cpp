@@ -47,6 +47,7 @@ std::string describe_pauses(const engine::Pauses& pauses) {
         return "The node was restored from a backup, and asks its peers for its earlier votes.";
     if (pauses.has(engine::Pause::clock_jump))
         return "The clock has jumped ahead, and nobody has confirmed the new time.";
+    if (pauses.has(engine::Pause::clock_behind)) return "The clock is behind the last block.";
     return "The node has stopped mining and voting. `jotchain status` says why.";
 }
 

@@ -42,6 +42,7 @@ Samples read_pauses(Sources in) {
             labelled(pauses.has(Pause::saving_behind), "saving_behind"),
             labelled(pauses.has(Pause::unvalidated_history), "unvalidated_history"),
             labelled(pauses.has(Pause::clock_jump), "clock_jump"),
+            labelled(pauses.has(Pause::clock_behind), "clock_behind"),
             labelled(pauses.has(Pause::second_copy), "second_copy"),
             labelled(pauses.has(Pause::vote_recovery), "vote_recovery")};
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/status/mining_advice.hpp"
 
+#include <fmt/format.h>
 #include <algorithm>
 #include <cstddef>
 #include <ranges>
@@ -9,6 +10,8 @@
 #include "api/status/advice.hpp"
 #include "api/status/time_text.hpp"
 #include "engine/consensus/clock_check.hpp"
+#include "engine/consensus/miner_policy.hpp"
+#include "engine/transactions/pool.hpp"
 #include "ledger/members.hpp"
 
 namespace api {
@@ -22,6 +25,7 @@ constexpr std::int64_t kPendingSecondsMin = 30;
 constexpr std::int64_t kSearchSecondsMax = 300;
 constexpr std::size_t kMinersShownMax = 8;  // anyone can request the status
 constexpr std::int64_t kPeersStuckSecondsMax = 60;
+constexpr std::int64_t kAbsentSeconds = 10;  // until users are told that no miner runs
 
 struct MinerState {
     std::string text;  // follows the name of the miner
@@ -112,18 +116,59 @@ std::string clock_advice(const engine::View& view) {
     if (view.clock_error != 0)
         return engine::describe_clock_error(view.clock_error) +
                " Set it, for example with `timedatectl set-ntp true`.";
+    if (!view.pauses.has(engine::Pause::clock_behind)) return refused_blocks_advice(view);
     const auto last = view.tip->header().iat;
-    const auto limit = view.now.seconds + view.tip->params().future_seconds_max;
-    if (last.seconds <= limit) return refused_blocks_advice(view);
-    const auto final = view.final->header().iat;
-    return "The last block has the time " + utc_text(last) + ", which is " +
-           duration_text(last.seconds - view.now.seconds) +
-           " in the future. Either the clock of this machine was ahead when the node got it, or "
-           "the clock is behind now. Check it with `timedatectl`. If it is right, " +
-           (final.seconds <= limit ? "restart the node."
-                                   : "wait until " + utc_text(final) +
-                                         ", the time of the last final block, or see \"Final "
-                                         "blocks from the future\" in OPERATIONS.md.");
+    return fmt::format(
+        "The last block has the time {}, which is {} in the future. Either the clock of this "
+        "machine was ahead when the node got it, or the clock is behind now. The node keeps its "
+        "blocks, and neither mines nor votes. Check the clock with `timedatectl`. If it is right, "
+        "wait until that time, or see \"Blocks from the future\" in OPERATIONS.md.",
+        utc_text(last), duration_text(last.seconds - view.now.seconds));
+}
+
+std::string slow_miner_advice(const engine::View& view) {
+    if (view.pending_count == 0 || view.block_age <= engine::kSignerAheadSeconds ||
+        view.now.seconds - view.pending_since.seconds <= engine::kSignerAheadSeconds)
+        return {};
+    return fmt::format(
+        "Transactions wait, and new blocks are {} old when they arrive. So the clock of the miner "
+        "{} may be behind, or that of this machine ahead. A miner takes no transaction that was "
+        "signed in its future. Check both clocks with `timedatectl`.",
+        duration_text(view.block_age),
+        ledger::find_wallet(view.tip->state, view.tip->miner_wallet).value().name);
+}
+
+bool may_be_mining(const engine::View& view, const NodeInfo& info, const base::WalletId& wallet) {
+    if (const auto own = find_own_wallet(view, info); own && own->id == wallet)
+        return info.task == NodeInfo::Task::mine;
+    return is_connected_member(view, wallet) ||
+           (view.ready_peers > 0 && view.tip->miner_wallet == wallet &&
+            view.now.seconds - view.tip->header().iat.seconds < kPendingSecondsMin);
+}
+
+std::optional<base::Json> describe_write_obstacle(const engine::View& view, const NodeInfo& info) {
+    const auto describe = [](const char* cause, base::Json::Array miners = {}) {
+        return base::Json::object({{"cause", cause}, {"miners", std::move(miners)}});
+    };
+    if (view.pauses.has(engine::Pause::low_disk) || info.storage.is_disk_full)
+        return describe("disk");
+    if (view.pauses.has(engine::Pause::clock_jump) || view.pauses.has(engine::Pause::clock_behind))
+        return describe("clock");
+    // A miner that is not connected may be reachable through a peer.
+    const auto waited =
+        view.now.seconds - (view.pending_count > 0
+                                ? view.pending_since.seconds
+                                : view.tip->header().iat.seconds + engine::kIdleSeconds);
+    if ((view.ready_peers > 0 && waited <= kAbsentSeconds) || view.is_catching_up ||
+        view.now.seconds - info.started.seconds <= kAbsentSeconds)
+        return std::nullopt;
+    base::Json::Array names;
+    for (const auto& id : ledger::wallets_with_role(view.tip->state, "miner")) {
+        if (may_be_mining(view, info, id)) return std::nullopt;
+        if (names.size() < kMinersShownMax)
+            names.emplace_back(ledger::find_wallet(view.tip->state, id).value().name);
+    }
+    return describe("no_miner", std::move(names));
 }
 
 }  // namespace api

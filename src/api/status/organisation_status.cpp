@@ -25,8 +25,13 @@ std::string_view classify_copies(const engine::View& view) {
 }  // namespace
 
 void add_organisation(base::Json& status, const engine::View& view, const NodeInfo& info) {
-    const auto own = find_own_wallet(view, info);
-    if (!own || !own->staff) return;
+    const auto& state = view.tip->state;
+    const auto key = base::id_from_text<base::KeyId>(info.wallet);
+    const auto own = key ? ledger::find_wallet_by_key(state, *key) : std::nullopt;
+    // A suspension makes the wallet count as revoked, but the node stays that of its organisation.
+    if (!own || !own->staff ||
+        own->revoked != ledger::find_organisation(state, own->organisation()).value().suspended)
+        return;
     status.set("organisation", own->organisation());
     if (const auto copies = classify_copies(view); !copies.empty())
         status.set("organisation_copies", copies);
@@ -49,7 +54,7 @@ std::vector<std::string> organisation_advice(const engine::View& view, const Nod
             "Otherwise a manager should revoke the wallet.",
             base::quote_json(wallet.name), base::text(manager), organisation.id, number));
     }
-    if (classify_copies(view) == "once")
+    if (classify_copies(view) == "once" && view.private_values->full_keepers.empty())
         sentences.push_back(fmt::format(
             "Private values of {} exist only once, on this node. Run a second node of the "
             "organisation{}.",

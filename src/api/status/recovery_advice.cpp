@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/status/recovery_advice.hpp"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <algorithm>
 #include <ranges>
+#include <set>
 
 #include "api/status/time_text.hpp"
 #include "ledger/members.hpp"
@@ -94,9 +97,32 @@ std::string unfinal_memory_advice(const engine::View& view) {
            "finality. If the machine has more memory, you can raise --unfinal-limit.";
 }
 
+std::vector<std::string> deposit_advice(const engine::View& view) {
+    const auto& values = view.private_values;
+    if (values == nullptr) return {};
+    std::vector<std::string> texts;
+    const auto& [limit, largest] = values->deposit_use;
+    for (const auto& [wallet, bytes] : largest | std::views::take(kNamesShownMax))
+        texts.push_back(fmt::format(
+            "The encrypted private values that this node keeps for {} use {} % of its "
+            "--deposit-limit of {} MiB. Above it, their new values get no copy here. Raise the "
+            "limit, and restart this node.",
+            name_of_wallet(view, wallet), (100 * bytes + limit / 2) / limit, limit >> 20));
+    std::set<std::string> keepers;
+    for (const auto& wallet : values->full_keepers | std::views::take(kNamesShownMax))
+        keepers.insert(name_of_wallet(view, wallet));
+    if (!keepers.empty() && values->only_here > 0)
+        texts.push_back(fmt::format(
+            "Private values without a recoverable copy on another node: {}. The node of {} takes "
+            "no more encrypted copies, so it has probably reached its --deposit-limit, by default "
+            "{} MiB. Ask its operator to raise it, or run a second node that may read the values.",
+            values->only_here, fmt::join(keepers, ", "), private_data::kDepositBytesMax >> 20));
+    return texts;
+}
+
 std::string copies_advice(const engine::View& view) {
     const auto& values = view.private_values;
-    if (values == nullptr || !values->lacks_copies) return {};
+    if (values == nullptr || !values->lacks_copies || !values->full_keepers.empty()) return {};
     return "Private values without a recoverable copy on another node: " +
            std::to_string(values->only_here) +
            ". If this disk fails, they may be lost. Start or connect the node of another member "

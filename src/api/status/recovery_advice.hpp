@@ -3,6 +3,7 @@
 // situation does not apply.
 #pragma once
 #include <string>
+#include <vector>
 
 #include "api/status/node_info.hpp"
 #include "engine/view.hpp"
@@ -18,5 +19,8 @@ std::string vote_recovery_advice(const engine::View& view);
 std::string unfinal_memory_advice(const engine::View& view);
 /// For private values without a second copy.
 std::string copies_advice(const engine::View& view);
+
+/// Names the limit of deposits on the node that keeps them, and on the node that sends them.
+std::vector<std::string> deposit_advice(const engine::View& view);
 
 }  // namespace api

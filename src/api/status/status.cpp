@@ -11,6 +11,7 @@
 #include "api/status/advice.hpp"
 #include "api/status/attachment_status.hpp"
 #include "api/status/history_status.hpp"
+#include "api/status/mining_advice.hpp"
 #include "api/status/organisation_status.hpp"
 #include "api/status/second_copy_status.hpp"
 #include "api/status/storage_status.hpp"
@@ -53,6 +54,8 @@ std::string witness_state(const engine::View& view) {
         return "does not vote until `jotchain resume`, because another node has the same wallet";
     if (view.pauses.has(engine::Pause::vote_recovery))
         return "does not vote until it has asked its peers, because it was restored from a backup";
+    if (view.witness != engine::WitnessStatus::none && view.pauses.has(engine::Pause::clock_behind))
+        return "does not vote while its clock is behind the last block";
     if (view.witness != engine::WitnessStatus::none && view.clock_jump > 0)
         return "does not vote until its clock is set or confirmed";
     switch (view.witness) {
@@ -190,6 +193,8 @@ Json status_document(const engine::View& view, const NodeInfo& info) {
          {"wallet", info.wallet}});
     add_leaders(document, view);
     add_organisation(document, view, info);
+    if (auto obstacle = describe_write_obstacle(view, info))
+        document.set("cannot_save", std::move(*obstacle));
     if (is_cut_off(view, info)) document.set("cut_off", true);
     if (!info.tls.fingerprint.empty())
         document.set("tls", Json::object({{"expires", info.tls.expires.seconds},

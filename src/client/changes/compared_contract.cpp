@@ -44,7 +44,8 @@ void compare_with_state(ComparedContract& contract, const contract::RecordView& 
     contract.heading = api::announce_contract(payload, state);
     const auto registered = ledger::find_contract(state, text_of(payload, "name"));
     contract.is_registered = registered && !registered->find("retired") &&
-                             contract.difference.sentences.empty() &&
+                             (contract.difference.sentences.empty() ||
+                              lang::read_generation(*registered) < lang::kGeneration) &&
                              member_of(*registered, "source") == member_of(payload, "source");
 }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "client/organisations/staff.hpp"
 
+#include "api/contracts/contract_rights.hpp"
+
 #include <algorithm>
 #include <utility>
 
@@ -12,7 +14,6 @@
 #include "client/wallets/wallet_files.hpp"
 #include "contract/contract.hpp"
 #include "ledger/organisations/record_lists.hpp"
-#include "ledger/witnesses.hpp"
 
 namespace client {
 
@@ -78,13 +79,6 @@ bool is_own_staff(const std::string& url, const jose::Signer& signer, const std:
     return !organisation.empty();
 }
 
-bool is_needed_for_finality(const std::string& url, const Json& organisation) {
-    auto voters = find_voting_keys(url);
-    const auto all = voters.size();
-    for (const Json& wallet : list_of(organisation, "staff")) voters.erase(text_of(wallet, "id"));
-    return !ledger::two_thirds(voters.size(), all);
-}
-
 std::string describe_post(const std::string& organisation, ledger::Post post) {
     switch (post) {
         case ledger::Post::staff: return "staff of " + organisation;
@@ -109,9 +103,10 @@ std::string sign_staff_token(jose::Signer& signer, const std::string& name,
     return jose::sign_token(signer, jose::Typ::wallet, base::write_json(payload));
 }
 
-Json create_organisation_action(const std::string& url, const std::string& id,
-                                const std::string& name, const std::vector<std::string>& roles,
-                                const std::string& token) {
+Json::Array create_organisation_actions(const std::string& url, const std::string& id,
+                                        const std::string& name,
+                                        const std::vector<std::string>& roles,
+                                        const std::string& token) {
     check_name(name);
     if (std::ranges::any_of(roles, ledger::is_network_role))
         throw UsageError{"An organisation cannot give admin, miner or witness. Leave them out, and "
@@ -121,11 +116,15 @@ Json create_organisation_action(const std::string& url, const std::string& id,
         if (text_of(other, "name") == name && text_of(other, "id") != id)
             throw UsageError{"The organisation " + text_of(other, "id") +
                              " has this name already. Choose another one. It cannot be changed."};
-    return Json::object({{"action", "organisation.create"},
-                         {"id", id},
-                         {"name", name},
-                         {"roles", ledger::strings_to_json(roles)},
-                         {"token", token}});
+    Json::Array actions(1, Json::object({{"action", "organisation.create"},
+                                         {"id", id},
+                                         {"name", name},
+                                         {"roles", ledger::strings_to_json(roles)},
+                                         {"token", token}}));
+    auto unguarded = ledger::strings_in(get(url, "/v1/network").find("unguarded_roles"));
+    std::erase_if(unguarded, [&](const auto& role) { return std::ranges::count(roles, role) > 0; });
+    if (!unguarded.empty()) actions.push_back(api::make_role_guard(id, unguarded));
+    return actions;
 }
 
 }  // namespace client

@@ -35,10 +35,6 @@ void require_manager(const std::string& url, const jose::Signer& signer,
 /// manager, as for `require_manager`.
 bool is_own_staff(const std::string& url, const jose::Signer& signer, const std::string& wallet);
 
-/// Returns true if the other witnesses could not make a block final without the staff.
-/// `organisation` is the result of `request_organisation`.
-bool is_needed_for_finality(const std::string& url, const base::Json& organisation);
-
 /// Returns, for example, "the first manager of alpha".
 std::string describe_post(const std::string& organisation, ledger::Post post);
 /// Returns the command with which the owner of a wallet asks for this post.
@@ -48,11 +44,11 @@ std::string sign_staff_token(jose::Signer& signer, const std::string& name,
                              const base::NetworkId& network, const std::string& organisation,
                              ledger::Post post);
 
-/// Returns `organisation.create`.  The signer of the token becomes the first manager.  Throws
-/// UsageError if another organisation has this name.
-base::Json create_organisation_action(const std::string& url, const std::string& id,
-                                      const std::string& name,
-                                      const std::vector<std::string>& roles,
-                                      const std::string& token);
+/// Returns `organisation.create`, and the guard that roles for any owner still lack.  The signer of
+/// the token becomes the first manager.  Throws UsageError if another organisation has this name.
+base::Json::Array create_organisation_actions(const std::string& url, const std::string& id,
+                                              const std::string& name,
+                                              const std::vector<std::string>& roles,
+                                              const std::string& token);
 
 }  // namespace client

@@ -7,7 +7,7 @@
 #include <map>
 #include <set>
 
-#include "api/contracts/schema_members.hpp"
+#include "api/functions/opened_arguments.hpp"
 #include "client/argument_fields.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
@@ -30,41 +30,22 @@ std::set<std::string> list_call_readers(const Json& wallet, const Json& action) 
     return readers;
 }
 
-/// Returns the arguments that `earlier` has restricted, and that `params` gives further readers. An
-/// argument that is gone counts if a new one could be the same under another name.
-std::set<std::string> find_opened_arguments(const Json& earlier, const Json& params) {
-    if (!contract::has_readers_argument(earlier)) return {};
-    const auto before = api::list_schema_members(&earlier);
-    const auto after = api::list_schema_members(&params);
-    const auto is_open = [&](const api::SchemaMember& member) {
-        return !member.is_private || !contract::has_readers_argument(params);
-    };
-    const bool has_new_open = std::ranges::any_of(after, [&](const auto& item) {
-        return !before.contains(item.first) && is_open(item.second);
-    });
-    std::set<std::string> opened;
-    for (const auto& [path, member] : before) {
-        const auto now = after.find(path);
-        if (member.is_private && (now == after.end() ? has_new_open : is_open(now->second)))
-            opened.insert(path);
-    }
-    return opened;
-}
-
+/// The node may be too old to report this itself.
 void refuse_new_readers(const std::string& url, const std::string& name, const Json& params) {
     if (number_of(get(url, "/v1/state/functions/" + name), "version") == 1) return;
     const auto functions = get(url, "/v1/state/functions");
-    for (const auto& [key, earlier] : members_of(functions)) {
-        if (!key.starts_with(name + '@')) continue;
-        const auto opened = find_opened_arguments(member_of(earlier, "params"), params);
-        if (opened.empty()) continue;
-        throw RefusedError{fmt::format(
-            "The readers have changed. In version {} of {}, only your organisation and those that "
-            "you named could read {}. Now others can, and a public value can never be erased. "
-            "`jotchain actions {}` shows which fields are private. If you agree, run `jotchain "
-            "submit` or `jotchain import` with --accept-new-readers.",
-            number_of(earlier, "version"), name, fmt::join(opened, ", "), name)};
-    }
+    Json::Array versions;
+    for (const auto& [key, function] : members_of(functions))
+        if (key.starts_with(name + '@')) versions.push_back(function);
+    const auto opened = api::find_opened_arguments(params, versions);
+    if (!opened || !flag_of(*opened, "restricted")) return;
+    throw RefusedError{fmt::format(
+        "The readers have changed. In version {} of {}, only your organisation and those that "
+        "you named could read {}. Now others can, and a public value can never be erased. "
+        "`jotchain actions {}` shows which fields are private. If you agree, run `jotchain "
+        "submit` or `jotchain import` with --accept-new-readers.",
+        number_of(*opened, "version"), name, fmt::join(texts_of(*opened, "arguments"), ", "),
+        name)};
 }
 
 std::string describe_call_readers(const std::string& url, const Json& wallet, const Json& action) {
@@ -92,6 +73,11 @@ void check_receiving_node(const std::string& url, const Json& wallet,
     Json status;
     for (const Json& action : sealed_actions) {
         if (action.find(kReadersArgument) == nullptr) continue;
+        if (wallet.find("revoked") &&
+            request_organisation(url, organisation_of(wallet)).find("suspended"))
+            throw RefusedError{"Nothing was sent, because the organisation " +
+                               organisation_of(wallet) +
+                               " is suspended. Only the admins can end that."};
         if (status.is_null()) status = get(url, "/v1/status");
         const auto node = organisation_of(status);
         if (!node.empty() && list_call_readers(wallet, action).contains(node)) continue;

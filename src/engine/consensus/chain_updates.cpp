@@ -103,8 +103,11 @@ base::RuleResult<void> ChainUpdates::add_single_block(chain::Block block, bool f
     if (is_known(chain_, block.token)) return {};
     if (chain_.was_refused(id)) return Refusal{Fault::block_shape, "the block was refused before"};
     const auto name = name_of(block.token);
-    auto added = refuse_before_snapshot(
-        [&] { return writable_chain_.add(std::move(block), clock_now(), cache_); });
+    // The node has accepted a stored block before, and may have reported it as final.  If it is in
+    // the future now, the clock may be the one that is wrong.
+    const auto now = from_disk ? std::max(clock_now(), block.token.header.iat) : clock_now();
+    auto added =
+        refuse_before_snapshot([&] { return writable_chain_.add(std::move(block), now, cache_); });
     if (!added) {
         outbox_.remember_refusal(added.error(), name);
         return added.error();

@@ -69,6 +69,11 @@ std::int64_t ClockCheck::error() const {
         .error;
 }
 
+std::int64_t ClockCheck::age_of_new_blocks() const {
+    const auto age = [](const Block& block) { return block.arrived.seconds - block.time.seconds; };
+    return last_.empty() ? 0 : age(std::ranges::min(last_, {}, age));
+}
+
 bool ClockCheck::rests_on_follow_ups() const {
     return std::ranges::any_of(last_, &Block::is_follow_up);
 }

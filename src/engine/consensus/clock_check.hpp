@@ -40,6 +40,9 @@ class ClockCheck {
     /// Returns by how many seconds our clock is ahead of the others, or behind them if negative.
     /// Returns 0 if it seems to be right.
     [[nodiscard]] std::int64_t error() const;
+    /// Returns how many seconds old each of the last blocks was at least when it arrived.  That
+    /// shows a difference between the clocks that is too small for `error`.
+    [[nodiscard]] std::int64_t age_of_new_blocks() const;
     /// Follow-up blocks cost nothing, so an error that rests on them may be the lie of a leader.
     [[nodiscard]] bool rests_on_follow_ups() const;
 

@@ -15,6 +15,7 @@ namespace engine {
 inline constexpr std::int64_t kRecoveryConnectSeconds = 20;    // for peers to connect
 inline constexpr std::int64_t kRecoveryListSeconds = 3;        // for the pending votes of a peer
 inline constexpr std::int64_t kRecoveryStrangerSeconds = 600;  // without a downloaded block
+inline constexpr std::int64_t kRecoveryStallSeconds = 20;      // without the votes of the others
 
 /// Finds the last vote of a witness that was restored from a backup, or has lost `votes.json`.
 ///

@@ -2,6 +2,7 @@
 #include "engine/consensus/voting.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "engine/peers/gate.hpp"
 #include "ledger/members.hpp"
@@ -71,7 +72,8 @@ std::set<base::WalletId> Voting::members_to_ask() const {
 }
 
 void Voting::tick() {
-    if (!recovery_ || recovery_->state() == VoteRecovery::State::done) return;
+    if (!recovery_) return;
+    if (recovery_->state() == VoteRecovery::State::done) return end_useless_wait();
     std::vector<VoteRecovery::Peer> peers;
     for (const auto peer : connections_.peers().all()) {
         const auto* hello = connections_.peers().hello(peer);
@@ -89,12 +91,30 @@ void Voting::tick() {
     if (is_restored && recovery_->state() != before) outbox_.log(recovery_->describe());
     if (recovery_->state() != VoteRecovery::State::done) return;
     pauses_.set(Pause::vote_recovery, false);
+    may_end_wait_ = is_restored;
     // If the other witnesses can make a block final, it is safer to wait for that block.
     for (auto& voter : voters_)
         if (voter.last_vote() || (is_restored && are_votes_needed(keys(), chain_)))
             voter.continue_after(recovery_->found());
         else
             voter.continue_later_after(recovery_->found());
+}
+
+/// The other witnesses are enough only if they vote.  Some may be offline, or restored as well.
+void Voting::end_useless_wait() {
+    if (!may_end_wait_) return;
+    const auto justified = chain_.justified()->height();
+    const bool is_stalled = std::exchange(justified_, justified) == justified &&
+                            newest_checkpoint(chain_).height() > justified &&
+                            !sync_.is_catching_up(now_);
+    stalled_seconds_ = is_stalled ? stalled_seconds_ + 1 : 0;
+    if (stalled_seconds_ < kRecoveryStallSeconds) return;
+    may_end_wait_ = false;
+    for (auto& voter : voters_) {
+        if (voter.last_vote()) continue;
+        voter.continue_after(recovery_->found());
+        outbox_.log("The other witnesses make no block final, so this node votes again.");
+    }
 }
 
 std::vector<base::KeyId> Voting::keys() const {

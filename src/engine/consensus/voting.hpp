@@ -39,6 +39,7 @@ class Voting : public Handler {
     void describe(View& view) const;
 
   private:
+    void end_useless_wait();
     /// Returns the wallets whose nodes could have a vote that this node has forgotten.
     [[nodiscard]] std::set<base::WalletId> members_to_ask() const;
 
@@ -47,6 +48,9 @@ class Voting : public Handler {
     const Sync& sync_;
     std::vector<Voter> voters_;  // the current key of our wallet first
     std::optional<VoteRecovery> recovery_;
+    bool may_end_wait_ = false;  // it was restored, and waits for a block that others make final
+    base::Height justified_;     // at the last tick
+    std::int64_t stalled_seconds_ = 0;
 };
 
 }  // namespace engine

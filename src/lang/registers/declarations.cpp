@@ -5,6 +5,7 @@
 #include <set>
 
 #include "lang/cursor.hpp"
+#include "lang/registers/erasure.hpp"
 #include "lang/registers/file_types.hpp"
 #include "lang/registers/literals.hpp"
 #include "lang/registers/parse_register.hpp"
@@ -96,7 +97,7 @@ class DeclarationChecker {
     void check_size() {
         if (!declared_.rights.empty() &&
             (declared_.members.size() > kDeclaredMembersMax ||
-             list_erasable_members(collection_).size() > kPrivateMembersMax))
+             list_erasable_members(collection_, file_).size() > kPrivateMembersMax))
             report(collection_.position, quoted(collection_.name) + " has too many members",
                    "the limit is 128, of which 64 can be private; move some to another collection");
     }
@@ -109,7 +110,7 @@ class DeclarationChecker {
                               "add one, as in `key id: string(1..32);`");
             if (!verbs.insert(right.verb).second)
                 report(right.position, quoted(right.verb) + " is declared twice");
-            if (right.verb == "erase" && list_erasable_members(collection_).empty())
+            if (right.verb == "erase" && list_erasable_members(collection_, file_).empty())
                 report(right.position,
                        quoted(collection_.name) + " has no private member to erase");
             if (right.condition) check_message(*right.condition);
@@ -161,25 +162,6 @@ base::Json list_defaults(const Collection& collection, const File& file) {
             defaults.set(member.name, std::move(*value));
     }
     return defaults;
-}
-
-std::vector<std::string> list_erasable_members(const Collection& collection) {
-    std::vector<std::string> names;
-    for (const auto& member : collection.declared->members)
-        if (const Type& type = find_field(collection.type, member.name)->type;
-            type.is(Type::Kind::sealed) || (is_file_or_files(type) && type.has_private))
-            names.push_back(member.name);
-    return names;
-}
-
-void add_erase_right(Collection& collection) {
-    auto& rights = collection.declared->rights;
-    if (list_erasable_members(collection).empty() ||
-        std::ranges::count(rights, "erase", &Right::verb) > 0)
-        return;
-    for (const char* verb : {"delete", "update", "create"})
-        if (const auto model = std::ranges::find(rights, verb, &Right::verb); model != rights.end())
-            return rights.push_back({model->position, "erase", model->roles, model->for_any_owner});
 }
 
 Type type_of_any_version(const Collection& collection, const File& file) {

@@ -6,10 +6,12 @@
 #include <algorithm>
 #include <iterator>
 
+#include "lang/handovers.hpp"
 #include "lang/ownership.hpp"
 #include "lang/registers/certificate_actions.hpp"
 #include "lang/registers/certificates.hpp"
 #include "lang/registers/declarations.hpp"
+#include "lang/registers/erasure.hpp"
 #include "lang/registers/file_types.hpp"
 #include "lang/registers/generated_actions.hpp"
 #include "lang/registers/storage_functions.hpp"
@@ -34,6 +36,10 @@ void require_valid_arguments(Function& action, const File& file, TypeTable& type
             if (target == file.collections.end()) return;  // `resolve` has reported it
             out.add(fmt::format(R"(require(exists({0}[{1}]), "there is no {2} " + {1});)",
                                 target->name, value, name_record(*target)));
+            if (is_own_ref(type) && !action.for_any_owner)
+                out.add(fmt::format(R"(require(exists({0}[{1}].owner) && {0}[{1}].owner == )"
+                                    R"(organisation, "this {2} belongs to another organisation");)",
+                                    target->name, value, name_record(*target)));
         });
         out.walk(parameter.name, parameter.name, field, is_file,
                  [&](auto& value, auto& path, const Type& type) {
@@ -49,11 +55,14 @@ void require_valid_arguments(Function& action, const File& file, TypeTable& type
 
 }  // namespace
 
-std::string expand(File& file, TypeTable& types, std::vector<Diagnostic>& diagnostics) try {
+void resolve_collections(File& file, TypeTable& types) {
     for (auto& collection : file.collections) {
         collection.type = types.resolve(collection.type_expr);
         if (collection.is_owned) collection.type = with_owner(collection.type);
     }
+}
+
+std::string expand(File& file, TypeTable& types, std::vector<Diagnostic>& diagnostics) try {
     if (file.name.empty() || !diagnostics.empty()) return {};
     for (const auto& collection : file.collections)
         if (collection.declared) check_declaration(collection, file, diagnostics);
@@ -64,11 +73,14 @@ std::string expand(File& file, TypeTable& types, std::vector<Diagnostic>& diagno
         if (function.is_action && diagnostics.empty())
             require_valid_arguments(function, file, types, diagnostics);
     if (!diagnostics.empty()) return {};
+    if (file.generation >= 2)
+        for (auto* write : find_handovers(file)) write->hands_over = true;
     SourceWriter out;
     for (auto& collection : file.collections) {
         if (!collection.declared) continue;
-        add_erase_right(collection);
-        write_actions(collection, types, out);
+        if (auto erase = derive_erase_right(collection, file))
+            collection.declared->rights.push_back(std::move(*erase));
+        write_actions(collection, file, types, out);
     }
     std::string collections;
     for (const auto& certificate : file.certificates)

@@ -9,8 +9,11 @@
 
 namespace lang {
 
-/// Sets the types of the collections.  If the file is a contract, it also adds the generated
-/// functions, and lets each action check its `ref` arguments.  Returns the generated source.
+/// Sets the types of the collections.
+void resolve_collections(File& file, TypeTable& types);
+
+/// If the file is a contract, this adds the generated functions, and lets each action check its
+/// `ref` arguments.  Returns the generated source.  Requires: the collections have their types.
 std::string expand(File& file, TypeTable& types, std::vector<Diagnostic>& diagnostics);
 
 }  // namespace lang

@@ -8,6 +8,7 @@
 #include "lang/cursor.hpp"
 #include "lang/ownership.hpp"
 #include "lang/registers/declarations.hpp"
+#include "lang/registers/erasure.hpp"
 #include "lang/registers/file_types.hpp"
 
 namespace lang {
@@ -46,8 +47,10 @@ std::string write_type(const TypeExpr& type) {
 
 class ActionWriter {
   public:
-    ActionWriter(const Collection& collection, const TypeTable& types, SourceWriter& out)
-        : collection_{collection},
+    ActionWriter(const Collection& collection, const File& file, const TypeTable& types,
+                 SourceWriter& out)
+        : file_{file},
+          collection_{collection},
           rules_{collection.declared->members},
           noun_{name_record(collection)},
           members_{types.members_of(collection.type_expr)},
@@ -199,7 +202,7 @@ class ActionWriter {
     }
 
     void write_erase(const Right& right) {
-        const auto names = list_erasable_members(collection_);
+        const auto names = list_erasable_members(collection_, file_);
         open(right,
              fmt::format(R"({}, erased: [string("{}")](1..{}))", write_key_parameters(),
                          fmt::join(names, R"(", ")"), names.size()),
@@ -208,10 +211,10 @@ class ActionWriter {
         out_.open("for (_name in erased)");
         for (const auto& name : names) {
             const Field& field = *find_field(collection_.type, name);
-            const char* clearing = field.type.is(Type::Kind::list) ? " = []" : " = none";
-            out_.add(fmt::format(R"(if (_name == "{0}"{1}) {{ _stored.{0}{2}; }})", name,
-                                 field.optional ? " && exists(_stored." + name + ')' : "",
-                                 is_file(field.type) ? ".secret = none" : clearing));
+            out_.open(fmt::format(R"(if (_name == "{}"{}))", name,
+                                  field.optional ? " && exists(_stored." + name + ')' : ""));
+            write_clearing("_stored." + name, field.type, out_);
+            out_.close();
         }
         out_.close();
         out_.add("_stored.revision = _stored.revision + 1;");
@@ -219,6 +222,7 @@ class ActionWriter {
         emit("Erased private values of");
     }
 
+    const File& file_;
     const Collection& collection_;
     const std::vector<MemberRules>& rules_;
     std::string noun_;
@@ -228,8 +232,9 @@ class ActionWriter {
 
 }  // namespace
 
-void write_actions(const Collection& collection, const TypeTable& types, SourceWriter& out) {
-    ActionWriter writer{collection, types, out};
+void write_actions(const Collection& collection, const File& file, const TypeTable& types,
+                   SourceWriter& out) {
+    ActionWriter writer{collection, file, types, out};
     for (const auto& right : collection.declared->rights) writer.write(right);
 }
 

@@ -6,6 +6,7 @@
 namespace lang {
 
 /// Writes an action for each right of a declared collection.  Requires: the declaration is valid.
-void write_actions(const Collection& collection, const TypeTable& types, SourceWriter& out);
+void write_actions(const Collection& collection, const File& file, const TypeTable& types,
+                   SourceWriter& out);
 
 }  // namespace lang

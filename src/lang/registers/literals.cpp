@@ -47,7 +47,7 @@ bool is_literal(const Expr& expr) {
 
 std::optional<Diagnostic> find_broken_limit(const Expr& literal, const Type& type) {
     if (!type.limits) return std::nullopt;
-    const auto& [min, max, choices, target] = *type.limits;
+    const auto& [min, max, choices, target, ref_owner] = *type.limits;
     if (!choices.empty() && std::ranges::find(choices, literal.text) == choices.end()) {
         const auto hint = suggest_name(literal.text, choices);
         return Diagnostic{

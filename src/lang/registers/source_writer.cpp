@@ -103,21 +103,29 @@ std::vector<Function> SourceWriter::parse(std::vector<Diagnostic>& diagnostics) 
     return functions;
 }
 
-std::string write_condition(const Condition& condition, const Collection& collection,
-                            const std::string& record) {
-    auto tokens = condition.tokens;
+std::vector<std::size_t> find_member_uses(const Condition& condition,
+                                          const Collection& collection) {
+    const auto& tokens = condition.tokens;
     const auto is_at = [&](std::size_t i, std::string_view text) {
-        return i < tokens.size() && condition.tokens[i].kind != Token::Kind::text &&
-               condition.tokens[i].text == text;
+        return i < tokens.size() && tokens[i].kind != Token::Kind::text && tokens[i].text == text;
     };
+    std::vector<std::size_t> uses;
     for (std::size_t i = 0; i < tokens.size(); ++i) {
-        auto& name = tokens[i].text;
-        if (tokens[i].kind != Token::Kind::name || find_field(collection.type, name) == nullptr)
+        if (tokens[i].kind != Token::Kind::name ||
+            find_field(collection.type, tokens[i].text) == nullptr)
             continue;
         const bool is_unit = i > 0 && tokens[i - 1].kind != Token::Kind::symbol;  // 1 day
         if (!is_unit && !is_at(i - 1, ".") && !is_at(i + 1, "(") && !is_at(i + 1, ":"))
-            name.insert(0, record + '.');
+            uses.push_back(i);
     }
+    return uses;
+}
+
+std::string write_condition(const Condition& condition, const Collection& collection,
+                            const std::string& record) {
+    auto tokens = condition.tokens;
+    for (const auto i : find_member_uses(condition, collection))
+        tokens[i].text.insert(0, record + '.');
     return spell(tokens);
 }
 

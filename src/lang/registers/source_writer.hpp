@@ -34,6 +34,8 @@ class SourceWriter {
     void walk(const std::string& value, const std::string& path, const Field& field,
               bool (*is_wanted)(const Type&), const Visitor& visit);
 
+    /// A number that differs for each line, for the names of variables.
+    [[nodiscard]] std::size_t line_count() const { return origins_.size(); }
     [[nodiscard]] const std::string& text() const { return text_; }
     [[nodiscard]] std::vector<Function> parse(std::vector<Diagnostic>& diagnostics) const;
 
@@ -45,6 +47,8 @@ class SourceWriter {
     std::size_t depth_ = 0;
 };
 
+/// Returns the indexes of the tokens that name a member of the collection.
+std::vector<std::size_t> find_member_uses(const Condition& condition, const Collection& collection);
 /// Returns a condition as an expression about the variable `record`.
 std::string write_condition(const Condition& condition, const Collection& collection,
                             const std::string& record);

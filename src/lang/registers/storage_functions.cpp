@@ -32,6 +32,9 @@ struct StoredMember {
     bool is_unique = false;
 
     [[nodiscard]] bool is_counted() const { return is_unique || has_part(field.type, is_ref); }
+    [[nodiscard]] bool depends_on_owner() const {
+        return is_unique || has_part(field.type, is_own_ref);
+    }
 };
 
 std::vector<StoredMember> list_stored_members(const Collection& collection,
@@ -51,7 +54,7 @@ std::vector<StoredMember> list_stored_members(const Collection& collection,
 }
 
 std::string write_limit_test(const std::string& value, const Type& type) {
-    const auto& [min, max, choices, target] = *type.limits;
+    const auto& [min, max, choices, target, ref_owner] = *type.limits;
     std::string test;
     for (const auto& choice : choices)
         test += (test.empty() ? "" : " || ") + value + " == " + quote_json(choice);
@@ -131,9 +134,9 @@ class StorageWriter {
 
     void write_deleter(const std::map<std::string, std::string>& referrers,
                        const std::string& index) {
-        if (!is_counted() && referrers.empty()) return;
+        if (!needs_index() && referrers.empty()) return;
         collection_.deleter = open("__delete_", "(key: string)");
-        if (is_counted()) {
+        if (needs_index()) {
             out_.add(fmt::format("if (!exists({}[key])) {{ return; }}", name_));
             out_.add(fmt::format("let old = {}[key];", name_));
             read_owner("old");
@@ -142,15 +145,37 @@ class StorageWriter {
         for (const auto& [counted, referrer] : referrers)
             require(fmt::format(R"(!exists({}[sha256("{}/" + key)]))", index, counted),
                     " cannot be deleted while a record of " + referrer + " refers to it");
+        if (notes_deletions()) write_note(index);
         out_.add(fmt::format("delete {}[key];", name_));
         out_.close();
     }
 
+    [[nodiscard]] bool needs_index() const { return is_counted() || notes_deletions(); }
+
+  private:
     [[nodiscard]] bool is_counted() const {
         return std::ranges::any_of(members_, &StoredMember::is_counted);
     }
 
-  private:
+    [[nodiscard]] bool notes_deletions() const {
+        return collection_.declared && file_.generation >= 2;
+    }
+
+    [[nodiscard]] std::string write_note_key() const {
+        return fmt::format(R"(sha256("{}#" + key))", name_);
+    }
+
+    void write_note(const std::string& index) {
+        const auto note = fmt::format("{}[{}]", index, write_note_key());
+        const auto plain = note + " = { revision: old.revision };";
+        if (!collection_.is_owned) return out_.add(plain);
+        out_.open("if (exists(old.owner))");
+        out_.add(note + " = { owner: old.owner, revision: old.revision };");
+        out_.add_else();
+        out_.add(plain);
+        out_.close();
+    }
+
     std::string open(const std::string& prefix, const std::string& signature) {
         out_.set_origin(collection_.position);
         out_.open_function("function " + prefix + suffix_ + signature, name_, true);
@@ -173,17 +198,20 @@ class StorageWriter {
         out_.add(fmt::format("let existed = exists({}[key]);", name_));
         out_.add("let old = record;");
         out_.add(fmt::format("if (existed) {{ old = {}[key]; }}", name_));
-        if (!collection_.declared) return;
-        if (const auto key = write_key(collection_, "record."); !key.empty())
-            require("key == " + key, " would have another key in its members");
-        out_.add(
-            "if (existed) { record.revision = old.revision + 1; } else { record.revision = 1; }");
+        if (collection_.declared) {
+            if (const auto key = write_key(collection_, "record."); !key.empty())
+                require("key == " + key, " would have another key in its members");
+            out_.add(fmt::format("if (existed) {{ record.revision = old.revision + 1; }} "
+                                 "else {{ record.revision = {}; }}",
+                                 notes_deletions() ? "__first_revision(" + write_note_key() + ')'
+                                                   : "1"));
+        }
         read_owner("old");
         read_owner("record");
     }
 
     void read_owner(const std::string& record) {
-        if (std::ranges::none_of(members_, &StoredMember::is_unique)) return;
+        if (std::ranges::none_of(members_, &StoredMember::depends_on_owner)) return;
         out_.add(fmt::format(R"(let {}_owner = "";)", record));
         if (collection_.is_owned)
             out_.add(fmt::format("if (exists({0}.owner)) {{ {0}_owner = {0}.owner; }}", record));
@@ -214,7 +242,7 @@ class StorageWriter {
                                               "exists(old{0}) && old{0} != record{0}"
                                             : "old{0} != record{0}"),
                            member.path) +
-               (member.is_unique ? " || old_owner != record_owner" : "");
+               (member.depends_on_owner() ? " || old_owner != record_owner" : "");
     }
 
     void move_counts(const StoredMember& member, Referrers& referrers) {
@@ -228,6 +256,10 @@ class StorageWriter {
             referrers[target][member.counted + path] = name_;
             require(fmt::format("exists({}[{}])", target, value),
                     member.path + path + " refers to no record of " + target);
+            if (is_own_ref(type))
+                require(fmt::format("exists({0}[{1}].owner) && {0}[{1}].owner == record_owner",
+                                    target, value),
+                        member.path + path + " refers to a record of another organisation");
             out_.add(fmt::format(R"(__count("{}{}/" + {}, 1);)", member.counted, path, value));
         });
         visit_unique("record", member, [&](auto& text) {
@@ -269,22 +301,34 @@ class StorageWriter {
     std::string suffix_;  // of generated names
 };
 
-void write_counter(const std::string& index, SourceWriter& out) {
+void write_counter(const std::string& index, int generation, SourceWriter& out) {
     out.open_function("function __count(counted: string, step: int): int", index, true);
     out.add("let key = sha256(counted);");
     out.add("let count = step;");
-    out.add(fmt::format("if (exists({0}[key])) {{ count = count + {0}[key]; }}", index));
+    const auto stored = index + "[key]";
+    out.add(fmt::format("if (exists({})) {{ count = count + {}; }}", stored,
+                        generation >= 2 ? "int(" + stored + ')' : stored));
     out.add(
         fmt::format("if (count > 0) {{ {0}[key] = count; }} else {{ delete {0}[key]; }}", index));
     out.add("return count;");
     out.close();
 }
 
+void write_note_reader(const std::string& index, SourceWriter& out) {
+    out.open_function("function __first_revision(key: string): int", index, true);
+    out.add(fmt::format("if (!exists({}[key])) {{ return 1; }}", index));
+    out.add(fmt::format("let last = int({}[key].revision);", index));
+    out.add(fmt::format("delete {}[key];", index));
+    out.add("return last + 1;");
+    out.close();
+}
+
 }  // namespace
 
 void write_storage_functions(File& file, TypeTable& types, SourceWriter& out) {
-    Collection index{{}, file.name + "_index", {}, basic_type(Type::Kind::integer)};
-    index.type_expr.name = "int";
+    Collection index{{}, file.name + "_index", {}};
+    index.type_expr.name = file.generation >= 2 ? "value" : "int";
+    index.type = types.resolve(index.type_expr);
     index.is_hidden = true;
     Referrers referrers;
     std::vector<std::pair<StorageWriter, std::string>> writers;
@@ -294,14 +338,15 @@ void write_storage_functions(File& file, TypeTable& types, SourceWriter& out) {
         writer.write_reader();
         if (collection.is_foreign) continue;
         writer.write_writer(referrers);
-        if (writer.is_counted() && !std::exchange(needs_index, true))
+        if (writer.needs_index() && !std::exchange(needs_index, true))
             index.position = collection.position;
         writers.emplace_back(writer, collection.name);
     }
     for (auto& [writer, name] : writers) writer.write_deleter(referrers[name], index.name);
     if (!needs_index) return;
     out.set_origin(index.position);
-    write_counter(index.name, out);
+    write_counter(index.name, file.generation, out);
+    if (file.generation >= 2) write_note_reader(index.name, out);
     file.collections.push_back(std::move(index));
 }
 

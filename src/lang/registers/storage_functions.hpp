@@ -9,6 +9,10 @@
 //     COLLECTION.MEMBER/KEY              how often the member refers to the record KEY
 //     COLLECTION.MEMBER=[OWNER,VALUE]    how many records of this owner have this value
 //
+// The deletion of a declared record leaves a note with its last `revision` and its `owner` under
+// the SHA-256 of COLLECTION#KEY.  The next record with this key removes the note, and continues the
+// revisions.  So an update of the deleted record cannot change the new one.
+//
 // Stored indexes depend on these texts, so they must never change.
 #pragma once
 #include "lang/registers/source_writer.hpp"

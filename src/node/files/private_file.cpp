@@ -1,9 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/files/private_file.hpp"
 
+#include <fstream>
 #include "node/options.hpp"
 
 namespace node {
+
+std::optional<base::Time> read_backup_time(const std::string& home) {
+    base::Time time;
+    std::ifstream file{home + '/' + kBackedUpFile};
+    return file >> time.seconds ? std::optional{time} : std::nullopt;
+}
 
 PrivateFile::PrivateFile(const std::string& home, std::shared_ptr<const jose::DataKeys> keys,
                          jose::RandomBytes random_bytes, private_data::Exchange& exchange,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "log/logger.hpp"
@@ -11,6 +12,8 @@ namespace node {
 
 /// This empty file says that a backup has `private.jwe`, which opens the deposits for this node.
 inline constexpr const char* kBackedUpFile = "private.backed_up";
+/// That file has the time at which the last backup has begun, unless a restore has written it.
+std::optional<base::Time> read_backup_time(const std::string& home);
 
 /// The file `private.log`, with one JWE for each private value, deposit and reader token.
 class PrivateFile {

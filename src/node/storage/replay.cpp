@@ -8,6 +8,7 @@
 #include <thread>
 #include <utility>
 
+#include "node/files/dropped_blocks.hpp"
 #include "node/files/file_torrents.hpp"
 #include "node/no_space.hpp"
 #include "store/data_dir.hpp"
@@ -72,6 +73,7 @@ Replay::Replay(std::string home, Storage& storage, engine::Driver& driver,
       driver_{driver},
       log_{log},
       saved_{tip().height()},
+      dropped_{read_dropped_blocks(home_)},
       has_damage_{std::filesystem::exists(home_ + kGapFile)} {}
 
 bool Replay::step() {
@@ -90,6 +92,7 @@ bool Replay::step() {
     find_gap();
     update_gap_file();
     excluded_.clear();
+    dropped_.clear();
     return false;
 }
 
@@ -102,6 +105,8 @@ bool Replay::read_store() {
         if (!block) break;
         bytes += text_bytes(*block);
         const auto& header = block->token.header;
+        if (dropped_.contains(header.prev)) dropped_.insert(block->token.id);
+        if (dropped_.contains(block->token.id)) continue;
         with_parents.emplace_back(ledger::Checkpoint{header.height, block->token.id}, header.prev);
         events.emplace_back(engine::BlockRestored{std::move(*block)});
     }

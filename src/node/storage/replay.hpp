@@ -46,7 +46,8 @@ class Replay {
     Storage& storage_;
     engine::Driver& driver_;
     const logging::Logger& log_;
-    base::Height saved_;  // at the start
+    base::Height saved_;               // at the start
+    std::set<base::BlockId> dropped_;  // by the operator, and their descendants so far
     std::int64_t blocks_ = 0;
     ledger::Checkpoint last_;           // that was read from the store, and is not excluded
     std::set<base::BlockId> excluded_;  // stored blocks that can never be part of the chain

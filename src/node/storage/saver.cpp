@@ -51,7 +51,8 @@ void Saver::run(const std::stop_token& stop) {
     store::disk_progress = &progress_;
     try {
         for (; !stop.stop_requested(); wait_for_requests(stop)) publish(tasks_.run_round());
-        tasks_.record_clean_exit();
+        wait_for_requests(stop);  // it only takes the last ones
+        tasks_.finish();
     } catch (...) {
         const std::scoped_lock lock{mutex_};
         failure_ = std::current_exception();

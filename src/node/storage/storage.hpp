@@ -38,6 +38,10 @@ class Storage {
     [[nodiscard]] api::StorageInfo info() const;
 
     chain_store::ChainStore& store() { return store_; }
+    /// Passes on the last final block without the usual delay, so that it is saved before the end.
+    void prepare_stop() {
+        if (delayed_ != nullptr) saver_.save(delayed_);
+    }
     Saver& saver() { return saver_; }
 
   private:

@@ -43,7 +43,11 @@ class StoreTasks {
     /// When the next round is due if nothing is added.
     [[nodiscard]] Clock::time_point next_round() const;
     [[nodiscard]] api::StorageInfo info() const;
-    void record_clean_exit() { checks_.record_clean_exit(); }
+    /// Saves the last final block, and records that the node has stopped cleanly.
+    void finish() {
+        attempt(&StoreTasks::save_final);
+        checks_.record_clean_exit();
+    }
 
   private:
     void attempt(void (StoreTasks::*task)());

@@ -18,8 +18,12 @@ constexpr const char* kOtherHistoryAdvice =
     "permanently. Final blocks were lost or replaced, or another node has the same log.key. Tell "
     "your auditors, and see \"After a restore\" in VOUCHERS.md.";
 
-std::runtime_error unexpected_status(int status) {
-    return std::runtime_error{fmt::format("It has answered with the HTTP status {}.", status)};
+OutsiderRefusal unexpected_status(const http::HttpReply& reply) {
+    const int seconds = reply.retry_after_seconds;
+    return {
+        fmt::format("It has answered with the HTTP status {}{}.", reply.status,
+                    seconds > 0 ? fmt::format(", and has asked for a pause of {} s", seconds) : ""),
+        seconds};
 }
 
 /// The request `add-checkpoint` of C2SP tlog-witness.
@@ -42,7 +46,7 @@ struct WitnessRequest {
                 "its operator the output of `jotchain network log-key`. If it has worked before, "
                 "restore log.key from a backup.",
                 reply.status)};
-        if (reply.status != 200) throw unexpected_status(reply.status);
+        if (reply.status != 200) throw unexpected_status(reply);
         const auto cosigned = vouchers::Note::parse(note.text() + reply.body);
         if (!cosigned)
             throw std::runtime_error{"Its answer is not a signature. Check the address."};
@@ -62,7 +66,7 @@ struct WitnessRequest {
 
     static std::int64_t known_size(const http::HttpReply& reply, std::int64_t own_size) {
         const auto size = vouchers::parse_size(vouchers::split_at(reply.body, '\n').front());
-        if (!size) throw unexpected_status(reply.status);
+        if (!size) throw unexpected_status(reply);
         if (*size <= own_size) return *size;
         throw std::runtime_error{fmt::format(
             "It has cosigned {} blocks, but only {} are final on this node. If the node is not "
@@ -79,7 +83,7 @@ Outsider make_authority(const std::string& url) {
         const auto nonce = wallet::random_bytes(8);
         const auto request = vouchers::write_stamp_request(tip()->id_at(block).hash, nonce);
         const auto reply = http::post_outside(url, {"application/timestamp-query", request}, stop);
-        if (reply.status != 200) throw unexpected_status(reply.status);
+        if (reply.status != 200) throw unexpected_status(reply);
         const auto token = vouchers::take_stamp(reply.body, nonce);
         if (!token) throw std::runtime_error{token.error()};
         return vouchers::stamp_content(*token);

@@ -2,6 +2,7 @@
 // Asks a time-stamping authority or an outside witness for a voucher.
 #pragma once
 #include <functional>
+#include <stdexcept>
 #include <stop_token>
 
 #include "node/vouching/log_key.hpp"
@@ -11,6 +12,13 @@ namespace node {
 
 /// Returns the node's best chain.  Nobody keeps it during a request, which may take long.
 using CurrentTip = std::function<chain::ValidBlockPtr()>;
+
+/// An outsider has answered with an error, and may have asked for a pause.
+struct OutsiderRefusal : std::runtime_error {
+    OutsiderRefusal(const std::string& text, int seconds)
+        : std::runtime_error{text}, retry_after_seconds{seconds} {}
+    int retry_after_seconds;
+};
 
 struct Outsider {
     std::string kind;  // "authority" or "witness"

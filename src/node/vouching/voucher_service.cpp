@@ -85,6 +85,8 @@ void VoucherService::follow(const Outsider& outsider, std::size_t index,
             if (!stop.stop_requested()) report(index, last, error.what());
             pause_seconds =
                 std::min((2 * pause_seconds) + 1, std::max(interval_seconds_, kRetrySeconds));
+            if (const auto* refusal = dynamic_cast<const OutsiderRefusal*>(&error))
+                pause_seconds = std::max<std::int64_t>(pause_seconds, refusal->retry_after_seconds);
         }
     }
 }

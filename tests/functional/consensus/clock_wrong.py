@@ -1,6 +1,7 @@
 """The clock of a miner is an hour ahead, so other nodes refuse its blocks.  `submit` does not report a
 transaction as confirmed if only this node has its block.  When the node sees blocks of another miner, it stops
 mining and says why."""
+import itertools
 import subprocess
 
 from harness import (JOTCHAIN, clock_ahead, create_network, student, wait_for, wait_for_peers,
@@ -22,9 +23,16 @@ def submit(node, number, *arguments):
 result = submit(second, 1, "--wait", "5")
 assert result.returncode == 1 and "in block" not in result.stdout, result
 
-for number in range(2, 8):
-    founder.cli("submit", student(number))
-wait_for("the second node to notice that its clock is wrong", lambda: second.status()["clock_error"] > 3500)
+numbers = itertools.count(10)
+
+
+def has_noticed():
+    """The node needs blocks of three different seconds."""
+    founder.cli("submit", student(next(numbers)))
+    return second.status()["clock_error"] > 3500
+
+
+wait_for("the second node to notice that its clock is wrong", has_noticed)
 # It believes the follow-up blocks of a leader only when the witnesses have ignored some blocks of its own.
 wait_for("the second node to stop mining", lambda: not second.status()["mining"])
 status = second.status()
@@ -41,6 +49,10 @@ assert founder.status()["clock_error"] == 0, founder.status()
 # With the right clock, the node continues on the chain of the other miner.
 second.kill()
 second.env = founder.env
+# Its own last blocks may be gone already, because the founder's have replaced them.
+result = subprocess.run([JOTCHAIN, "chain", "drop-future", "--yes", "--home", second.home], env=second.env, text=True,
+                        capture_output=True, timeout=120)
+assert result.returncode == 0 or "no blocks from the future" in result.stderr, result
 second.start(link=founder.magnet)
 second.cli("submit", student(9))
 state = wait_for_same_head([founder, second])

@@ -37,6 +37,8 @@ assert alpha.send(beta.clerk, *put_action("B3", "9", "Leitz"))[1]["code"] == "wr
 assert beta.send(beta.clerk, *put_action("B3", "9", "Leitz", ["gama"]))[1]["code"] == "no_such_organisation"
 
 # The admin makes his own organisation the owner of the record.
+alpha.cli("organisation", "grant", "alpha", "--give", "assessor")
+alpha.apply(alpha.wallet, give(alpha.wallet, "assessor"))
 alpha.apply(alpha.wallet, {"action": "hand_over", "id": "B1", "to": "alpha"})
 wait_for_each_other(laboratories)
 assert customer(alpha, alpha.clerk, "B1") == "not_for_you" and beta.ask_as_peer(alpha.clerk, [secret]) == []

@@ -60,19 +60,14 @@ function explainRefusal({name, message}: Error): never {
 const prfOf = (credential: PublicKeyCredential) =>
   (credential.getClientExtensionResults() as PrfOutputs).prf;
 
-function readSecret(credential: PublicKeyCredential) {
-  const bytes = prfOf(credential)?.results?.first;
-  return bytes && toBase64url(new Uint8Array(bytes));
-}
-
 async function requestSecret(credential: string) {
   const assertion = await navigator.credentials.get({publicKey: {
     challenge: randomBytes(32), userVerification: "required", extensions: PRF,
     allowCredentials: [{type: "public-key", id: fromBase64url(credential)}],
   }}).catch(explainRefusal);
-  const secret = readSecret(assertion as PublicKeyCredential);
+  const secret = prfOf(assertion as PublicKeyCredential)?.results?.first;
   if (!secret) throw new PasskeyError("device");
-  return secret;
+  return toBase64url(new Uint8Array(secret));
 }
 
 /** The id of the user is random.  An equal one would replace the passkey of another browser. */
@@ -83,8 +78,9 @@ async function createPasskey(name: string) {
     pubKeyCredParams: [ES256, EDDSA, RS256].map((alg) => ({type: "public-key", alg})),
     authenticatorSelection: {residentKey: "preferred", userVerification: "required"},
   }}).catch(explainRefusal) as PublicKeyCredential;
-  if (!prfOf(made)?.enabled) throw new PasskeyError("device");
-  return {credential: made.id, secret: readSecret(made) ?? await requestSecret(made.id)};
+  if (prfOf(made)?.enabled === false) throw new PasskeyError("device");
+  // Some authenticators give the secret only at a sign-in, and some give it only now.
+  return {credential: made.id, secret: await requestSecret(made.id)};
 }
 
 /** Makes a passkey, and keeps a copy of the file that it unlocks.  Throws PasskeyError. */

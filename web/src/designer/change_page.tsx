@@ -40,6 +40,7 @@ function Differences({compiled}: {compiled?: Compiled}): JSX.Element {
   return <section>
     <h2>{t.designer.differences}</h2>
     <ul class="sentences" aria-live="polite">
+      {compiled?.corrections?.map(toItem)}
       {sentences.filter((one) => !isAboutProgram(one)).map(toItem)}
     </ul>
     {readers.length > 0 && <Note kind="warn" title={showInvisible(readers.join(" "))}/>}
@@ -54,9 +55,12 @@ function Form({contract, source, onSent}: Props): JSX.Element {
   const [edits, setEdits] = useState<Edit[]>([]);
   const [ticks, setTicks] = useState<Ticks>({});
   useLeaveWarning(edits.length > 0 && t.designer.leave);
-  const isComplete = edits.length > 0 && edits.every(({label}) => label?.trim() !== "");
+  // The first generation of the compiler is not named.  A new version corrects its faults.
+  const isOld = !contract.description?.compiler;
+  const sent = edits.length === 0 && isOld ? [{verb: "correct" as const}] : edits;
+  const isComplete = sent.length > 0 && edits.every(({label}) => label?.trim() !== "");
   const answer = useAnswer(edits, async (signal) =>
-    ({compiled: isComplete ? await compile(source, edits, signal) : undefined}));
+    ({compiled: isComplete ? await compile(source, sent, signal) : undefined}));
   const compiled = answer.data?.compiled;
   const roles = {write: [], read: listNewReadingRoles(compiled)};
   const names = Object.keys(contract.collections).filter(isDeclared);
@@ -67,6 +71,7 @@ function Form({contract, source, onSent}: Props): JSX.Element {
   }
   if (names.length === 0) return <Note kind="lock" title={t.designer.notDeclared}/>;
   return <>
+    {isOld && <Note kind="warn" title={t.designer.isOld}>{t.designer.correctOld}</Note>}
     {names.map((name) => <CollectionForm key={name} collection={describeCollection(name)}
       targets={names} edits={edits} onChange={setEdits}/>)}
     {roles.read.length > 0 && <Access roles={roles} ticks={ticks} onChange={setTicks}/>}

@@ -41,7 +41,8 @@ async function signAndSave(
     .map((part) => Object.assign(part, {action: "contract.upload"})));
   const functions = await Promise.all(tokens.map(hashText));
   const token = await sign("contract+jwt", {...draft.contract, functions});
-  const change = await save([{action: "contract.register", token}, ...grants], {title});
+  const change = await save([{action: "contract.register", token}, ...draft.guards, ...grants],
+    {title});
   if (!await change.waitUntilSaved()) throw new Error(change.note.value);
   return change;
 }

@@ -2,6 +2,7 @@
 // The node proposes, edits and compiles sources, and keeps nothing.  /v1/openapi.json describes
 // these types, under names that begin with `Design`.
 import {sleep} from "jotchain/time";
+import type {Action} from "jotchain/types";
 import {useRef} from "preact/hooks";
 import {
   type LastLine, type NodeRemark, type Options, type Question, readLines, throwIfRefused,
@@ -42,11 +43,11 @@ export type Edit = {
 };
 export type Draft = {
   contract: {name: string; source: string; collections: Record<string, {private?: unknown}>};
-  functions: object[];
+  functions: object[]; guards: Action[];
   sentences: string[]; takeovers: string[]; new_readers: string[]; obstacles: string[];
 };
 export type Compiled = {
-  source: string; draft?: Draft;
+  source: string; draft?: Draft; corrections?: string[];
   errors?: {line: number; text: string; message: string; hint: string}[];
 };
 
@@ -67,7 +68,7 @@ export async function propose(
 }
 
 export async function compile(
-  source: string, edits: Edit[], signal: AbortSignal,
+  source: string, edits: (Edit | {verb: "correct"})[], signal: AbortSignal,
 ): Promise<Compiled> {
   const body = new Blob([JSON.stringify({source, edits})], {type: "application/json"});
   return (await ask("compile", body, signal)).compiled!;

@@ -5,9 +5,8 @@ import {findDigests} from "jotchain/disclosures";
 import {isRestricted} from "jotchain/schema";
 import type {LedgerFunction} from "jotchain/types";
 import {me, nameOrganisation, organisations, status} from "../state/network";
-import {useQuery} from "../state/query";
-import {readRecords, valueReaders} from "../state/records";
-import {client} from "../state/session";
+import {isAccepted, needsAcceptance, setAccepted} from "../state/readers";
+import {valueReaders} from "../state/records";
 import {t} from "../texts";
 import "../texts/en_organisations";
 import {formatList, showDirections} from "../texts/format";
@@ -18,14 +17,11 @@ import {labelIn, scopeOf} from "./scope";
 type CallProps = {called: LedgerFunction};
 
 const FURTHER_READERS_MAX = 8;
-const COMPARED_VERSIONS_MAX = 20;
 
 const showName = (id: string) => showDirections(nameOrganisation(id));
-const listPaths = ({params}: LedgerFunction, isPrivate: boolean) =>
-  listArguments(params).filter((one) => one.isPrivate === isPrivate).map(({path}) => path);
 
 /** Returns why the private values must not go to this node, or "". */
-export function findObstacle({params}: LedgerFunction, further: string[] = []): string {
+function findNodeObstacle({params}: LedgerFunction, further: string[]): string {
   const own = me.value?.organisation;
   if (!isRestricted(params)) return "";
   if (!own) return t.readers.notStaff;
@@ -33,38 +29,30 @@ export function findObstacle({params}: LedgerFunction, further: string[] = []): 
     : `${t.readers.otherNode} ${t.readers.otherNodeAdvice(showName(own))}`;
 }
 
-/** Returns the earlier versions, the newest first.  Their numbers can have gaps. */
-async function readEarlierVersions({name, version}: LedgerFunction, signal: AbortSignal) {
-  if (version === 1) return [];
-  const {versions} = await client.history<{version: number}>("functions", name,
-    {limit: COMPARED_VERSIONS_MAX, signal});
-  const keys = versions.flatMap(({value}) =>
-    value && value.version < version ? `${name}@${value.version}` : []);
-  const rows = await readRecords<LedgerFunction>("functions", keys, {signal});
-  return keys.flatMap((key) => rows.get(key)?.value ?? []);
-}
-
-function describeWidening(earlier: LedgerFunction, now: LedgerFunction) {
-  const published = listPaths(earlier, true).filter((path) => listPaths(now, false).includes(path));
-  const labels = published.map((path) => labelIn(scopeOf(now), path.split(".")));
-  if (labels.length > 0) return t.readers.nowPublic(earlier.version, formatList(labels));
-  return isRestricted(earlier.params) && !isRestricted(now.params) &&
-    t.readers.noLongerOwn(earlier.version);
-}
+/** Returns why the page must not send the call, or "". */
+export const findObstacle = (called: LedgerFunction, further: string[] = []): string =>
+  isAccepted(called) ? findNodeObstacle(called, further) : t.readers.notAccepted;
 
 /** A majority of the admins can register a version under which new values have more readers. */
 function ChangeNote({called}: CallProps) {
-  const {data = []} = useQuery([], (signal) => readEarlierVersions(called, signal),
-    [called.name, called.version]);
-  const text = data.map((earlier) => describeWidening(earlier, called)).find(Boolean);
-  return text ? <Note kind="warn" title={t.readers.changed}>{text}</Note> : null;
+  if (!called.opened) return null;
+  const {version, restricted, arguments: paths} = called.opened;
+  const labels = formatList(paths.map((path) => labelIn(scopeOf(called), path.split("."))));
+  return <Note kind="warn" title={t.readers.changed}>
+    {(restricted ? t.readers.noLongerOwn : t.readers.nowPublic)(version, labels)}
+    {needsAcceptance(called) && <label class="tickbox">
+      <input type="checkbox" checked={isAccepted(called)}
+        onChange={(event) => setAccepted(called, event.currentTarget.checked)}/>
+      <span>{t.readers.accept}</span>
+    </label>}
+  </Note>;
 }
 
 function ReaderNote({called, further}: CallProps & {further: string[]}) {
-  const obstacle = findObstacle(called, further);
+  const obstacle = findNodeObstacle(called, further);
   const own = me.value?.organisation;
   if (obstacle) return <Note kind="warn" title={obstacle}/>;
-  if (!own || listPaths(called, true).length === 0) return null;
+  if (!own || !listArguments(called.params).some((one) => one.isPrivate)) return null;
   return <Note kind="lock" title={isRestricted(called.params)
     ? t.readers.only(formatList([own, ...further].map(showName))) : t.readers.common}/>;
 }

@@ -1,11 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the user should do next.
+import {useEffect} from "preact/hooks";
+import {notify} from "../state/events";
 import {admins, attention, hasRole, isForMe, listUnconfirmed, me} from "../state/network";
+import {describeWriteObstacle} from "../state/obstacle";
 import {linkTo} from "../state/router";
 import {template} from "../state/template";
 import {t} from "../texts";
 import {asSentence, formatList} from "../texts/format";
 import {Button, Icon} from "../ui/basics";
+
+const STATUS_MS = 10_000;
 
 /** The numbers of records, by collection. */
 export type Counts = Map<string, number>;
@@ -15,6 +20,8 @@ function* listNetworkTasks(): Generator<Task> {
   const {refused, changes} = attention.value;
   const requests = attention.value.join_requests.filter(isForMe);
   const own = me.value?.organisation ?? "";
+  const text = describeWriteObstacle();
+  if (text) yield {icon: "warn", link: "#network", title: t.changes.cannotSave, text};
   if (listUnconfirmed(own).length > 0) yield {icon: "warn", link: linkTo("organisations", own),
     title: t.staff.unconfirmed, text: t.staff.needsConfirmation};
   const proposers = changes.filter((one) => one.can_approve).map(({proposer}) => proposer.name);
@@ -32,6 +39,11 @@ function* listNetworkTasks(): Generator<Task> {
 
 /** The hooks of a template differ, so this component needs its id as a key. */
 export function Attention({counts}: {counts: Counts}) {
+  // No event says that a miner has gone.
+  useEffect(() => {
+    const timer = setInterval(() => document.hidden || notify([":status"]), STATUS_MS);
+    return () => clearInterval(timer);
+  }, []);
   const tasks = [...listNetworkTasks(), ...template.value.useTasks?.(counts) ?? []];
   return <section>
     <h2>{t.home.attention}</h2>

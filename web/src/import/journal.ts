@@ -10,8 +10,10 @@
 // is deterministic, so the wallet can make the same key again.
 import {canonicalJson, toBase64url, toBytes} from "jotchain/encoding";
 import {hasStatus} from "jotchain/errors";
+import {decideOutcome} from "jotchain/outcome";
 import type {Transaction} from "jotchain/types";
 import {client} from "../state/session";
+import {t} from "../texts";
 import {type Finding, type Receipt, type Row, isUnsaved} from "./row";
 
 const STORE = "transactions";
@@ -70,8 +72,10 @@ export class Journal {
     const {result} = await useStore((store) => store.index("file").getAll(this.#file));
     for (const entry of result as Entry[]) {
       const {transaction, rows} = entry;
-      const {status, failure, height} = await findTransaction(transaction) ?? {};
-      if (status !== "in_block" || failure) continue;
+      const found = await findTransaction(transaction);
+      if (found?.status !== "in_block" || decideOutcome(found) === "refused") continue;
+      const {failure, height} = found;
+      if (failure) throw new Error(t.import.notDecided);
       this.#applied.push(entry);
       rows.forEach((row, action) => this.#receipts.set(row, {transaction, action, height}));
     }

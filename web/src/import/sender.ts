@@ -2,11 +2,14 @@
 // Sends rows in as few transactions as possible.  A row that the contract refuses becomes faulty,
 // and the other rows of its transaction are sent again.
 import {ApiError, RefusedError, UnconfirmedError} from "jotchain";
-import {isTemporary} from "jotchain/errors";
+import {FunctionChangedError, isTemporary} from "jotchain/errors";
+import {decideOutcome} from "jotchain/outcome";
 import {sleep} from "jotchain/time";
 import type {Accepted, Failure, LedgerFunction} from "jotchain/types";
 import {awaitTransaction} from "../state/changes";
+import {notify} from "../state/events";
 import {network} from "../state/network";
+import {acceptsReaders} from "../state/readers";
 import {client} from "../state/session";
 import {t} from "../texts";
 import {asSentence} from "../texts/format";
@@ -47,6 +50,8 @@ export async function poll<T>(signal: AbortSignal, attempt: () => Promise<T | un
       if (result !== undefined) return result;
     } catch (error) {
       if (hasCode(error, "seq_used")) throw new Error(t.import.walletUsed);
+      if (hasCode(error, "low_disk_space")) notify([":status"]);  // The page then says so.
+      if (error instanceof FunctionChangedError) throw new Error(t.import.registerChanged);
       if (!isTemporary(error) && !(error instanceof UnconfirmedError)) throw error;
     }
   }
@@ -98,7 +103,7 @@ export class Sender {
   async isFinalAtOnce() {
     const last = this.#saved.at(-1);
     return !!last && awaitTransaction(last.accepted.id, "saved")
-      .then(({final, failure}) => final && !failure, () => false);
+      .then((found) => decideOutcome(found) === "final", () => false);
   }
 
   /** Corrects the receipts if blocks are replaced.  Throws if rows are no longer saved. */
@@ -143,8 +148,9 @@ export class Sender {
     const {seq, signal, journal, functions} = this.settings;
     const onSigned = (id: string) => journal.add(id, rows.map(({finding}) => finding));
     try {
-      return await client.submit(rows.map(({finding}) => finding.action!),
-        {seq, signal, onSigned, functions});
+      const actions = rows.map(({finding}) => finding.action!);
+      return await client.submit(actions,
+        {seq, signal, onSigned, functions, acceptNewReaders: acceptsReaders(actions, functions)});
     } catch (error) {
       if (!(error instanceof UnconfirmedError)) throw error;
       return {id: error.id, resend: error.resend};
@@ -157,7 +163,7 @@ export class Sender {
       const found = await findTransaction(sent.accepted.id, {wait: "block", timeout: 2});
       // A node that was killed may have forgotten them.  The same token cannot count twice.
       if (!found) for (const {accepted} of this.#pending) await accepted.resend!();
-      return found?.shared || found?.status === "lost" ? found : undefined;
+      return found && decideOutcome(found) !== "waiting" ? found : undefined;
     });
     for (const row of sent.rows) row.receipt = undefined;
     if (status === "lost") return this.#takeBack(sent);

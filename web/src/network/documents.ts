@@ -18,6 +18,7 @@ export type Torrent = {
 export type PrivateStatus = {
   reads: string[]; is_current: boolean; values: number; missing: number; only_here: number;
   cleared: number; held_for_others: number; deleted_up_to: number;
+  backup?: {time: number; values_since: number};
   members: {name: string; deleted_up_to?: number}[];
 };
 type Leader = {wallet: string; name?: string};

@@ -108,6 +108,9 @@ export function PrivateValues({held, copies}: ValuesProps) {
       [texts.stored, `${formatNumber(held.values)} ${held.is_current ? "" : texts.catchingUp}`],
       [texts.missing, formatNumber(held.missing)],
       [texts.onlyHere, formatNumber(held.only_here)],
+      ...held.backup ? [[texts.backup,
+        texts.backupState(formatTime(held.backup.time), held.backup.values_since)] as [string, string]]
+        : [],
       ...copies ? [[t.organisations.copies, t.organisations.copyStates[copies]] as [string, string]]
         : [],
       [texts.cleared, formatNumber(held.cleared)],

@@ -13,7 +13,7 @@ import {
 import {
   ApplicantFacts, DecisionSheet, type RequestProps, nameApplicant, saveForWallet,
 } from "../members/sheets";
-import {findOrganisation} from "../state/network";
+import {findOrganisation, network} from "../state/network";
 import {t} from "../texts";
 import "../texts/en_account";
 import {labelOf} from "../texts/format";
@@ -57,7 +57,12 @@ export function CreateSheet({request}: RequestProps) {
   function submit(form: HTMLFormElement) {
     const name = readName(new FormData(form), t.organisations.wrongName);
     const roles = readChosenRoles(form).toSorted();
-    return saveForWallet(wallet, {action: "organisation.create", id, name, roles, token},
+    // A role that was granted once needs approval from then on (docs/CONTRACTS.md, "Owners").
+    const give = network.value.unguarded_roles.filter((role) => !roles.includes(role));
+    const guards = give.length > 0
+      ? [{action: "organisation.grant", organisation: id, give, take: give}] : [];
+    return saveForWallet(wallet,
+      [{action: "organisation.create", id, name, roles, token}, ...guards],
       t.organisations.titles.create(name));
   }
   return <DecisionSheet title={t.organisations.titles.create(id)} label={t.members.admit}

@@ -80,6 +80,8 @@ export async function describeOrganisation(one: OrganisationAction): Promise<Act
         effects: [t.members.effects.compare, effects.appoint]};
     }
     case "organisation.grant": {
+      if (one.give.length > 0 && one.give.join() === one.take.join())
+        return {title: titles.guard(one.give.join(", ")), lines: [], effects: [effects.guard(name)]};
       const text = describeGrant(id, one.give, one.take);
       return {title: titles.grant(name), ...text, lines: [idLine, ...text.lines]};
     }

@@ -1,53 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-// How the user's own changes stand: their page, the message at the bottom, and warnings.
-import type {RecordName} from "jotchain/types";
+// How the user's own changes stand: the message at the bottom, and warnings.
 import {useEffect, useState} from "preact/hooks";
 import {type Change, changes, hasUnsentChanges} from "../state/changes";
-import {isHiddenCollection} from "../state/descriptions";
 import {offlineSince} from "../state/events";
-import {finalHeight, me, status} from "../state/network";
-import {useQuery} from "../state/query";
-import {linkToRecord, route} from "../state/router";
-import {client, walletId} from "../state/session";
+import {me, status} from "../state/network";
+import {describeWriteObstacle} from "../state/obstacle";
+import {route} from "../state/router";
 import {t} from "../texts";
-import {asSentence, formatClock, formatTime, labelOf} from "../texts/format";
-import {Button, Empty, Heading, Loaded, Note} from "../ui/basics";
+import {formatClock, formatTime} from "../texts/format";
+import {Button, Note} from "../ui/basics";
 import {Badge} from "../ui/values";
-
-type ItemProps = Parameters<typeof Badge>[0] &
-  {title: string; link?: string; note?: string; time: number};
-
-const Item = ({title, link, note, state, time}: ItemProps) => <li>
-  <div><a href={link}>{title}</a><p class="hint">{note}</p></div>
-  <span class="under"><Badge state={state}/>{formatTime(time)}</span>
-</li>;
-
-function linkToFirst(records: RecordName[]) {
-  const record = records.find(({collection}) => !isHiddenCollection(collection));
-  return record && linkToRecord(record.collection, record.key);
-}
-
-export function ChangesPage() {
-  const wallet = walletId.value;
-  const earlier = useQuery([":transaction"], async (signal) =>
-    wallet ? (await client.transactions({wallet, signal})).transactions : []);
-  const shown = new Set(changes.value.map((change) => change.accepted.value?.id));
-  return <>
-    <Heading title={t.changes.title}/>
-    <ul class="feed">{changes.value.map(({description, note, state, time}) =>
-      <Item {...description} note={note.value} state={state.value} time={time}/>)}
-    </ul>
-    <Loaded query={earlier}>{(rows) => rows.length + shown.size === 0
-      ? <Empty icon="check" title={t.changes.none}/>
-      : <ul class="feed">{rows.filter(({id}) => !shown.has(id)).map((row) => <Item
-          title={labelOf(row.action) + (row.actions > 1 ? ` (${row.actions})` : "")}
-          link={linkToFirst(row.records)}
-          note={row.refusal && asSentence(row.refusal)} time={row.iat}
-          state={row.refusal ? "refused" : row.height > finalHeight.value ? "saved" : "final"}/>)}
-        </ul>}
-    </Loaded>
-  </>;
-}
 
 /** Tells the state of the newest change for some seconds. */
 export function Toast() {
@@ -86,7 +48,8 @@ const COPY_DELAY_MS = 5000;
 function AloneWarning() {
   const [isClosed, setClosed] = useState(false);
   const [hasLasted, setLasted] = useState(false);
-  const count = status.value?.private?.only_here ?? 0;
+  const {backup, only_here: onlyHere = 0} = status.value?.private ?? {};
+  const count = backup?.values_since ?? onlyHere;
   useEffect(() => {
     if (count === 0) setClosed(false);
     setLasted(false);
@@ -100,8 +63,14 @@ function AloneWarning() {
     <Button onClick={() => setClosed(true)}>{t.common.close}</Button>
   </>;
   return <Note kind="warn" title={t.changes.alone(count)} buttons={buttons}>
-    {t.changes.aloneAdvice}
+    {backup && `${t.changes.sinceBackup(formatTime(backup.time))} `}{t.changes.aloneAdvice}
   </Note>;
+}
+
+/** The home page has this among its tasks. */
+function CannotSave() {
+  const text = me.value && describeWriteObstacle();
+  return text ? <Note kind="warn" title={t.changes.cannotSave}>{text}</Note> : null;
 }
 
 export const Warnings = () => <div role="status">
@@ -112,5 +81,6 @@ export const Warnings = () => <div role="status">
     </Note>}
   {!me.value && hasUnsentChanges.value && <Note kind="warn" title={t.changes.unsent}/>}
   {status.value?.cut_off && <Note kind="warn" title={t.staff.cutOff}/>}
+  {route.value[0] !== "home" && <CannotSave/>}
   <AloneWarning/>
 </div>;

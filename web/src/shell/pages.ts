@@ -4,7 +4,6 @@
 import type {ComponentType} from "preact";
 import {HomePage} from "../home/page";
 import type {PageProps} from "../state/router";
-import {ChangesPage} from "./changes";
 
 export type Page = {
   load: (args: string[]) => ComponentType<PageProps> | Promise<ComponentType<PageProps>>;
@@ -27,7 +26,7 @@ export const PAGES = new Map<string, Page>([
   ["members", {load: async () => (await import("../members/members")).MembersPage}],
   ["organisations", {load: async () => (await import("../organisations/page")).OrganisationsPage}],
   ["approvals", {load: async () => (await import("../members/approvals")).ApprovalsPage}],
-  ["changes", {load: () => ChangesPage}],
+  ["changes", {load: async () => (await import("./changes_page")).ChangesPage}],
   ["network", {load: async () => (await import("../network/page")).NetworkPage}],
   ["import", {load: async () => (await import("../import/page")).ImportPage}],
   ["design", {load: async ([contract]) => contract

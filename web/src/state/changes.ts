@@ -6,6 +6,7 @@
 import {computed, effect, signal} from "@preact/signals";
 import {ApiError, NetworkError, SignedOutError, UnconfirmedError} from "jotchain/errors";
 import {hasStatus, isTemporary} from "jotchain/errors";
+import {decideOutcome} from "jotchain/outcome";
 import {TaskQueue} from "jotchain/time";
 import type {Accepted, Action, LedgerFunction, RecordName, Transaction} from "jotchain/types";
 import type {ComponentChildren} from "preact";
@@ -14,6 +15,7 @@ import {asSentence} from "../texts/format";
 import {describeError} from "./errors";
 import {keepRunning, markOffline, notify, offlineSince} from "./events";
 import {functions} from "./network";
+import {acceptsReaders} from "./readers";
 import {client, walletId} from "./session";
 
 /** A clerk reads "Saved" for `final`, and "Saved, not final yet" for `saved`. */
@@ -101,7 +103,8 @@ export class Change {
     let attempt = async () => {
       const actions = await makeActions();
       if (walletId.value !== this.wallet) throw new SignedOutError();
-      return client.submit(actions, {orPropose: true, functions: seen});
+      return client.submit(actions,
+        {orPropose: true, functions: seen, acceptNewReaders: acceptsReaders(actions, seen)});
     };
     while (!this.accepted.value) {
       if (offlineSince.value) this.note.value = t.changes.kept;
@@ -167,16 +170,16 @@ export class Change {
   }
 
   #update(transaction: Transaction) {
-    const {id, status, shared, final, failure, reason} = this.transaction = transaction;
-    if (status === "lost" || (failure && shared))
+    const {id, status, shared, failure, reason} = this.transaction = transaction;
+    const outcome = decideOutcome(transaction);
+    if (outcome === "lost" || outcome === "refused")
       return this.#refuse(asSentence(failure?.message ?? reason ?? t.states.refused));
     // No event says that a second node has received the block.
     if (status === "in_block" && !shared) setTimeout(notify, 500, [id]);
-    const state = !shared ? "waiting"
-      : transaction.private === "only_here" ? "alone" : final ? "final" : "saved";
+    const state = outcome !== "waiting" && transaction.private === "only_here" ? "alone" : outcome;
     if (state !== this.state.value && !this.accepted.value?.proposed)
       this.note.value = state === "waiting" ? t.changes.again : "";
-    if (shared && state !== "final") this.isFinalAtOnce = false;
+    if (state !== "waiting" && state !== "final") this.isFinalAtOnce = false;
     this.state.value = state;
   }
 

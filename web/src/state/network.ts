@@ -19,7 +19,7 @@ export type Member = {
 };
 type Network = {
   id: string; name: string; magnet: string; params: Record<string, number>;
-  contract_notices: string[]; protocol_version: number;
+  contract_notices: string[]; unguarded_roles: string[]; protocol_version: number;
 };
 type Status = {
   advice: string[]; connected_nodes: number; wallet: string; organisation?: string;
@@ -27,10 +27,13 @@ type Status = {
   head: string; height: number; finality: {final: {height: number}}; leader?: object;
   private?: {
     is_current: boolean; reads: string[]; values: number; only_here: number; missing: number;
-    cleared: number;
+    cleared: number; backup?: Backup;
   };
+  cannot_save?: {cause: "no_miner" | "disk" | "clock"; miners: string[]};
   attachments?: {only_here: number};
 };
+
+export type Backup = {time: number; values_since: number};
 
 export const NETWORK_ROLES = ["admin", "miner", "witness"];
 const NO_ATTENTION: Attention =
@@ -193,7 +196,8 @@ export async function loadNetwork() {
   // No event says that private values have arrived, or were copied or deleted, or have lost a copy.
   setInterval(() => {
     const values = status.value?.private;
-    const isUnsettled = status.value?.attachments?.only_here ||
+    const isUnsettled = status.value?.attachments?.only_here || status.value?.cannot_save ||
+      attention.value.waiting.length > 0 ||
       (values && (!values.is_current || values.missing || values.only_here));
     if (offlineSince.value || (walletId.value && isUnsettled)) notify([":status"]);
   }, RETRY_MS);

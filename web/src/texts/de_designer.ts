@@ -98,6 +98,9 @@ const texts: DesignerTexts = {
     noValue: "keiner",
     differences: "Was sich ändert",
     programs: "Programme, die sich mit ändern",
+    isOld: "Eine frühere Version von jotchain hat dieses Register erstellt.",
+    correctOld: "Seine nächste Version behebt auch bekannte Fehler in seinen Rechten. Sie können " +
+      "diese Version erstellen, ohne eine Spalte zu ändern.",
     recordsStay: "Die Einträge bleiben. Ihr Verlauf behält das Gespeicherte, auch aus einer " +
       "entfernten Spalte.",
     cannotChange: "Diese Änderung ist hier nicht möglich, nur im Quelltext.",

@@ -150,6 +150,7 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
 
     titles: {
       create: (name) => `Die Organisation „${name}“ aufnehmen`,
+      guard: (roles) => `Zustimmung verlangen, um ${roles} zu vergeben`,
       grant: (name) => `Ändern, welche Rollen ${name} vergeben darf`,
       suspend: (name) => `${name} sperren`,
       resume: (name) => `${name} entsperren`,
@@ -159,6 +160,8 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
     },
     effects: {
       create: "Die Organisation nimmt ihr Personal ohne Admin auf und vergibt ihre Rollen selbst.",
+      guard: (name) =>
+        `Ein Admin allein kann eine solche Rolle dann nicht mehr vergeben, und ${name} auch nicht.`,
       grant: "Eine Rolle, die die Organisation verliert, gilt für ihr Personal nicht mehr.",
       suspend: "Ihr Personal kann sich nicht mehr anmelden und nichts speichern. Ihre Einträge " +
         "bleiben.",
@@ -183,6 +186,9 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
       contract_incomplete: "Ein Teil des Vertrags fehlt.",
       contract_breaks_records: "Stimmen Sie nicht zu: Das könnte vorhandene Einträge unbrauchbar machen.",
       contract_takeover: "Das betrifft Funktionen außerhalb des Vertrags.",
+      stops_network: "Das Netzwerk bliebe stehen.",
+      contract_faults: "Dieser Vertrag hat bekannte Fehler.",
+      contract_roles: "Eine Rolle öffnet die Einträge aller Organisationen.",
       contract_readers: "Mehr Personen werden private Werte lesen.",
       appointment: "Das setzt eine Leitung von außen ein.",
     },
@@ -199,8 +205,11 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
     otherNode: "Dieser Knoten sähe private Werte, die nicht für seine Organisation bestimmt sind.",
     otherNodeAdvice: (name) => `Melden Sie sich an einem Knoten von ${name} an.`,
     changed: "Der Kreis der Lesenden hat sich geändert.",
-    noLongerOwn: (version) =>
-      `In Version ${version} dieser Funktion waren die privaten Werte nur für Ihre Organisation.`,
+    noLongerOwn: (version, fields) =>
+      `In Version ${version} dieser Funktion waren diese Felder nur für Ihre Organisation: ` +
+      `${fields}.`,
+    accept: "Andere dürfen lesen, was ich hier eingebe.",
+    notAccepted: "Es wurde nichts gesendet. Stimmen Sie zuerst dem neuen Kreis der Lesenden zu.",
     nowPublic: (version, fields) =>
       `Diese Felder waren in Version ${version} dieser Funktion privat und sind nun öffentlich: ` +
       `${fields}.`,

@@ -166,6 +166,9 @@ const texts: PageTexts = {
     receiptAdvice:
       "Der Beleg enthält alle Werte Ihrer Datei. Löschen Sie ihn, wenn Sie ihn nicht mehr brauchen.",
     another: "Weitere Datei importieren",
+    notDecided: "Es steht noch nicht fest, ob ein früherer Import Zeilen gespeichert hat. " +
+      "Versuchen Sie es später.",
+    registerChanged: "Das Register wurde während des Imports geändert. Wählen Sie die Datei neu.",
     walletUsed: "Ihr Wallet hat seit der Prüfung der Zeilen etwas anderes gespeichert.",
     noProgress: "Der Import hat zehn Minuten gewartet. Die Seite Netzwerk nennt den Grund.",
     lost: "Das Netzwerk hat nicht alle Zeilen bestätigt.",
@@ -335,6 +338,8 @@ const texts: PageTexts = {
       stored: "Gespeichert",
       catchingUp: "(der Knoten holt auf)",
       missing: "Noch nicht geliefert",
+      backup: "Letzte Sicherung",
+      backupState: (time, count) => `${time}; neuer und nur auf diesem Knoten: ${count}`,
       onlyHere: "Nur auf diesem Knoten",
       cleared: "Entfernt, aber noch nicht gelöscht",
       forOthers: "Verschlüsselt für andere verwahrt",

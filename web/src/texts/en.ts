@@ -97,6 +97,12 @@ const texts = {
     unsent: "Some changes were not sent. Sign in again with the same wallet to send them.",
     alone: (count: number) =>
       `${count} private ${count === 1 ? "value has" : "values have"} no second copy.`,
+    sinceBackup: (time: string) => `The last backup (${time}) has only the earlier ones.`,
+    cannotSave: "Nothing can be saved at the moment.",
+    noMiner: (names: string) => `The node of ${names} writes the changes, and it does not run or ` +
+      "cannot be reached. Tell the person who runs it. Your changes wait until it is back.",
+    disk: "The disk of this node is full. Tell the person who runs it.",
+    clock: "The clock of this node seems to be wrong. Tell the person who runs it.",
     aloneAdvice: "Private values are lost if this node’s disk fails. Tell the person who runs it.",
   },
 

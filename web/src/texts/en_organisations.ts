@@ -111,6 +111,7 @@ const texts = {
 
     titles: {
       create: (name: string) => `Let the organisation “${name}” in`,
+      guard: (roles: string) => `Demand approval for giving ${roles}`,
       grant: (name: string) => `Change the roles that ${name} may give`,
       suspend: (name: string) => `Suspend ${name}`,
       resume: (name: string) => `Resume ${name}`,
@@ -120,6 +121,8 @@ const texts = {
     },
     effects: {
       create: "The organisation lets its staff in and gives them its roles, without an admin.",
+      guard: (name: string) =>
+        `One admin alone can then no longer give such a role, and ${name} cannot give it.`,
       grant: "A role that the organisation loses no longer counts for its staff.",
       suspend: "Its staff can no longer sign in or save anything. Its records stay.",
       resume: "Its staff can sign in and use their roles again.",
@@ -144,6 +147,9 @@ const texts = {
       contract_incomplete: "A part of the contract is missing.",
       contract_breaks_records: "Do not approve this: it could break existing records.",
       contract_takeover: "This affects functions outside the contract.",
+      stops_network: "The network would stop.",
+      contract_faults: "This contract has known faults.",
+      contract_roles: "A role opens the records of all organisations.",
       contract_readers: "More people will read private values.",
       appointment: "This appoints a manager from outside the organisation.",
     },
@@ -160,8 +166,11 @@ const texts = {
     otherNode: "This node would see private values that are not for its organisation.",
     otherNodeAdvice: (name: string) => `Sign in on a node of ${name}.`,
     changed: "The readers have changed.",
-    noLongerOwn: (version: number) =>
-      `In version ${version} of this function, the private values were only for your organisation.`,
+    noLongerOwn: (version: number, fields: string) =>
+      `In version ${version} of this function, these fields were only for your organisation: ` +
+      `${fields}.`,
+    accept: "Others may read what I enter here.",
+    notAccepted: "Nothing was sent. First accept that the readers have changed.",
     nowPublic: (version: number, fields: string) =>
       `These fields were private in version ${version} of this function, and are now public: ` +
       `${fields}.`,

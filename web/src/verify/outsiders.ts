@@ -7,6 +7,10 @@ import {formatUtc} from "./result";
 
 /** `checkVouchers` refuses a file that has more than 1 MiB. */
 const TRUST_BYTES_READ = 1_048_577;
+const UNTRUSTED = "The proof has a time stamp that does not count, because you have not chosen " +
+  "the certificate of its authority.";
+const UNCHECKED = "This page cannot check a time stamp in the proof, because it does not support " +
+  "the certificates of its authority. The command jotchain verify can check it.";
 
 export const findInput = (id: string): HTMLInputElement =>
   document.querySelector<HTMLInputElement>(`#${id}`)!;
@@ -25,7 +29,8 @@ export async function showOutsiders(proof: string | Uint8Array): Promise<HTMLEle
   const policy = await readTrusted("policy", "a policy for outside witnesses");
   const {stamps, witnesses, quorumTime} =
     await checkVouchers(proof, {authorities: authority.bytes, policy: policy.bytes});
-  const noStamp = "The proof has no time stamp from an authority that you trust.";
+  const noStamp = stamps.some(({unchecked}) => unchecked) ? UNCHECKED
+    : "The proof has no time stamp from an authority that you trust.";
   const noQuorum = "The outside witnesses that your policy needs have not signed this history.";
   const hasStamp = stamps.some(({trusted}) => trusted);
   verify(hasStamp || !authority.isRequired, noStamp);
@@ -33,9 +38,8 @@ export async function showOutsiders(proof: string | Uint8Array): Promise<HTMLEle
   const vouch = (time: number, by: string): string =>
     `It was recorded no later than ${formatUtc(time)}, according to ${by}.`;
   const sentences = [
-    ...stamps.map(({time, by, trusted}) => trusted ? vouch(time, `the authority “${by}”`)
-      : "The proof has a time stamp that does not count, because you have not chosen the " +
-        "certificate of its authority."),
+    ...stamps.map(({time, by, trusted, unchecked}) =>
+      trusted ? vouch(time, `the authority “${by}”`) : unchecked ? UNCHECKED : UNTRUSTED),
     ...witnesses.map(({time, by}) => vouch(time, `the outside witness “${by}”`)),
     ...authority.bytes && !hasStamp ? [noStamp] : [],
     ...policy.bytes && quorumTime === undefined ? [noQuorum] : []];

@@ -153,8 +153,8 @@ void admit(const AdmitOptions& options) {
         throw UsageError{"This request creates the organisation " + id +
                          ". Pass its full name with --name."};
     submit_actions(options.common,
-                   {create_organisation_action(url, id, options.name, split_lists(options.roles),
-                                               request.token)});
+                   create_organisation_actions(url, id, options.name, split_lists(options.roles),
+                                               request.token));
 }
 
 }  // namespace

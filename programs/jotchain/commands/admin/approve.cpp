@@ -42,8 +42,8 @@ void approve(const ApproveOptions& options) {
     if (!options.yes) confirm_switch(warnings);
     const auto signer = open_wallet(common);
     const auto action = base::Json::object({{"action", "approve_change"}, {"change", change.id}});
-    const auto accepted = submit_transaction(*signer, url, {action});
-    wait_until_saved(url, text_of(accepted, "id"), WaitOptions{}.block_seconds);
+    const auto accepted = submit_or_propose(*signer, url, {action}, {}, {}, common.force);
+    wait_until_saved(url, accepted.id, WaitOptions{}.block_seconds);
     report_change(url, change.id, "Approved.", common.json);
 }
 
@@ -63,6 +63,7 @@ void add_approve(CommandLine& line) {
                   "id of the change. With only its beginning, the command shows the change.")
         .required();
     command.add_flag("--yes", options.yes, kConfirmSwitchHelp);
+    command.add_flag("--force", options.common.force, kForceHelp);
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { approve(options); });
 }

@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "client/client.hpp"
-#include "client/errors.hpp"
 #include "client/organisations/staff.hpp"
 #include "client/transactions.hpp"
 #include "client/wallets/members.hpp"
 #include "client/wallets/wallet_files.hpp"
-#include "ledger/witnesses.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
 
@@ -18,22 +16,11 @@ namespace {
 struct RevokeOptions {
     CommonOptions common;
     std::string wallet;
-    bool force = false;
 };
 
 void revoke(const RevokeOptions& options) {
     const auto url = node_url(options.common);
     const auto id = find_wallet_id(url, options.wallet);
-    // The protocol itself refuses to revoke the only witness.
-    const auto voters = find_voting_keys(url);
-    if (!options.force && voters.size() > 1 && voters.contains(id) &&
-        !ledger::two_thirds(voters.size() - 1, voters.size()))
-        throw RefusedError{
-            "Without the votes of " + options.wallet +
-            ", no block can become final. First take its role with `jotchain roles --take "
-            "witness`. " +
-            kLeavingWitnessNote +
-            " If its key was stolen, add --force, and run `jotchain finality recover` afterwards."};
     const auto signer = open_wallet(options.common);
     const auto* action = is_own_staff(url, *signer, id) ? "staff.revoke" : "revoke_wallet";
     submit_revocation(options.common, *signer,
@@ -56,8 +43,7 @@ void add_revoke(CommandLine& line) {
         .add_text("wallet", options.wallet,
                   "wallet to revoke: its id, or its name if no other wallet has that name")
         .required();
-    command.add_flag("--force", options.force,
-                     "revoke a witness even if no block can become final without it");
+    command.add_flag("--force", options.common.force, kForceHelp);
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { revoke(options); });
 }

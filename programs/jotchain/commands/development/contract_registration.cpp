@@ -93,6 +93,7 @@ Json::Array upload_contract(const std::string& url, jose::Signer& signer, const 
     const auto token = sign_payload(signer, jose::Typ::contract,
                                     lang::contract_payload(source.contract, source.text, ids));
     change.push_back(Json::object({{"action", "contract.register"}, {"token", token}}));
+    std::ranges::copy(contract.difference.guards, std::back_inserter(change));
     return change;
 }
 

@@ -6,11 +6,12 @@
 
 #include "chain/block.hpp"
 #include "client/errors.hpp"
-#include "client/pasted_link.hpp"
+#include "client/links/pasted_link.hpp"
 #include "client/user_files.hpp"
 #include "node/files/pinned_block.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/commands/network/stored_blocks.hpp"
 
 namespace programs {
 
@@ -22,18 +23,6 @@ struct ChainPinOptions {
     std::string block;  // HEIGHT.ID
     CommonOptions common;
 };
-
-/// Returns the paths of the files of blocks.  The newest are first, because a pinned block is
-/// usually recent.
-std::vector<std::string> list_block_files(const std::string& home) {
-    std::vector<std::string> paths;
-    std::error_code is_missing;
-    for (const auto& file : std::filesystem::directory_iterator{home + "/segments", is_missing})
-        if (file.path().extension() == ".txt") paths.push_back(file.path().string());
-    std::ranges::sort(paths, std::greater{});
-    paths.insert(paths.begin(), {home + "/registration_blocks.txt", home + "/blocks.log"});
-    return paths;
-}
 
 /// Returns the height of the block with this id, if the data directory contains the block.
 std::optional<std::int64_t> find_height(const std::string& home, const base::BlockId& id) {
@@ -55,17 +44,6 @@ base::NetworkId read_network_id(const std::string& home) {
         throw UsageError{home + " does not belong to a network. Choose another directory with "
                                 "--home."};
     return {base::sha256(line)};
-}
-
-store::DataDir lock_data_dir(const std::string& home) {
-    try {
-        return store::DataDir{home};
-    } catch (const std::system_error&) {
-        throw;
-    } catch (const std::runtime_error&) {
-        throw UsageError{"The node in " + home +
-                         " is running. Stop it first with `jotchain stop --home " + home + "`."};
-    }
 }
 
 void pin_block(const ChainPinOptions& options) {

@@ -313,6 +313,11 @@ void add_node_options(Command& command, NodeOptions& options) {
         .too_low("Clients get errors soon after a witness has failed.")
         .too_high("A long failure of the witnesses can use up the memory of the machine.");
     command
+        .add_number("--deposit-limit MIB", node.deposit_limit, {1, 1 << 20},
+                    "keep this much of encrypted private values for each other member")
+        .too_low("An organisation with one node has no second copy of its new values.")
+        .too_high("The deposits can use up the memory of the machine.");
+    command
         .add_number(
             "--base-changes NUMBER", node.base_changes, {1, 1'000'000'000},
             "minimum number of changed records between two base files of the state; for tests")

@@ -237,6 +237,10 @@ std::vector<std::string> describe_private_values(const Json& status) {
           {"held_for_others", "kept encrypted for other members"}})
         if (const auto number = number_of(*held, member); number > 0)
             lines.push_back(fmt::format("{} {}", number, text));
+    if (const Json* backup = held->find("backup"))
+        lines.push_back(fmt::format("last backup at {}; newer values without another copy: {}",
+                                    api::utc_text({number_of(*backup, "time")}),
+                                    number_of(*backup, "values_since")));
     lines.push_back(fmt::format("this node has deleted the values that were cleared up to block {}",
                                 number_of(*held, "deleted_up_to")));
     for (const Json& member : list_of(*held, "members")) {

@@ -2,7 +2,7 @@
 #include <cctype>
 
 #include "client/errors.hpp"
-#include "client/pasted_link.hpp"
+#include "client/links/pasted_link.hpp"
 #include "http/certificate_pin.hpp"
 #include "programs/jotchain/cli/command_line.hpp"
 #include "programs/jotchain/cli/io.hpp"

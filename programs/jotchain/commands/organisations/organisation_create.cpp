@@ -40,7 +40,7 @@ void submit_new_organisation(const OrganisationCreateOptions& options) {
             sign_staff_token(*signer, text_of(request_own_wallet(url, *signer), "name"),
                              parse_network_id(text_of(get(url, "/v1/network"), "id")), id, kPost);
     submit_actions(options.common, *signer,
-                   {create_organisation_action(url, id, options.name, roles, token)});
+                   create_organisation_actions(url, id, options.name, roles, token));
 }
 
 }  // namespace

@@ -31,7 +31,7 @@ void submit_grant(const OrganisationGrantOptions& options) {
     const auto url = node_url(options.common);
     const auto granted = texts_of(request_organisation(url, options.id), "roles");
     for (const auto& role : take)
-        if (std::ranges::count(granted, role) == 0)
+        if (std::ranges::count(granted, role) + std::ranges::count(give, role) == 0)
             throw UsageError{options.id + " has not been granted the role " + role + '.'};
     if (!options.new_role) check_roles(url, give);
     submit_actions(options.common, {Json::object({{"action", "organisation.grant"},

@@ -21,11 +21,6 @@ struct OrganisationLeaveOptions {
 
 void submit_departure(const OrganisationLeaveOptions& options) {
     const auto url = node_url(options.common);
-    if (is_needed_for_finality(url, request_organisation(url, options.id)))
-        throw RefusedError{
-            "Without the votes of " + options.id +
-            ", no block can become final. The admins must first take the role from its witness. " +
-            kLeavingWitnessNote};
     const auto signer = open_wallet(options.common);
     require_manager(url, *signer, options.id);
     submit_revocation(options.common, *signer, Json::object({{"action", "organisation.leave"}}),

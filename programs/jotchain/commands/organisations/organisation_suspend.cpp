@@ -18,19 +18,11 @@ namespace {
 struct OrganisationSuspendOptions {
     CommonOptions common;
     std::string id;
-    bool force = false;
 };
 
 void submit_suspension(const OrganisationSuspendOptions& options) {
     const auto url = node_url(options.common);
     const auto organisation = request_organisation(url, options.id);
-    if (!options.force && is_needed_for_finality(url, organisation))
-        throw RefusedError{
-            "Without the votes of " + options.id +
-            ", no block can become final. First take the role from its witness with `jotchain "
-            "roles --take witness`. " +
-            kLeavingWitnessNote +
-            " If that cannot wait, add --force, and run `jotchain finality recover` afterwards."};
     Json::Array actions;
     for (const Json& wallet : list_of(organisation, "staff")) {
         auto roles = texts_of(wallet, "roles");
@@ -58,8 +50,7 @@ void add_organisation_suspend(CommandLine& line) {
          .example = "jotchain organisation suspend alpha"});
     auto& options = command.make_options<OrganisationSuspendOptions>();
     command.add_text("id", options.id, "id of the organisation").required();
-    command.add_flag("--force", options.force,
-                     "suspend it even if no block can become final without its witnesses");
+    command.add_flag("--force", options.common.force, kForceHelp);
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { submit_suspension(options); });
 }

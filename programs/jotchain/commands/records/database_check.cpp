@@ -9,7 +9,7 @@
 #include "chain/unsigned_proof.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
-#include "client/pasted_link.hpp"
+#include "client/links/pasted_link.hpp"
 #include "client/proofs.hpp"
 #include "client/user_files.hpp"
 #include "log/log_text.hpp"

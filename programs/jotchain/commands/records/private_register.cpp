@@ -19,6 +19,7 @@
 #include "programs/jotchain/cli/io.hpp"
 #include "setup/new_network.hpp"
 #include "store/config_location.hpp"
+#include "store/data_dir.hpp"
 #include "text/saved_text.hpp"
 #include "wallet/key_file.hpp"
 
@@ -57,7 +58,7 @@ void mark_as_register(const std::string& home, const std::string& name) {
                              ". Leave out --new-register, or pass a new directory with --home."};
         return;
     }
-    if (fs::exists(home) && !(fs::is_directory(home) && fs::is_empty(home)))
+    if (!store::is_missing_or_empty(home))
         throw UsageError{home + " is not empty, so it cannot become a private register. Pass a new "
                                 "directory with --home, in later calls too."};
     store::create_data_dir(home);

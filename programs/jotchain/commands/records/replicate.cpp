@@ -6,7 +6,7 @@
 
 #include "api/status/node_info.hpp"
 #include "client/errors.hpp"
-#include "client/join_link.hpp"
+#include "client/links/join_link.hpp"
 #include "postgres/replicator.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/network/run_node.hpp"

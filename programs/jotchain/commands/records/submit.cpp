@@ -234,6 +234,7 @@ void add_submit(CommandLine& line) {
                        "maximum time to wait for the block");
     command.add_number("--wait-final SECONDS", options.wait.final_seconds, kSeconds,
                        "maximum time to wait until the block is final");
+    command.add_flag("--force", options.common.force, kForceHelp);
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { submit(options); });
 }

@@ -2,7 +2,7 @@
 #include "ledger/tx.hpp"
 #include "api/request.hpp"
 #include "client/client.hpp"
-#include "client/pasted_link.hpp"
+#include "client/links/pasted_link.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 

@@ -13,7 +13,7 @@
 #include "client/disclosed_values.hpp"
 #include "client/errors.hpp"
 #include "client/files/certificate_hint.hpp"
-#include "client/pasted_link.hpp"
+#include "client/links/pasted_link.hpp"
 #include "client/private_values.hpp"
 #include "client/proofs.hpp"
 #include "client/proven_records.hpp"

@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "client/pasted_link.hpp"
+#include "client/links/pasted_link.hpp"
 
 namespace client {
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "client/join_link.hpp"
+#include "client/links/join_link.hpp"
 
 #include "base/bencode.hpp"
 #include "base/torrent.hpp"
 #include "client/errors.hpp"
-#include "client/pasted_link.hpp"
+#include "client/links/pasted_link.hpp"
 #include "client/user_files.hpp"
 #include "http/http_client.hpp"
 #include "text/saved_text.hpp"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "client/pasted_link.hpp"
+#include "client/links/pasted_link.hpp"
 
 #include <fmt/core.h>
 #include <algorithm>

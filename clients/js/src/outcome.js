@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+
+/**
+ * The one place that decides what has become of a transaction.  While it is "waiting", its actions
+ * must not be signed again.  Only a final block refuses it, because another chain can replace any
+ * other block, and apply it.
+ * @param {import("./types.js").Transaction} transaction
+ * @returns {"waiting" | "saved" | "final" | "refused" | "lost"}
+ */
+export function decideOutcome({status, shared, final, receipt}) {
+  if (status !== "in_block") return status === "lost" ? "lost" : "waiting";
+  const isApplied = receipt?.status === 0;
+  if (final) return isApplied ? "final" : "refused";
+  return isApplied && shared ? "saved" : "waiting";
+}

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/functions/opened_arguments.hpp"
+
+#include <algorithm>
+
+#include "api/contracts/schema_members.hpp"
+#include "api/loose_json.hpp"
+#include "contract/disclosure.hpp"
+
+namespace api {
+
+using base::Json;
+
+namespace {
+
+/// A restricted argument that is gone counts if a new one could be the same under another name.
+Json::Array compare_readers(const Json& earlier, const Json& params) {
+    const auto before = list_schema_members(&earlier);
+    const auto after = list_schema_members(&params);
+    const bool was_restricted = contract::has_readers_argument(earlier);
+    const auto is_open = [&](const SchemaMember& member) {
+        return !member.is_private || (was_restricted && !contract::has_readers_argument(params));
+    };
+    const bool may_be_renamed = was_restricted && std::ranges::any_of(after, [&](const auto& item) {
+                                    return !before.contains(item.first) && is_open(item.second);
+                                });
+    Json::Array opened;
+    for (const auto& [path, member] : before) {
+        const auto now = after.find(path);
+        if (member.is_private && (now == after.end() ? may_be_renamed : is_open(now->second)))
+            opened.emplace_back(path);
+    }
+    return opened;
+}
+
+}  // namespace
+
+std::optional<Json> find_opened_arguments(const Json& params,
+                                          const Json::Array& earlier_functions) {
+    std::optional<Json> found;
+    for (const Json& earlier : earlier_functions) {
+        const auto& earlier_params = loose::member_or_null(earlier, "params");
+        auto arguments = compare_readers(earlier_params, params);
+        if (arguments.empty()) continue;
+        const bool was_restricted = contract::has_readers_argument(earlier_params);
+        found = Json::object({{"arguments", std::move(arguments)},
+                              {"restricted", was_restricted},
+                              {"version", loose::version_in(earlier)}});
+        if (was_restricted) break;
+    }
+    return found;
+}
+
+}  // namespace api

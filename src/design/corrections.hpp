@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+// Corrects what an earlier compiler has accepted and this one refuses, so that an office without a
+// developer can still change its register.
+#pragma once
+#include <string>
+#include <vector>
+
+namespace design {
+
+struct CorrectedSource {
+    std::string source;
+    std::vector<std::string> sentences;  // one for each correction
+};
+
+/// The source must have no syntax error.  Throws tables::ImportError.
+CorrectedSource correct_source(std::string source);
+
+}  // namespace design

@@ -1,0 +1,97 @@
+"""With three admins: a role for any owner needs approval, a change of readers stops every client, and searches do not
+find a moved value that a read refuses."""
+# Threat: malicious-admin
+import json
+
+from harness import CLIENTS, FOLDER, Node, wait_for
+from jotchain import ApiError, NewReadersError
+from libraries import fails, run
+from wallets import Key, client_of
+
+SOURCE = """contract lab version {version};
+collection lots owned {{
+    key id: string(1..9);
+    buyer: {kind} string(1..20);
+    create by clerk;
+    delete by {role} for any owner;
+}}
+collection sold owned: {{ buyer: private(owner) string(1..20); }};
+action sell(id: ref lots) by clerk {{ {sale} }}
+action note(id: string(1..9), buyer: {argument} string(1..20)) by clerk {{ emit("noted", id); }}
+"""
+bob, carol, clerk, seller = (Key(name) for name in ("bob", "carol", "dave", "erin"))
+node = Node("office")
+node.cli("wallet", "new", "--name", "founder")
+node.cli("network", "create", "--name", "rights", "--founder", "founder", "--difficulty", 256, "--template", "none",
+         *bob.registration("admin,auditor"), *carol.registration("admin"))
+node.start("--alone", "--api-rate", 0)
+client = client_of(node)
+
+
+def register(version, code=0, kind="private(owner)", argument="private(owner)", role="auditor"):
+    sale = "sold[id] = { buyer: lots[id].buyer };" if kind == "private(owner)" else ""
+    (FOLDER / "lab.jot").write_text(SOURCE.format(version=version, kind=kind, argument=argument, role=role, sale=sale))
+    return node.cli("contract", "register", FOLDER / "lab.jot", code=code)
+
+
+def approve():
+    change, = node.get("/v1/attention")["changes"]
+    client.submit_and_follow({"action": "approve_change", "change": change["id"]}, wallet=carol)
+
+
+def give_himself(role):
+    return client.submit_and_follow({"action": "set_roles", "wallet": carol.id, "give": [role], "take": []}, wallet=carol)
+
+
+# The guard needs an organisation, so it comes with the first one.  Approvers see who has the role.
+assert f"These wallets have it already: bob ({bob.id})." in register(1)
+approve()
+assert node.get("/v1/network")["unguarded_roles"] == ["auditor"]
+proposal = node.cli("organisation", "create", "alpha", "--name", "Alpha", "--role", "clerk")
+assert "Demand approval for giving the role auditor" in proposal and f"bob ({bob.id})" in proposal, proposal
+approve()
+assert fails(ApiError, give_himself, "auditor").code == "needs_approval"
+assert "Demand approval for giving the role assessor" in register(2, role="assessor")
+approve()
+assert fails(ApiError, give_himself, "assessor").code == "needs_approval"
+assert node.get("/v1/organisations/alpha")["roles"] == ["clerk"] and node.get("/v1/network")["contract_notices"] == []
+node.cli("contract", "verify", "lab")
+
+# A value that a contract moves stays with the roles of its first collection.
+node.cli("roles", "founder", "--give", "clerk,reads_lots,reads_sold")
+for wallet, roles in (clerk, "clerk,reads_lots,reads_sold"), (seller, "reads_sold"):
+    request = FOLDER / f"{wallet.name}.staff"
+    request.write_text(wallet.registration_request(wallet.name, node.network, organisation="alpha", post="staff"))
+    node.cli("admit", request, "--role", roles)
+for key, buyer in ("1", "Zeiss"), ("2", "Agfa"):
+    node.cli("submit", "create_lot", f"record.id={key}", f"record.buyer={buyer}")
+    node.cli("submit", "sell", f"id={key}")
+
+
+def find(wallet, query):
+    reader = client_of(node)
+    reader.sign_in(wallet)
+    return [record["key"] for record in reader.request("/v1/private/sold", query)["records"]]
+
+
+wait_for("the index", lambda: find(clerk, {"q": "zeiss"}) == ["1"])
+assert find(clerk, {"sort": "buyer"}) == ["2", "1"] and find(clerk, {"where.buyer": "Agfa"}) == ["2"]
+assert find(seller, {"q": "zeiss"}) == [] and find(seller, {"where.buyer": "Agfa"}) == []
+assert find(seller, {"sort": "buyer"}) == ["1", "2"]
+
+# A member cannot get more readers.  An argument can, and then each client refuses it.
+assert "is `private(owner)` in version 2" in register(3, code=1, kind="private")
+register(3, argument="private", role="assessor")
+approve()
+NOTE = {"action": "note", "id": "1", "buyer": "Leitz"}
+assert "The readers have changed" in node.cli("submit", json.dumps(NOTE), code=1)
+assert "could read buyer" in str(fails(NewReadersError, client.submit, NOTE, wallet=clerk))
+client.submit_and_follow(NOTE, wallet=clerk, accept_new_readers=True)
+assert run("node", "--input-type=module", "-e", f"""import {{createPrivateKey}} from "node:crypto";
+import {{readFileSync}} from "node:fs";
+import {{Client, importWallet}} from "{CLIENTS}/js/src/index.js";
+const client = new Client("{node.api}");
+await client.signIn(await importWallet(createPrivateKey(readFileSync(process.argv[1])).export({{format: "jwk"}})));
+for (const options of [{{}}, {{acceptNewReaders: true}}])
+  console.log(await client.submit({json.dumps(NOTE)}, options).then(() => "sent", (error) => error.constructor.name));
+process.exit();""", clerk.file).split() == ["NewReadersError", "sent"]
