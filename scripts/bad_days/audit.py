@@ -48,7 +48,7 @@ def audit(members: Iterable[Member], writers: Writers, acknowledged: list[str], 
                 result.lost.add(key)
             elif member.may_read(key) and key not in writers.erasers:
                 if notes[key]["text"] != private_text(key) or (
-                        with_files and key in writers.scans and not has_scan(member, key, notes[key]["scan"])):
+                        with_files and key in writers.saved_scans and not has_scan(member, key, notes[key]["scan"])):
                     result.lost.add(key)
         result.twice |= {key for key, note in notes.items() if note["count"] != 1}
         result.exposed |= {key for key, note in notes.items()

@@ -80,7 +80,8 @@ class Member:
 
 
 def request_post(node: Node, organisation: str, post: str, token: pathlib.Path) -> None:
-    token.write_text(node.cli("wallet", "token", "--organisation", organisation, "--as", post, "--network", node.network))
+    options = "--organisation", organisation, "--as", post, "--network", node.network
+    token.write_text(node.cli("wallet", "token", *options))
 
 
 def create_organisation(name: str, members: list[Member]) -> None:

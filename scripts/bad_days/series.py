@@ -104,6 +104,8 @@ def run_series(seed: int, count: int, protocol_version: int, is_closed: bool) ->
     has_passed = has_recovered and running == members and not result.lost | result.twice | result.exposed
     if not has_passed:
         keep_files(members)
+    if is_closed:
+        print(f"saved files: {len(writers.saved_scans)}, erasures: {len(writers.erasers)}")
     print(f"acknowledged writes: {len(writers.acknowledged)}, lost: {len(result.lost)}, "
           f"applied twice: {len(result.twice)}, exposed: {len(result.exposed)}")
     return has_passed

@@ -18,6 +18,7 @@ PAUSE_SECONDS = 0.3
 REPEATED_SHARE = 0.2  # of the accepted writes, as if the program had crashed before it noted the answer
 PATIENCE_SECONDS = 120  # for the previous write, which may be lost
 SCAN_BYTES = 40_000
+SCAN_POLLS = 10
 SCAN_PERIOD = 4  # in a closed network, every fourth write has a file
 ERASE_PERIOD = 5  # and every fifth erases the values of an earlier one
 ERASE_DISTANCE = 3
@@ -38,8 +39,9 @@ class Writers:
         self._members, self._seed = members, seed
         self._stop, self._has_new = threading.Event(), threading.Event()
         self.acknowledged: list[str] = []  # the keys of the records
-        self.scans: set[str] = set()  # keys whose record has a file
+        self.saved_scans: set[str] = set()  # keys whose file a node has called saved
         self.erasers: dict[str, str] = {}  # for a key, the write that erases it
+        self._scans: dict[str, Any] = {}  # for a key with a file, its value after the upload
         self._is_closed = members[0].organisation is not None
         self._attempts = {name: threading.Lock() for name in WRITERS}
 
@@ -70,7 +72,7 @@ class Writers:
         for number in itertools.count(1):
             key = f"{name}-{number}"
             if self._is_closed and number % SCAN_PERIOD == 0:
-                self.scans.add(key)
+                self._scans[key] = None
             if self._is_closed and number % ERASE_PERIOD == 0:
                 self.erasers[f"{name}-{number - ERASE_DISTANCE}"] = key
             self._submit(wallet, key, previous, chance)
@@ -97,13 +99,24 @@ class Writers:
                 if answer.get("private") == "saved" and key not in self.acknowledged:
                     self.acknowledged.append(key)
                     self._has_new.set()
+                if key in self._scans:
+                    self._note_saved_scan(client, key, answer["id"])
                 return
+
+    def _note_saved_scan(self, client: Any, key: str, transaction: str) -> None:
+        for _ in range(SCAN_POLLS):
+            if client.request(f"/v1/transactions/{transaction}").get("files") == "saved":
+                self.saved_scans.add(key)
+                return
+            time.sleep(PAUSE_SECONDS)
 
     def _make_actions(self, client: Any, key: str) -> list[dict[str, Any]]:
         write = {"action": "write_note", "id": key, "text": private_text(key)}
-        if key in self.scans:
-            file = FOLDER / f"{key}.scan"
-            file.write_bytes(scan_of(key))
-            write |= {"action": "write_scan", "scan": client.upload(file, action="write_scan", argument="scan")}
+        if key in self._scans:
+            if not self._scans[key]:  # Each attempt must have the same actions.
+                file = FOLDER / f"{key}.scan"
+                file.write_bytes(scan_of(key))
+                self._scans[key] = client.upload(file, action="write_scan", argument="scan")
+            write |= {"action": "write_scan", "scan": self._scans[key]}
         erased = [old for old, eraser in list(self.erasers.items()) if eraser == key]
         return [write, *({"action": "erase_note", "id": old} for old in erased)]

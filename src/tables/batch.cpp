@@ -10,6 +10,7 @@
 #include "client/node_reply.hpp"
 #include "ledger/limits.hpp"
 #include "log/notes.hpp"
+#include "tables/registers/correction.hpp"
 #include "wallet/random.hpp"
 
 namespace tables {
@@ -71,7 +72,8 @@ http::HttpReply retry_while_busy(int seconds, const std::function<http::HttpRepl
 
 void require_same_fields(const std::string& url, const std::string& action,
                          const contract::Schema& schema) {
-    if (client::ArgumentFields::request(url, action).schema().document() != schema.document())
+    if (require_only_key(client::ArgumentFields::request(url, action)).schema().document() !=
+        schema.document())
         throw client::RefusedError{"The register has changed during the import: " + action +
                                    " has other fields now. `jotchain actions " + action +
                                    "` lists them. Check that the columns of the file still fit."};

@@ -67,8 +67,13 @@ expect_fallback(page, "lack the extension")
 assert not kept()
 page.call("WebAuthn.removeVirtualAuthenticator", **old)
 
-# The remembered file makes way for the passkey.
+# The remembered file makes way for the passkey.  Its authenticator says nothing about `prf` before a sign-in.
 device = add_authenticator(has_prf=True)
+page.run("""{
+  const create = navigator.credentials.create.bind(navigator.credentials);
+  navigator.credentials.create = async (options) =>
+    Object.assign(await create(options), {getClientExtensionResults: () => ({})});
+}""")
 page.go("#sign-in")
 page.click("Use a passkey")
 page.fill("Passphrase", PASSPHRASE)

@@ -18,12 +18,13 @@ CHAINS = {"pss": (PSS, ""), "policy": (("rsa:2048",), "policyConstraints=critica
           "brainpool": (("ec", "-pkeyopt", "ec_paramgen_curve:brainpoolP256r1"), "")}
 IN_JAVASCRIPT = f"""import {{readFileSync as read}} from "node:fs";
 import {{checkVouchers}} from "{CLIENTS}/js/src/index.js";
-console.log(JSON.stringify((await checkVouchers(read(process.argv[1]), {{authorities: read(process.argv[2])}})).stamps));"""
+const {{stamps}} = await checkVouchers(read(process.argv[1]), {{authorities: read(process.argv[2])}});
+console.log(JSON.stringify(stamps));"""
 
 
 def certify(folder, name, key, *options):
-    subprocess.run(["openssl", "req", "-x509", "-config", "/dev/null", "-nodes", "-newkey", *key, "-keyout", f"{name}.key",
-                    "-out", f"{name}.pem", "-subj", f"/CN={folder.name}-{name}", *options],
+    subprocess.run(["openssl", "req", "-x509", "-config", "/dev/null", "-nodes", "-newkey", *key,
+                    "-keyout", f"{name}.key", "-out", f"{name}.pem", "-subj", f"/CN={folder.name}-{name}", *options],
                    cwd=folder, check=True, capture_output=True)
 
 
@@ -100,6 +101,7 @@ authorities = {name: make_authority(name) for name in CHAINS}
 authorities["policy"].fault = with_attribute_certificate
 office, = create_network("varied", 1)
 log_key, witness = office.cli("network", "log-key", "--origin", "office.example/{key}"), vouchers.Witness()
+witness.follow(log_key)
 policy = witness.policy(log_key)
 witness_key = next(line.split()[2] for line in policy.splitlines() if line.startswith("witness"))
 
@@ -109,7 +111,8 @@ def write_policy(kind, size):
     name, _, encoded = witness_key.split("+", 2)
     typed = bytes([kind]) + base64.b64decode(encoded)[1:].ljust(size, b"\0")
     key_id = hashlib.sha256(name.encode() + b"\n" + typed).hexdigest()[:8]
-    (FOLDER / "witnesses.policy").write_text(policy.replace(witness_key, f"{name}+{key_id}+{base64.b64encode(typed).decode()}"))
+    key = f"{name}+{key_id}+{base64.b64encode(typed).decode()}"
+    (FOLDER / "witnesses.policy").write_text(policy.replace(witness_key, key))
     return "--witness-policy", FOLDER / "witnesses.policy"
 
 
@@ -126,7 +129,7 @@ assert 'The reason is badRequest. It says: "No credit"' in problems, problems
 height = office.get("/v1/records/courses?key=C001")["records"][0]["height"]
 wait_for("the vouchers", lambda: sum(one.get("height", 0) >= height for one in office.status()["outsiders"]) == 4)
 proof = FOLDER / "course.proof"
-office.cli("proof", "courses/C001", "--out", proof)
+office.cli("proof", "courses/C001", "--vouchers", "--out", proof)
 now = datetime.datetime.now().timestamp()
 for name, authority in authorities.items():
     said = office.cli("verify", proof, "--network", office.network, "--authority-cert", authority.root,
@@ -134,7 +137,7 @@ for name, authority in authorities.items():
     stamp, = (one for one in json.loads(run("node", "--input-type=module", "-e", IN_JAVASCRIPT, proof, authority.root))
               if one["by"] == f"{name}-tsa")
     assert (stamp["trusted"], "unchecked" in stamp) == (name != "brainpool", name == "brainpool"), stamp
-    time = datetime.datetime.fromtimestamp(stamp["time"], datetime.timezone.utc)
+    time = datetime.datetime.fromtimestamp(stamp["time"], datetime.UTC)
     assert stamp["time"] > now and f"{time:%H:%M:%S}" in said, (said, stamp)
 
 for name in "long", "endless":

@@ -45,6 +45,8 @@ def check_data_directories(files, facts):
         check_records(node, node.home.name, facts)
     for contract in "calibration", "membership", "notary":
         beta.cli("contract", "verify", contract)
+    notices = " ".join(beta.get("/v1/network")["contract_notices"])
+    assert "Version 1 of the contract calibration has known faults" in notices and "ref(owner)" in notices, notices
     alpha.cli("site", "site", "--no-record")
     alpha.cli("proof", "renew", "instrument.proof", "--vouchers", "--out", "renewed.proof")
     jotchain("verify", "renewed.proof", "--network", facts["network"], *VOUCHED)

@@ -34,7 +34,9 @@ class Sheet:
 
     def expect(self, *options, **counts):
         """Imports the file and checks the counts.  Returns the faults by the numbers of their rows."""
-        report = json.loads(self.run("--yes", "--json", *options, code=int("faulty" in counts)).stdout)
+        result = self.run("--yes", "--json", *options, code=int("faulty" in counts))
+        assert result.stdout, result.stderr
+        report = json.loads(result.stdout)
         faults = {fault["row"]: fault["message"] for fault in report.pop("faults")}
         self.warnings = {warning["row"]: warning["message"] for warning in report.pop("warnings")}
         assert {name: count for name, count in report.items() if count} == counts, (report, faults)

@@ -1,4 +1,4 @@
-"""Commands end as the first process of a container, take a new volume, and refuse a proof that would fill the memory."""
+"""Commands end as the first process of a container, take a new volume, and refuse a proof that fills the memory."""
 import os
 import pathlib
 import signal

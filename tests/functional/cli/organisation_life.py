@@ -169,6 +169,6 @@ assert "miner" not in staff()["Ben"]["roles"] and "suspended" in cli(admin, "org
 assert "revoked" in cli(ann, "revoke", "Ben", code=1)
 cli(admin, "organisation", "resume", "alpha")
 assert "suspended" not in admin.get("/v1/organisations/alpha")
-assert "no block can become final" in cli(admin, "organisation", "suspend", "beta", code=1)
+assert "last_of_role" in cli(admin, "organisation", "suspend", "beta", code=1)
 cli(ann, "organisation", "leave", "alpha")
 assert "suspended" in admin.get("/v1/organisations/alpha")

@@ -4,7 +4,7 @@ import json
 import signal
 import time
 
-from harness import Node, claims_of, clock_ahead, course, wait_for, wait_for_peers, wait_until_idle
+from harness import FOLDER, Node, claims_of, clock_ahead, course, wait_for, wait_for_peers, wait_until_idle
 from jotchain import ApiError
 from libraries import fails
 from wallets import Key, client_of
@@ -39,6 +39,15 @@ for action in revocation, dismissal:
     listed, = (one for one in founder.get("/v1/attention")["changes"] if one["id"] == change)
     assert "stops_network" in [warning["code"] for warning in listed["warnings"]]
     assert "--force" in founder.cli("approve", change, code=1)
+request = FOLDER / "manager.token"
+request.write_text(witness.cli("wallet", "token", "--organisation", "alpha", "--as", "first_manager", "--network",
+                               founder.network))
+founder.cli("organisation", "create", "alpha", request, "--name", "Alpha", "--role", "registrar")
+change, = (one["id"] for one in founder.get("/v1/attention")["changes"] if "organisation.create" in str(one))
+wait_until_idle([founder, witness])
+client.submit_and_follow({"action": "approve_change", "change": change}, wallet=admin)
+wait_until_idle([founder, witness])
+assert "no block can become final" in founder.cli("organisation", "suspend", "alpha", code=1)
 assert "revoked" not in founder.get(f"/v1/wallets/{ids[witness]}")
 
 # A transaction from a clock that is ahead of the miner's is valid for the miner at once.

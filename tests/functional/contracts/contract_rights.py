@@ -16,7 +16,7 @@ collection lots owned {{
     delete by {role} for any owner;
 }}
 collection sold owned: {{ buyer: private(owner) string(1..20); }};
-action sell(id: ref lots) by clerk {{ {sale} }}
+action sell(id: string(1..9)) by clerk {{ {sale} }}
 action note(id: string(1..9), buyer: {argument} string(1..20)) by clerk {{ emit("noted", id); }}
 """
 bob, carol, clerk, seller = (Key(name) for name in ("bob", "carol", "dave", "erin"))
@@ -29,7 +29,7 @@ client = client_of(node)
 
 
 def register(version, code=0, kind="private(owner)", argument="private(owner)", role="auditor"):
-    sale = "sold[id] = { buyer: lots[id].buyer };" if kind == "private(owner)" else ""
+    sale = "sold[id] = { buyer: lots[id].buyer }; delete lots[id];" if kind == "private(owner)" else ""
     (FOLDER / "lab.jot").write_text(SOURCE.format(version=version, kind=kind, argument=argument, role=role, sale=sale))
     return node.cli("contract", "register", FOLDER / "lab.jot", code=code)
 
@@ -40,7 +40,8 @@ def approve():
 
 
 def give_himself(role):
-    return client.submit_and_follow({"action": "set_roles", "wallet": carol.id, "give": [role], "take": []}, wallet=carol)
+    action = {"action": "set_roles", "wallet": carol.id, "give": [role], "take": []}
+    return client.submit_and_follow(action, wallet=carol)
 
 
 # The guard needs an organisation, so it comes with the first one.  Approvers see who has the role.
@@ -68,10 +69,13 @@ for key, buyer in ("1", "Zeiss"), ("2", "Agfa"):
     node.cli("submit", "sell", f"id={key}")
 
 
-def find(wallet, query):
-    reader = client_of(node)
+readers = {wallet: client_of(node) for wallet in (clerk, seller)}
+for wallet, reader in readers.items():
     reader.sign_in(wallet)
-    return [record["key"] for record in reader.request("/v1/private/sold", query)["records"]]
+
+
+def find(wallet, query):
+    return [record["key"] for record in readers[wallet].request("/v1/private/sold", query)["records"]]
 
 
 wait_for("the index", lambda: find(clerk, {"q": "zeiss"}) == ["1"])

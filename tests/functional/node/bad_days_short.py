@@ -1,5 +1,5 @@
-"""scripts/bad-days with one fault of each kind: no acknowledged write is lost or applied twice.  The long tests have
-more faults, and protocol version 1 too."""
+"""scripts/bad-days with one fault of each kind: no acknowledged write is lost, applied twice or shown to another
+organisation.  The long tests have more faults, and open networks of both protocol versions too."""
 import os
 import re
 import subprocess
@@ -7,14 +7,19 @@ import sys
 
 from harness import JOTCHAIN, TESTS
 
-# With this seed, the series begins with a kill of all four nodes.
-FAULTS, VERSIONS = (24, [1, 2]) if os.environ.get("JOT_LONG_TESTS") else (6, [2])
-runs = {version: subprocess.Popen([sys.executable, TESTS.parent / "scripts/bad-days", "--program", JOTCHAIN,
-                                   "--seed=14", f"--faults={FAULTS}", f"--protocol-version={version}"],
-                                  stdout=subprocess.PIPE, text=True) for version in VERSIONS}
-outputs = {version: run.communicate()[0] for version, run in runs.items()}
+KINDS = "kill", "pause", "lost disk", "restore:", "two restores", "rollback", "clock jump", "clock error"
+NETWORKS = {"closed network, protocol version 2.": "--closed"}
+FAULTS = len(KINDS)
+if os.environ.get("JOT_LONG_TESTS"):
+    NETWORKS |= {f"open network, protocol version {version}.": f"--protocol-version={version}" for version in (1, 2)}
+    FAULTS *= 3
+runs = {title: subprocess.Popen([sys.executable, TESTS.parent / "scripts/bad-days", "--program", JOTCHAIN, "--seed=14",
+                                 f"--faults={FAULTS}", option], stdout=subprocess.PIPE, text=True)
+        for title, option in NETWORKS.items()}
+outputs = {title: run.communicate()[0] for title, run in runs.items()}
 print(*outputs.values(), sep="\n")
-for version, output in outputs.items():
-    assert runs[version].returncode == 0 and f"protocol version {version}." in output
-    assert all(kind in output for kind in ("kill", "pause", "lost disk", "restore", "rollback", "clock jump"))
-    assert int(re.search(r"acknowledged writes: (\d+), lost: 0, applied twice: 0\n\Z", output)[1]) >= 8 * FAULTS
+for title, output in outputs.items():
+    assert runs[title].returncode == 0 and title in output and all(kind in output for kind in KINDS)
+    writes = re.search(r"acknowledged writes: (\d+), lost: 0, applied twice: 0, exposed: 0\n\Z", output)[1]
+    assert int(writes) >= 8 * FAULTS
+    assert "closed" not in title or re.search(r"saved files: [1-9]\d*, erasures: [1-9]", output)

@@ -1,0 +1,38 @@
+"""The page says when nothing can be saved, and what the last backup lacks."""
+import signal
+
+from browser.devtools import Browser
+from browser.office import ANNA, IVO, Page
+from harness import FOLDER, Node, student, wait_for, wait_for_peers, wait_until_idle
+
+miner, witness = Node(ANNA.home.name), Node("witness")
+miner.cli("network", "create", "--name", "obstacles", "--founder", ANNA.name, "--single-admin", "--difficulty", 256,
+          "--interval", 1, *IVO.registration(IVO.roles), *witness.new_wallet("witness,registrar"))
+miner.start("--alone", "--api-rate", 0)
+miner.cli("submit", student(1))
+page = Page(Browser(), miner)
+page.sign_in(IVO)
+page.see("1 private value has no second copy.")
+miner.cli("backup", FOLDER / "backup")
+page.see_no("no second copy")
+miner.cli("submit", student(2))
+page.see("1 private value has no second copy. The last backup (")
+page.check_accessibility("since_backup")
+
+witness.start("--vote", "--api-rate", 0, link=miner.magnet, mine=False)
+wait_for_peers(miner, witness)
+miner.cli("submit", "--final", student(3))
+wait_for("two witnesses", lambda: miner.status()["finality"]["voters"] == 2)
+wait_until_idle([miner, witness])
+page = Page(page.browser, witness)
+page.sign_in(IVO)
+page.see("Recent activity")
+assert "Nothing can be saved" not in page.text()
+miner.kill(signal.SIGTERM)
+page.see(f"Nothing can be saved at the moment. The node of {ANNA.name} writes the changes", ".todo")
+assert "Nothing needs your attention" not in page.text()
+page.check_accessibility("no_miner")
+page.go("#students")
+page.see("Nothing can be saved at the moment.", "main > [role=status]")
+miner.start("--alone", port=miner.port)
+page.see_no("Nothing can be saved")
