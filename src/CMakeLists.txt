@@ -45,8 +45,7 @@ jot_module(node               USES base vouchers jose ledger chain wire private_
 jot_module(client             USES base vouchers jose oisc wire text contract ledger chain lang workbench api store wallet log http node
                               templates)
 jot_module(tables             USES base jose text csv sheets contract ledger api store read_model wallet log http node client
-                              templates
-                         TESTS_USE lang)
+                              lang templates)
 jot_module(design             USES base text sheets contract ledger lang api http node client tables
                          TESTS_USE workbench)
 jot_module(backup             USES base chain chain_store store wallet log attachments webhooks node client)

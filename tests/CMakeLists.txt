@@ -15,6 +15,7 @@ jot_check(version_copies ${root}/scripts/version.py --check)
 jot_check(security_tables ${root}/scripts/security_tables.py --check)
 jot_check(actions_listed ${python} ${root}/tests/modules/actions_listed.py ${root})
 jot_check(lint_catches ${python} -B ${root}/tests/modules/lint_catches.py)
+jot_check(translations ${python} -B ${root}/tests/modules/translations.py)
 jot_check(document_links ${python} -B ${root}/tests/modules/document_links.py)
 
 # Tests that concern several modules.

@@ -13,6 +13,7 @@
 #include "contract/disclosure.hpp"
 #include "contract/file_schema.hpp"
 #include "contract/formats.hpp"
+#include "lang/utc_offset.hpp"
 #include "ledger/contracts/ownership.hpp"
 
 namespace certificates {
@@ -105,7 +106,7 @@ bool DeclaredCertificate::may_sign(const Json& wallet, const std::string& organi
 std::vector<RecordSelection::Condition> DeclaredCertificate::conditions(base::Time now) const {
     std::vector<RecordSelection::Condition> conditions;
     for (const Json& one : loose::items_or_none(declared("where"))) {
-        const auto today = now.seconds / contract::kSecondsPerDay;
+        const auto today = lang::read_utc_offset(contract_).day_of(now);
         const auto day = contract::write_date(today + loose::number_or(one, "days", 0));
         const auto value = one.find("value") ? *one.find("value") : Json{day.value_or("")};
         const auto op = loose::text_or_empty(one, "op");

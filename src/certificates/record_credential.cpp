@@ -15,6 +15,7 @@
 #include "client/private_values.hpp"
 #include "client/proofs.hpp"
 #include "contract/formats.hpp"
+#include "lang/utc_offset.hpp"
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/contracts/registration.hpp"
 
@@ -126,9 +127,10 @@ std::string name_status_list(const Site& site) {
     return "status-" + site.declared.value().collection() + ".jwt";
 }
 
-std::optional<std::int64_t> find_expiry(const Json& issued) {
+std::optional<std::int64_t> find_expiry(const Json& issued, const Json& declaring) {
     const auto day = contract::parse_date(api::loose::text_or_empty(issued, "expires"));
-    return day ? std::optional{(*day + 1) * contract::kSecondsPerDay} : std::nullopt;
+    return day ? std::optional{lang::read_utc_offset(declaring).start_of(*day + 1).seconds}
+               : std::nullopt;
 }
 
 std::string sign_record_credential(const Publication& publication, const Site& site,
@@ -158,7 +160,8 @@ std::string sign_record_credential(const Publication& publication, const Site& s
          {"title", declared.title()},
          {"values", content.values},
          {"vct", "urn:jotchain:" + publication.network() + ':' + declared.collection()}});
-    if (const auto expiry = find_expiry(issued.stored)) claims.set("exp", *expiry);
+    if (const auto expiry = find_expiry(issued.stored, site.declared.value().contract()))
+        claims.set("exp", *expiry);
     return sign_jwt(publication.wallet(), "dc+sd-jwt", claims) + '~';
 }
 

@@ -12,7 +12,7 @@ namespace certificates {
 
 std::string name_status_list(const Site& site);
 /// Returns the first second after the last day of a certificate's record, if it has such a day.
-std::optional<std::int64_t> find_expiry(const base::Json& issued);
+std::optional<std::int64_t> find_expiry(const base::Json& issued, const base::Json& declaring);
 
 /// Signs with the wallet of the publication.  `content` is what `issued` shows of `records`.
 /// Throws RefusedError if a record is not final, or if the node has no proof.

@@ -166,7 +166,7 @@ void RecordPublisher::add_issued(const ListedRecord& issued, const std::set<std:
         publication_.add_outdated(issued.key);
     else if (!is_undelivered && !write_credential(issued, content, signers))
         return;
-    else if (find_expiry(issued.stored).value_or(INT64_MAX) <= now().seconds)
+    else if (find_expiry(issued.stored, declared_.contract()).value_or(INT64_MAX) <= now().seconds)
         ++publication_.summary().expired;
     publication_.list(issued.key, declared_.issued_collection() + '/' + issued.key);
 }

@@ -49,10 +49,11 @@ std::string find_mismatch_in(int generation, const Json& function) {
 
 }  // namespace
 
-Source compile_file(const std::string& file) {
+Source compile_file(const std::string& file, bool may_be_old) {
     const auto bytes = read_bytes(file, text::kContractLimit);
     Source source{file, text::decode_source(bytes, text::Syntax::contract), {}};
     auto contract = lang::compile(source.text);
+    if (!contract && may_be_old) contract = lang::compile(source.text, 1);
     if (contract) {
         source.contract = std::move(*contract);
         for (const auto& warning : source.contract.warnings)
@@ -63,6 +64,15 @@ Source compile_file(const std::string& file) {
     for (const auto& error : contract.error())
         errors += lang::format_diagnostic(error, source.text, file);
     throw RefusedError{file + " does not compile.\n" + errors.substr(0, errors.size() - 1)};
+}
+
+Source compile_template(std::string path, std::string_view text, lang::UtcOffset offset) {
+    Source source{std::move(path), std::string{text}, {}};
+    if (const auto line = ('\n' + source.text).find("\ncontract ");
+        line != std::string::npos && text.contains("today"))
+        source.text.insert(source.text.find('\n', line) + 1, offset.write_declaration());
+    source.contract = lang::compile(source.text).value();
+    return source;
 }
 
 const lang::CompiledAction& find_action(const Source& source, const std::string& name) {

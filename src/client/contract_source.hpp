@@ -16,8 +16,11 @@ struct Source {
     lang::Contract contract;
 };
 
-/// Throws RefusedError with all errors in the source.
-Source compile_file(const std::string& file);
+/// Throws RefusedError with all errors in the source.  `may_be_old` also accepts a source that only
+/// the first generation of the compiler takes.
+Source compile_file(const std::string& file, bool may_be_old = false);
+/// Compiles a source of a built-in template.  If it is a contract, it gets the offset for its day.
+Source compile_template(std::string path, std::string_view text, lang::UtcOffset offset);
 /// Throws UsageError if the contract has no action with this name.
 const lang::CompiledAction& find_action(const Source& source, const std::string& name);
 

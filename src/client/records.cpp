@@ -10,10 +10,12 @@
 #include "base/hash.hpp"
 #include "base/nearest.hpp"
 #include "client/client.hpp"
+#include "client/clock.hpp"
 #include "client/errors.hpp"
 #include "client/private_values.hpp"
 #include "client/sign_in.hpp"
 #include "contract/contract.hpp"
+#include "contract/formats.hpp"
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/contracts/registration.hpp"
 
@@ -35,6 +37,10 @@ std::string write_selection(const RecordSelection& selection) {
     for (const auto& [op, member, value] : selection.conditions)
         query += '&' + op + '.' + percent_encode(member) + '=' + percent_encode(value);
     if (!selection.view.empty()) query += "&view=" + percent_encode(selection.view);
+    // Older nodes do not know this parameter.
+    if (const auto today = find_utc_offset().day_of(now());
+        !selection.view.empty() && today != lang::UtcOffset{}.day_of(now()))
+        query += "&today=" + contract::write_date(today).value();
     if (!selection.search.empty()) query += "&q=" + percent_encode(selection.search);
     if (!selection.sort.empty()) query += "&sort=" + percent_encode(selection.sort);
     if (selection.at) query += "&at=" + std::to_string(*selection.at);

@@ -15,9 +15,9 @@ bool begins_formula(std::string_view cell, std::size_t at) {
     return first < cell.size() && std::string_view{"=+-@"}.contains(cell[first]);
 }
 
-std::string escape_formulas(const std::string& cell) {
+std::string escape_formulas(std::string_view cell) {
     if (cell.starts_with('-') && cell.find_first_not_of("0123456789.", 1) == std::string::npos)
-        return cell;
+        return std::string{cell};
     std::string escaped;
     for (std::size_t at = 0; at < cell.size(); ++at) {
         if (begins_formula(cell, at)) escaped += '\'';
@@ -55,9 +55,13 @@ bool is_changed_by_spreadsheets(std::string_view cell) {
     return cell.size() != 10 || cell[4] != '-' || cell[7] != '-';
 }
 
-std::string write_row(const std::vector<std::string>& cells, char separator) {
+bool gets_apostrophe(std::string_view cell) { return escape_formulas(cell) != cell; }
+
+std::string write_row(const std::vector<std::string>& cells, char separator, Formulas formulas) {
     std::string line;
-    for (const auto& cell : cells) line += quote_if_needed(escape_formulas(cell)) + separator;
+    for (const auto& cell : cells)
+        line +=
+            quote_if_needed(formulas == Formulas::kept ? cell : escape_formulas(cell)) + separator;
     if (!line.empty()) line.pop_back();
     return line + '\n';
 }

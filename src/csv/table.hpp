@@ -6,6 +6,7 @@
 // the reader removes the apostrophe again.  The same applies after each separator and line break
 // inside a cell, because a program that expects another separator begins a new cell there.
 #pragma once
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -22,7 +23,14 @@ std::string unescape_formulas(std::string_view cell);
 /// differently: 007, 1E5, 1.3, or an id of 12 digits.  A date such as 2004-02-29 keeps its meaning.
 bool is_changed_by_spreadsheets(std::string_view cell);
 
+/// Returns true if `write_row` puts an apostrophe into the cell.
+bool gets_apostrophe(std::string_view cell);
+
+/// A file with `kept` formulas has the exact texts, and is not safe in a spreadsheet program.
+enum class Formulas : std::uint8_t { escaped, kept };
+
 /// Returns a line with its line break.
-std::string write_row(const std::vector<std::string>& cells, char separator = ',');
+std::string write_row(const std::vector<std::string>& cells, char separator = ',',
+                      Formulas formulas = Formulas::escaped);
 
 }  // namespace csv

@@ -6,6 +6,8 @@
 #include <optional>
 #include <string>
 
+#include "lang/utc_offset.hpp"
+
 namespace design {
 
 struct ColumnChoices {
@@ -38,6 +40,7 @@ struct Choices {
     std::string encoding = {};
     std::map<std::string, SheetChoices> sheets = {};  // by name, which is empty for CSV
     SheetChoices other_sheets = {};
+    lang::UtcOffset utc_offset = {};  // of the user
 
     [[nodiscard]] const SheetChoices& of(const std::string& sheet) const {
         const auto found = sheets.find(sheet);

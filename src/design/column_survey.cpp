@@ -7,11 +7,14 @@
 #include "contract/formats.hpp"
 #include "design/names.hpp"
 #include "tables/cell_checks.hpp"
+#include "tables/truth_values.hpp"
+#include "text/latin_name.hpp"
 #include "text/normal_form.hpp"
 
 namespace design {
 
 using sheets::CellType;
+using tables::Doubt;
 
 namespace {
 
@@ -46,50 +49,41 @@ void forget_fitting(ColumnSurvey& survey, Kind kind) {
     for (std::size_t row = 0; row < survey.hashes.size(); ++row)
         if (!survey.is_blank(row)) survey.misfit_bits[row] |= to_misfit_bit(kind);
     survey.fitting.at(static_cast<std::size_t>(kind)) = 0;
+    survey.doubts.erase(kind);
 }
 
-/// A member of the type `date` would drop it.
-bool has_time_of_day(const FilledCell& one) {
-    if (one.cell.type == CellType::date) return one.cell.value.size() > 10;
-    const auto colon = one.clean.find(':');
-    if (colon == std::string::npos) return false;
-    const auto hour = one.clean.find_last_not_of(kSurveyedDigits, colon - 1) + 1;
-    return one.clean.find_first_of("123456789", hour) != std::string::npos;
+void note_doubt(ColumnSurvey& survey, Kind kind, std::size_t row, std::optional<Doubt> doubt) {
+    if (doubt) survey.doubts.try_emplace(kind, *doubt, row);
 }
 
 std::size_t survey_dates(ColumnSurvey& survey, FilledCells cells, const Spellings& spellings) {
     tables::DateColumn column{{kSurveyedYearMax, spellings.date_order}};
     for (const auto& one : cells)
         if (one.cell.type != CellType::date) column.add(one.clean);
+    const bool is_birth = tables::is_birth_name(text::to_latin_name(survey.header));
     std::vector<std::size_t> hashes;
     forget_fitting(survey, Kind::date);
     for (const auto& one : cells) {
         const auto date = column.read(
             one.cell.type == CellType::date ? one.cell.value : std::string_view{one.clean});
-        if (!date || !date->exists || !contract::parse_date(date->iso) || has_time_of_day(one))
-            continue;
+        if (!date || !date->exists || !contract::parse_date(date->iso)) continue;
+        if (date->has_time) note_doubt(survey, Kind::date, one.row, Doubt::time_of_day);
+        if (date->has_short_year && !is_birth)
+            note_doubt(survey, Kind::date, one.row, Doubt::short_year);
         hashes.push_back(hash_cell_value(date->iso));
         mark_fitting(survey, one.row, Kind::date);
     }
     survey.date_orders = column.list_choices();
-    if (hashes.size() == survey.filled)  // two spellings of a day are one key
+    // Two spellings of a day are one key.
+    if (hashes.size() == survey.filled && !survey.doubts.contains(Kind::date))
         for (std::size_t i = 0; i < hashes.size(); ++i) survey.hashes[cells[i].row] = hashes[i];
     return hashes.size();
-}
-
-/// Counts the zeros at the end too: `12.50 €` has two decimals.
-std::size_t count_shown_decimals(std::string_view shown, std::size_t whole_digits) {
-    for (; whole_digits > 0 && !shown.empty(); shown.remove_prefix(1))
-        if (kSurveyedDigits.contains(shown[0])) --whole_digits;
-    if (!shown.starts_with('.') && !shown.starts_with(',')) return 0;
-    return std::min(shown.find_first_not_of(kSurveyedDigits, 1), shown.size()) - 1;
 }
 
 std::size_t survey_numbers(ColumnSurvey& survey, FilledCells cells, const Spellings& spellings) {
     constexpr std::size_t kDecimalsMax = contract::kDeclaredDecimalsMax;
     tables::NumberColumn column{spellings.decimal_mark};
-    for (const auto& one : cells)
-        if (one.cell.type == CellType::text) column.add(one.clean);
+    for (const auto& one : cells) column.add(one.cell, text::clean(one.cell.shown));
     forget_fitting(survey, Kind::integer);
     forget_fitting(survey, Kind::decimal);
     std::size_t numbers = 0;
@@ -104,12 +98,16 @@ std::size_t survey_numbers(ColumnSurvey& survey, FilledCells cells, const Spelli
         const auto decimals = number->size() - std::min(point + 1, number->size());
         if (whole > kWholeDigitsMax || decimals > kDecimalsMax) continue;
         ++numbers;
+        const auto shown = text::clean(cell.shown);
+        for (const auto kind : {Kind::integer, Kind::decimal})
+            note_doubt(survey, kind, row, column.find_doubt(cell, shown));
         mark_fitting(survey, row, Kind::decimal);
         if (decimals == 0) mark_fitting(survey, row, Kind::integer);
         survey.decimals_min = std::max(survey.decimals_min, decimals);
         widest = std::max(widest, whole);
-        survey.decimals = std::max({survey.decimals, decimals,
-                                    std::min(count_shown_decimals(clean, whole), kDecimalsMax)});
+        survey.decimals =
+            std::max({survey.decimals, decimals,
+                      std::min(tables::count_shown_decimals(shown, *number), kDecimalsMax)});
     }
     survey.decimal_marks = column.list_choices();
     survey.decimals_max = std::min<std::size_t>(kDecimalsMax, contract::kDecimalDigitsMax - widest);
@@ -120,16 +118,14 @@ std::size_t survey_numbers(ColumnSurvey& survey, FilledCells cells, const Spelli
 
 std::size_t survey_truth_values(ColumnSurvey& survey, FilledCells cells, const Spellings&) {
     forget_fitting(survey, Kind::boolean);
-    std::array<bool, 2> has_letter{};  // by value; F alone may be a grade
+    tables::TruthColumn column;
     for (const auto& [cell, clean, row] : cells) {
         const auto written = cell.type == CellType::text ? std::string_view{clean} : cell.value;
-        const auto value = tables::read_truth_value(written);
-        if (!value) continue;
+        if (!tables::read_truth_value(written).has_value()) continue;
         mark_fitting(survey, row, Kind::boolean);
-        if (written.find_first_of("01") != std::string_view::npos) continue;
-        has_letter.at(*value ? 1 : 0) = true;
-        if (written.size() > 1 || (has_letter[0] && has_letter[1])) survey.has_truth_word = true;
+        if (!column.add(written)) note_doubt(survey, Kind::boolean, row, Doubt::truth_word);
     }
+    survey.has_truth_word = column.has_certain_word();
     return survey.count(Kind::boolean);
 }
 
@@ -172,7 +168,7 @@ ColumnSurvey survey_column(std::string header, std::span<const sheets::Cell> cel
     std::vector<FilledCell> filled;
     for (std::size_t row = 0; row < cells.size(); ++row) {
         const auto& cell = cells[row];
-        auto clean = text::clean(cell.shown);
+        auto clean = text::clean(tables::write_exact_text(cell));
         const bool is_error = cell.type == CellType::error || cell.type == CellType::formula ||
                               tables::is_spreadsheet_error(clean);
         if (is_error || !clean.empty()) survey.misfit_bits[row] = 0xff;

@@ -3,9 +3,11 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "contract/formats.hpp"
@@ -47,6 +49,8 @@ struct ColumnSurvey {
     /// The answers to what the cells leave open, if they are read as dates or as numbers.
     std::vector<tables::Question::Choice> date_orders = {};
     std::vector<tables::Question::Choice> decimal_marks = {};
+    /// For a kind, the first doubt that it keeps a cell, and the index of that row.
+    std::map<Kind, std::pair<tables::Doubt, std::size_t>> doubts = {};
 
     [[nodiscard]] std::size_t count(Kind kind) const {
         return fitting.at(static_cast<std::size_t>(kind));

@@ -8,6 +8,7 @@
 
 #include "design/source_edits.hpp"
 #include "design/source_text.hpp"
+#include "lang/builtins.hpp"
 #include "lang/registers/faults.hpp"
 
 namespace design {
@@ -55,9 +56,13 @@ std::string rename_ambiguous(std::string& source, const lang::RightsFault& fault
     source = apply_edit(source, {.verb = Edit::Verb::rename,
                                  .collection = fault.collection,
                                  .member = {.name = fault.member, .label = label}});
-    return fmt::format("The column {} of {} is called \"{}\", because conditions could not tell it "
-                       "from the built-in value.",
-                       fault.member, fault.collection, label);
+    return fmt::format("The column {} of {} is renamed, because conditions could not tell it from "
+                       "the built-in value.{}",
+                       fault.member, fault.collection,
+                       lang::is_caller_value(fault.member)
+                           ? " A right that compares it with another column now tests who makes "
+                             "the change, and no longer this column."
+                           : "");
 }
 
 }  // namespace
@@ -74,6 +79,11 @@ CorrectedSource correct_source(std::string source) {
                                                                           : name_any_owner_role;
         result.sentences.push_back(correct(result.source, *fault));
     }
+    for (const auto& fault : lang::find_rights_faults(result.source, lang::kGeneration))
+        if (fault.diagnostic.is_warning && result.sentences.size() < kEditsMax)
+            result.sentences.push_back(
+                fmt::format("Only a developer can correct line {} of the source, where {}.",
+                            fault.diagnostic.position.line, fault.diagnostic.message));
     return result;
 }
 

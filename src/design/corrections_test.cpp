@@ -16,7 +16,8 @@ collection lots owned {
     organisation: string(1..9);
     height: int;
     check height > 0 && organisation != "x";
-    create, update for any owner;
+    create for any owner;
+    update by clerk if organisation != "closed";
     delete by clerk if lab == organisation;
 }
 collection notes {
@@ -35,7 +36,8 @@ action clear(id: string) by admin, auditor for any owner { delete lots[id]; }
          {"organisation_value: string(1..9) was organisation",
           "delete by clerk if lab == organisation;",
           R"(check height_value > 0 && organisation_value != "x";)",
-          "create, update by supervisor for any owner;", "id > 9;\n    erase by admin;\n",
+          "create by supervisor for any owner;",
+          R"(update by clerk if organisation_value != "closed";)", "id > 9;\n    erase by admin;\n",
           "by supervisor, auditor for any owner {"})
         EXPECT_THAT(source, testing::HasSubstr(part));
     EXPECT_THAT(correct_source(source).sentences, testing::IsEmpty());

@@ -52,6 +52,10 @@ Json to_json_list(const std::vector<std::string>& texts) {
     return Json::Array(texts.begin(), texts.end());
 }
 
+Json describe_row_note(const tables::RowNote& note) {
+    return Json::object({{"remark", tables::describe_remark(note.remark)}, {"row", note.row}});
+}
+
 Json describe_proposed_column(const SheetSurvey& sheet, const ColumnSurvey& survey,
                               const ProposedColumn& column) {
     Json::Array types;
@@ -60,22 +64,25 @@ Json describe_proposed_column(const SheetSurvey& sheet, const ColumnSurvey& surv
             {{"misfits", to_json_count(type.misfits)}, {"row", type.row}, {"type", type.name()}}));
     const auto& member = column.member;
     const int blank_row = sheet.find_row([&](std::size_t row) { return survey.is_blank(row); });
-    return Json::object({{"blank_row", blank_row},
-                         {"blanks", to_json_count(survey.count_blanks())},
-                         {"decimals", to_json_count(member.decimals)},
-                         {"decimals_max", to_json_count(survey.decimals_max)},
-                         {"decimals_min", to_json_count(survey.decimals_min)},
-                         {"examples", to_json_list(survey.examples)},
-                         {"header", survey.header},
-                         {"key", member.is_key},
-                         {"label", member.label},
-                         {"left_out", column.is_left_out},
-                         {"member", member.name},
-                         {"missed_type", column.missed_type ? column.missed_type->name() : ""},
-                         {"optional", member.is_optional},
-                         {"public", !member.is_private},
-                         {"type", column.type.name()},
-                         {"types", std::move(types)}});
+    auto described =
+        Json::object({{"blank_row", blank_row},
+                      {"blanks", to_json_count(survey.count_blanks())},
+                      {"decimals", to_json_count(member.decimals)},
+                      {"decimals_max", to_json_count(survey.decimals_max)},
+                      {"decimals_min", to_json_count(survey.decimals_min)},
+                      {"examples", to_json_list(survey.examples)},
+                      {"header", survey.header},
+                      {"key", member.is_key},
+                      {"label", member.label},
+                      {"left_out", column.is_left_out},
+                      {"member", member.name},
+                      {"missed_type", column.missed_type ? column.missed_type->name() : ""},
+                      {"optional", member.is_optional},
+                      {"public", !member.is_private},
+                      {"type", column.type.name()},
+                      {"types", std::move(types)}});
+    if (column.doubt) described.set("doubt", describe_row_note(*column.doubt));
+    return described;
 }
 
 Json describe_import_options(const tables::ImportChoices& choices) {
@@ -94,8 +101,8 @@ Json describe_proposed_sheet(const SheetSurvey& survey, const ProposedSheet& she
     for (std::size_t index = 0; index < sheet.columns.size(); ++index)
         columns.push_back(
             describe_proposed_column(survey, survey.columns[index], sheet.columns[index]));
-    for (const auto& [row, remark] : survey.notes | std::views::take(kDescribedNotesMax))
-        notes.push_back(Json::object({{"remark", tables::describe_remark(remark)}, {"row", row}}));
+    for (const auto& note : survey.notes | std::views::take(kDescribedNotesMax))
+        notes.push_back(describe_row_note(note));
     for (const auto& question : sheet.questions)
         questions.push_back(tables::describe_question(question));
     const auto& faults = sheet.key_faults;
@@ -111,6 +118,8 @@ Json describe_proposed_sheet(const SheetSurvey& survey, const ProposedSheet& she
                       {"notes", std::move(notes)},
                       {"questions", std::move(questions)},
                       {"rows", to_json_count(survey.rows)}});
+    if (survey.why_left_out)
+        described.set("why_left_out", tables::describe_remark(*survey.why_left_out));
     if (faults.count == 0) return described;
     auto fault = Json::object({{"row", faults.row}, {"same_as", faults.same_as}});
     if (sheet.missed_key) fault.set("column", to_json_count(*sheet.missed_key));
@@ -121,9 +130,14 @@ Json describe_proposed_sheet(const SheetSurvey& survey, const ProposedSheet& she
 }  // namespace
 
 Choices parse_choices(const Json& json) {
-    const OptionalMembers all{json, {"encoding", "role", "sheets", "title"}};
+    const OptionalMembers all{json, {"encoding", "role", "sheets", "title", "utc_offset"}};
     Choices choices{.title = all.text("title"), .encoding = all.text("encoding")};
     if (json.find("role") != nullptr) choices.role = all.text("role");
+    if (json.find("utc_offset") != nullptr) {
+        choices.utc_offset = {client::number_of(json, "utc_offset")};
+        if (std::abs(choices.utc_offset.minutes) > lang::kUtcOffsetMinutesMax)
+            throw client::RefusedError{"A number is out of range."};
+    }
     for (const Json& item : all.list("sheets")) {
         const OptionalMembers sheet{
             item,

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "design/keys.hpp"
 #include "tables/sheet_choice.hpp"
 #include "text/normal_form.hpp"
 
@@ -101,7 +102,8 @@ class FileSurveyor {
     std::vector<SheetSurvey> run() {
         std::vector<SheetSurvey> surveys;
         std::size_t included = 0;
-        for (const auto& sheet : list_sheets()) {
+        const auto all = list_sheets();
+        for (const auto& sheet : all) {
             auto& survey = surveys.emplace_back(SheetSurvey{sheet.name});
             survey.is_left_out =
                 choices_.of(sheet.name)
@@ -110,12 +112,45 @@ class FileSurveyor {
             if (++included > kSheetsMax)
                 refuse("too_many_sheets",
                        fmt::format("A register can have {} sheets. Leave some out.", kSheetsMax));
-            survey_sheet(survey);
+            if (all.size() == 1 || choices_.of(sheet.name).is_left_out.has_value())
+                survey_sheet(survey);
+            else
+                survey.why_left_out = survey_if_table(survey);
+            if (survey.why_left_out) --included;
+        }
+        for (auto& survey : surveys) {
+            if (!survey.why_left_out) continue;
+            if (included > 0) {
+                survey = {
+                    .name = survey.name, .is_left_out = true, .why_left_out = survey.why_left_out};
+                continue;
+            }
+            // No sheet is a table, so the user must see what each one lacks.
+            if (survey.why_left_out->code == "unreadable")
+                throw tables::ImportError{*survey.why_left_out};
+            survey.why_left_out.reset();
         }
         return surveys;
     }
 
   private:
+    /// Returns why the sheet is no table.
+    std::optional<tables::Remark> survey_if_table(SheetSurvey& survey) {
+        try {
+            survey_sheet(survey);
+        } catch (const tables::ImportError& error) {
+            if (error.remark().code != "unreadable") throw;
+            return error.remark();
+        }
+        const auto& chosen = choices_.of(survey.name);
+        if (survey.rows == 0 && (survey.first_fault || survey.columns.size() < 2))
+            return tables::Remark{"no_table",
+                                  "It has no rows below a row with the names of columns."};
+        if (chosen.columns.empty() && find_key(survey, chosen).empty())
+            return tables::Remark{"no_key", "No columns tell its rows apart."};
+        return std::nullopt;
+    }
+
     /// If the file is unreadable, `survey_sheet` says why.
     [[nodiscard]] std::vector<sheets::SheetChoice> list_sheets() const {
         auto first = sheets::read_sheet(bytes_, {.encoding = choices_.encoding});

@@ -28,12 +28,14 @@ struct SheetSurvey {
     std::vector<tables::Question> questions = {};  // about the encoding
     std::vector<int> row_numbers = {};  // of the rows of data, as a spreadsheet program shows them
     std::optional<tables::RowNote> first_fault = {};  // it is among the notes
+    std::optional<tables::Remark> why_left_out = {};  // if it cannot become a collection
 
     /// Returns the number of the first row whose index satisfies the condition, or 0.
     [[nodiscard]] int find_row(const std::function<bool(std::size_t)>& condition) const;
 };
 
 /// Hidden sheets, and those after the first kSheetsMax, are left out unless the user chooses them.
+/// So is a sheet that cannot be read or has no key, such as an index, if another one is a table.
 /// It calls `tick` for each column, which may throw to stop it.  Throws tables::ImportError.
 std::vector<SheetSurvey> survey_file(std::string_view bytes, const Choices& choices,
                                      const std::function<void()>& tick);

@@ -16,6 +16,10 @@ constexpr std::size_t kKeyPartsMax = 3;
 constexpr std::size_t kCodeDigitsMin = 5;
 constexpr std::array kContactWords{"phone_", "telefon_", "telefonn",   "_tel_", "_mobile_", "_fax_",
                                    "_zip_",  "_postal_", "_postcode_", "_plz_", "_iban_"};
+/// 1.1 and 1.12 are no amounts in such a column.
+constexpr std::array kOutlineWords{"_version_",   "_release_", "_section_",
+                                   "_clause_",    "_chapter_", "_paragraph_",
+                                   "_abschnitt_", "_kapitel_", "_absatz_"};
 constexpr std::array kIdentifierWords{"_id_",    "_no_",   "_nr_",  "_number_", "nummer_",
                                       "_nomer_", "_code_", "_key_", "_isbn_"};
 
@@ -51,7 +55,8 @@ bool may_be_key_part(const ColumnSurvey& column) {
 }  // namespace
 
 bool has_codes(const ColumnSurvey& column) {
-    return column.has_code || has_header_word(column, kContactWords) || has_identifiers(column);
+    return column.has_code || has_header_word(column, kContactWords) || has_identifiers(column) ||
+           (column.decimals > 0 && has_header_word(column, kOutlineWords));
 }
 
 std::vector<std::size_t> find_key(const SheetSurvey& sheet, const SheetChoices& choices) {
@@ -96,6 +101,7 @@ std::optional<std::size_t> find_missed_key(const SheetSurvey& sheet, const Sheet
     if (!is_named && (!key.empty() || sheet.columns.empty())) return std::nullopt;
     const std::size_t index =
         is_named ? static_cast<std::size_t>(named - sheet.columns.begin()) : 0;
+    if (sheet.columns[index].filled == 0) return std::nullopt;
     const auto faults = find_key_faults(sheet, {&index, 1}).count;
     // A column with many repeated values was not meant as the key.
     const bool is_meant = key.empty() || faults == 1 || faults * 4 <= sheet.rows;

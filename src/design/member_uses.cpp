@@ -48,10 +48,19 @@ class UseRenamer {
         for (const auto item : text_.list_items(collection)) {
             if (find_member_name(text_, item) != 0) continue;
             const auto word = text_.is(item.first, "check") ? item.first : text_.find(item, "if");
-            // In a right, `caller` and `organisation` are meant to say who has it.
-            if (word != 0 && (word == item.first || !lang::is_caller_value(renaming_.from)))
-                rename_in_condition({word + 1, item.last});
+            if (word != 0)
+                rename_in_condition({word + 1, item.last},
+                                    word != item.first && lang::is_caller_value(renaming_.from));
         }
+    }
+
+    /// In a right, `lab == organisation` is meant to say who has it.
+    [[nodiscard]] bool is_compared_with_name(std::size_t index) const {
+        const auto is_name_at = [this](std::size_t sign, std::size_t other) {
+            return (text_.is(sign, "==") || text_.is(sign, "!=")) &&
+                   text_.at(other).kind == lang::Token::Kind::name;
+        };
+        return is_name_at(index - 1, index - 2) || is_name_at(index + 1, index + 2);
     }
 
     void rename_in_certificate(TokenRange certificate) {
@@ -83,10 +92,12 @@ class UseRenamer {
         return false;
     }
 
-    void rename_in_condition(TokenRange range) {
+    void rename_in_condition(TokenRange range, bool may_mean_caller = false) {
         for (auto index = range.first; index < range.last; ++index)
             if (text_.is(index, renaming_.from) && !text_.is(index - 1, ".") &&
-                !text_.is(index + 1, "(") && text_.at(index - 1).kind != lang::Token::Kind::integer)
+                !text_.is(index + 1, "(") &&
+                text_.at(index - 1).kind != lang::Token::Kind::integer &&
+                !(may_mean_caller && is_compared_with_name(index)))
                 text_.replace(index, renaming_.to);
     }
 

@@ -46,7 +46,9 @@ std::size_t choose_decimals(const ColumnSurvey& column, std::size_t chosen) {
 
 /// Returns the kind that keeps all values of a column, other than a reference.
 Kind guess_kind(const ColumnSurvey& column, bool is_public) {
-    if (const auto kind = guess_value_kind(column, column.filled)) return *kind;
+    if (const auto kind = guess_value_kind(column, column.filled);
+        kind && !column.doubts.contains(*kind))
+        return *kind;
     const auto values = column.choices.size();
     if (is_public && values > 1 && values <= kProposedChoicesMax &&
         column.filled >= kRowsPerChoiceMin * values)
@@ -83,8 +85,7 @@ class Proposer {
                    std::ranges::none_of(sheets_[sheet].questions, &tables::Question::is_open);
         });
         Proposal proposal{contract, std::move(sheets_), std::move(order), {}};
-        if (is_complete && !included.empty())
-            proposal.source = write_source(proposal, choices_.role);
+        if (is_complete && !included.empty()) proposal.source = write_source(proposal, choices_);
         return proposal;
     }
 
@@ -115,7 +116,7 @@ class Proposer {
         } else {
             sheets_[index].key_faults = find_key_faults(survey, key);
         }
-        if (key.size() != 1 || survey.columns[key[0]].fits(Kind::date)) return;
+        if (key.size() != 1 || guess_kind(survey.columns[key[0]], false) == Kind::date) return;
         keys_[index] = survey.columns[key[0]].hashes;
         std::ranges::sort(keys_[index]);
     }
@@ -219,7 +220,22 @@ class Proposer {
         if (!column.is_left_out)
             member.name = names.add(has_name ? member.label : fmt::format("column {}", index + 1),
                                     sheets_[sheet].singular);
+        if (!column.is_left_out) column.doubt = find_doubt(sheet, index, member);
         return column;
+    }
+
+    /// Says why a column has not got the type that its cells fit, or what its chosen type loses.
+    [[nodiscard]] std::optional<tables::RowNote> find_doubt(std::size_t sheet, std::size_t index,
+                                                            const Member& member) const {
+        const auto& column = surveys_[sheet].columns[index];
+        auto kind = guess_value_kind(column, column.filled);
+        if (member.kind == Kind::ref || !choices_of(sheet).of(index).type.empty())
+            kind = member.kind;
+        if (!kind || !column.doubts.contains(*kind)) return std::nullopt;
+        const auto [doubt, row] = column.doubts.at(*kind);
+        auto remark = tables::describe_doubt(doubt, member.name, index);
+        remark.params.set("label", member.label);
+        return tables::RowNote{surveys_[sheet].row_numbers[row], std::move(remark)};
     }
 
     void ask_about_spelling(std::size_t sheet, std::size_t index) {

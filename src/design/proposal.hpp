@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Proposes a register for the sheets of a file.  The command and the node's endpoint both use it.
 //
-// Without choices, each member gets a type that all its cells fit, so the register takes every row.
-// The source becomes public.  So it has no value of a private column, not even as a choice, and its
-// limits are round numbers.
+// Without choices, each member gets a type that all its cells fit without a doubt
+// (tables/doubts.hpp), so the register takes every row and changes no value. The source becomes
+// public.  So it has no value of a private column, not even as a choice, and its limits are round
+// numbers.
 #pragma once
 #include <cstddef>
 #include <optional>
@@ -35,6 +36,8 @@ struct ProposedColumn {
     PossibleType type = {};
     /// The type that the column would have got, if a few cells had not made it a text.
     std::optional<PossibleType> missed_type = {};
+    /// The first cell that a type would not keep: the chosen one, or that which all cells fit.
+    std::optional<tables::RowNote> doubt = {};
 };
 
 /// It has the same index and columns as its survey.

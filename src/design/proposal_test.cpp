@@ -5,21 +5,27 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <array>
+#include <map>
 #include <random>
 
 #include "lang/compiler.hpp"
 #include "sheets/zip_file.hpp"
 #include "tables/import_file.hpp"
+#include "tables/record_comparison.hpp"
 #include "workbench/calls.hpp"
 
 namespace design {
 
 namespace {
 
+using testing::AnyOf;
 using testing::ElementsAre;
 using testing::FieldsAre;
 using testing::HasSubstr;
+using testing::IsEmpty;
 using testing::Not;
+using testing::Optional;
 using Table = std::vector<std::vector<std::string>>;
 using NamedTables = std::vector<std::pair<std::string, Table>>;
 
@@ -31,16 +37,28 @@ std::string escape_for_xml(const std::string& text) {
     return escaped;
 }
 
-/// A cell `=12.5` is a number, and `=12.5 €` has the format of that currency.
+/// A cell `=12.5` is a number.  `=12.5 €` has the format with that name.
+std::string write_test_cell(const std::string& cell) {
+    constexpr std::array kFormats{"", "€", "$", "kg", "g", "whole"};
+    if (!cell.starts_with('='))
+        return "<c t='inlineStr'><is><t>" + escape_for_xml(cell) + "</t></is></c>";
+    const auto space = cell.find(' ');
+    const auto format = space == std::string::npos ? "" : cell.substr(space + 1);
+    return fmt::format("<c s='{}'><v>{}</v></c>",
+                       std::ranges::find(kFormats, format) - kFormats.begin(),
+                       cell.substr(1, space - 1));
+}
+
 std::string make_workbook(const NamedTables& named) {
     std::vector<std::pair<std::string, std::string>> files{
         {"_rels/.rels", "<Relationships><Relationship Id='0' Type='x/officeDocument' "
                         "Target='book.xml'/></Relationships>"}};
-    files.emplace_back(
-        "styles.xml",
-        "<styleSheet><numFmts><numFmt numFmtId='164' "
-        "formatCode='#,##0.00 \"€\"'/></numFmts><cellXfs><xf numFmtId='0'/><xf numFmtId='164'/>"
-        "</cellXfs></styleSheet>");
+    files.emplace_back("styles.xml", R"(<styleSheet><numFmts>
+        <numFmt numFmtId='164' formatCode='#,##0.00 "€"'/>
+        <numFmt numFmtId='165' formatCode='"$"#,##0.00'/>
+        <numFmt numFmtId='166' formatCode='0 "kg"'/><numFmt numFmtId='167' formatCode='0 "g"'/>
+        </numFmts><cellXfs><xf numFmtId='0'/><xf numFmtId='164'/><xf numFmtId='165'/>
+        <xf numFmtId='166'/><xf numFmtId='167'/><xf numFmtId='1'/></cellXfs></styleSheet>)");
     std::string links = "<Relationship Id='s' Type='x/styles' Target='styles.xml'/>";
     std::string list;
     for (const auto& [name, table] : named) {
@@ -50,11 +68,7 @@ std::string make_workbook(const NamedTables& named) {
         std::string rows;
         for (const auto& row : table) {
             rows += "<row>";
-            for (const auto& cell : row)
-                rows += cell.starts_with('=')
-                            ? fmt::format("<c s='{:d}'><v>{}</v></c>", cell.ends_with("€"),
-                                          cell.substr(1, cell.find(' ') - 1))
-                            : "<c t='inlineStr'><is><t>" + escape_for_xml(cell) + "</t></is></c>";
+            for (const auto& cell : row) rows += write_test_cell(cell);
             rows += "</row>";
         }
         files.emplace_back(fmt::format("{}.xml", id),
@@ -69,15 +83,52 @@ Proposal propose_for(std::string_view file, const Choices& choices = {.title = "
     return propose(survey_file(file, choices, [] {}), choices);
 }
 
+std::string make_column(const std::string& header, const std::vector<std::string>& cells) {
+    Table table{{"Id", header}};
+    for (const auto& cell : cells) table.push_back({fmt::format("T{}", table.size()), cell});
+    return make_workbook({{"Tools", table}});
+}
+
 /// Returns the declaration that a column with these cells gets.
 std::string declare(const std::string& header, const std::vector<std::string>& cells,
                     const ColumnChoices& chosen = {}) {
-    Table table{{"Id", header}};
-    for (const auto& cell : cells) table.push_back({fmt::format("T{}", table.size()), cell});
     Choices choices;
     choices.other_sheets.columns[1] = chosen;
     return write_member(
-        propose_for(make_workbook({{"Tools", table}}), choices).sheets[0].columns[1].member);
+        propose_for(make_column(header, cells), choices).sheets[0].columns[1].member);
+}
+
+struct Converted {
+    std::vector<std::string> values;
+    std::vector<std::string> warnings;  // their codes
+};
+
+/// Returns what an import saves of a column, or nothing if the user is asked.
+std::optional<Converted> convert(const std::string& header, const std::vector<std::string>& cells,
+                                 const ColumnChoices& chosen = {}) {
+    const auto file = make_column(header, cells);
+    Choices choices{.title = "Tools"};
+    choices.other_sheets.columns[1] = chosen;
+    const auto proposal = propose_for(file, choices);
+    if (!proposal.sheets[0].questions.empty()) return std::nullopt;
+    const auto compiled = lang::compile(proposal.source).value();
+    const auto& action =
+        *std::ranges::find(compiled.actions, "create_tool", &lang::CompiledAction::name);
+    const client::ArgumentFields fields{
+        action.name,
+        action.params,
+        {lang::contract_payload(compiled, proposal.source, {}), action.name}};
+    client::NormalTexts texts{[](const auto&) { return client::StoredKeys{}; }};
+    Converted converted;
+    for (const auto& row :
+         tables::ImportFile{file, fields, proposal.sheets[0].import}.read_rows(texts)) {
+        const auto& member = proposal.sheets[0].columns[1].member.name;
+        converted.values.push_back(
+            row.fault ? row.fault->message
+                      : tables::write_cell(*row.action.find("record")->find(member)));
+        for (const auto& warning : row.warnings) converted.warnings.push_back(warning.code);
+    }
+    return converted;
 }
 
 /// Imports all sheets as the command would.  Returns the first fault, or an empty text.
@@ -167,6 +218,124 @@ TEST(Proposal, takes_a_type_only_if_it_keeps_every_value) {
     EXPECT_EQ(declare("A", {"2004-02-29", "soon"}, {.type = "date"}), "a: private date;");
 }
 
+TEST(Proposal, keeps_a_column_as_text_if_a_second_reading_is_plausible) {
+    for (const auto& cells : Table{{"S41.05.09", "H09.11.04"},
+                                   {"1.1", "1.10", "1.2"},
+                                   {"1", "3", "2,2", "4"},
+                                   {"1.2.10", "7.14.10"},
+                                   {"NO", "SI", "NO"},
+                                   {"2027-03-01 13:45", "2027-03-02 08:00"}})
+        EXPECT_THAT(convert("A", cells), Optional(FieldsAre(cells, IsEmpty())));
+    EXPECT_THAT(convert("A", {"=5 kg", "=5 g"})->values, ElementsAre("5 kg", "5 g"));
+    EXPECT_THAT(convert("A", {"=40 €", "=40 $"})->values, ElementsAre("40.00 €", "$40.00"));
+    EXPECT_THAT(convert("A", {"=1234.56 whole", "=0.4 whole", "none yet"})->values,
+                ElementsAre("1234.56", "0.4", "none yet"));
+    EXPECT_THAT(convert("Date de naissance", {"13/05/45", "25/01/98"})->values,
+                ElementsAre("1945-05-13", "1998-01-25"));
+    const auto doubt = propose_for("Id;A\nT1;1.10\nT2;1.1\n").sheets[0].columns[1].doubt.value();
+    EXPECT_EQ(doubt.row, 3);
+    EXPECT_EQ(doubt.remark.code, "last_zero");
+}
+
+TEST(Proposal, warns_of_what_a_chosen_type_loses_and_only_once_for_a_whole_column) {
+    EXPECT_THAT(convert("A", {"=5 kg", "=5 g"}, {.type = "int"}),
+                Optional(FieldsAre(ElementsAre("5", "5"), ElementsAre("other_unit"))));
+    EXPECT_THAT(
+        convert("A", std::vector<std::string>(9, "2027-03-01 13:45"), {.type = "date"})->warnings,
+        ElementsAre("time_of_day"));
+    std::vector<std::string> running;
+    for (int number = 9980; number < 10'900; ++number) running.push_back(std::to_string(number));
+    EXPECT_THAT(convert("Item no.", running)->warnings, IsEmpty());
+}
+
+/// The meaning of a cell is known here, while the proposal has to guess it.
+struct MeantCell {
+    std::string cell;
+    std::string text;     // which keeps all of it
+    std::string value;    // if it is a number or a date; without zeros after the last decimal
+    std::string meaning;  // differs between cells that must not become one value
+};
+
+constexpr int kCellFamilies = 10;
+
+MeantCell draw_cell(int family, std::mt19937& random) {
+    const auto draw = [&](int max) { return 1 + static_cast<int>(random() % max); };
+    const auto as_text = [](const std::string& text) { return MeantCell{text, text, text, text}; };
+    const auto amount = fmt::format("{}.{}", draw(3), draw(9));
+    const auto whole = std::to_string(draw(9));
+    switch (family) {
+        case 0: return {whole, whole, whole, whole};
+        case 1: return {'=' + amount + " whole", amount, amount, amount};
+        case 2: {
+            const auto text = whole + (draw(2) == 1 ? " kg" : " g");
+            return {'=' + text, text, whole, text};
+        }
+        case 3: {  // a section
+            const auto text = fmt::format("{}.{}{}", draw(2), draw(2), draw(2) == 1 ? "0" : "");
+            return {text, text, text.substr(0, 3), text};
+        }
+        case 4: return as_text(fmt::format("{}.{}.{}", draw(12), draw(12), 9 + draw(20)));
+        case 5: return as_text(fmt::format("{}{}.05.09", "SHR"[draw(3) - 1], 9 + draw(40)));
+        case 6: return as_text(std::array{"NO", "SI", "SE"}.at(draw(3) - 1));
+        case 7: return as_text(fmt::format("0{}", whole));
+        case 8: {
+            const auto day = 12 + draw(16);
+            const auto text = fmt::format("{}/03/2027", day);
+            return {text, text, fmt::format("2027-03-{}", day), text};
+        }
+        default: return as_text(fmt::format("2027-03-01 1{}:30", whole));
+    }
+}
+
+TEST(Proposal, converts_a_column_only_if_nothing_is_lost) {
+    int typed = 0;
+    for (unsigned seed = 0; seed < 400; ++seed) {
+        std::mt19937 random{seed};
+        const std::array families{random() % kCellFamilies, random() % kCellFamilies};
+        std::vector<MeantCell> meant(2 + (random() % 6));
+        std::vector<std::string> cells;
+        for (auto& one : meant) {
+            one = draw_cell(static_cast<int>(families.at(random() % 2 * (seed % 2))), random);
+            cells.push_back(one.cell);
+        }
+        const auto converted = convert("A", cells);
+        if (!converted) continue;
+        SCOPED_TRACE(fmt::format("seed {}: {}", seed, fmt::join(cells, " | ")));
+        std::map<std::string, std::string> meanings;  // by the saved value
+        for (std::size_t row = 0; row < cells.size(); ++row) {
+            const auto& [cell, text, value, meaning] = meant[row];
+            const auto& saved = converted->values[row];
+            EXPECT_THAT(saved, AnyOf(text, value, value + '0', value + ".00"));
+            const auto& other = meanings.try_emplace(saved, meaning).first->second;
+            // A cell without a unit has that of its column.
+            EXPECT_TRUE(other == meaning || other.starts_with(meaning + ' ') ||
+                        meaning.starts_with(other + ' '))
+                << other << " and " << meaning << " have become " << saved;
+            typed += saved != text ? 1 : 0;
+        }
+    }
+    EXPECT_GT(typed, 100) << "Text alone would keep everything.";
+}
+
+TEST(Proposal, leaves_out_a_sheet_that_is_no_table_and_says_why) {
+    const Table notes{{"Remember the keys"}};
+    const Table index{{"Sheet", "Page"}, {"a", "1"}, {"a", "1"}};
+    const auto file =
+        make_workbook({{"Index", index}, {"Tools", {{"Id"}, {"T1"}}}, {"Notes", notes}});
+    const auto surveys = survey_file(file, {}, [] {});
+    EXPECT_EQ(surveys[0].why_left_out.value().code, "no_key");
+    EXPECT_EQ(surveys[2].why_left_out.value().code, "no_table");
+    EXPECT_THAT(propose_for(file).order, ElementsAre(1));
+    // Without any table, the user must see what each sheet lacks.
+    const auto alone = survey_file(make_workbook({{"A", index}, {"B", index}}), {}, [] {});
+    EXPECT_FALSE(alone[0].is_left_out || alone[1].is_left_out);
+}
+
+TEST(Proposal, declares_the_day_of_its_user) {
+    EXPECT_THAT(propose_for("Id\nT1\n", {.title = "Tools", .utc_offset = {-480}}).source,
+                HasSubstr("version 1;\nutc_offset \"-08:00\";\n"));
+}
+
 TEST(Proposal, never_writes_the_values_of_a_private_column_into_the_source) {
     const std::vector<std::string> cells{"flu", "gout", "flu", "gout", "flu", "flu"};
     EXPECT_EQ(declare("A", cells, {.type = "choice"}), "a: private string(1..100);");
@@ -203,7 +372,7 @@ TEST(Proposal, finds_a_key_of_several_columns_or_none) {
     EXPECT_THAT(moved.key, ElementsAre(0));
     EXPECT_EQ(moved.missed_key, 1U);
     EXPECT_THAT(moved.key_faults, FieldsAre(1U, 4, 0));
-    EXPECT_THAT(moved.columns[2].missed_type, testing::Optional(FieldsAre(Kind::date, 1U, 0U, 5)));
+    EXPECT_THAT(moved.columns[2].missed_type, Optional(FieldsAre(Kind::date, 1U, 0U, 5)));
 }
 
 TEST(Proposal, takes_numbers_for_references_only_if_the_header_agrees) {

@@ -64,10 +64,11 @@ std::string write_collection(const ProposedSheet& sheet, const std::string& role
 
 }  // namespace
 
-std::string write_source(const Proposal& proposal, const std::string& role) {
-    auto source = fmt::format("contract {} version 1;\n", proposal.contract);
+std::string write_source(const Proposal& proposal, const Choices& choices) {
+    auto source = fmt::format("contract {} version 1;\n{}", proposal.contract,
+                              choices.utc_offset.write_declaration());
     for (const auto sheet : proposal.order)
-        source += write_collection(proposal.sheets[sheet], role);
+        source += write_collection(proposal.sheets[sheet], choices.role);
     return source;
 }
 

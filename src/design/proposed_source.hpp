@@ -7,6 +7,6 @@
 namespace design {
 
 /// Texts of the file appear only as string literals, never in a comment.
-std::string write_source(const Proposal& proposal, const std::string& role);
+std::string write_source(const Proposal& proposal, const Choices& choices);
 
 }  // namespace design

@@ -50,6 +50,12 @@ void describe_rules(const Collection& collection, const File& file, std::string_
     if (!declared.title.empty()) entry.set("title", declared.title);
     entry.set("singular", declared.singular);
     entry.set("defaults", list_defaults(collection, file));
+    Json::Array dated;
+    for (const auto& member : declared.members)
+        if (member.value && member.value->kind == Expr::Kind::name &&
+            member.value->text == "today" && file.generation >= 2)
+            dated.emplace_back(member.name);
+    if (!dated.empty()) entry.set("today", std::move(dated));
 }
 
 std::optional<Json> describe_collection(const Collection& collection, const File& file,
@@ -113,6 +119,7 @@ Json describe_contract(const File& file, const Json& collections, const TypeTabl
                        std::vector<Diagnostic>& diagnostics) {
     auto description = describe_presentation(file, types, diagnostics);
     if (file.generation > 1) description.set("compiler", file.generation);
+    if (file.utc_offset) description.set("utc_offset", file.utc_offset->minutes);
     if (diagnostics.empty() &&
         base::write_json(collections).size() + base::write_json(description).size() >
             kDescriptionBytesMax)

@@ -205,7 +205,8 @@ Type ExpressionChecker::name_type(Expr& expr, const std::string& hint) {
         return expr.type;
     }
     if (expr.text == "organisation" && is_contract()) return basic_type(text);
-    if (expr.text == "today" && is_contract()) return rewrite_today(expr);
+    if (expr.text == "today" && is_contract())
+        return rewrite_today(expr, file_.utc_offset.value_or(UtcOffset{}));
     if (expr.text == "none") {
         expr.kind = Expr::Kind::list;
         return make_private_type(basic_type(unknown));

@@ -55,6 +55,7 @@ class Parser {
             if (token.text == "invariant") return file_.invariants.push_back(parse_test(cursor_));
             if (token.text == "version") return parse_version();
             if (token.text == "contract") return parse_contract();
+            if (token.text == "utc_offset") return parse_utc_offset();
             if (token.text == "view") return parse_view(cursor_, file_);
             if (token.text == "certificate") return parse_certificate(cursor_, file_);
             if (token.text == "labels") return parse_labels(cursor_, file_);
@@ -62,7 +63,8 @@ class Parser {
         cursor_.fail(token.position, "a declaration must begin here",
                      token.text == "module"
                          ? "begin the file with `contract NAME version 1;`"
-                         : "declarations are `contract`, `version`, `type`, `collection`, `const`, "
+                         : "declarations are `contract`, `version`, `utc_offset`, `type`, "
+                           "`collection`, `const`, "
                            "`function`, `action`, `view`, `certificate`, `labels`, `invariant` "
                            "and `test`");
     }
@@ -85,6 +87,20 @@ class Parser {
         file_.version = cursor_.expect_integer("the version");
         if (file_.version < 1 || file_.version > base::kJsonIntegerMax)
             cursor_.fail(position, "the version must be between 1 and 9_007_199_254_740_991");
+        cursor_.expect(";");
+    }
+
+    void parse_utc_offset() {
+        const Position position = cursor_.next().position;
+        if (!cursor_.is_contract())
+            cursor_.fail(position, "only a contract knows `today`",
+                         "begin the file with `contract NAME version 1;`");
+        if (file_.utc_offset) cursor_.fail(position, "a contract can have only one `utc_offset`");
+        const Position value = cursor_.peek().position;
+        file_.utc_offset = UtcOffset::parse(cursor_.expect_string("the offset"));
+        if (!file_.utc_offset)
+            cursor_.fail(value, "the offset must be from -14:00 to +14:00",
+                         R"(write it as in `utc_offset "+05:30";`)");
         cursor_.expect(";");
     }
 

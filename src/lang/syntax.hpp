@@ -12,6 +12,7 @@
 
 #include "lang/diagnostic.hpp"
 #include "lang/lexer.hpp"
+#include "lang/utc_offset.hpp"
 
 namespace lang {
 
@@ -332,6 +333,7 @@ struct File {
     std::string name;  // of `contract NAME`; if it is empty, the actions are single functions
     std::int64_t version = 1;
     int generation = kGeneration;  // of the compiler whose code it gets
+    std::optional<UtcOffset> utc_offset = {};
     std::vector<TypeDeclaration> types;
     std::vector<Collection> collections;
     std::vector<Constant> constants;

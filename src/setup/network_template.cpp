@@ -61,7 +61,7 @@ NetworkTemplate::NetworkTemplate(const std::string& name)
         sources_.push_back(read_template_file(name));
     else
         for (const auto& [path, text] : built_in_->sources)
-            sources_.push_back({path, std::string{text}, lang::compile(text).value()});
+            sources_.push_back(compile_template(path, text, find_utc_offset()));
     choose_roles();
 }
 

@@ -114,6 +114,7 @@ class CsvRowReader {
                     column > 0 && text.size() < rest_.size() && !std::exchange(has_space, true);
                 if (is_first_space && column > 1 && !is_quoted && !was_quoted)
                     sheet.spaced_cells.emplace_back(number_, column);
+                if (is_first_space && column == 1) sheet.has_spaced_rows = true;
                 was_quoted = is_quoted;
                 read_cell();
                 rows.add_cell(number_, column++, {cell_, cell_});

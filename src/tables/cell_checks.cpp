@@ -64,6 +64,14 @@ bool has_exponent(std::string_view cell) {
            has_only_digits(cell.substr(2, e - 2));
 }
 
+bool has_any_exponent(std::string_view cell) {
+    const auto e = cell.find_first_of("eE");
+    if (e == cell.npos || e == 0 || cell.find_first_not_of("0123456789.,+-") != e) return false;
+    const auto exponent = cell.substr(e + 1);
+    return has_only_digits(
+        exponent.substr(exponent.starts_with('+') || exponent.starts_with('-') ? 1 : 0));
+}
+
 bool is_formatted_number(std::string_view cell) {
     const auto mark = cell.find_last_of(".,");
     if (mark == cell.npos || mark == 0 || cell.find_first_not_of("0123456789.,") != cell.npos)
@@ -79,6 +87,8 @@ void NumericIds::add(std::string_view id) {
     if (!has_only_digits(id)) return;
     ++counts_[id.size()];
     ++count_;
+    if (id.starts_with("100")) round_sizes_.insert(id.size());
+    if (id.starts_with("99")) full_sizes_.insert(id.size());
     if (id.size() > 1 && id[0] == '0') padded_sizes_.insert(id.size());
     if (id.size() > kSpreadsheetDigits && id.find_first_not_of('0', kSpreadsheetDigits) != id.npos)
         has_exact_long_id_ = true;
@@ -90,6 +100,9 @@ bool NumericIds::may_have_lost_zeros(std::string_view id) const {
     if (!padded_sizes_.empty())
         return !padded_sizes_.contains(id.size()) && id.size() < *padded_sizes_.rbegin();
     const auto [size, count] = *counts_.rbegin();
+    if (round_sizes_.contains(size) && full_sizes_.contains(size - 1) &&
+        counts_.begin()->first + 1 == size)
+        return false;  // a running number has passed 9999
     return id.size() < size && size >= kSizeMin && counts_.begin()->first + 2 >= size &&
            count * 2 > count_;
 }

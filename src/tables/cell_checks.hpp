@@ -22,6 +22,8 @@ bool is_placeholder(std::string_view cell);
 bool has_only_digits(std::string_view cell);
 /// Returns true for `2.02412E+11`, but not for `1E5`, which no spreadsheet program writes.
 bool has_exponent(std::string_view cell);
+/// Also returns true for `-1.5E-7` and `2e5`.
+bool has_any_exponent(std::string_view cell);
 /// Returns true for `20241001.0` and `20,241,001`.
 bool is_formatted_number(std::string_view cell);
 
@@ -38,6 +40,8 @@ class NumericIds {
     std::map<std::size_t, std::size_t> counts_;  // by length
     std::size_t count_ = 0;
     std::set<std::size_t> padded_sizes_;  // of the ids that begin with a zero
+    std::set<std::size_t> round_sizes_;   // with 100
+    std::set<std::size_t> full_sizes_;    // with 99
     bool has_exact_long_id_ = false;
 };
 

@@ -14,7 +14,6 @@ namespace {
 
 constexpr int kHintedRank = 1;
 constexpr int kTranslatedRank = 2;
-constexpr std::size_t kColumnNameBytesMax = 200;
 
 /// Returns the name of a step of a path, and then its translations, all folded.  They include the
 /// labels of the web application.
@@ -106,7 +105,7 @@ void ColumnNames::add(const std::string& folded, int rank, const std::string& pa
 }
 
 ColumnNames::Meaning ColumnNames::find(std::string_view name) const {
-    if (name.size() > kColumnNameBytesMax) return {};
+    if (name.size() > kNameBytesMax) return {};
     for (const auto& key : {'=' + std::string{name}, text::fold_name(name)})
         if (const auto found = meanings_.find(key); found != meanings_.end()) return found->second;
     // `Name (first)` is no name with a hint.

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <cstddef>
 #include <cstdint>
 #include <map>
 #include <string>
@@ -18,6 +19,8 @@ class ColumnNames {
     /// A name with this rank or a higher one is the field's own, or a usual English one.  A lower
     /// rank is a translation, or has a hint such as `(YYYY-MM-DD)`.
     static constexpr int kPlainRank = 3;
+    /// A longer name matches no field.
+    static constexpr std::size_t kNameBytesMax = 200;
     struct Meaning {
         int rank = 0;
         std::vector<std::string> paths = {};  // of the fields that the name fits best

@@ -7,6 +7,7 @@
 #include <set>
 #include <span>
 
+#include "api/loose_json.hpp"
 #include "client/files/file_arguments.hpp"
 #include "text/normal_form.hpp"
 #include "text/spellings.hpp"
@@ -135,13 +136,37 @@ void ImportColumns::assign(const std::vector<std::size_t>& columns, const std::s
     if (is_join) joins_[path] = columns;
 }
 
+ColumnNames::Meaning ImportColumns::find_meaning(std::size_t column) const {
+    if (chosen_.contains(column)) return {};
+    const auto& name = header_[column];
+    auto meaning = names_.find(name);
+    if (!is_export()) return meaning;
+    // A member can have the label `Revision`, and then its own column comes first.
+    if (name == api::kRevisionArgument) meaning.rank = std::min(meaning.rank, 1);
+    // `Tool (Maker)` has the titles for the references in `Tool`, and is not the member `maker`.
+    const auto has_titles_for = [&](const std::string& other) {
+        if (!name.starts_with(other + " (")) return false;
+        return std::ranges::any_of(names_.find(other).paths, [this](const auto& path) {
+            const Json& schema = fields_.find(path)->schema;
+            const Json& item = schema.find("items") ? *schema.find("items") : schema;
+            return api::loose::text_or_empty(item, "format").starts_with("ref:");
+        });
+    };
+    const auto has_label = [&](const auto& path) {
+        return std::ranges::count(fields_.find(path)->about.labels, name) > 0;
+    };
+    if (std::ranges::any_of(header_, has_titles_for) &&
+        std::ranges::none_of(meaning.paths, has_label))
+        return {};
+    return meaning;
+}
+
 void ImportColumns::match_names() {
     const std::set<std::string> chosen_paths{paths_.begin(), paths_.end()};
     std::vector<ColumnNames::Meaning> meanings;
     std::map<std::string, int> best_ranks;  // by path; all plain ranks count as one
     for (std::size_t column = 0; column < header_.size(); ++column) {
-        auto meaning =
-            chosen_.contains(column) ? ColumnNames::Meaning{} : names_.find(header_[column]);
+        auto meaning = find_meaning(column);
         meaning.rank = std::min(meaning.rank, ColumnNames::kPlainRank);
         for (const auto& path : meaning.paths)
             best_ranks[path] = std::max(best_ranks[path], meaning.rank);

@@ -43,6 +43,7 @@ class ImportColumns {
     [[nodiscard]] std::optional<std::size_t> find_column(const std::string& name) const;
     void apply_choice(const std::string& option, const std::string& value);
     void assign(const std::vector<std::size_t>& columns, const std::string& path, bool is_join);
+    [[nodiscard]] ColumnNames::Meaning find_meaning(std::size_t column) const;
     void match_names();
     void propose_join(const std::string& path);
     void ask_about_unnamed_column(std::size_t name_column, const std::string& path);

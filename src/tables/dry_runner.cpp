@@ -112,6 +112,20 @@ std::vector<ActionEffect> DryRunner::run(const Json::Array& actions) {
     return effects;
 }
 
+std::vector<ActionEffect> DryRunner::run_groups(const std::vector<Json::Array>& groups) {
+    Json::Array actions;
+    for (const auto& group : groups) actions.insert(actions.end(), group.begin(), group.end());
+    auto all = run(actions);
+    std::vector<ActionEffect> effects;
+    for (std::size_t end = 0; const auto& group : groups) {
+        end += group.size();
+        // The group may have been divided between two transactions.
+        const bool is_uncertain = all[end - 1].refusal && group.size() > 1 && groups.size() > 1;
+        effects.push_back(is_uncertain ? run(group).back() : std::move(all[end - 1]));
+    }
+    return effects;
+}
+
 std::vector<ActionEffect> DryRunner::run_batch(const ActionBatch& batch) {
     auto effects = request_effects(common_, wallet_, batch.actions());
     auto values = read_replaced_values(effects);

@@ -36,6 +36,8 @@ class DryRunner {
     /// Leaves out what only the compiler keeps: revisions and hidden collections.  Records have
     /// their current form.
     std::vector<ActionEffect> run(const base::Json::Array& actions);
+    /// Returns the effect of the last action of each group, which sees the others of its group.
+    std::vector<ActionEffect> run_groups(const std::vector<base::Json::Array>& groups);
     client::RecordReader& reader(const std::string& collection);
     const api::CollectionDescription& describe(const std::string& collection);
 

@@ -8,7 +8,6 @@
 #include "client/errors.hpp"
 #include "contract/file_schema.hpp"
 #include "contract/formats.hpp"
-#include "csv/table.hpp"
 #include "read_model/terms.hpp"
 #include "tables/record_comparison.hpp"
 
@@ -60,6 +59,12 @@ std::optional<Json> find_files_cell(const Json& value) {
     return names;
 }
 
+std::vector<std::string> write_export_cells(const Json& row) {
+    std::vector<std::string> cells;
+    for (const Json& cell : *row.array()) cells.push_back(cell.is_null() ? "" : write_cell(cell));
+    return cells;
+}
+
 }  // namespace
 
 sheets::NumberColumn make_number_column(const api::MemberType& type) {
@@ -73,6 +78,31 @@ sheets::NumberColumn make_number_column(const api::MemberType& type) {
                     return std::nullopt;
                 return text;
             }};
+}
+
+std::vector<std::string> ExportSheet::header() const { return write_export_cells(rows.front()); }
+
+std::string ExportSheet::write_csv(char separator, csv::Formulas formulas) const {
+    std::string text;
+    for (const Json& row : rows)
+        text += csv::write_row(write_export_cells(row), separator, formulas);
+    return text;
+}
+
+std::string ExportSheet::write_xlsx() const {
+    auto bytes = sheets::write_xlsx(name, rows, numbers);
+    if (!bytes) throw RefusedError{bytes.error()};
+    return std::move(*bytes);
+}
+
+std::vector<std::string> ExportSheet::find_columns(bool (*matches)(std::string_view)) const {
+    const auto names = header();
+    std::vector<std::string> found;
+    for (std::size_t column = 0; column < names.size(); ++column)
+        if (std::ranges::any_of(
+                rows, [&](const Json& row) { return matches(write_cell((*row.array())[column])); }))
+            found.push_back(names[column]);
+    return found;
 }
 
 void ExportTable::add(const ListedRecord& record) {
@@ -140,46 +170,20 @@ std::vector<std::string> ExportTable::choose_columns(std::vector<std::string> wa
     return wanted;
 }
 
-std::string ExportTable::write_csv(const std::vector<std::string>& columns, char separator) const {
-    auto text = csv::write_row(columns, separator);
-    for (const Json& row : rows_) {
-        std::vector<std::string> cells;
-        for (const auto& column : columns) {
-            const Json* value = row.find(column);
-            cells.push_back(value ? write_cell(*value) : "");
-        }
-        text += csv::write_row(cells, separator);
-    }
-    return text;
-}
-
-std::string ExportTable::write_xlsx(const std::vector<std::string>& columns) const {
-    Json::Array rows;
-    rows.emplace_back(Json::Array(columns.begin(), columns.end()));
+ExportSheet ExportTable::to_sheet(const std::vector<std::string>& columns) const {
+    ExportSheet sheet{collection_.name, {}};
+    sheet.rows.emplace_back(Json::Array(columns.begin(), columns.end()));
     for (const Json& row : rows_) {
         Json::Array cells;
         for (const auto& column : columns) {
             const Json* value = row.find(column);
             cells.push_back(value ? *value : Json{});
         }
-        rows.emplace_back(std::move(cells));
+        sheet.rows.emplace_back(std::move(cells));
     }
-    std::vector<sheets::NumberColumn> numbers;
     for (const auto& column : columns)
-        numbers.push_back(make_number_column(description_.type_of(column)));
-    auto bytes = sheets::write_xlsx(collection_.name, rows, numbers);
-    if (!bytes) throw RefusedError{bytes.error()};
-    return std::move(*bytes);
-}
-
-std::vector<std::string> ExportTable::find_fragile_columns(std::vector<std::string> columns) const {
-    std::erase_if(columns, [this](const std::string& column) {
-        return std::ranges::none_of(rows_, [&column](const Json& row) {
-            const Json* value = row.find(column);
-            return value && csv::is_changed_by_spreadsheets(write_cell(*value));
-        });
-    });
-    return columns;
+        sheet.numbers.push_back(make_number_column(description_.type_of(column)));
+    return sheet;
 }
 
 Json ExportTable::to_json(const std::vector<std::string>& columns) const {

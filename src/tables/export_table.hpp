@@ -2,16 +2,32 @@
 #pragma once
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "api/records/collection_description.hpp"
 #include "client/records.hpp"
+#include "csv/table.hpp"
 #include "sheets/xlsx_writer.hpp"
 
 namespace tables {
 
 /// Dates and decimals become cells of these types where a spreadsheet program has them exactly.
 sheets::NumberColumn make_number_column(const api::MemberType& type);
+
+/// The cells of an export, from the command or from the web application.
+struct ExportSheet {
+    std::string name;        // of the collection
+    base::Json::Array rows;  // lists of the same length; the first one is the header
+    std::vector<sheets::NumberColumn> numbers = {};
+
+    [[nodiscard]] std::vector<std::string> header() const;
+    [[nodiscard]] std::string write_csv(char separator, csv::Formulas formulas) const;
+    /// Returns the bytes of an .xlsx file.  Throws RefusedError at a limit of Excel.
+    [[nodiscard]] std::string write_xlsx() const;
+    /// Returns the headers of the columns that have such a cell.
+    [[nodiscard]] std::vector<std::string> find_columns(bool (*matches)(std::string_view)) const;
+};
 
 /// The records of an export as rows and columns.  A nested member is a column such as
 /// `metadata.artist`, and a record without members is the column `value`.
@@ -27,13 +43,7 @@ class ExportTable {
     /// Returns `wanted`, or all columns that the user may read if it is empty.  Throws UsageError
     /// for an unknown column, and RefusedError for one that the user may not read.
     [[nodiscard]] std::vector<std::string> choose_columns(std::vector<std::string> wanted) const;
-    [[nodiscard]] std::string write_csv(const std::vector<std::string>& columns,
-                                        char separator) const;
-    /// Returns the bytes of an .xlsx file.  Throws RefusedError at a limit of Excel.
-    [[nodiscard]] std::string write_xlsx(const std::vector<std::string>& columns) const;
-    /// Returns the columns with a text that a spreadsheet program changes when it opens a CSV file.
-    [[nodiscard]] std::vector<std::string> find_fragile_columns(
-        std::vector<std::string> columns) const;
+    [[nodiscard]] ExportSheet to_sheet(const std::vector<std::string>& columns) const;
     [[nodiscard]] base::Json to_json(const std::vector<std::string>& columns) const;
     [[nodiscard]] std::size_t size() const { return rows_.size(); }
     [[nodiscard]] bool has_private_values() const { return has_private_values_; }

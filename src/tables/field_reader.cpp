@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "client/clock.hpp"
+#include "tables/truth_values.hpp"
 #include "templates/catalog.hpp"
 #include "text/damaged_text.hpp"
 #include "text/normal_form.hpp"
@@ -17,15 +18,12 @@ using FormatKind = contract::Format::Kind;
 
 namespace {
 
+constexpr const char* kExponentAdvice =
+    "has an exponent, and may be rounded. Write all its digits.";
 constexpr int kAgeMax = 115;
 constexpr int kYearsAheadMax = 20;  // for a year of two digits that is no birth
 constexpr std::int64_t kIdCharactersMax = 64;
 constexpr std::int64_t kNameCharactersMax = 200;
-
-bool is_birth_field(const client::ArgumentField& field) {
-    const auto& name = field.steps.back();
-    return templates::find_word(name).is_birth_date || name == "dob" || name.contains("birth");
-}
 
 std::optional<DateOrder> find_hinted_order(const std::string& header) {
     const auto folded = text::fold_name(header);
@@ -48,7 +46,7 @@ FieldReader::FieldReader(const client::ArgumentField& field, const Settings& set
       column_{settings.column},
       today_{settings.today},
       this_year_{std::stoi(today_)},
-      is_birth_{is_birth_field(field)},
+      is_birth_{is_birth_name(field.steps.back())},
       dates_{{this_year_ + (is_birth_ ? 0 : kYearsAheadMax), settings.date_order,
               find_hinted_order(settings.header)}},
       numbers_{settings.decimal_mark},
@@ -89,11 +87,12 @@ void FieldReader::survey(const sheets::Cell& cell) {
     if (clean.empty()) return;
     if (has_date_value(cell) && day_of_date(cell.value) > "12") has_late_day_value_ = true;
     if (kind_ == Kind::date && cell.type != CellType::date) dates_.add(clean);
-    if ((kind_ == Kind::number || kind_ == Kind::decimal) && cell.type == CellType::text) {
-        numbers_.add(clean);
-        has_exported_decimals_ = has_exported_decimals_ && field_.parse(clean);
+    if (kind_ == Kind::number || kind_ == Kind::decimal) {
+        numbers_.add(cell, clean);
+        if (cell.type == CellType::text && !field_.parse(clean)) has_exported_decimals_ = false;
     }
     if (kind_ != Kind::text) return;
+    date_lead_ += cell.type == CellType::date || cell.type == CellType::time ? 1 : -1;
     if (is_id_) ids_.add(clean);
     values_.add(clean);
 }
@@ -124,7 +123,11 @@ std::expected<std::string, Remark> FieldReader::read(const sheets::Cell& cell,
         return std::unexpected{
             make_remark("error_value", "is an error value of a spreadsheet. Correct the cell.")};
     // A format can hide a value, but a date or a number still has it.
-    if (clean.empty() && (cell.type == CellType::text || kind_ == Kind::text)) return "";
+    if (clean.empty() && cell.type == CellType::text) return "";
+    if (kind_ == Kind::number || kind_ == Kind::decimal)
+        // The type of the field says that a comma is no list.
+        if (const auto doubt = numbers_.find_doubt(cell, clean); doubt && doubt != Doubt::list)
+            warnings.push_back(describe_doubt(*doubt, field_.path, column_));
     switch (kind_) {
         case Kind::date: return read_date(cell, clean, warnings);
         case Kind::number: return read_number(cell, clean);
@@ -136,18 +139,20 @@ std::expected<std::string, Remark> FieldReader::read(const sheets::Cell& cell,
         }
         case Kind::text: break;
     }
+    auto exact = write_exact_text(cell);
+    clean = text::clean(exact);
     if (is_id_ && has_exponent(clean))
         return std::unexpected{make_remark(
             "shortened_id", "is a number with an exponent: the spreadsheet has shortened the id. "
                             "Format the column as text, and enter the id again.")};
     check_text(cell, clean, warnings);
-    return std::string{may_be_date_ && has_date_value(cell) ? cell.value : cell.shown};
+    return exact;
 }
 
 std::expected<std::string, Remark> FieldReader::read_date(const sheets::Cell& cell,
                                                           const std::string& clean,
                                                           std::vector<Remark>& warnings) const {
-    const auto date = dates_.read(has_date_value(cell) ? cell.value.substr(0, 10) : clean);
+    const auto date = dates_.read(has_date_value(cell) ? cell.value : clean);
     if (!date)
         return std::unexpected{make_remark(
             "not_a_date",
@@ -177,13 +182,13 @@ void FieldReader::check_date(const LocalDate& date, std::vector<Remark>& warning
     else if (date.year < 1000 || age < -200 ||
              (date.iso >= "1899-12-30" && date.iso <= "1900-01-01"))
         warnings.push_back(make_remark("unlikely_date", "is unlikely. Check the year."));
-    else if (date.has_short_year && (is_birth_ ? age + 100 <= kAgeMax : age > 50))
-        warnings.push_back(
-            make_remark("guessed_century",
-                        "has a year of two digits, and its century is a guess. Write four."));
+    else if (date.has_short_year && (is_birth_ ? age + 100 <= kAgeMax : age > 50 || age < -1))
+        warnings.push_back(describe_doubt(Doubt::short_year, field_.path, column_));
     if (date.is_instant)
         warnings.push_back(
             make_remark("time_zone", "has a time zone, and may be another day in yours."));
+    else if (date.has_time)
+        warnings.push_back(describe_doubt(Doubt::time_of_day, field_.path, column_));
 }
 
 std::expected<std::string, Remark> FieldReader::read_number(const sheets::Cell& cell,
@@ -193,9 +198,8 @@ std::expected<std::string, Remark> FieldReader::read_number(const sheets::Cell& 
             "not_a_whole_number", "must be a whole number, but the spreadsheet has made a date or "
                                   "a time of it. Format the column as numbers.")};
     auto number = cell.type == CellType::number ? std::string{cell.value} : numbers_.read(clean);
-    if (!number && has_exponent(clean))
-        return std::unexpected{make_remark(
-            "not_a_whole_number", "has an exponent, and may be rounded. Write all its digits.")};
+    if (!number && has_any_exponent(clean))
+        return std::unexpected{make_remark("not_a_whole_number", kExponentAdvice)};
     if (!number || number->contains('.'))
         return std::unexpected{
             make_remark("not_a_whole_number", "must be " + field_.describe() + '.')};
@@ -203,13 +207,16 @@ std::expected<std::string, Remark> FieldReader::read_number(const sheets::Cell& 
 }
 
 /// Never rounds: the field refuses what is no number, or has too many decimals.
-std::string FieldReader::read_decimal(const sheets::Cell& cell, const std::string& clean) const {
-    if (cell.type == CellType::text) return numbers_.read(clean).value_or(clean);
+std::expected<std::string, Remark> FieldReader::read_decimal(const sheets::Cell& cell,
+                                                             const std::string& clean) const {
     const auto whole = cell.value.substr(0, cell.value.find('.'));
     const bool has_lost_digits =
         cell.type == CellType::number &&
         whole.size() > kSpreadsheetDigits + (whole.starts_with('-') ? 1 : 0);
-    return has_lost_digits ? clean : std::string{cell.value};
+    if (cell.type != CellType::text && !has_lost_digits) return std::string{cell.value};
+    if (auto number = numbers_.read(clean); number && !has_lost_digits) return std::move(*number);
+    if (has_any_exponent(clean)) return std::unexpected{make_remark("exponent", kExponentAdvice)};
+    return clean;
 }
 
 void FieldReader::check_text(const sheets::Cell& cell, const std::string& clean,
@@ -229,8 +236,11 @@ void FieldReader::check_text(const sheets::Cell& cell, const std::string& clean,
     // The number of a day since 1900 has five digits.
     const bool is_score = templates::find_word(field_.steps.back()).is_score;
     const bool is_day_number = is_score && clean.size() == 5 && has_only_digits(clean);
-    if (!may_be_date_ && (cell.type == CellType::date || cell.type == CellType::time ||
-                          is_day_number || ((is_id_ || is_score) && looks_like_date(clean))))
+    // A column that has mostly dates or times is meant to have them.
+    const bool is_stray_date = (cell.type == CellType::date || cell.type == CellType::time) &&
+                               (date_lead_ <= 0 || is_score);
+    if (!may_be_date_ && (is_stray_date || is_day_number ||
+                          ((is_id_ || is_score) && date_lead_ <= 0 && looks_like_date(clean))))
         warn("became_date", "looks like a date, which a spreadsheet makes of values such as 1.3. "
                             "Format the column as text, and enter the value again.");
     if (is_id_) check_id(clean, warnings);
@@ -257,7 +267,7 @@ void FieldReader::check_id(const std::string& clean, std::vector<Remark>& warnin
 }
 
 std::string write_today() {
-    return contract::write_date(client::now().seconds / contract::kSecondsPerDay).value();
+    return contract::write_date(client::find_utc_offset().day_of(client::now())).value();
 }
 
 std::string read_local_spelling(const client::ArgumentField& field, const std::string& text) {

@@ -51,8 +51,8 @@ class FieldReader {
     void check_date(const LocalDate& date, std::vector<Remark>& warnings) const;
     [[nodiscard]] std::expected<std::string, Remark> read_number(const sheets::Cell& cell,
                                                                  const std::string& clean) const;
-    [[nodiscard]] std::string read_decimal(const sheets::Cell& cell,
-                                           const std::string& clean) const;
+    [[nodiscard]] std::expected<std::string, Remark> read_decimal(const sheets::Cell& cell,
+                                                                  const std::string& clean) const;
     void check_text(const sheets::Cell& cell, const std::string& clean,
                     std::vector<Remark>& warnings) const;
     void check_id(const std::string& clean, std::vector<Remark>& warnings) const;
@@ -68,6 +68,7 @@ class FieldReader {
     bool may_be_date_ = false;  // a text whose name says so, such as creation_date
     DateColumn dates_;
     bool has_late_day_value_ = false;  // a date of a workbook has a day above 12
+    std::int64_t date_lead_ = 0;       // of a text: its dates and times, minus its other cells
     NumberColumn numbers_;
     bool has_exported_decimals_;  // all cells so far are written as an export writes them
     NumericIds ids_;
@@ -75,7 +76,7 @@ class FieldReader {
     std::map<std::string, std::string> misspelt_;
 };
 
-/// Returns the day in UTC, as YYYY-MM-DD.
+/// Returns the day of this machine, as YYYY-MM-DD.
 std::string write_today();
 
 /// Converts a `date` or a `decimal` that is given alone, such as 29.02.2004 or 1,5.  Returns the

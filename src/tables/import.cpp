@@ -17,6 +17,7 @@
 #include "tables/record_search.hpp"
 #include "tables/registers/correction.hpp"
 #include "tables/registers/register_checker.hpp"
+#include "tables/registers/row_order.hpp"
 #include "tables/row_checker.hpp"
 #include "tables/row_safeguards.hpp"
 
@@ -125,12 +126,14 @@ void Import::check_rows(const std::string& wallet, jose::Signer* signer,
         row->fingerprint = base::hex(base::sha256(wallet + base::write_json(row->action)));
     refuse_duplicates(&ImportRow::fingerprint);
 
-    const auto valid = select_rows(is_valid);
+    auto valid = select_rows(is_valid);
     DryRunner runner{common_, wallet, signer, columns_.fields().schema()};
-    if (columns_.fields().description().takes_record() && settings_.correction.empty())
+    if (columns_.fields().description().takes_record() && settings_.correction.empty()) {
+        order_by_references(columns_.fields(), valid);
         check_in_parts(RegisterChecker{runner, columns_, url_}, valid, progress);
-    else
+    } else {
         check_in_parts(RowChecker{runner, columns_, settings_.correction}, valid, progress);
+    }
     auto collections = texts_of(function, "collections");
     std::erase_if(collections, [&](const auto& name) { return runner.describe(name).is_hidden; });
     auto unknown = valid;
@@ -218,7 +221,8 @@ void Import::send(jose::Signer& signer, const RowProgress& progress) {
             !sealed)
             row->set_status(RowStatus::faulty, sealed.error());
     }
-    const auto unsaved = select_rows(&ImportRow::is_unsaved);
+    auto unsaved = select_rows(&ImportRow::is_unsaved);
+    std::ranges::stable_sort(unsaved, {}, &ImportRow::level);
     if (unsaved.empty()) return;
     journal_.keep_only(rows_);
     RowSender sender{{url_, settings_.action, columns_.fields().schema(), seq_,

@@ -4,6 +4,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
+#include <map>
+#include <utility>
 
 #include "client/files/file_arguments.hpp"
 #include "contract/disclosure.hpp"
@@ -50,6 +53,32 @@ Remark describe_invalid_cell(const FieldReader& reader, bool is_blank, std::stri
     remark.message = is_blank ? "A value is missing: " + message : std::move(message);
     remark.params.set("expected", reader.field().describe());
     return remark;
+}
+
+constexpr std::int64_t kSeparateWarningsMax = 3;
+
+/// Nobody reads a warning that stands in many rows.  If it is about the look of a whole column,
+/// only the first row keeps it, with the number of the others.
+void merge_frequent_warnings(std::vector<ImportRow>& rows) {
+    constexpr std::array kColumnCodes{"became_date", "decimal_id",  "guessed_century", "last_zero",
+                                      "lost_zeros",  "placeholder", "time_of_day",     "time_zone"};
+    std::map<std::pair<std::string, std::optional<std::size_t>>, std::int64_t> counts;
+    for (const auto& row : rows)
+        for (const auto& warning : row.warnings)
+            if (std::ranges::count(kColumnCodes, warning.code) > 0)
+                ++counts[{warning.code, warning.column}];
+    std::erase_if(counts, [](const auto& one) { return one.second <= kSeparateWarningsMax; });
+    for (auto& row : rows)
+        for (auto& warning : std::exchange(row.warnings, {})) {
+            if (const auto found = counts.find({warning.code, warning.column});
+                found != counts.end()) {
+                const auto count = std::exchange(found->second, 0);
+                if (count == 0) continue;
+                warning.message += fmt::format(" The same holds for {} further rows.", count - 1);
+                warning.params.set("further", count - 1);
+            }
+            row.warnings.push_back(std::move(warning));
+        }
 }
 
 }  // namespace
@@ -145,7 +174,7 @@ sheets::Cell ImportFile::join_cells(sheets::Row row, const Source& source,
     joined.clear();
     for (const auto column : source.columns) {
         const auto cell = find_cell(row, column);
-        const auto part = text::clean(cell.shown);
+        const auto part = text::clean(write_exact_text(cell));
         if (cell.type == sheets::CellType::error || cell.type == sheets::CellType::formula ||
             is_spreadsheet_error(part))
             return cell;
@@ -163,7 +192,8 @@ std::vector<ImportRow> ImportFile::read_rows(client::NormalTexts& texts) const {
         if (source.reader.is_text())
             for (const auto index : layout_.body())
                 if (const auto row = sheet_.rows[index]; !find_shape_fault(row))
-                    texts.note(source.reader.field(), join_cells(row, source, joined).shown);
+                    texts.note(source.reader.field(),
+                               write_exact_text(join_cells(row, source, joined)));
     const auto revision_column = static_cast<std::size_t>(
         std::ranges::find(header(), std::string{api::kRevisionArgument}) - header().begin());
     std::vector<ImportRow> rows(size());
@@ -179,6 +209,7 @@ std::vector<ImportRow> ImportFile::read_rows(client::NormalTexts& texts) const {
         else
             warn_of_shape(source_row, rows[i]);
     }
+    merge_frequent_warnings(rows);
     return rows;
 }
 
@@ -192,8 +223,9 @@ std::optional<Remark> ImportFile::find_shape_fault(sheets::Row row) const {
         const auto cell = find_cell(row, column).shown;
         if (!has_line_break(cell) || !has_line_break(text::clean(cell))) continue;
         const auto* field = columns_.fields().find(columns_.paths()[column]);
+        // A private text publishes nothing, so `warn_of_shape` only warns of it.
         if ((field != nullptr && !field->has_format(contract::Format::Kind::text)) ||
-            layout_.may_hide_rows(row, column))
+            ((field == nullptr || !field->is_private) && layout_.may_hide_rows(row, column)))
             return Remark{
                 "line_break",
                 "A cell has a line break, so it may contain private values of other rows. "
@@ -247,10 +279,15 @@ void ImportFile::warn_of_shape(sheets::Row source_row, ImportRow& row) const {
     const auto is_blank = [&](std::size_t column) {
         return text::clean(find_cell(source_row, column).shown).empty();
     };
-    for (const auto& [reader, columns] : sources_)
+    for (const auto& [reader, columns] : sources_) {
         if (columns.size() > 1 && is_blank(columns.front()) != is_blank(columns.back()))
             row.warnings.push_back(reader.make_remark(
                 "half_name", "lacks a part, because one of its cells is empty."));
+        if (has_line_break(find_cell(source_row, columns.front()).shown) &&
+            layout_.may_hide_rows(source_row, columns.front()))
+            row.warnings.push_back(reader.make_remark(
+                "joined_rows", "has a line that looks like a row. Check for stray quotes."));
+    }
 }
 
 }  // namespace tables

@@ -38,6 +38,10 @@ struct ImportRow {
     bool restores_erased = false;      // in any record
     /// The row only writes its values to an existing record that has others.  Repeating it is safe.
     bool only_assigns = false;
+    /// The rows with the records to which it refers in its own collection.
+    std::vector<const ImportRow*> parents;
+    /// Greater than that of its parents, so the rows are saved in this order.
+    std::int64_t level = 0;
     std::int64_t gas = 0;  // of the dry run
     RowReceipt receipt;
 

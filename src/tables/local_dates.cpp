@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <chrono>
 
+#include "templates/catalog.hpp"
 #include "text/spellings.hpp"
 
 namespace tables {
@@ -25,6 +26,7 @@ struct DateParts {
     char separator = ' ';                    // after the first number
     bool has_units = false;                  // 年, 月, 日
     bool is_instant = false;
+    bool has_time = false;
 
     /// Returns true if the order of the numbers is not in doubt.
     [[nodiscard]] bool has_fixed_order() const {
@@ -50,6 +52,9 @@ bool remove_time_of_day(std::string& cell, DateParts& parts) {
     const auto zone = time.find_first_of("+-ZzUG");
     parts.is_instant =
         zone != std::string::npos && letters != "uhr" && time.find_first_of("123456789") < zone;
+    const bool is_midnight = time.starts_with("12:00") && letters == "am" &&
+                             time.find_first_of("123456789", 2) == std::string::npos;
+    parts.has_time = !is_midnight && time.find_first_of("123456789") < zone;
     return letters.empty() || is_one_of_words(" am pm z utc gmt uhr h ", letters);
 }
 
@@ -74,6 +79,14 @@ bool add_date_word(std::string_view written, DateParts& parts) {
     return true;
 }
 
+/// Returns true for the `S` of S41.05.09, which could pass for a weekday or for a word such as `r`.
+bool may_be_era(std::string_view word, std::string_view rest, const DateParts& parts) {
+    if (word.empty() || !parts.numbers.empty() || !parts.months.empty()) return false;
+    const bool touches_number =
+        !word.ends_with('.') && !rest.empty() && kDateDigits.contains(rest[0]);
+    return touches_number || base::code_points(text::fold_name(word)) == 1;
+}
+
 /// Returns nothing if the text has other words than those of dates.
 std::optional<DateParts> split_date(std::string_view written) {
     if (written.size() > kDateBytesMax || written.starts_with('-')) return std::nullopt;
@@ -90,7 +103,7 @@ std::optional<DateParts> split_date(std::string_view written) {
         if (is_number) {
             if (parts.numbers.empty() && end < cell.size()) parts.separator = cell[end];
             parts.numbers.push_back(token);
-        } else if (!add_date_word(token, parts)) {
+        } else if (!add_date_word(token, parts) || may_be_era(token, cell.substr(end), parts)) {
             return std::nullopt;
         }
     }
@@ -143,6 +156,7 @@ std::optional<LocalDate> make_local_date(const DateParts& parts, DateOrder order
     LocalDate date{{}, std::stoi(year), year.size() == 2, parts.is_instant};
     if (date.has_short_year) date.year = last_year - (last_year - date.year) % 100;
     const auto calendar_date = std::chrono::year{date.year} / std::stoi(month) / std::stoi(day);
+    date.has_time = parts.has_time;
     date.exists = calendar_date.ok();
     // 31/04/05 is more likely a mistake than a proof that the year comes first.
     if (calendar_date.month().ok() && calendar_date.day().ok())
@@ -231,6 +245,15 @@ std::optional<LocalDate> DateColumn::read(std::string_view cell) const {
             other && (!date || date->iso.empty()))
             date = std::move(other);
     return date;
+}
+
+bool is_birth_name(std::string_view name) {
+    constexpr std::array kStems{"birth",      "geburt",     "geboren", "geboorte", "naissance",
+                                "nacimiento", "nascimento", "nascita", "urodzen",  "narozen",
+                                "narodeni",   "rozdeni",    "fodsel",  "fodelse",  "syntyma",
+                                "szulet",     "dogum",      "nasterii"};
+    return templates::find_word(name).is_birth_date || name == "dob" || name == "born" ||
+           std::ranges::any_of(kStems, [name](const char* stem) { return name.contains(stem); });
 }
 
 bool looks_like_date(std::string_view cell) {

@@ -22,7 +22,8 @@ struct LocalDate {
     bool has_short_year = false;
     /// It has a time of day and a time zone, so it may be the day before or after in another zone.
     bool is_instant = false;
-    bool exists = false;  // false also for 31 April
+    bool exists = false;    // false also for 31 April
+    bool has_time = false;  // other than midnight
 };
 
 /// The dates of one column.  `add` must see all its texts before the other functions are called.
@@ -60,6 +61,9 @@ class DateColumn {
     std::map<char, Style> styles_;                 // by separator
     std::uint64_t languages_ = ~std::uint64_t{0};  // that know all names of months
 };
+
+/// Returns true if the name of a member, in Latin letters, means a date of birth.
+bool is_birth_name(std::string_view name);
 
 /// Returns true for what spreadsheet programs make of 1.3 or 1-3: `01. Mär`, `3-Jan`, `01.03.2026`.
 bool looks_like_date(std::string_view cell);

@@ -2,7 +2,12 @@
 #include "tables/local_numbers.hpp"
 
 #include <algorithm>
+#include <cmath>
+#include <cstdlib>
+#include <iterator>
+#include <utility>
 
+#include "tables/cell_checks.hpp"
 #include "text/spellings.hpp"
 
 namespace tables {
@@ -65,11 +70,58 @@ std::optional<std::string> read_local_number(std::string_view cell, DecimalMark 
     return is_negative && number != "0" ? '-' + *number : number;
 }
 
+std::string keep_digits(std::string_view cell) {
+    std::string digits;
+    std::ranges::copy_if(text::to_ascii_numerals(cell), std::back_inserter(digits),
+                         [](char c) { return kNumberDigits.contains(c); });
+    return digits;
+}
+
+std::string keep_significant_digits(std::string_view number) {
+    auto digits = keep_digits(number);
+    digits.erase(digits.find_last_not_of('0') + 1);
+    return digits.erase(0, digits.find_first_not_of('0'));
+}
+
+/// Returns what a format shows besides the number, such as `kg`, `€` or `%`.
+std::string find_unit(std::string_view shown) {
+    auto unit = text::to_ascii_numerals(shown);
+    if (has_any_exponent(unit)) return {};
+    std::erase_if(unit, [](char c) { return std::string_view{"0123456789.,' +-()/"}.contains(c); });
+    return unit;
+}
+
+bool is_greater(std::string_view digits, std::string_view other) {
+    return std::pair{digits.size(), digits} > std::pair{other.size(), other};
+}
+
 }  // namespace
 
-void NumberColumn::add(std::string_view cell) {
+void NumberColumn::add(const sheets::Cell& cell, std::string_view clean) {
+    if (cell.type == sheets::CellType::text) return add_text(clean);
+    if (cell.type != sheets::CellType::number) return;
+    if (unit_.empty()) unit_ = find_unit(clean);
+    const auto decimals = count_shown_decimals(clean, cell.value);
+    if (const auto point = cell.value.find('.');
+        point != std::string_view::npos && point + 1 + decimals > cell.value.size()) {
+        auto& most = shown_decimals_[std::string{cell.value}];
+        most = std::max(most, decimals);
+    }
+}
+
+void NumberColumn::add_text(std::string_view cell) {
     const auto with_point = read_local_number(cell, DecimalMark::point);
     const auto with_comma = read_local_number(cell, DecimalMark::comma);
+    ++texts_;
+    if (has_only_digits(cell)) {
+        ++whole_texts_;
+        if (is_greater(cell, greatest_whole_)) greatest_whole_ = cell;
+    }
+    for (std::size_t mark = 0; const auto* number : {&with_point, &with_comma}) {
+        auto& padded = padded_decimals_.at(mark++);
+        if (*number && (*number)->contains('.') && cell.ends_with('0'))
+            padded = std::max(padded, count_shown_decimals(cell, **number));
+    }
     if (with_point == with_comma) return;
     if (!with_point || !with_comma)
         is_needed_[with_point ? 0 : 1] = true;
@@ -100,22 +152,60 @@ std::optional<std::string> NumberColumn::read(std::string_view cell) const {
     return with_point;
 }
 
-std::optional<bool> read_truth_value(std::string_view cell) {
-    constexpr std::array kTrue{"true", "yes",    "y",  "t",   "ja",        "j",    "wahr",
-                               "oui",  "vrai",   "si", "sim", "verdadero", "vero", "waar",
-                               "tak",  "prawda", "да", "так", "истина",    "是",   "はい"};
-    constexpr std::array kFalse{"false", "no",    "n",    "f",      "nein",  "falsch", "non",
-                                "faux",  "falso", "nao",  "onwaar", "nee",   "nie",    "fałsz",
-                                "нет",   "ні",    "ложь", "否",     "いいえ"};
-    if (const auto number = read_local_number(cell, DecimalMark::point);
-        number == "0" || number == "1")
-        return number == "1";
-    if (cell == "✓" || cell == "✔") return true;
-    if (cell.contains('?')) return std::nullopt;
-    const auto word = text::fold_name(cell);
-    if (std::ranges::count(kTrue, word) > 0) return true;
-    if (std::ranges::count(kFalse, word) > 0) return false;
+std::optional<Doubt> NumberColumn::find_doubt(const sheets::Cell& cell,
+                                              std::string_view clean) const {
+    const bool is_text = cell.type == sheets::CellType::text;
+    if (const auto unit = is_text ? "" : find_unit(clean); !unit.empty() && unit != unit_)
+        return Doubt::other_unit;
+    const auto number = is_text ? read(clean).value_or("") : std::string{cell.value};
+    if (!number.contains('.')) return std::nullopt;
+    const auto others =
+        is_text ? padded_decimals_[number == read_local_number(clean, DecimalMark::point) ? 0 : 1]
+        : shown_decimals_.contains(number) ? shown_decimals_.at(number)
+                                           : 0;
+    if (count_shown_decimals(clean, number) < others) return Doubt::last_zero;
+    if (is_text && may_be_list(clean)) return Doubt::list;
     return std::nullopt;
+}
+
+/// Most cells are whole numbers, and the two parts of this one could be such numbers.
+bool NumberColumn::may_be_list(std::string_view cell) const {
+    const auto could_be_item = [this](std::string_view part) {
+        return has_only_digits(part) && part[0] != '0' && !is_greater(part, greatest_whole_);
+    };
+    const auto comma = cell.find(',');
+    return chosen_ != DecimalMark::comma && whole_texts_ * 2 >= texts_ && comma != cell.npos &&
+           could_be_item(cell.substr(0, comma)) && could_be_item(cell.substr(comma + 1));
+}
+
+std::string write_exact_text(const sheets::Cell& cell) {
+    using enum sheets::CellType;
+    if (cell.type == date || cell.type == time) return std::string{cell.value};
+    if (cell.type != number ||
+        keep_digits(cell.shown).contains(keep_significant_digits(cell.value)))
+        return std::string{cell.shown};
+    // A format can also scale the number, as in `12%` or `1.2 k`.  Its unit would then be wrong.
+    const auto unit = find_unit(cell.shown);
+    const auto whole = std::string{cell.value.substr(0, cell.value.find('.'))};
+    const auto shown = text::to_ascii_numerals(cell.shown);
+    const auto first = std::min(shown.find_first_of(kNumberDigits), shown.size());
+    const auto figure = shown.substr(first, shown.find_last_of(kNumberDigits) + 1 - first);
+    const auto is_near = [&](DecimalMark mark) {
+        const auto read = read_local_number(figure, mark);
+        return read && std::abs(std::strtod(read->c_str(), nullptr) -
+                                std::abs(std::strtod(whole.c_str(), nullptr))) <= 1;
+    };
+    const bool keeps_unit = !unit.empty() && !unit.contains('%') &&
+                            (is_near(DecimalMark::point) || is_near(DecimalMark::comma));
+    return std::string{cell.value} + (keeps_unit ? ' ' + unit : "");
+}
+
+std::size_t count_shown_decimals(std::string_view shown, std::string_view number) {
+    auto whole_digits = keep_digits(number.substr(0, number.find('.'))).size();
+    for (; whole_digits > 0 && !shown.empty(); shown.remove_prefix(1))
+        if (kNumberDigits.contains(shown[0])) --whole_digits;
+    if (!shown.starts_with('.') && !shown.starts_with(',')) return 0;
+    return std::min(shown.find_first_not_of(kNumberDigits, 1), shown.size()) - 1;
 }
 
 }  // namespace tables

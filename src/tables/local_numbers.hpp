@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-// Reads whole numbers and truth values as people write them: 1.200,00 or 1,200 or 120.0, and Yes.
+// Reads numbers as people write them: 1.200,00 or 1,200 or 120.0.
 #pragma once
 #include <array>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "sheets/rows.hpp"
+#include "tables/doubts.hpp"
 #include "tables/remark.hpp"
 
 namespace tables {
@@ -21,20 +24,35 @@ class NumberColumn {
   public:
     explicit NumberColumn(std::optional<DecimalMark> chosen) : chosen_{chosen} {}
 
-    void add(std::string_view cell);
+    /// `clean` is the text of the cell without the spaces at its ends.
+    void add(const sheets::Cell& cell, std::string_view clean);
     /// Returns the marks between which the user must choose, with examples, or none.
     [[nodiscard]] std::vector<Question::Choice> list_choices() const;
     /// Returns the number as JSON has it, such as -1200 or 1.2, or nothing if the text is none.
     [[nodiscard]] std::optional<std::string> read(std::string_view cell) const;
+    [[nodiscard]] std::optional<Doubt> find_doubt(const sheets::Cell& cell,
+                                                  std::string_view clean) const;
 
   private:
+    void add_text(std::string_view cell);
     [[nodiscard]] std::optional<DecimalMark> find_mark() const;
+    [[nodiscard]] bool may_be_list(std::string_view cell) const;
 
     std::optional<DecimalMark> chosen_;
     std::array<bool, 2> is_needed_{};  // by mark: a number can be read only with it
     std::vector<std::string> ambiguous_;
+    std::string unit_;  // the first that a format shows
+    /// For each number of a workbook that is not whole: the most decimals that a cell shows of it.
+    std::map<std::string, std::size_t, std::less<>> shown_decimals_;
+    std::array<std::size_t, 2> padded_decimals_{};  // by mark: the most of a text such as 1.10
+    std::size_t texts_ = 0;
+    std::size_t whole_texts_ = 0;
+    std::string greatest_whole_;  // its digits
 };
 
-std::optional<bool> read_truth_value(std::string_view cell);
+/// Returns a text for the cell that keeps its whole value, also if its format hides a part.
+std::string write_exact_text(const sheets::Cell& cell);
+/// Counts the zeros at the end too: `12.50 €` has two decimals.  `number` is the value of the cell.
+std::size_t count_shown_decimals(std::string_view shown, std::string_view number);
 
 }  // namespace tables

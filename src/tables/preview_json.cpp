@@ -162,6 +162,7 @@ Json describe_checked_row(const ImportRow& row, std::vector<std::string> cells,
     if (!row.record.empty()) json.set("record", row.record);
     if (!row.changes.empty()) json.set("changes", describe_value_changes(row.changes));
     if (row.only_assigns) json.set("only_assigns", true);
+    if (row.level > 0) json.set("level", row.level);
     json.set("gas", row.gas);
     return json;
 }

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tables/row_safeguards.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <set>
 #include <utility>
 
@@ -54,6 +55,24 @@ std::vector<ValueChange> select_changed_fields(const ArgumentFields& fields, con
     return changes;
 }
 
+/// `exported` is the record as the export had it, or null if the history lacks that revision.
+void refuse_conflict(const Json& exported, const std::vector<ValueChange>& changes,
+                     ImportRow& row) {
+    std::vector<std::string> members;
+    for (const auto& [member, current, given] : changes)
+        if (const Json* old = exported.find(member);
+            exported.is_null() || (old != nullptr ? *old : Json{}) != current)
+            members.push_back(member);
+    if (members.empty()) return;
+    row.refuse({"conflict",
+                fmt::format("Somebody has changed {} of {} since revision {}, which your file has. "
+                            "Compare it with `jotchain history`. If your file is right, pass "
+                            "--allow-revert.",
+                            fmt::join(members, ", "), row.record, row.exported_revision),
+                Json::object({{"members", Json::Array(members.begin(), members.end())},
+                              {"record", row.record}})});
+}
+
 }  // namespace
 
 void refuse_reverting_row(DryRunner& runner, const ArgumentFields& fields, ImportRow& row) {
@@ -64,16 +83,26 @@ void refuse_reverting_row(DryRunner& runner, const ArgumentFields& fields, Impor
     const auto& description = runner.describe(row.record.substr(0, slash));
     bool is_current = true;
     bool is_certain = false;
+    // Until the exported revision is found, each change may replace that of a colleague.
+    bool is_outdated = false;
+    std::optional<Json> exported;
     const auto key = row.record.substr(slash + 1);
     const auto begins_at = reader.read_history(key, [&](const Json& version) {
         const Json* stored = version.find("value");
-        if (std::exchange(is_current, false) || is_certain || !stored) return;
+        const bool was_current = std::exchange(is_current, false);
+        if (is_certain || !stored) return;
         const auto record = description.current_form(*stored);
-        // The user may have edited other cells of an exported row, so one old value is enough.
         const Json* revision = record.find(api::kRevisionArgument);
+        const bool is_exported =
+            revision != nullptr && base::write_json(*revision) == row.exported_revision;
+        if (was_current) {
+            is_outdated = revision != nullptr && !row.exported_revision.empty() && !is_exported;
+            return;
+        }
+        if (is_exported && !exported) exported = record;
+        // The user may have edited other cells of an exported row, so one old value is enough.
         const bool has_unedited_cell =
-            revision != nullptr && base::write_json(*revision) == row.exported_revision &&
-            std::ranges::any_of(changes, [&](const ValueChange& change) {
+            is_exported && std::ranges::any_of(changes, [&](const ValueChange& change) {
                 return has_changed_values(record, {change}, std::equal_to<>{});
             });
         if (!has_unedited_cell && !has_changed_values(record, changes, may_be_same_value)) return;
@@ -92,6 +121,7 @@ void refuse_reverting_row(DryRunner& runner, const ArgumentFields& fields, Impor
         throw RefusedError{"The rows cannot be compared with the existing records yet, because the "
                            "node has started from a snapshot. Wait until it has validated the "
                            "history, or use another node with --node."};
+    if (is_outdated && row.is_unsaved()) refuse_conflict(exported.value_or(Json{}), changes, row);
 }
 
 void warn_of_similar_keys(const std::string& url, const std::string& collection,

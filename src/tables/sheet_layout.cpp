@@ -321,7 +321,11 @@ bool SheetLayout::may_hide_rows(sheets::Row row, std::size_t column) const {
     std::size_t later_line = 0;  // the most separators in one
     for (std::size_t at = 0, end = 0; at <= cell.size(); at = end + 1) {
         end = std::min(cell.find_first_of("\r\n", at), cell.size());
-        const std::size_t count = std::ranges::count(cell.substr(at, end - at), sheet_.separator);
+        std::size_t count = 0;
+        for (auto index = at; index < end; ++index)  // `Hall, gate B` is prose
+            if (cell[index] == sheet_.separator &&
+                (sheet_.has_spaced_rows || !cell.substr(index + 1).starts_with(' ')))
+                ++count;
         if (at == 0)
             first_line = count;
         else

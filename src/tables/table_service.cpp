@@ -11,6 +11,7 @@
 #include "http/in_process.hpp"
 #include "sheets/sheet.hpp"
 #include "sheets/xlsx_writer.hpp"
+#include "tables/export_labels.hpp"
 #include "tables/export_table.hpp"
 #include "tables/import.hpp"
 #include "tables/preview_json.hpp"
@@ -87,23 +88,46 @@ api::Response preview_import(node::TableCall& call) {
     }
 }
 
+bool is_rectangular(const Json::Array& rows) {
+    const auto* header = rows.empty() ? nullptr : rows.front().array();
+    return header != nullptr && std::ssize(*header) <= kWorkbookColumnsMax &&
+           std::ranges::all_of(rows, [header](const Json& row) {
+               return row.array() != nullptr && row.array()->size() == header->size();
+           });
+}
+
 api::Response write_workbook(std::string body) {
     const auto begins_value = [](char c) { return c == ',' || c == '[' || c == '{'; };
     if (std::ranges::count_if(body, begins_value) > kWorkbookValuesMax)
         return api::problem(413, "Payload Too Large",
                             "The rows have more than 3,000,000 cells. Export fewer, or use CSV.");
     const auto json = base::parse_json(std::exchange(body, {}));
-    if (!json || !base::has_members(*json, {"name", "rows"}, {"formats"}) ||
+    if (!json || !base::has_members(*json, {"name", "rows"}, {"formats", "labels"}) ||
         !json->find("name")->string() || !json->find("rows")->array())
         return api::problem(400, "Bad Request",
                             R"(The body must be {"name":SHEET,"rows":[[CELL,…],…]}.)");
-    std::vector<sheets::NumberColumn> numbers;
+    ExportSheet sheet{*json->find("name")->string(), {}};
     if (const Json* formats = json->find("formats"); formats && formats->array())
         for (const Json& format : *formats->array() | std::views::take(kWorkbookColumnsMax))
-            numbers.push_back(make_number_column(
+            sheet.numbers.push_back(make_number_column(
                 api::read_member_type(Json::object({{"format", format}, {"type", "string"}}))));
-    auto bytes =
-        sheets::write_xlsx(*json->find("name")->string(), *json->find("rows")->array(), numbers);
+    const auto* rows = json->find("rows")->array();
+    if (const Json* language = json->find("labels")) {
+        if (!language->string() || !is_rectangular(*rows))
+            return api::problem(400, "Bad Request",
+                                "`labels` must be the code of a language. It needs a header, and "
+                                "rows that have as many cells as the header.");
+        sheet.rows = *rows;
+        rows = &sheet.rows;
+        try {
+            client::CommonOptions common;
+            common.node_url = http::kInProcessUrl;
+            add_labels(sheet, common, *language->string());
+        } catch (const client::RefusedError& error) {
+            return api::problem(409, "Conflict", error.what());
+        }
+    }
+    auto bytes = sheets::write_xlsx(sheet.name, *rows, sheet.numbers);
     if (!bytes) return api::problem(400, "Bad Request", std::move(bytes.error()));
     return {200,
             "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",

@@ -36,7 +36,10 @@ TEST(ExportTable, leaves_out_what_the_user_may_not_read_and_writes_no_formula) {
         *base::parse_json(R"({"id":"B1","place":{"shelf":"=A1"},"reader":{"...":"private"}})");
     ExportTable table{{"books"}};
     table.add({"B1", value, value});
-    EXPECT_EQ(table.write_csv(table.choose_columns({}), ','), "id,place.shelf\nB1,'=A1\n");
+    const auto sheet = table.to_sheet(table.choose_columns({}));
+    EXPECT_EQ(sheet.write_csv(',', csv::Formulas::escaped), "id,place.shelf\nB1,'=A1\n");
+    EXPECT_THAT(sheet.find_columns(csv::gets_apostrophe), ElementsAre("place.shelf"));
+    EXPECT_EQ(sheet.write_csv(',', csv::Formulas::kept), "id,place.shelf\nB1,=A1\n");
     EXPECT_THROW((void)table.choose_columns({"reader"}), client::RefusedError);
 }
 

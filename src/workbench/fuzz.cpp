@@ -87,7 +87,7 @@ class Planner {
     base::Time choose_time() {
         if (!random_.one_in(8)) return session_.block.time;
         const auto days = random_.one_in(2) ? 1 : random_.between(2, random_.one_in(4) ? 400 : 40);
-        return {(session_.today() + days) * contract::kSecondsPerDay};
+        return session_.offset().start_of(session_.today() + days);
     }
 
     Random& random_;

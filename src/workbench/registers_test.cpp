@@ -167,4 +167,25 @@ test "results" {
 })");
 }
 
+TEST(Registers, begin_their_day_at_the_declared_offset) {
+    expect_tests_to_pass(R"(utc_offset "-08:00";
+collection fees { key id: string(1..9); day: date default today; create; }
+action now() { emit("now", { today, hour: time / 3600 % 24 }); }
+
+test "the evening in the west" {
+    at 2027-03-01;
+    now() by "ann";
+    expect event "now", { today: "2027-03-01", hour: 8 };
+    at time + 23 * 3600;
+    create_fee({ id: "F1" }) by "ann";
+    expect fees["F1"].day == 2027-03-01;
+    at time + 3600;
+    now() by "ann";
+    expect event "now", { today: "2027-03-02", hour: 8 };
+})");
+    for (const std::string offset : {"8", "-8:00", "+14:01", "+01:60", "Europe/Oslo"})
+        EXPECT_FALSE(lang::compile("contract c; action a() {} utc_offset \"" + offset + "\";"));
+    EXPECT_TRUE(lang::compile(R"(contract c; action a() {} utc_offset "+14:00";)"));
+}
+
 }  // namespace workbench

@@ -116,9 +116,8 @@ std::string write_test(const Session& session, const Series& series, const std::
         if (time.seconds != seconds && session.contract().file.name.empty())
             text += fmt::format("    at time + {};\n", time.seconds - seconds);
         else if (time.seconds != seconds)
-            text +=
-                fmt::format("    at {};\n",
-                            contract::write_date(time.seconds / contract::kSecondsPerDay).value());
+            text += fmt::format("    at {};\n",
+                                contract::write_date(session.offset().day_of(time)).value());
         seconds = time.seconds;
         text += "    " + write_call(session, invocation) + ";\n";
     }

@@ -81,6 +81,10 @@ lang::Type Session::arguments_type(const std::string& action) const {
     return lang::make_record_type(std::move(fields), "the arguments");
 }
 
-std::int64_t Session::today() const { return block.time.seconds / contract::kSecondsPerDay; }
+lang::UtcOffset Session::offset() const {
+    return contract().file.utc_offset.value_or(lang::UtcOffset{});
+}
+
+std::int64_t Session::today() const { return offset().day_of(block.time); }
 
 }  // namespace workbench

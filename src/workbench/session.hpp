@@ -51,6 +51,7 @@ class Session {
     /// Returns the type of an object with the arguments of an action.  Requires: it exists.
     [[nodiscard]] lang::Type arguments_type(const std::string& action) const;
     /// Returns the days since 1970.
+    [[nodiscard]] lang::UtcOffset offset() const;
     [[nodiscard]] std::int64_t today() const;
 
     Records records;

@@ -101,7 +101,7 @@ class Run {
         const auto value = evaluator_.evaluate(step.parts[0]);
         auto& seconds = session_.block.time.seconds;
         if (value.kind == Value::Kind::date && value.word >= 0)
-            seconds = value.word * contract::kSecondsPerDay;
+            seconds = std::max<std::int64_t>(session_.offset().start_of(value.word).seconds, 0);
         else if (value.is_integer() && value.word >= seconds &&
                  contract::write_date(value.word / contract::kSecondsPerDay))
             seconds = value.word;

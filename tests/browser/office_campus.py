@@ -250,6 +250,8 @@ def grade_a_large_class_without_a_connection():
     page.see("B 62", ".spread")
     page.go("#courses/C002")
     assert ["C002", "S008", "'=1+1", "B"] in read_csv(page.download("Export"))
+    page.see("The file has apostrophes", "dialog")
+    page.click("Close")
 
 
 def sort_the_grid_and_mistype_grades():

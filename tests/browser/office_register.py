@@ -151,8 +151,9 @@ def check_filters() -> None:
     expect_rows("C1")
     page.see("Valid until ≤ 30 Jun 2022 Fee ≥ 100.01", ".chips")
     page.check_accessibility("register_filtered")
-    for button, expected in ("Export", FOLDER / "expected.csv"), ("Export for Excel", FOLDER / "expected.xlsx"):
-        node.cli("export", "calibrations", "--where", "id=C1", "-o", expected)
+    for button, name, options in ("Export", "expected.csv", []), ("Export for Excel", "expected.xlsx", ["--labels"]):
+        expected = FOLDER / name
+        node.cli("export", "calibrations", "--where", "id=C1", "-o", expected, *options)
         assert page.download(button).read_bytes() == expected.read_bytes(), button
     add_filter("State", {}, "draft", "withdrawn")
     page.click("Clear the search and the filters")

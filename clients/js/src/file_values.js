@@ -30,6 +30,16 @@ export function fileLimits(schema) {
   return {bytesMax: Number(size?.maximum ?? Infinity), types, isPrivate: !!secret};
 }
 
+/** Many systems give no type for these images. */
+const IMAGE_TYPES = new Map(Object.entries({avif: "avif", heic: "heic", heif: "heif", hif: "heif",
+  jfif: "jpeg", jpe: "jpeg", jxl: "jxl", webp: "webp"}));
+
+/** @param {{name?: string, type?: string}} file @returns {string} */
+export function findMediaType({name = "", type}) {
+  const image = IMAGE_TYPES.get(/\.(\w+)$/.exec(name)?.[1].toLowerCase() ?? "");
+  return type || (image ? `image/${image}` : "application/octet-stream");
+}
+
 /** @param {FileLimits} limits @param {string} type */
 export const allowsType = ({types}, type) => !types.length ||
   types.some((one) => one.endsWith("/*") ? type.startsWith(one.slice(0, -1)) : one === type);

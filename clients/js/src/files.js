@@ -7,7 +7,7 @@ import {toBytes, toHex} from "./encoding.js";
 import {
   ArgumentError, InputError, SignedOutError, WrongOrganisationError, verify,
 } from "./errors.js";
-import {FILE_ROOT, allowsType, fileDetails, fileLimits, isFile} from "./file_values.js";
+import {FILE_ROOT, allowsType, findMediaType, fileDetails, fileLimits, isFile} from "./file_values.js";
 import {isRestricted} from "./schema.js";
 import {apiPath} from "./transport.js";
 
@@ -93,7 +93,7 @@ export const checkRoom = (client, size, {signal} = {}) =>
  */
 export async function uploadFile(client, content, options) {
   const {name = Object(content).name, signal, onProgress} = options;
-  const type = (options.type || Object(content).type || "application/octet-stream")
+  const type = findMediaType({name, type: options.type || Object(content).type})
     .split(";")[0].trim().toLowerCase();
   const size = content instanceof Uint8Array ? content.length : content.size;
   if (!name || toBytes(name).length > NAME_BYTES_MAX || /\p{Cc}/u.test(name))

@@ -178,6 +178,8 @@ export interface ListOptions extends ReadOptions, PageOptions {
   where?: Record<string, Filter>;
   /** The name of a view of the contract. */
   view?: string;
+  /** The reader's day for the view, as YYYY-MM-DD.  Without it, the view uses the day in UTC. */
+  today?: string;
 }
 export interface PrivateItem {
   disclosure?: string; missing?: "not_delivered" | "deleted" | "not_for_you"; by?: string;

@@ -13,6 +13,9 @@ from .schema import READERS
 from .transport import api_path
 
 ROOT = "@file"
+# Not every Python knows these.
+IMAGE_TYPES = {".avif": "image/avif", ".heic": "image/heic", ".heif": "image/heif", ".hif": "image/heif",
+               ".jfif": "image/jpeg", ".jxl": "image/jxl", ".webp": "image/webp"}
 NAME_BYTES_MAX = 255
 PIECE_BYTES = 1 << 20
 FETCH_SECONDS = 600  # The node may have to fetch a large file from another one first.
@@ -57,7 +60,9 @@ def upload(client: Any, wallet: str, path: Path, *, action: str | None = None, a
            readers: Iterable[str] = ()) -> Any:
     file = pathlib.Path(path)
     name = name or file.name
-    guessed, compression = mimetypes.guess_type("file" + (file.suffix or pathlib.PurePath(name).suffix))
+    suffix = file.suffix or pathlib.PurePath(name).suffix
+    guessed, compression = mimetypes.guess_type("file" + suffix)
+    guessed = IMAGE_TYPES.get(suffix.lower(), guessed)
     media_type = (media_type or (None if compression else guessed) or "application/octet-stream").lower()
     if len(name.encode()) > NAME_BYTES_MAX or any(character < " " or character == "\x7f" for character in name):
         raise InputError("A file needs a name of 1 to 255 bytes without control characters.")

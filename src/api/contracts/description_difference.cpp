@@ -10,6 +10,7 @@
 #include "api/contracts/schema_members.hpp"
 #include "api/loose_json.hpp"
 #include "contract/disclosure.hpp"
+#include "lang/utc_offset.hpp"
 #include "ledger/organisations/record_lists.hpp"
 
 namespace api {
@@ -261,6 +262,14 @@ void describe_views_and_labels(const Json& before, const Json& after, ContractDi
     if (said == result.sentences.size() && differs("views"))
         result.sentences.emplace_back("The order of the views changes.");
     if (!before.is_null() && differs("labels")) result.sentences.emplace_back("The labels change.");
+    if (!before.is_null() && differs("utc_offset")) {
+        const auto name_offset = [](const Json& description) {
+            return lang::read_utc_offset(Json::object({{"description", description}})).write();
+        };
+        result.sentences.push_back(
+            fmt::format("The day of the contract follows UTC{} instead of UTC{}.",
+                        name_offset(after), name_offset(before)));
+    }
 }
 
 }  // namespace api

@@ -10,6 +10,7 @@
 #include "api/records/private_values.hpp"
 #include "api/records/record_filters.hpp"
 #include "base/nearest.hpp"
+#include "contract/formats.hpp"
 #include "private_data/snapshot.hpp"
 
 namespace api {
@@ -79,6 +80,7 @@ struct RecordRequest {
     Caller caller;
     std::optional<std::string> view = {};
     std::optional<std::string> sort = {};
+    std::optional<std::int64_t> today = {};  // of the reader
 };
 
 RecordRequest parse_record_request(ListParameters& parameters, const NodeRequest& request) {
@@ -86,6 +88,9 @@ RecordRequest parse_record_request(ListParameters& parameters, const NodeRequest
     query.search = parameters.take("q").value_or("");
     query.filters = take_filters(parameters);
     auto view = parameters.take("view");
+    const auto day = parameters.take("today");
+    const auto today = day ? contract::parse_date(*day) : std::nullopt;
+    if (day && !today) parameters.report("`today` must be a date such as 2027-03-01.");
     query.keys = parameters.take_all("key", kListKeysMax);
     auto sort = parameters.take("sort");
     query.limit = parameters.take_number("limit", 0, kPageRecordsMax).value_or(kPageRows);
@@ -95,7 +100,7 @@ RecordRequest parse_record_request(ListParameters& parameters, const NodeRequest
         query.at = base::Height{*at};
     if (query.at && (!sort.value_or("").empty() || !query.search.empty() || query.offset > 0))
         parameters.report("`at` cannot be combined with `q`, `sort` or `offset`.");
-    return {std::move(query), request.http.caller, std::move(view), std::move(sort)};
+    return {std::move(query), request.http.caller, std::move(view), std::move(sort), today};
 }
 
 /// Adds the conditions and the order of the view to the request.
@@ -110,7 +115,8 @@ std::expected<void, std::string> apply_view(RecordRequest& request, const ledger
     if (request.caller.has_api_key && node.private_values)
         caller = ledger::find_wallet_by_key(state, node.private_values->key);
     if (request.caller.wallet) caller = ledger::find_wallet(state, *request.caller.wallet);
-    const auto filters = view->filters(node.now, caller);
+    const auto filters =
+        view->filters(request.today.value_or(node.now.seconds / contract::kSecondsPerDay), caller);
     if (!filters) return std::unexpected{filters.error()};
     query.filters.insert(query.filters.end(), filters->begin(), filters->end());
     if (!request.sort && !query.at) request.sort = view->sort();

@@ -121,15 +121,13 @@ std::optional<std::string> find_filter_mistake(const std::string& collection,
 }
 
 /// Requires: there is a caller if the condition names it.
-std::optional<std::string> find_condition_value(const Json& condition, base::Time now,
+std::optional<std::string> find_condition_value(const Json& condition, std::int64_t today,
                                                 const std::optional<ledger::Wallet>& caller) {
     const auto variable = loose::text_or_empty(condition, "variable");
     if (variable == "caller") return base::text(caller.value().id);
     if (variable == "organisation") return std::string{caller.value().organisation()};
-    if (variable == "today") {
-        return contract::write_date(now.seconds / contract::kSecondsPerDay +
-                                    loose::number_or(condition, "days", 0));
-    }
+    if (variable == "today")
+        return contract::write_date(today + loose::number_or(condition, "days", 0));
     const Json* value = condition.find("value");
     return value != nullptr ? std::optional{write_filter_value(*value)} : std::nullopt;
 }
@@ -202,7 +200,7 @@ bool ContractView::needs_caller() const {
 }
 
 std::expected<std::vector<QueryFilter>, std::string> ContractView::filters(
-    base::Time now, const std::optional<ledger::Wallet>& caller) const {
+    std::int64_t today, const std::optional<ledger::Wallet>& caller) const {
     const auto start = "The view `" + loose::text_or_empty(view_, "name");
     if (needs_caller() && !caller)
         return std::unexpected{start + "` depends on who asks. Sign in with a wallet."};
@@ -210,7 +208,7 @@ std::expected<std::vector<QueryFilter>, std::string> ContractView::filters(
     for (const Json& condition : loose::items_or_none(loose::member_or_null(view_, "where"))) {
         const auto* name = std::ranges::find(kOperatorNames, loose::text_or_empty(condition, "op"),
                                              &OperatorName::in_view);
-        const auto value = find_condition_value(condition, now, caller);
+        const auto value = find_condition_value(condition, today, caller);
         const bool is_complete = name != kOperatorNames.end() && value;
         if (is_complete)
             filters.push_back({loose::text_or_empty(condition, "member"), *value, name->op});

@@ -34,7 +34,7 @@ class ContractView {
     /// Whether it compares with `caller` or `organisation`.
     [[nodiscard]] bool needs_caller() const;
     [[nodiscard]] std::expected<std::vector<RecordQuery::Filter>, std::string> filters(
-        base::Time now, const std::optional<ledger::Wallet>& caller) const;
+        std::int64_t today, const std::optional<ledger::Wallet>& caller) const;
 
   private:
     explicit ContractView(base::Json view) : view_{std::move(view)} {}

@@ -125,7 +125,12 @@ std::string copies_advice(const engine::View& view) {
     if (values == nullptr || !values->lacks_copies || !values->full_keepers.empty()) return {};
     return "Private values without a recoverable copy on another node: " +
            std::to_string(values->only_here) +
-           ". If this disk fails, they may be lost. Start or connect the node of another member "
+           (values->circumstances.backup_time
+                ? fmt::format(
+                      ". The last backup lacks {} of them, which may be lost if this disk fails.",
+                      values->since_backup)
+                : ". If this disk fails, they may be lost.") +
+           " Start or connect the node of another member "
            "that may read them, and this node copies them by itself." +
            (values->circumstances.has_backup
                 ? " If this node may read them, the node of any member will do."

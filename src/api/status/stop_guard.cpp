@@ -108,7 +108,7 @@ std::string find_finality_stop(const Removals& removals, const chain::ValidBlock
         if (!names.empty() && !ledger::two_thirds(left, keys->size()))
             return fmt::format(
                 "Without the votes of {}, no block can become final. An admin must first take the "
-                "role with `jotchain roles WALLET --take witness`. Its node must continue to vote "
+                "role with `jotchain roles NAME --take witness`. Its node must continue to vote "
                 "until `jotchain wallet list` no longer shows it in the list of witnesses. If that "
                 "cannot wait, an admin adds --force, and runs `jotchain finality recover` "
                 "afterwards.",

@@ -84,13 +84,16 @@ class FaultSearch {
                 add(Kind::ambiguous_name, name.position,
                     fmt::format("{} is both a member of {} and a built-in value", quoted(name.text),
                                 quoted(collection.name)),
-                    "give the member another name, and add " + quoted("was " + name.text),
+                    "give the member another name, and add " + quoted("was " + name.text) +
+                        "; use the new name where the condition means the member",
                     name.text);
     }
 
     /// Anyone who may update or delete a record freely can destroy its values anyway.
     void check_erase(const Collection& collection) {
+        const int generation = std::exchange(file_.generation, kGeneration);
         const auto erase = derive_erase_right(collection, file_);
+        file_.generation = generation;
         if (!erase || !erase->roles.empty() || erase->condition || collection.is_owned) return;
         const auto* model = find_erase_model(collection, file_);
         if (!model->condition && model->verb != "create") return;

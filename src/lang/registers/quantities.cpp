@@ -156,9 +156,18 @@ std::expected<Type, Diagnostic> check_round(Expr& call) {
     return type;
 }
 
-Type rewrite_today(Expr& name) {
+Type rewrite_today(Expr& name, UtcOffset offset) {
     name.text = "time";
     name.type = basic_type(integer);
+    if (offset.minutes != 0) {
+        Expr sum;
+        sum.kind = Expr::Kind::binary;
+        sum.position = name.position;
+        sum.text = offset.minutes < 0 ? "-" : "+";
+        sum.type = name.type;
+        sum.parts = {std::move(name), make_integer_literal(std::abs(offset.minutes) * 60)};
+        name = std::move(sum);
+    }
     apply_port(name, Port::DIV, {make_integer_literal(contract::kSecondsPerDay)}, basic_type(date));
     return name.type;
 }

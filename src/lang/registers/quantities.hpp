@@ -19,7 +19,7 @@ std::expected<Type, Diagnostic> check_quantity_operator(Expr& binary);
 /// Checks `round(x, decimals)`.
 std::expected<Type, Diagnostic> check_round(Expr& call);
 /// Replaces the name `today` by its calculation.
-Type rewrite_today(Expr& name);
+Type rewrite_today(Expr& name, UtcOffset offset);
 
 /// Returns an expression that writes its operands to a port.
 Expr make_port_call(contract::Port port, std::vector<Expr> operands, Type result);

@@ -3,6 +3,7 @@
 
 #include "client/client.hpp"
 #include "tables/registers/correction.hpp"
+#include "tables/registers/row_order.hpp"
 
 namespace tables {
 
@@ -29,7 +30,6 @@ void RegisterChecker::check(const RowList& rows) {
     for (const auto* row : rows) keys.push_back(find_record_key(columns_.fields(), row->action));
     const auto records = read_current_records(runner_.reader(collection), keys);
     RowList unsaved;
-    Json::Array actions;
     for (std::size_t i = 0; i < rows.size(); ++i) {
         auto& row = *rows[i];
         row.record = collection + '/' + keys[i];
@@ -37,14 +37,32 @@ void RegisterChecker::check(const RowList& rows) {
             compare(row, found->second);
         else
             check_new(row);
-        if (!row.is_unsaved()) continue;
-        unsaved.push_back(&row);
-        actions.push_back(row.action);
+        if (row.is_unsaved()) unsaved.push_back(&row);
     }
-    const auto effects = runner_.run(actions);
-    for (std::size_t i = 0; i < unsaved.size(); ++i) {
-        unsaved[i]->gas = effects[i].gas;
-        if (const auto& why = effects[i].refusal) refuse(*unsaved[i], *why);
+    // A row is tried only when it is known which of its parents will be saved.
+    for (auto first = unsaved.begin(); first != unsaved.end();) {
+        const auto end = std::find_if(first, unsaved.end(), [first](const auto* row) {
+            return row->level != (*first)->level;
+        });
+        try_rows({first, end});
+        first = end;
+    }
+}
+
+/// A dry run sees only its own transaction, so each row follows the new records to which it refers.
+void RegisterChecker::try_rows(const RowList& rows) {
+    std::vector<Json::Array> groups;
+    for (const auto* row : rows) {
+        auto& group = groups.emplace_back();
+        for (const auto* parent : row->parents)
+            if (parent->status == RowStatus::added)
+                group.push_back(remove_own_references(columns_.fields(), parent->action));
+        group.push_back(row->action);
+    }
+    const auto effects = runner_.run_groups(groups);
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+        rows[i]->gas = effects[i].gas;
+        if (const auto& why = effects[i].refusal) refuse(*rows[i], *why);
     }
 }
 

@@ -14,10 +14,11 @@ class RegisterChecker {
     /// `url` is that of the runner's node.
     RegisterChecker(DryRunner& runner, const ImportColumns& columns, const std::string& url);
 
-    /// Checks about as many rows as fit into a transaction.
+    /// Checks about as many rows as fit into a transaction.  Requires: they are sorted by level.
     void check(const RowList& rows);
 
   private:
+    void try_rows(const RowList& rows);
     void check_new(ImportRow& row) const;
     void compare(ImportRow& row, const base::Json& current) const;
     /// Finds the cell that the text is about.

@@ -97,6 +97,9 @@ def test_workbook() -> None:
     with zipfile.ZipFile(io.BytesIO(workbook)) as parts:
         assert parts.read("xl/worksheets/sheet1.xml").count(b"<v>1.50</v>") == 1
     assert (write(1)[0], write([1])[0], write([[0] * 3_000_001])[0]) == (400, 400, 413)
+    assert write([["id"], ["1"]], labels="de") == write([["id"], ["1"]])
+    for rows, language in ([["id"], []], "de"), ([], "de"), ([1], "de"), ([["id"]], 1):
+        assert write(rows, labels=language)[0] == 400, rows
 
 
 def test_large_bodies() -> None:

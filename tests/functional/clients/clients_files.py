@@ -45,6 +45,9 @@ def check_refusals() -> None:
         assert words in node.cli("submit", "create_inspection", "id=X", *fields, code=code), words
     planned = node.cli("submit", "create_inspection", "id=X", f"photo=@{photo}", "--dry-run")
     assert hashlib.sha256(photo.read_bytes()).hexdigest() in planned
+    for name, media_type in ("porch.heif", "image/heif"), ("porch.jfif", "image/jpeg"):
+        other = f"photo=@{write_file(name, b'picture')}"
+        assert media_type in node.cli("submit", "create_inspection", "id=X", other, "--dry-run")
     target = {"action": "create_inspection", "argument": "record.photo"}
     assert "at most 200000 bytes" in str(fails(jotchain.ArgumentError, client.upload, large, **target))
     assert "image/*" in str(fails(jotchain.ArgumentError, client.upload, report, **target))

@@ -42,6 +42,12 @@ check_cells_and_import("students", "register_student", "id,name,born,department"
 check_cells_and_import("courses", "add_course", "id,name,department,capacity", [["C1", "Drawing", "Art", 120]])
 
 assert b"may change values of id," in export("students").stderr
+assert b"Texts of name have an added apostrophe" in export("students").stderr
+assert b"007,'=1+1," in export("students").stdout
+exact = export("students", "--exact")
+assert b"007,=1+1," in exact.stdout and b"may run texts of name as formulas" in exact.stderr
+assert export("courses", "--labels").stdout == export("courses").stdout  # Its members are not declared.
+assert "Leave out --labels" in node.cli("export", "courses", "--labels", "--json", code=2)
 assert not export("courses").stderr
 assert b"CSV despite its name" in export("courses", "-o", str(FOLDER / "courses.ods")).stderr
 export("courses", "--csv", "-o", str(FOLDER / "text.xlsx"))

@@ -48,6 +48,12 @@ assert read("instruments", "N1")["location"] == "unknown"
 assert "would undo a correction" in instruments.write(old_export).expect(unchanged=11, faulty=1)[2]
 edited_export = old_export.replace("AS-20417", "AS-20418")  # its location is still the old one
 assert "would undo a correction" in instruments.write(edited_export).expect(unchanged=11, faulty=1)[2]
+# A colleague has moved I101 since the export, so another location is a conflict.
+moved = "\n".join(line.replace(parse(old_export)[0]["location"], "Roof") if line.startswith("I101,") else line
+                  for line in old_export.splitlines())
+assert "changed location of instruments/I101 since revision 1" in instruments.write(moved).expect(
+    unchanged=11, faulty=1)[2]
+instruments.expect("--allow-revert", unchanged=11, corrected=1)
 assert [row["id"] for row in parse(jotchain("export", "instruments", "--where", "customer=New Ltd", "--home", HOME))
         ] == ["N1"]
 
@@ -92,5 +98,13 @@ instruments.write(header + ",weight", "I104,Testwerk,TW 7802,Sample Dairy,0",
                   "I106,Demo Gauges,0045260,Model Brewery,2.5")
 instruments.expect(unchanged=1, corrected=1)
 assert [read("instruments", "I106")[name] for name in ("maker", "weight")] == ["Demo Gauges", "2.5"]
+
+# Children come before their parents, and a row that needs a faulty one is faulty too.
+(FOLDER / "tree.jot").write_text(
+    "contract tree version 1; collection units { key id: string(1..9); parent?: ref units; create by clerk; }")
+jotchain("contract", "register", "tree.jot", *OWN)
+units = Sheet(HOME, "units", "units", *OWN[2:])
+faults = units.write("id,parent", "D,C", "C,B", "Y,X", "B,A", "A,", "X,nowhere", "P,Q", "Q,P").expect(new=4, faulty=4)
+assert list(faults) == [4, 7, 8, 9] and read("units", "D")["parent"] == "C", faults
 dev.terminate()
 assert dev.wait() == 0

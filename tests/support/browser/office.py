@@ -34,6 +34,17 @@ WCAG_AA = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"]
 BUTTONS = "button, a[href], summary, label, input, [role=option]"
 FIELDS = "input, select, textarea"
 
+# Returns the English texts of a page in another language, apart from code and what is marked as English or as data.
+FIND_ENGLISH = r"""(() => {
+  const found = [], walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+  const words = /(^|\s)(the|is|are|has|of|and|with|for|not|this|you|your|can|must|cannot)(\s|[.,]\s|[.,]$)/i;
+  while (document.documentElement.lang !== "en" && walker.nextNode()) {
+    const {data, parentElement: parent} = walker.currentNode;
+    if (words.test(data) && parent.checkVisibility() && !parent.closest("[lang=en], code, pre, bdi, textarea, td"))
+      found.push(data);
+  }
+  return found;
+})()"""
 # Returns the visible element with this name, or else the first one whose name begins with it.
 FIND = """((selector, label, within) => {
   const root = [...document.querySelectorAll("dialog[open]")].at(-1) ?? document;
@@ -254,8 +265,9 @@ class Page(Tab):
             self.screenshot(f"{stem}_{name}.png", whole=False)
 
     def check_accessibility(self, name=None):
-        """Checks the page or its dialog against WCAG 2.2 AA.  `name` is for the pictures."""
+        """Checks the page or its dialog against WCAG 2.2 AA, and a German one for English.  `name` is for the pictures."""
         self.front()
+        assert not self.run(FIND_ENGLISH), self.run(FIND_ENGLISH)
         if SCREENSHOTS:
             self.save_pictures(f"{SCREENSHOTS}/{name or self.run('location.hash')[1:40].replace('/', '_')}")
         if not self.run("!!window.axe"):

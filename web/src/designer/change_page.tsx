@@ -4,13 +4,14 @@ import {apiPath} from "jotchain/transport";
 import type {Contract} from "jotchain/types";
 import type {JSX} from "preact";
 import {useState} from "preact/hooks";
-import {showInvisible} from "../members/names";
 import {contracts, describeCollection, isDeclared} from "../state/descriptions";
 import {useQuery} from "../state/query";
 import {type PageProps, useLeaveWarning} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
+import "../texts/en_organisations";
 import {labelOf} from "../texts/format";
+import {NodeText} from "../texts/node_text";
 import {Heading, Loaded, Note, NotFound} from "../ui/basics";
 import {Access, type Roles, type Ticks, listGrants} from "./access";
 import {Approval, OwnGrants} from "./approval";
@@ -32,7 +33,7 @@ const listNewReadingRoles = (compiled?: Compiled): string[] =>
 const isAboutProgram = (sentence: string): boolean =>
   /^The (program|limits or the texts) of the action \w+ changes?\.$/.test(sentence);
 
-const toItem = (sentence: string): JSX.Element => <li>{showInvisible(sentence)}</li>;
+const toItem = (sentence: string): JSX.Element => <li><NodeText text={sentence}/></li>;
 
 function Differences({compiled}: {compiled?: Compiled}): JSX.Element {
   const {sentences = [], new_readers: readers = []} = compiled?.draft ?? {};
@@ -43,7 +44,10 @@ function Differences({compiled}: {compiled?: Compiled}): JSX.Element {
       {compiled?.corrections?.map(toItem)}
       {sentences.filter((one) => !isAboutProgram(one)).map(toItem)}
     </ul>
-    {readers.length > 0 && <Note kind="warn" title={showInvisible(readers.join(" "))}/>}
+    {readers.length > 0 &&
+      <Note kind="warn" title={t.contracts.warnings.contract_readers}>
+        <NodeText text={readers.join(" ")}/>
+      </Note>}
     <p class="under after">{t.designer.recordsStay}</p>
     {programs.length > 0 && <details>
       <summary>{t.designer.programs}</summary><ul class="sentences">{programs.map(toItem)}</ul>

@@ -90,8 +90,8 @@ function Form({answer, choices, onChange, onBack, onProposed}: FormProps): JSX.E
 
 export function DesignStep(props: Props): JSX.Element {
   const {name, bytes} = props.file;
-  const [choices, setChoices] =
-    useState<Choices>({title: name.replace(/\.[^.]*$/, ""), role: "clerk", sheets: []});
+  const [choices, setChoices] = useState<Choices>({title: name.replace(/\.[^.]*$/, ""),
+    role: "clerk", sheets: [], utc_offset: -new Date().getTimezoneOffset()});
   const answer = useAnswer(choices, async (signal): Promise<Design> => {
     const proposal = await propose(bytes, choices, signal);
     return proposal.source ? {proposal, compiled: await compile(proposal.source, [], signal)}

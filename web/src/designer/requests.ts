@@ -21,17 +21,20 @@ export type SheetChoices = {
   name: string; columns: ColumnChoices[]; label?: string; left_out?: boolean;
   header_row?: number; date_order?: string; decimal_mark?: string;
 };
-export type Choices = {title: string; role: string; encoding?: string; sheets: SheetChoices[]};
+export type Choices = {
+  title: string; role: string; encoding?: string; sheets: SheetChoices[]; utc_offset: number;
+};
 
 export type Column = Required<Omit<ColumnChoices, "index">> & {
   header: string; examples: string[]; blanks: number; blank_row: number;
   decimals_min: number; decimals_max: number;
   types: {type: string; misfits: number; row: number}[]; missed_type: string;
+  doubt?: {row: number; remark: NodeRemark};
 };
 export type Sheet = {
   name: string; label: string; left_out: boolean; collection: string; action: string;
   import: Options; rows: number; key_faults: number; columns: Column[]; questions: Question[];
-  notes: {row: number; remark: NodeRemark}[];
+  notes: {row: number; remark: NodeRemark}[]; why_left_out?: NodeRemark;
   key_fault?: {row: number; same_as: number; column?: number};
 };
 export type Proposal = {contract: string; sheets: Sheet[]; order: number[]; source: string};

@@ -43,6 +43,10 @@ export const DecimalsSelect = (
 /** Names the first row that does not fit the type, or that has made the column a text. */
 function Misfits({column, type}: {column: Column; type: Column["types"][0]}): JSX.Element | null {
   const blanks = column.optional || column.key ? 0 : column.blanks;
+  if (column.doubt) return <small class="error">
+    {t.designer.doubt(column.doubt.row, describeRemark(column.doubt.remark))}
+    {["string", "choice"].includes(type.type) && ` ${t.designer.staysText}`}
+  </small>;
   const missed = column.types.find((one) => one.type === column.missed_type);
   if (missed && blanks === 0) return <small class="error">
     {t.designer.missedType(nameType(missed.type, String), formatNumber(missed.misfits), missed.row)}
@@ -195,6 +199,7 @@ export function SheetForm(props: Props): JSX.Element {
         {t.designer.leaveSheetOut}
       </label>}
     </header>
+    {isLeftOut && sheet.why_left_out && <p class="under">{describeRemark(sheet.why_left_out)}</p>}
     {!isLeftOut && !sheet.left_out && <Columns {...props}/>}
   </section>;
 }

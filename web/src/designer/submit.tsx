@@ -5,12 +5,12 @@ import {useState} from "preact/hooks";
 import {FileError} from "../import/preview";
 import {describeFailure} from "../import/remarks";
 import {TerminalNote, mayAdminister, neededApprovals} from "../members/common";
-import {showInvisible} from "../members/names";
 import {hasRole, me, network} from "../state/network";
 import {t} from "../texts";
 import "../texts/en_designer";
 import "../texts/en_pages";
 import {asSentence} from "../texts/format";
+import {NodeText} from "../texts/node_text";
 import {Button, Empty, Note, downloadFile} from "../ui/basics";
 import type {Compiled} from "./requests";
 
@@ -68,7 +68,7 @@ export function Submit(props: Props): JSX.Element {
   return <section>
     {[error, refusal].map((one) => !!one && <Note kind="bad" title={describeRefusal(one)}/>)}
     {obstacles.length > 0 && <Note kind="bad" title={props.advice}>
-      {showInvisible(obstacles.join(" "))}
+      <NodeText text={obstacles.join(" ")}/>
     </Note>}
     <div class="buttons">
       <button class="main" aria-disabled={!canSubmit} onClick={submit}>

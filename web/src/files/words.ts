@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Sizes, limits and failures of files in the user's language.
 import {ApiError, VerificationError, hasStatus} from "jotchain/errors";
-import {allowsType} from "jotchain/file_values";
+import {allowsType, findMediaType} from "jotchain/file_values";
 import type {FileLimits} from "jotchain/types";
 import {describeError} from "../state/errors";
 import {t} from "../texts";
@@ -31,7 +31,7 @@ export const describeLimits = (limits: FileLimits): string =>
 export function findMisfit(file: File, limits: FileLimits): string {
   const name = showDirections(file.name);
   if (!file.size) return t.files.empty(name);
-  if (!allowsType(limits, file.type || "application/octet-stream"))
+  if (!allowsType(limits, findMediaType(file)))
     return t.files.wrongType(name, nameTypes(limits));
   if (file.size <= limits.bytesMax) return "";
   const isClose = formatSize(file.size) === formatSize(limits.bytesMax);

@@ -6,6 +6,7 @@ import {FileInput} from "../files/file_input";
 import {t} from "../texts";
 import "../texts/en_register";
 import {asSentence} from "../texts/format";
+import {formatDate} from "../texts/spelling";
 import {Button, Icon} from "../ui/basics";
 import {DateInput} from "./date_input";
 import type {Draft} from "./draft";
@@ -13,6 +14,7 @@ import {type Control, Field} from "./field";
 import {RecordPicker, WalletPicker} from "./pickers";
 import {findWrapper, formatOf, isWallet} from "./schema";
 import {hintIn, labelChoice} from "./scope";
+import {findDefaultDay} from "./today";
 
 export {Field};
 
@@ -26,8 +28,10 @@ const Marks = ({draft}: {draft: Draft}) => <>
 function hintOf(draft: Draft) {
   const {schema, kind, collection, limits, isHidden, scope, path} = draft;
   const advice = kind === "string" && collection ? t.forms.search : limits;
+  const day = draft.hasComputedDefault && findDefaultDay(scope.name, draft.place);
+  const ifEmpty = day ? t.register.defaultDay(formatDate(day)) : t.register.hasDefault;
   return [hintIn(scope, path) || schema.description, !isWallet(schema) && advice,
-    isHidden && t.forms.keepHidden, draft.hasComputedDefault && t.register.hasDefault]
+    isHidden && t.forms.keepHidden, draft.hasComputedDefault && ifEmpty]
     .filter(Boolean).map((text) => asSentence(String(text))).join(" ");
 }
 

@@ -17,7 +17,8 @@ import type {Source} from "./source";
 
 const TYPING_PAUSE_MS = 500;
 const RISKS = new Map<string | undefined, Risk>(
-  [["restores_erased", "restore"], ["reverts", "revert"], ["may_revert", "revert"]]);
+  [["restores_erased", "restore"], ["reverts", "revert"], ["may_revert", "revert"],
+    ["conflict", "revert"]]);
 
 /** In the phase "waiting", the wallet has pending transactions, which dry runs would not see. */
 type Phase = "checking" | "waiting" | "checked" | "sending" | "saved" | "final";
@@ -115,7 +116,9 @@ export class Job {
     this.#run(async () => {
       const journal = this.#journal;
       await journal.prepare(this.rows.value);
-      const sender = new Sender(this.rows.value.filter(isUnsaved), {
+      const unsaved = this.rows.value.filter(isUnsaved)
+        .toSorted((a, b) => (a.finding.level ?? 0) - (b.finding.level ?? 0));
+      const sender = new Sender(unsaved, {
         seq: this.#seq, journal, signal: this.#controller.signal, functions: this.#functions,
         onProgress: () => this.#showRows(), onPending: (accepted) => this.#showChange(accepted),
       });

@@ -32,6 +32,8 @@ export type CheckedRow = {
   record?: string; changes?: Difference[]; gas?: number;
   /** The row only writes its values to a record that has others.  Repeating it is safe. */
   only_assigns?: boolean;
+  /** Rows with a lower one must be sent first. */
+  level?: number;
 };
 export type Options = {
   sheet?: string; encoding?: string; date_order?: string; decimal_mark?: string;

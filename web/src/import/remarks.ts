@@ -19,7 +19,8 @@ export function describeRemark({code, message, params}: NodeRemark, source?: Sou
   if (code === "no_such_day") return t.forms.noSuchDay(label);
   const texts: Record<string, (values: Record<string, string>) => string> = t.import.remarks;
   if (!Object.hasOwn(texts, code)) return asSentence(message);
-  return texts[code]({...params, label, key: keyOf(params.record), other: keyOf(params.other)});
+  const values = {...params, label, key: keyOf(params.record), other: keyOf(params.other)};
+  return texts[code](values) + (params.further ? ` ${texts.further(values)}` : "");
 }
 
 /** A remark about a key stands beside the first cell that is a part of the key. */

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 import {findDigests} from "jotchain/disclosures";
 import {useState} from "preact/hooks";
+import {labelIn, scopeOf} from "../forms/scope";
 import {t} from "../texts";
-import {formatNumber, labelOf} from "../texts/format";
+import {formatNumber} from "../texts/format";
 import {Button} from "../ui/basics";
 import {Value} from "../ui/values";
 import type {Job} from "./job";
@@ -19,14 +20,16 @@ type Abilities = {isEditable?: boolean; canLeaveOut?: boolean};
 type EditorProps = RowProps &
   {column: number; label: string; isInvalid: boolean; isLeftOut?: boolean};
 
-const MemberChange = ({member, before, after}: Difference) => <p class="hint">
-  {labelOf(member || "value")}:{" "}
+type ChangeProps = Difference & {source: Source};
+
+const MemberChange = ({source, member, before, after}: ChangeProps) => <p class="hint">
+  {labelIn(scopeOf(source.target), [member || "value"])}:{" "}
   {findDigests(before).length > 0 ? `(${t.import.notComparable})`
     : <del><Value value={before}/></del>}{" "}
   <ins>{after === undefined ? t.import.removed : <Value value={after}/>}</ins>
 </p>;
 
-function Result({row: {number, status, remark, risk, finding, isLeftOut}}: {row: Row}) {
+function Result({job, row: {number, status, remark, risk, finding, isLeftOut}}: RowProps) {
   const isFaulty = status === "faulty";
   const isWarning = isChange({status});
   const kind = isWarning ? "hint warning" : isFaulty && !isLeftOut ? "error" : "hint";
@@ -34,7 +37,7 @@ function Result({row: {number, status, remark, risk, finding, isLeftOut}}: {row:
     {remark ? <p class={kind}>{isWarning && t.import.warning} {remark.text}</p>
       : status !== "corrected" && <span class="pill" data-kind="good">{t.import.is[status]}</span>}
     {(status === "corrected" || (isFaulty && risk && !isLeftOut)) &&
-      finding.changes?.map((difference) => <MemberChange {...difference}/>)}
+      finding.changes?.map((difference) => <MemberChange {...difference} source={job.source}/>)}
   </td>;
 }
 
@@ -80,7 +83,7 @@ const Line = ({job, row, isEditable, canLeaveOut}: RowProps & Abilities) => <tr>
       : <bdi>{row.cells[column]}</bdi>}
     <SavedValue source={job.source} finding={row.finding} column={column}/>
   </td>)}
-  <Result row={row}/>
+  <Result job={job} row={row}/>
   {canLeaveOut && <td><Button onClick={() => job.setLeftOut([row], !row.isLeftOut)}>
     {row.isLeftOut ? t.import.include : t.import.leaveOut}
   </Button></td>}

@@ -5,7 +5,7 @@ import {ApiError, RefusedError, UnconfirmedError} from "jotchain";
 import {FunctionChangedError, isTemporary} from "jotchain/errors";
 import {decideOutcome} from "jotchain/outcome";
 import {sleep} from "jotchain/time";
-import type {Accepted, Failure, LedgerFunction} from "jotchain/types";
+import type {Accepted, Action, Failure, LedgerFunction, Schema} from "jotchain/types";
 import {awaitTransaction} from "../state/changes";
 import {notify} from "../state/events";
 import {network} from "../state/network";
@@ -120,13 +120,19 @@ export class Sender {
     }
   }
 
+  /** A correction has another function than a new row. */
+  #findSchema({action}: Action): Schema {
+    const called = this.settings.functions.find(({name}) => name === action);
+    if (!called) throw new Error(t.import.registerChanged);
+    return called.params;
+  }
+
   /** Returns false if the node has forgotten pending transactions, which must be sent first. */
   async #submitNext() {
-    const {params} = this.settings.functions[0];
     const costs = await Promise.all(this.queue.slice(0, ACTIONS_MAX)
       .filter((row) => this.#lostSeqs.get(row) === this.#lostSeqs.get(this.queue[0]))
-      .map(async ({finding}) =>
-        finding.cost ??= await measure(params, finding.action!, finding.gas)));
+      .map(async ({finding}) => finding.cost ??=
+        await measure(this.#findSchema(finding.action!), finding.action!, finding.gas)));
     const count = Math.max(1, countFitting(costs, network.value.params.tx_gas_max));
     const rows = this.queue.slice(0, count);
     try {

@@ -13,6 +13,7 @@ import {linkTo} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
 import {asSentence, formatClock, formatDay, formatList} from "../texts/format";
+import {NodeText} from "../texts/node_text";
 import {Avatar, Button, Copyable, Heading, Loaded, Note, NotFound} from "../ui/basics";
 import {Affiliation, RecordBadge} from "../ui/values";
 import {ChangeWarnings, isForbidden} from "./change_warnings";
@@ -75,7 +76,7 @@ const ActionSection = ({text, title, isOpen}: {text: ActionText; title: string; 
     <h2>{title}</h2>
     <Lines lines={text.lines} isOpen={isOpen}/>
     {text.sentences && <ul class="sentences after">
-      {text.sentences.map((sentence) => <li>{showInvisible(sentence)}</li>)}
+      {text.sentences.map((sentence) => <li><NodeText text={sentence}/></li>)}
     </ul>}
     <p class="after">{text.effects.join(" ")}</p>
     {text.isVerified &&

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The node computes the warnings about a change (src/api/change_warnings.hpp).
 import type {ChangeWarning, OpenChange} from "jotchain/types";
+import type {ComponentChildren as Children} from "preact";
 import {memberOf} from "../forms/schema";
 import {findChange, save} from "../state/changes";
 import {describeError} from "../state/errors";
@@ -9,21 +10,23 @@ import {walletId} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_pages";
 import {formatDay, formatList} from "../texts/format";
+import {NodeText} from "../texts/node_text";
 import {Button, Note} from "../ui/basics";
 import {Sheet, showDialog} from "../ui/sheet";
 import {mayAdminister, nameMember} from "./common";
-import {showInvisible} from "./names";
 
 const warningsOf = (change: OpenChange) => change.warnings ?? [];
 
 export const isForbidden = (change: OpenChange) =>
   warningsOf(change).some((warning) => warning.forbids_approval);
 
-function translate({code, message, wallet = "", wallets = [wallet], from = 0}: ChangeWarning) {
+function translate(
+  {code, message, wallet = "", wallets = [wallet], from = 0}: ChangeWarning,
+): [string, Children] | string[] {
   const texts = t.changeWarnings;
   const names = formatList(wallets.map((id) => nameMember(id)), "conjunction");
   return Object.hasOwn(texts, code) ? texts[code](names, formatDay(from))
-    : [memberOf(t.contracts.warnings, code) as string ?? "", showInvisible(message)];
+    : [memberOf(t.contracts.warnings, code) as string ?? "", <NodeText text={message}/>];
 }
 
 /** Any transaction shows that an admin has not left.  This one changes nothing. */

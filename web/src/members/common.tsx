@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import {computed} from "@preact/signals";
 import {linkToInvitation} from "../account/session";
-import {admins, hasRole, isManager, me, members, nameOrganisation} from "../state/network";
+import {admins, hasRole, isManager, me, members, nameOf, nameOrganisation} from "../state/network";
 import {client, nodeAddress} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_members";
@@ -32,13 +32,16 @@ export function TerminalNote() {
 export const isOrganisationId = (text: string) => /^[a-z][a-z0-9_]{0,63}$/.test(text);
 export const showOrganisation = (id: string) => showInvisible(nameOrganisation(id));
 
-const nameCounts = computed(() => {
-  const counts = new Map<string, number>();
-  for (const name of sortedMembers.value.map((member) => simplifyName(member.name)))
-    counts.set(name, (counts.get(name) ?? 0) + 1);
-  return counts;
+const walletsByName = computed(() => {
+  const wallets = new Map<string, string[]>();
+  for (const {id, name} of sortedMembers.value)
+    wallets.set(simplifyName(name), [...wallets.get(simplifyName(name)) ?? [], id]);
+  return wallets;
 });
-const countNamed = (name: string) => nameCounts.value.get(simplifyName(name)) ?? 0;
+const listNamed = (name: string): string[] => walletsByName.value.get(simplifyName(name)) ?? [];
+const countNamed = (name: string): number => listNamed(name).length;
+/** Returns the wallets whose names look like that of this one, and also this one. */
+export const listNamesakes = (id: string): string[] => listNamed(nameOf(id));
 
 /** Warns if the name of a member or an applicant can be mistaken for another one. */
 export function NameWarning({name, wallet}: {name: string; wallet: string}) {

@@ -3,7 +3,7 @@
 import {unwrapToken} from "jotchain";
 import {useState} from "preact/hooks";
 import {StaffSheet} from "../organisations/staff_sheets";
-import {downloadCsv} from "../records/export";
+import {downloadTable} from "../records/export";
 import {
   type Member, findOrganisation, hasRole, isManager, me, nameOrganisation, organisations,
 } from "../state/network";
@@ -18,6 +18,7 @@ import {
   TerminalNote, mayAdminister, mayManage, nameMember, showInvitation, showStaffInvitation,
   sortedMembers,
 } from "./common";
+import {Admission} from "./namesakes";
 import {JoinRequests, KeyRequest, linkToProposal} from "./requests";
 import {describeDuties, describeReading, describeRoles, isReading} from "./roles";
 import {MemberSheet, RestoreSheet} from "./sheets";
@@ -47,7 +48,7 @@ function MemberRow({member, showsOrganisation}: {member: Member; showsOrganisati
       {showsOrganisation && <Affiliation id={organisation}/>}
       {id === me.value?.id && <span class="pill">{t.members.you}</span>}
       {linkToProposal(id) ?? <RecordBadge collection="wallets" id={id}/>}
-    </span></th>
+    </span><Admission id={id}/></th>
     <td>{describeStanding(member)}</td>
     <td class="wide">{!revoked && describeReading(roles)}</td>
     <td>
@@ -56,11 +57,11 @@ function MemberRow({member, showsOrganisation}: {member: Member; showsOrganisati
   </tr>;
 }
 
-const exportMembers = (members: Member[]) => downloadCsv("members.csv", [
+const exportMembers = (members: Member[]) => downloadTable("members", [
   ["id", "name", "roles", "revoked", "organisation"],
   ...members.map(({id, name, roles, revoked, organisation = ""}) =>
     [id, name, roles.join(" "), String(!!revoked), organisation]),
-].map((row) => organisations.value.size > 0 ? row : row.slice(0, -1)));
+].map((row) => organisations.value.size > 0 ? row : row.slice(0, -1)), "csv");
 
 /** With `organisation`, it lists only its staff. */
 export function MemberTable({organisation}: {organisation?: string}) {
@@ -76,7 +77,7 @@ export function MemberTable({organisation}: {organisation?: string}) {
       <Icon name="search"/>
       <input type="search" aria-label={t.members.search} placeholder={t.members.search}
         value={search} onInput={(event) => searchFor(event.currentTarget.value)}/>
-    </div><ExportButton run={async () => exportMembers(found)}/></div>
+    </div><ExportButton run={() => exportMembers(found)}/></div>
     <table class="members" hidden={!found.length}>
       <thead><tr>
         <th>{t.members.name}</th><th>{t.members.roles}</th><th class="wide">{t.members.mayRead}</th>

@@ -11,6 +11,7 @@ import {Button, Facts, Note} from "../ui/basics";
 import {Sheet, showDialog} from "../ui/sheet";
 import {NameWarning, SharedLink, nameMember, neededApprovals} from "./common";
 import {showInvisible} from "./names";
+import {Admission} from "./namesakes";
 import {
   RoleFields, describeDuties, describeReading, isImportant, isPowerful, readChosenRoles,
 } from "./roles";
@@ -51,6 +52,7 @@ type ConfirmProps = MemberProps & Omit<DecisionProps, "onSubmit"> & {actions: Ac
 
 const ConfirmSheet = ({member, actions, ...sheet}: ConfirmProps) =>
   <DecisionSheet {...sheet} onSubmit={(_, title) => saveForWallet(member.id, actions, title)}>
+    <Admission id={member.id}/>
     <MemberFacts member={member}/>
   </DecisionSheet>;
 
@@ -99,6 +101,7 @@ async function saveRoles({id, roles}: Member, wanted: string[]) {
 export const MemberSheet = ({member}: MemberProps) =>
   <Sheet title={nameMember(member.id)} action={t.common.save}
     onSubmit={(form) => saveRoles(member, readChosenRoles(form))}>
+    <Admission id={member.id}/>
     <RoleFields chosen={member.roles}/>
     <div class="buttons">
       <Button onClick={() => showDialog(<LostKeySheet member={member}/>)}>

@@ -17,13 +17,14 @@ function formatBytes(count: number) {
 }
 
 export function Advice({node: {advice, fetching, last_refusal: refusal}}: {node: NodeStatus}) {
-  const problems =
-    [...fetching ? [t.network.downloading] : [], ...advice, ...network.value.contract_notices];
+  const problems = [...fetching ? [t.network.downloading] : [],
+    ...[...advice, ...network.value.contract_notices].map((text) => <span lang="en">{text}</span>)];
   return <>
     {problems.length === 0 && !offlineSince.value && <Note kind="good" title={t.network.works}/>}
     {problems.map((text) => <Note kind="warn" title="">{text}</Note>)}
     {refusal && <Note kind="lock" title={t.network.lastRefusal}>
-      {refusal.what}. {refusal.message} ({t.network.rule} {refusal.rule} {refusal.name})
+      <span lang="en">{refusal.what}. {refusal.message}</span>{" "}
+      ({t.network.rule} {refusal.rule} {refusal.name})
     </Note>}
   </>;
 }

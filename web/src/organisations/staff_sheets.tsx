@@ -3,6 +3,7 @@
 import {setRoles} from "jotchain";
 import type {Action, Appointment} from "jotchain/types";
 import {mayAdminister, mayManage, nameMember, showOrganisation} from "../members/common";
+import {Admission} from "../members/namesakes";
 import {RoleFields, isImportant, readChosenRoles} from "../members/roles";
 import {
   ApplicantFacts, DecisionSheet, type MemberProps, type RequestProps, RevokeSheet, leaveRequest,
@@ -86,6 +87,7 @@ const showRevoke = (member: Member) => showDialog(member.roles.some(isImportant)
 export const StaffSheet = ({member}: MemberProps) =>
   <Sheet title={nameMember(member.id)} action={t.common.save}
     onSubmit={(form) => saveStaff(member, form)}>
+    <Admission id={member.id}/>
     <StaffRoleFields organisation={member.organisation} chosen={member.listedRoles}
       hasNetworkRoles={mayAdminister()}/>
     {mayManage(member.organisation) ? <>

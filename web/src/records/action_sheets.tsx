@@ -8,7 +8,7 @@ import {Field, Fields} from "../forms/fields";
 import {ReaderFields} from "../forms/readers";
 import {describeFailure} from "../forms/refusals";
 import {makeUpdate, withoutRevision} from "../forms/revisions";
-import {isShownAsPrivate} from "../forms/schema";
+import {takesFiles} from "../forms/schema";
 import {labelIn, scopeOfCollection} from "../forms/scope";
 import {type Description, save} from "../state/changes";
 import {describeCollection, memberOf} from "../state/descriptions";
@@ -114,19 +114,21 @@ function ErasureSheet(props: Props): VNode {
   </Sheet>;
 }
 
-/** Gives one public member the same value in all records. */
+/** Gives one member the same value in all records. */
 function SameValueSheet(props: Props): VNode {
   const {offer: {called}, records} = props;
   const [call] = useState(() => new Call(withoutRevision(called)));
   const {key} = describeCollection(records[0].collection);
   const [record] = call.draft.parts.value;
-  const [fields] = useState(() => record.parts.value.filter(({name}) =>
-    !key.includes(name) && !isShownAsPrivate(record.schema.properties![name])));
+  // A private file is uploaded for the readers of one record.
+  const [fields] = useState(() => record.parts.value.filter(({name, isPrivate, schema}) =>
+    !key.includes(name) && !(isPrivate && takesFiles(schema))));
   const choose = (index: number): unknown => record.parts.value = fields.slice(index, index + 1);
   useState(() => choose(0));
   const [field] = record.parts.value;
-  const submit = (): unknown => call.submit(() => apply(props, ({stored}) =>
-    makeUpdate(called, stored, new Map([[field.name, memberOf(record.value, field.name)]]))));
+  const submit = (): unknown => call.submit(() => apply(props, ({stored}) => ({
+    ...makeUpdate(called, stored, new Map([[field.name, memberOf(record.value, field.name)]])),
+    ...call.readersArgument})));
   return <Sheet title={t.forms.correctTitle(describeRecords(records))}
     action={field && t.common.save} onSubmit={submit}>
     <Names records={records}/>
@@ -136,6 +138,7 @@ function SameValueSheet(props: Props): VNode {
       </select>}
     </Field>
     <Fields draft={call.draft}/>
+    <ReaderFields called={called} chosen={call.readers}/>
   </Sheet>;
 }
 
@@ -146,7 +149,7 @@ export function openAction(props: Props): void {
 }
 
 export function openActionOn(offer: Offer, record: TitledRecord): void {
-  // The page of a deleted record has only its history, so the list follows.
+  // Nothing can be done with a deleted record, so the list follows.
   const leaves = offer.verb === "delete" && !offer.argument;
   const showList = (): void => navigate(linkToList(record.collection));
   openAction({offer, records: [record], onDone: leaves ? showList : undefined});

@@ -86,7 +86,9 @@ export function makeColumns(
   const shown = listOthers(members, name).filter((one) => isShown(one) && one.name !== leftOut);
   return [makeFirstColumn(collection, first), ...shown.map((member): Column<unknown> => {
     const isSimple = !member.isList && member.members.length === 0 && member.schema.type !== "object";
-    return {title: member.label, class: formatOf(member.schema).isText ? "prose" : alignOf(member),
+    const {isText, isDate} = formatOf(member.schema);
+    return {title: member.label,
+      class: isText ? "prose" : isDate && !member.isList ? "whole" : alignOf(member),
       sort: isSimple && (!member.isPrivate || mayRead(collection)) ? member.name : undefined,
       cell: (row) => <Cell member={member} row={row}/>};
   })];

@@ -1,18 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 // Who has changed a record, how and when.
 import {isSealed} from "jotchain";
+import {decodeJson} from "jotchain/encoding";
+import {apiPath} from "jotchain/transport";
 import type {Version} from "jotchain/types";
+import type {VNode} from "preact";
 import {useState} from "preact/hooks";
 import {isEmptyList} from "../forms/schema";
-import {describeCollection, memberOf} from "../state/descriptions";
-import {network} from "../state/network";
+import {describeCollection, itemsOf, memberOf, textOf} from "../state/descriptions";
+import {findFunction, network} from "../state/network";
 import {useQuery} from "../state/query";
 import {listVersions} from "../state/records";
 import {linkTo} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_forms";
-import {formatDay, formatNumber, formatTime} from "../texts/format";
+import {formatDay, formatList, formatNumber, formatTime, labelOf} from "../texts/format";
 import {Avatar, Button, Loaded} from "../ui/basics";
 import {Affiliation, HeightBadge} from "../ui/values";
 import {
@@ -62,13 +65,34 @@ function compareVersions(collection: string, older: unknown, newer: unknown): Di
     .map((one) => ({...one, formerName: findFormerName(one.name)}));
 }
 
+/**
+ * The node names only the first action of a transaction, and not the one that wrote the record.  So
+ * this returns all that use the collection, or those of them that have the key as an argument.
+ */
+async function findActions(collection: string, key: string, transaction: string): Promise<string[]> {
+  const {token} = await client.request(apiPath("transactions", transaction));
+  const actions = itemsOf(memberOf(decodeJson(token.split(".")[1]), "actions"))
+    .map((action) => ({name: textOf(memberOf(action, "action")), text: JSON.stringify(action)}))
+    .filter(({name}) => findFunction(name)?.collections.includes(collection) ?? true);
+  const naming = actions.filter(({text}) => text.includes(JSON.stringify(key)));
+  return [...new Set((naming.length > 0 ? naming : actions).map(({name}) => name))];
+}
+
+type ActionProps = {collection: string; id: string; transaction: string};
+
+function ActionName({collection, id, transaction}: ActionProps): VNode | null {
+  const {data} = useQuery([], () => findActions(collection, id, transaction), [id, transaction]);
+  return !data?.length ? null
+    : <><b class="action">{formatList(data.map(labelOf), "disjunction")}</b>{" · "}</>;
+}
+
 type EntryProps = {
-  collection: string; version: Version<unknown>; older: unknown; privateNames: string[];
-  titles: Titles;
+  collection: string; id: string; version: Version<unknown>; older: unknown;
+  privateNames: string[]; titles: Titles;
 };
 
-function Entry({collection, version, older, privateNames, titles}: EntryProps) {
-  const {name, value, iat, height} = version;
+function Entry({collection, id, version, older, privateNames, titles}: EntryProps) {
+  const {name, value, iat, height, transaction} = version;
   const author = name ?? t.records.theNetwork;
   const differences = compareVersions(collection, older, value);
   const hasOldSecret = differences.some(({name, member, before}) =>
@@ -83,6 +107,7 @@ function Entry({collection, version, older, privateNames, titles}: EntryProps) {
       {version.from_snapshot ? <p>{t.records.fromSnapshot}</p>
         : <p><b><bdi>{author}</bdi></b><Affiliation id={version.organisation}/> {words}</p>}
       <p class="under">
+        {transaction && <ActionName key={transaction} {...{collection, id, transaction}}/>}
         {formatTime(iat)}{" · "}
         <a href={linkTo("network", "block", height)}>{t.records.block(formatNumber(height))}</a>
         {" "}<HeightBadge height={height}/>
@@ -105,7 +130,7 @@ export function History({collection, id}: {collection: string; id: string}) {
     <h2>{t.records.history}</h2>
     <Loaded query={query}>{({versions, titles}) => <>
       <ol class="history">{versions.slice(0, count).map((version, index) =>
-        <Entry {...{collection, version, privateNames, titles}}
+        <Entry {...{collection, id, version, privateNames, titles}}
           older={versions[index + 1]?.value}/>)}
       </ol>
       {versions.length > count &&

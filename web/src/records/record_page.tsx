@@ -23,15 +23,17 @@ import {type TitledRecord, openActionOn} from "./action_sheets";
 import {membersOf} from "./differences";
 import {History} from "./history";
 import {FullValue} from "./member_value";
-import {type Member, findMember, isRevision} from "./members";
+import {type Member, findMember, isRevision, toCurrentForm} from "./members";
 import {MissingRecord} from "./missing_record";
 import {type Offer, findOwner, isForeign, useOffers} from "./offers";
 import {Referring} from "./referring";
 import {type Titles, makeTitle, readTitles} from "./titles";
 
 type Props = {collection: string; id: string; members: Member[]; listed: Collection[]};
-/** A deleted record has no value. */
-type Found = {value?: unknown; stored?: unknown; height: number; titles?: Titles};
+/** A deleted record has its last value, unless the node's history begins later. */
+type Found = {
+  value?: unknown; stored?: unknown; height: number; titles?: Titles; isDeleted?: boolean;
+};
 
 async function readFound(
   {collection, id, members}: Props, signal: AbortSignal,
@@ -40,8 +42,11 @@ async function readFound(
     [readRecord(collection, id, {signal}), readRecord(collection, id, {private: false, signal})]);
   if (shown) return {...shown, stored: stored?.value,
     titles: await readTitles(members, [shown.value], {signal})};
-  const [last] = (await listVersions(collection, id, {limit: 1, signal})).versions;
-  return last ? {height: last.height} : null;
+  const {versions} = await listVersions(collection, id, {limit: 2, signal});
+  if (!versions.length) return null;
+  const value = toCurrentForm(collection, versions.find((one) => one.value !== undefined)?.value);
+  return {value, height: versions[0].height, isDeleted: true,
+    titles: await readTitles(members, [value], {signal})};
 }
 
 /** A declared member also has its line while it is empty. */
@@ -85,8 +90,8 @@ function Unavailable({offers}: {offers: Offer[]}): VNode | null {
 function Record(props: Props & Found): VNode {
   const {collection, id, members, listed, value, stored, height, titles} = props;
   const record = {collection, key: id, stored, title: makeTitle(collection, id, value, titles)};
-  const exists = value !== undefined;
-  const all = useOffers(record, value);
+  const exists = !props.isDeleted;
+  const all = useOffers(record, exists ? value : undefined);
   const offers = exists && all || [];
   const owner = isForeign(record) && findOwner(record);
   return <>
@@ -104,7 +109,12 @@ function Record(props: Props & Found): VNode {
         isForOwners={describeCollection(collection).isForOwners}/>}
     <StoredReaders stored={stored}/>
     <div class="split">
-      {!exists ? <Note kind="lock" title={t.records.isDeleted}/> : <div>
+      {!exists ? <div>
+        <Note kind="lock" title={t.records.isDeleted}>
+          {value !== undefined && t.register.lastValues}
+        </Note>
+        {value !== undefined && <section><MemberFacts {...props}/></section>}
+      </div> : <div>
         <section aria-busy={!all}><MemberFacts {...props}/><Unavailable offers={offers}/></section>
         <Referring record={record} listed={listed}/>
       </div>}

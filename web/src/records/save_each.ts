@@ -2,12 +2,19 @@
 import {ArgumentError, RefusedError} from "jotchain";
 import type {Action, LedgerFunction} from "jotchain/types";
 import {describeFailure} from "../forms/refusals";
+import {type Cost, countFitting, measure} from "../import/batch";
 import {type Change, type Description, save} from "../state/changes";
+import {findFunction} from "../state/network";
 
 /** This many actions also fit into one request to `jotchain login --browser`. */
 const ACTIONS_PER_TRANSACTION = 48;
+const NO_COST: Cost = {tokenBytes: 0, disclosureBytes: 0, gas: 0};
 
 export type Outcome = {change?: Change; refusal?: string};
+
+/** `save` reports what is wrong with an action that cannot be measured. */
+const findCost = (action: Action): Promise<Cost> =>
+  measure(findFunction(action.action)?.params ?? {}, action).catch(() => NO_COST);
 
 /** Returns the index of the action that has caused an error, if it is only one action. */
 function findRefusedAction(error: unknown) {
@@ -26,7 +33,9 @@ export async function saveEach(
   const outcomes = new Map<string, Outcome>();
   while (outcomes.size < actions.size) {
     const open = [...actions.keys()].filter((key) => !outcomes.has(key));
-    const keys = open.slice(0, ACTIONS_PER_TRANSACTION);
+    const next = open.slice(0, ACTIONS_PER_TRANSACTION);
+    const costs = await Promise.all(next.map((key) => findCost(actions.get(key)!)));
+    const keys = next.slice(0, Math.max(1, countFitting(costs)));
     const description = {...describe(keys.length), records: keys.map((key) => ({collection, key}))};
     try {
       const change = await save(keys.map((key) => actions.get(key)!), description, seen);

@@ -4,6 +4,7 @@ import {iterateRecords} from "jotchain/paging";
 import {apiPath, fitsInPath} from "jotchain/transport";
 import type {ListOptions, Page, PageOptions, PrivateItem, Row, Version} from "jotchain/types";
 import {t} from "../texts";
+import {writeToday} from "../texts/format";
 import {cleanText} from "../texts/unicode";
 import {mayRead} from "./network";
 import {client} from "./session";
@@ -20,7 +21,9 @@ function noteMissing<T extends Page>(page: T) {
 }
 
 export const listRecords = <V>(collection: string, options: ListOptions = {}) =>
-  client.list<V>(collection, {private: mayRead(collection), ...options}).then(noteMissing);
+  client.list<V>(collection,
+    {private: mayRead(collection), today: options.view && writeToday(), ...options})
+    .then(noteMissing);
 
 /** Finds one version in the list of records, which does not say who has written it. */
 async function findListedVersion<V>(collection: string, key: string, {after, signal}: PageOptions) {

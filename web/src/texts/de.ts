@@ -8,6 +8,7 @@ import memberTexts from "./de_members";
 import organisationTexts from "./de_organisations";
 import pageTexts from "./de_pages";
 import registerTexts from "./de_register";
+import nodeSentences from "./de_sentences";
 
 const texts: Texts = {
   ...accountTexts,
@@ -18,6 +19,7 @@ const texts: Texts = {
   ...organisationTexts,
   ...pageTexts,
   ...registerTexts,
+  nodeSentences,
   locale: "de",
   labels: {
     id: "ID", name: "Name", description: "Beschreibung", by: "Von", state: "Status",
@@ -90,6 +92,8 @@ const texts: Texts = {
     token_not_yet_valid: "Die Uhr dieses Computers geht vor. Stellen Sie sie richtig.",
     unknown_action: "Das ist in diesem Netzwerk nicht mehr möglich.",
     missing_role: "Dafür fehlt Ihnen die Rolle. Ein Admin kann sie Ihnen geben.",
+    stops_network: "Das Netzwerk bliebe stehen. Starten Sie zuerst den Knoten eines anderen Miners, " +
+      "oder entziehen Sie einem Zeugen die Rolle, solange sein Knoten noch läuft.",
     seq_used: "Ihr Wallet hat gerade anderswo gespeichert. Versuchen Sie es erneut.",
   },
 
@@ -117,8 +121,8 @@ const texts: Texts = {
       `${count} ${count === 1 ? "privater Wert hat" : "private Werte haben"} keine zweite Kopie.`,
     sinceBackup: (time) => `Die letzte Sicherung (${time}) enthält nur die früheren.`,
     cannotSave: "Zurzeit kann nichts gespeichert werden.",
-    noMiner: (names) => `Der Knoten von ${names} schreibt die Änderungen, und er läuft nicht oder ` +
-      "ist nicht erreichbar. Sagen Sie es der Person, die ihn betreibt. Ihre Änderungen warten.",
+    noMiner: (names) => `Kein Knoten, der Änderungen schreibt, ist erreichbar: ${names}. ` +
+      "Sagen Sie es der Person, die ihn betreibt. Ihre Änderungen warten.",
     disk: "Die Festplatte dieses Knotens ist voll. Sagen Sie es der Person, die ihn betreibt.",
     clock: "Die Uhr dieses Knotens scheint falsch zu gehen. Sagen Sie es der Person, die ihn " +
       "betreibt.",

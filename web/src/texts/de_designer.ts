@@ -41,6 +41,8 @@ const texts: DesignerTexts = {
     keyFaults: (count) => (count === "1" ? "1 Zeile hat" : `${count} Zeilen haben`) +
       " keinen eigenen Schlüssel.",
     correctLater: "Sie können das beim Import korrigieren.",
+    doubt: (row, remark) => `Zeile ${row}: ${remark}`,
+    staysText: "Deshalb bleibt die Spalte Text.",
     missedKey: (column) => `„${column}“ ist nicht der Schlüssel.`,
     missedKeyAdvice: "Korrigieren Sie Ihre Datei, und wählen Sie sie erneut. Oder machen Sie " +
       "diese Spalte zum Schlüssel, und korrigieren Sie ihre Zeilen beim Import.",

@@ -122,6 +122,20 @@ const texts: PageTexts = {
       decimal_id: ({label}) =>
         `„${label}“ hat Nachkommastellen, die vielleicht von der Tabellenkalkulation stammen.`,
       rounded_id: ({label}) => `Die Tabellenkalkulation hat „${label}“ vielleicht gerundet.`,
+      conflict: () => "Jemand hat diesen Wert geändert, seit Ihre Datei exportiert wurde.",
+      other_unit: ({label}) => `„${label}“ hat eine andere Einheit oder Währung als die Zeilen ` +
+        "darüber, und eine Zahl behält keine.",
+      last_zero: ({label}) => `In „${label}“ fehlt eine letzte Null, die andere Zellen haben. ` +
+        "Als Zahlen sind 1,1 und 1,10 gleich.",
+      may_be_list: ({label}) => `„${label}“ ist vielleicht eine Liste aus zwei Zahlen.`,
+      truth_word: ({label}) => `„${label}“ ist vielleicht ein Kürzel und nicht Ja oder Nein.`,
+      time_of_day: ({label}) => `„${label}“ hat eine Uhrzeit, die ein Datum nicht behält.`,
+      exponent: ({label}) => `„${label}“ hat einen Exponenten. Schreiben Sie alle Ziffern aus.`,
+      joined_rows: ({label}) => `„${label}“ enthält etwas, das wie eine weitere Zeile aussieht. ` +
+        "Prüfen Sie die Anführungszeichen.",
+      no_table: () => "Dieses Blatt ist keine Tabelle.",
+      no_key: () => "Keine Spalten unterscheiden die Zeilen dieses Blatts.",
+      further: ({further}) => `Dasselbe gilt für ${further} weitere Zeilen.`,
       lost_zeros: ({label}) => `In „${label}“ fehlen vielleicht führende Nullen.`,
       became_date: ({label}) =>
         `Die Tabellenkalkulation hat aus „${label}“ vielleicht ein Datum gemacht.`,

@@ -48,6 +48,8 @@ const texts: RegisterTexts = {
     deleteTitle: (what) => `${what} löschen?`,
     deleteEffect: "Ein gelöschter Eintrag verschwindet aus allen Listen. Sein Verlauf bleibt und " +
       "zeigt die öffentlichen Werte.",
+    lastValues: "Das waren seine letzten Werte. Die Knoten bewahren private Werte nur für " +
+      "begrenzte Zeit auf.",
     eraseTitle: (what) => `${what}: private Werte löschen?`,
     erase: "Werte löschen",
     sameValue: "Alle diese Einträge erhalten darin denselben Wert.",
@@ -57,11 +59,23 @@ const texts: RegisterTexts = {
     unavailable: "Aktionen, die gerade nicht möglich sind",
     noneRefer: "Noch keine.",
     formerName: (name) => `damals „${name}“`,
+    tooManyToPrint: (max) => `Es lassen sich höchstens ${max} Einträge drucken. Filtern oder ` +
+      "exportieren Sie die Liste.",
+    onlyOnePage: "Das ist nur ein Teil der Liste. Ihre Schaltfläche „Drucken“ druckt alle Einträge.",
+    hasApostrophes: (columns) =>
+      `Die Datei hat in Texten von ${columns} einen Apostroph vor =, +, - oder @.`,
+    whyApostrophes: "So führt keine Tabellenkalkulation einen Text als Formel aus. Der Import " +
+      "entfernt diese Apostrophe.",
+    exactAdvice: "Eine Arbeitsmappe für Excel hat die unveränderten Texte. Verwenden Sie die " +
+      "unveränderte CSV-Datei nur für andere Programme, und öffnen Sie sie in keiner " +
+      "Tabellenkalkulation.",
+    exportExact: "Unveränderte CSV-Datei exportieren",
 
     date: (example) => `ein Datum wie ${example}`,
     decimal: (decimals, example) =>
       `eine Zahl wie ${example} mit höchstens ${decimals} Nachkommastelle${decimals === 1 ? "" : "n"}`,
     calendar: (label) => `Kalender für ${label}`,
+    defaultDay: (day) => `Bleibt das Feld leer, wird der ${day} gespeichert.`,
     hasDefault: "Bleibt das Feld leer, wird es für Sie ausgefüllt.",
     isUsed: (label) => `${label}: Ein anderer Eintrag hat bereits diesen Wert.`,
     areUsed: (labels) => `Ein anderer Eintrag hat bereits diese Kombination aus ${labels}.`,

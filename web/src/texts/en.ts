@@ -72,6 +72,8 @@ const texts = {
     token_not_yet_valid: "This computer’s clock is fast. Set it right, then try again.",
     unknown_action: "This can no longer be done on this network.",
     missing_role: "You do not have the role for this. An admin can give it to you.",
+    stops_network: "The network would stop. First start the node of another miner, or take the " +
+      "role of a witness while its node still runs.",
     seq_used: "Your wallet has just saved something elsewhere. Try again.",
   },
 
@@ -99,8 +101,8 @@ const texts = {
       `${count} private ${count === 1 ? "value has" : "values have"} no second copy.`,
     sinceBackup: (time: string) => `The last backup (${time}) has only the earlier ones.`,
     cannotSave: "Nothing can be saved at the moment.",
-    noMiner: (names: string) => `The node of ${names} writes the changes, and it does not run or ` +
-      "cannot be reached. Tell the person who runs it. Your changes wait until it is back.",
+    noMiner: (names: string) => `No node that writes changes can be reached: ${names}. ` +
+      "Tell the person who runs it. Your changes wait until it is back.",
     disk: "The disk of this node is full. Tell the person who runs it.",
     clock: "The clock of this node seems to be wrong. Tell the person who runs it.",
     aloneAdvice: "Private values are lost if this node’s disk fails. Tell the person who runs it.",

@@ -42,6 +42,8 @@ const texts = {
     keyFaults: (count: string): string =>
       count === "1" ? "1 row has no key of its own." : `${count} rows have no key of their own.`,
     correctLater: "You can correct this during the import.",
+    doubt: (row: number, remark: string): string => `Row ${row}: ${remark}`,
+    staysText: "So the column stays text.",
     missedKey: (column: string): string => `“${column}” is not the key.`,
     missedKeyAdvice: "Correct your file and choose it again. Or make that column the key, and " +
       "correct its rows during the import.",

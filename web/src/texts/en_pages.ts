@@ -116,6 +116,20 @@ const texts = {
       garbled: ({label}: Values) => `${label} looks garbled by a wrong encoding.`,
       decimal_id: ({label}: Values) => `${label} has decimals, which a spreadsheet may have added.`,
       rounded_id: ({label}: Values) => `A spreadsheet may have rounded ${label}.`,
+      conflict: () => "Somebody has changed this value since your file was exported.",
+      other_unit: ({label}: Values) =>
+        `${label} has another unit or currency than the rows above, and a number keeps none.`,
+      last_zero: ({label}: Values) =>
+        `${label} lacks a last zero that other cells have. As numbers, 1.1 and 1.10 are the same.`,
+      may_be_list: ({label}: Values) => `${label} may be a list of two numbers.`,
+      truth_word: ({label}: Values) => `${label} may be a code, and not the word for yes or no.`,
+      time_of_day: ({label}: Values) => `${label} has a time of day, which a date does not keep.`,
+      exponent: ({label}: Values) => `${label} has an exponent. Write all its digits.`,
+      joined_rows: ({label}: Values) =>
+        `${label} has a line that looks like a row. Check for stray quotes.`,
+      no_table: () => "This sheet is no table.",
+      no_key: () => "No columns tell the rows of this sheet apart.",
+      further: ({further}: Values) => `The same holds for ${further} further rows.`,
       lost_zeros: ({label}: Values) => `${label} may have lost its leading zeros.`,
       became_date: ({label}: Values) => `A spreadsheet may have turned ${label} into a date.`,
       unlikely_birth: ({label}: Values) => `${label} is unlikely for a birth. Check the year.`,

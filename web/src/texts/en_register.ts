@@ -50,6 +50,7 @@ const texts = {
     onRecord: (verb: string): string => `Open a record, or tick several, and choose “${verb}”`,
     deleteTitle: (what: string): string => `Delete ${what}?`,
     deleteEffect: "A deleted record leaves all lists. Its history stays, and shows its public values.",
+    lastValues: "These were its last values. Nodes keep the private ones only for a limited time.",
     eraseTitle: (what: string): string => `Erase private values of ${what}?`,
     erase: "Erase",
     sameValue: "All these records get the same value in it.",
@@ -60,11 +61,22 @@ const texts = {
     unavailable: "Actions that are not possible now",
     noneRefer: "None yet.",
     formerName: (name: string): string => `then “${name}”`,
+    tooManyToPrint: (max: string): string =>
+      `At most ${max} records can be printed. Filter the list, or export it.`,
+    onlyOnePage: "This is only a part of the list. Its button “Print” prints all records.",
+    hasApostrophes: (columns: string): string =>
+      `The file has apostrophes before =, +, - or @ in texts of ${columns}.`,
+    whyApostrophes: "They keep a spreadsheet program from running a text as a formula. The " +
+      "import removes them.",
+    exactAdvice: "A workbook for Excel has the exact texts. Use the exact CSV file only for " +
+      "other programs, and do not open it in a spreadsheet program.",
+    exportExact: "Export exact CSV",
 
     date: (example: string): string => `a date such as ${example}`,
     decimal: (decimals: number, example: string): string =>
       `a number with at most ${decimals} ${decimals === 1 ? "decimal" : "decimals"}, such as ${example}`,
     calendar: (label: string): string => `Calendar for ${label}`,
+    defaultDay: (day: string): string => `If you leave it empty, ${day} is saved.`,
     hasDefault: "If you leave it empty, it is filled in for you.",
     isUsed: (label: string): string => `${label} is already used by another record.`,
     areUsed: (labels: string): string => `Another record already has the same ${labels}.`,

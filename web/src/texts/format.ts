@@ -30,3 +30,7 @@ export const inWords = (name: string) => Object.hasOwn(t.labels, name) ? t.label
 export const labelOf = (name: string) => givenLabels.value.get(name) ?? inWords(name);
 export const labelOfView = (name: string) => givenLabels.value.get(`view:${name}`) ?? name;
 export const asSentence = (text: string) => capitalise(text).replace(/[^.!?]$/, "$&.");
+
+/** Returns the day as YYYY-MM-DD.  The offset counts minutes east of UTC. */
+export const writeToday = (offset = -new Date().getTimezoneOffset()): string =>
+  new Date(Date.now() + offset * 60_000).toISOString().slice(0, 10);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// To add a language, translate en.ts and the files en_*.ts, and add a row to `LANGUAGES`.
+// To add a language, translate en.ts, the files en_*.ts and de_sentences.ts.  Then add
+// a row to `LANGUAGES`.
 import {signal} from "@preact/signals";
 import english from "./en";
 import type {AccountTexts} from "./en_account";
@@ -10,9 +11,11 @@ import type {MemberTexts} from "./en_members";
 import type {OrganisationTexts} from "./en_organisations";
 import type {PageTexts} from "./en_pages";
 import type {RegisterTexts} from "./en_register";
+import type {NodeSentences} from "./node_text";
 
 type CommonTexts = typeof english & AccountTexts & FileTexts & FormTexts & RegisterTexts;
-export type Texts = CommonTexts & DesignerTexts & MemberTexts & OrganisationTexts & PageTexts;
+export type Texts = CommonTexts & DesignerTexts & MemberTexts & OrganisationTexts & PageTexts &
+  {nodeSentences?: NodeSentences};
 /** A template declares its own texts as members of this. */
 export interface TemplateTexts {}
 const en = english as Texts;

@@ -16,12 +16,39 @@ function findMonth(word: string): string {
   return index < 0 ? word : String(index + 1);
 }
 
-/** Reads year-month-day, or day, month and year.  Any other text is returned as it is. */
+/** Returns "dmy", "mdy" or "ymd", or nothing for a locale that is not valid. */
+function findDateOrder(locale: string): string | undefined {
+  try {
+    return new Intl.DateTimeFormat(locale).formatToParts().filter(({type}) => type !== "literal")
+      .map(({type}) => type[0]).join("");
+  } catch {
+    return undefined;
+  }
+}
+
+/** Says whether the first of two numbers is the month.  It is undefined if that is not known. */
+function isMonthFirst(text: string, first: number, second: number): boolean | undefined {
+  // A page that writes dates with dots must read them back, whatever the browser does.
+  const isOwnForm = text.includes(".") && formatDate("2027-12-31").includes(".");
+  const order = findDateOrder(isOwnForm ? t.locale : navigator.language);
+  if (order === "mdy" || order === "dmy") return order === "mdy";
+  return first > 12 || first === second ? false : second > 12 || undefined;
+}
+
+/**
+ * Reads year-month-day, or day and month before the year.  The browser's locale gives the order of
+ * these two if both are numbers.  Any other text is returned as it is.
+ */
 export function parseDate(text: string): string {
-  const parts = text.split(/[\s./-]+/);
-  const [year, month = "", day = ""] = parts[0].length === 4 ? parts : parts.toReversed();
+  const parts = text.split(/[\s.,/-]+/);
+  if (parts.length !== 3) return text;
+  const hasYearFirst = /^\d{4}$/.test(parts[0]);
+  const [year, first, second] = hasYearFirst ? parts : [parts[2], parts[0], parts[1]];
+  const hasMonthFirst = hasYearFirst || isNaN(Number(first)) ||
+    (!isNaN(Number(second)) && isMonthFirst(text, Number(first), Number(second)));
+  const [month, day] = hasMonthFirst ? [first, second] : [second, first];
   const date = [year, findMonth(month).padStart(2, "0"), day.padStart(2, "0")].join("-");
-  return parts.length === 3 && looksLikeDate(date) ? date : text;
+  return hasMonthFirst !== undefined && looksLikeDate(date) ? date : text;
 }
 
 export const formatDecimal = (decimal: string, useGrouping = true): string =>

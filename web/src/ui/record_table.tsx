@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Lists of records.  The node searches, sorts and pages, so a collection can have any size.
 import type {ListOptions, Row} from "jotchain/types";
-import type {ComponentChildren as Children} from "preact";
-import {useState} from "preact/hooks";
+import type {ComponentChildren as Children, VNode} from "preact";
+import {useLayoutEffect, useState} from "preact/hooks";
 import type {ExportFormat} from "../records/export";
 import {describeError} from "../state/errors";
 import type {Topic} from "../state/events";
@@ -11,10 +11,12 @@ import {useQuery} from "../state/query";
 import {listDistinct, listRecords} from "../state/records";
 import {walletId} from "../state/session";
 import {t} from "../texts";
+import "../texts/en_register";
 import {formatNumber, labelOf} from "../texts/format";
 import {cleanText, compareTexts} from "../texts/unicode";
 import {Button, Empty, Icon, Loaded, Note} from "./basics";
-import {Sheet, showDialog} from "./sheet";
+import {Printout, readPrintedRows} from "./printout";
+import {Sheet, openDialog, showDialog} from "./sheet";
 import {NotSearched} from "./values";
 
 const PAGE_SIZE = 25;
@@ -37,18 +39,39 @@ export function SearchField(props: {label: string; value: string; onInput: (q: s
   </label>;
 }
 
-type ExportProps = {run: () => Promise<unknown>; label?: string};
-
-export function ExportButton({run, label = t.common.export}: ExportProps) {
+/** Returns a function that starts the task unless it runs, and the label of its button. */
+function useTask(label: string, run: () => Promise<unknown>): [() => Promise<void>, string] {
   const [isBusy, setBusy] = useState(false);
-  async function start() {
+  async function start(): Promise<void> {
     if (isBusy) return;
     setBusy(true);
     await run().catch((error) => showDialog(
-      <Sheet title={t.common.export}><Note kind="bad" title={describeError(error)}/></Sheet>));
+      <Sheet title={label}><Note kind="bad" title={describeError(error)}/></Sheet>));
     setBusy(false);
   }
-  return <Button icon="export" onClick={start}>{label}{isBusy && "…"}</Button>;
+  return [start, isBusy ? `${label}…` : label];
+}
+
+type ExportProps = {run: () => Promise<unknown>; label?: string};
+
+export function ExportButton({run, label = t.common.export}: ExportProps) {
+  const [start, text] = useTask(label, run);
+  return <Button icon="export" onClick={start}>{text}</Button>;
+}
+
+/** It also takes the keys for printing.  The browser's menu cannot wait for further rows. */
+function PrintButton({run}: {run: () => Promise<unknown>}): VNode {
+  const [start, text] = useTask(t.common.print, run);
+  useLayoutEffect(() => {
+    function onKeyDown(event: KeyboardEvent): void {
+      if (event.key !== "p" || !(event.ctrlKey || event.metaKey) || openDialog.value) return;
+      event.preventDefault();
+      void start();
+    }
+    addEventListener("keydown", onKeyDown);
+    return () => removeEventListener("keydown", onKeyDown);
+  });
+  return <Button class="wide" icon="print" onClick={start}>{text}</Button>;
 }
 
 /** Offers CSV, and a workbook to a user who is signed in. */
@@ -203,6 +226,14 @@ export function RecordTable<V>(props: RecordTableProps<V>) {
   const [ticked, setTicked] = useState<string[]>([]);
   const exportButton = (chosen: ListOptions) => <ExportButtons run={async (format) =>
     (await import("../records/export")).exportRecords(collection, chosen, format)}/>;
+  const [printout, setPrintout] = useState<VNode>();
+  useLayoutEffect(() => setPrintout(undefined), [page.data]);
+  async function printAll(): Promise<void> {
+    const rows = await readPrintedRows<V>(collection, {...options, sort: options.sort ?? "key"});
+    const extended = await props.extend?.(rows, new AbortController().signal);
+    setPrintout(<Printout rows={extended ?? rows} columns={columns}/>);
+  }
+  const isPrintable = columns.length > 0 && !props.children;
   const searched = [collection, ...(props.suggest && props.topics) ?? []];
   const clear = <Button onClick={() => change({q: "", filter: "", filters: []})}>
     {view.filters.length > 0 ? t.table.clearFilters : t.table.clear}
@@ -217,9 +248,15 @@ export function RecordTable<V>(props: RecordTableProps<V>) {
       {filter && <Filter collection={collection} member={filter} rows={page.data?.rows ?? []}
         value={view.filter} onChange={(value) => change({filter: value})}/>}
       {props.tools}
-      <div class="exports">{exportButton(options)}</div>
+      <div class="exports">
+        {exportButton(options)}
+        {isPrintable && <PrintButton run={printAll}/>}
+      </div>
     </div>
     {props.chips}
+    {printout}
+    {isPrintable && page.data && page.data.total > page.data.rows.length &&
+      <p class="printed">{t.register.onlyOnePage}</p>}
     {page.data?.suggestions}
     <Loaded query={page}>{({rows, total, suggestions}) => total === 0
       ? !suggestions && <div role="status">

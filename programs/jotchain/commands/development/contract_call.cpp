@@ -42,7 +42,7 @@ void read_records(const std::string& file, workbench::Session& session) {
 }
 
 /// Reads `2027-03-01` or `2027-03-01T08:30:00Z`.
-base::Time parse_call_time(const std::string& text) {
+base::Time parse_call_time(const std::string& text, lang::UtcOffset offset) {
     if (text.empty()) return now();
     const auto days = contract::parse_date(text.substr(0, 10));
     const auto clock = text.size() > 10 ? text.substr(10) : "T00:00:00Z";
@@ -51,13 +51,14 @@ base::Time parse_call_time(const std::string& text) {
     if (!days || *days < 0 || end == nullptr || *end != '\0')
         throw UsageError{"--at must be a date from 1970 on, such as 2027-03-01, or a time in UTC, "
                          "such as 2027-03-01T08:30:00Z."};
+    if (text.size() == 10) return offset.start_of(*days);
     const std::int64_t seconds = (((parts.tm_hour * 60) + parts.tm_min) * 60) + parts.tm_sec;
     return {(*days * contract::kSecondsPerDay) + seconds};
 }
 
 workbench::Trace trace_action(const CallOptions& options, const Source& source,
                               workbench::Detail detail, workbench::Session& session) {
-    session.block.time = parse_call_time(options.time);
+    session.block.time = parse_call_time(options.time, session.offset());
     const auto& action = find_action(source, options.action);
     auto json = parse_user_json(options.arguments.empty() ? "{}" : options.arguments, "arguments");
     if (json.members() == nullptr)

@@ -36,8 +36,9 @@ void print_contract_difference(const ContractDiffOptions& options) {
     if (source.contract.file.name.empty())
         throw UsageError{options.file +
                          " declares no contract. Begin it with `contract NAME version N;`."};
-    auto contract = options.from.empty() ? ComparedContract{node_url(options.common), source}
-                                         : ComparedContract{compile_file(options.from), source};
+    auto contract = options.from.empty()
+                        ? ComparedContract{node_url(options.common), source}
+                        : ComparedContract{compile_file(options.from, true), source};
     auto& difference = contract.difference;
     if (contract.is_registered) difference.obstacles.clear();
     if (options.common.json)

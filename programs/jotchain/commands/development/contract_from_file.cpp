@@ -8,6 +8,7 @@
 #include <iostream>
 #include <ranges>
 
+#include "client/clock.hpp"
 #include "client/contract_source.hpp"
 #include "client/user_files.hpp"
 #include "design/proposal.hpp"
@@ -38,6 +39,13 @@ std::string write_proposed_column(const design::ProposedColumn& column) {
                             name_misfits(*missed), missed->name());
     else if (column.type.misfits > 0)
         text += fmt::format("\n            But {} not fit.", name_misfits(column.type));
+    if (const auto& doubt = column.doubt) {
+        const bool is_text =
+            column.type.kind == design::Kind::string || column.type.kind == design::Kind::choice;
+        text +=
+            fmt::format("\n            {} in row {}, {}", is_text ? "It is a text, because" : "But",
+                        doubt->row, doubt->remark.message);
+    }
     return text;
 }
 
@@ -47,9 +55,11 @@ std::string write_key_fault(const design::ProposedSheet& sheet) {
     if (count == 0) return {};
     const auto fault = same_as > 0 ? fmt::format("row {} repeats row {}", row, same_as)
                                    : fmt::format("row {} has no valid value", row);
-    if (sheet.missed_key)
+    if (const auto column = sheet.missed_key) {
+        const auto& name = sheet.columns[*column].member.name;
         return fmt::format(" The column {} is not the key, because {}.",
-                           sheet.columns[*sheet.missed_key].member.name, fault);
+                           name.empty() ? fmt::format("#{}", *column + 1) : name, fault);
+    }
     return fmt::format(" Rows without a key of their own: {}. In the key, {}.", count, fault);
 }
 
@@ -59,6 +69,7 @@ class ProposalCommand {
         : options_{options}, bytes_{read_bytes(options.file, text::kTableLimit)} {
         choices_.title = name.empty() ? name_file() : name;
         choices_.role = options.role;
+        choices_.utc_offset = find_utc_offset();
         choices_.encoding = options.encoding;
         choices_.other_sheets = {.header_row = static_cast<int>(options.header_row.value_or(0)),
                                  .date_order = options.date_order,
@@ -77,10 +88,14 @@ class ProposalCommand {
         proposal_ = design::propose(surveys_, choices_);
         const auto path = choose_source_file(proposal_.contract);
         apply_column_options();
-        for (const auto sheet : proposal_.order) require_complete(sheet);
-        const auto compiled = compile_proposal();
         for (const auto& survey : surveys_)
-            if (survey.is_left_out) print("The sheet " + survey.name + " is left out.");
+            if (survey.is_left_out)
+                print("The sheet " + survey.name + " is left out." +
+                      (survey.why_left_out ? ' ' + survey.why_left_out->message +
+                                                 " To use it nevertheless, pass --sheet."
+                                           : ""));
+        require_complete_sheets();
+        const auto compiled = compile_proposal();
         for (const auto sheet : proposal_.order) print_sheet(sheet);
         confirm(path);
         write_text(path, proposal_.source);
@@ -170,6 +185,20 @@ class ProposalCommand {
                                      chosen.type == "choice" && member.is_private
                                          ? " Choices stand in the source, so they need --public."
                                          : "")};
+    }
+
+    void require_complete_sheets() const {
+        std::vector<std::string> problems;
+        for (const auto sheet : proposal_.order) {
+            try {
+                require_complete(sheet);
+            } catch (const UsageError& error) {
+                const auto& name = surveys_[sheet].name;
+                problems.push_back((surveys_.size() > 1 ? "Sheet " + name + ": " : "") +
+                                   error.what());
+            }
+        }
+        if (!problems.empty()) throw UsageError{join(problems, "\n")};
     }
 
     void require_complete(std::size_t index) const {

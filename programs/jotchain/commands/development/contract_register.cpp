@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <filesystem>
 
+#include "api/contracts/contract_rights.hpp"
 #include "client/client.hpp"
+#include "client/clock.hpp"
 #include "client/errors.hpp"
 #include "client/open_changes.hpp"
 #include "client/organisations/staff.hpp"
 #include "client/wallets/wallet_files.hpp"
+#include "lang/utc_offset.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
@@ -72,9 +75,14 @@ void register_as_unit(const ContractRegisterOptions& options, const Source& sour
     const auto signer = open_wallet(common);
     prepare_admin(url, *signer);
     const ComparedContract contract{url, source};
-    if (contract.is_registered)
+    if (contract.is_registered) {
+        const auto registered = get(url, "/v1/contracts/" + source.contract.file.name);
+        if (const auto faults = api::describe_rights_faults(registered, source.text);
+            !faults.empty())
+            print_error("note: " + faults + " Raise the version to correct them.");
         return common.json ? print_json(Json::object({{"applied", true}}))
                            : print("This version of the contract is registered already.");
+    }
     if (const auto id = find_contract_proposal(url, contract); !id.empty()) {
         report_change(url, id, "This version is proposed already.", common.json);
         return;
@@ -100,18 +108,22 @@ void print_reader_notes(const lang::File& file) {
 }
 
 /// A file has precedence over a template with its name.
-Source compile_file_or_template(const std::string& name) {
+Source compile_file_or_template(const std::string& name, const CommonOptions& common) {
     const auto* built_in = templates::find_built_in(name);
     if (built_in == nullptr || built_in->sources.size() != 1 ||
         std::filesystem::is_regular_file(name))
         return compile_file(name);
     const auto& [path, text] = built_in->sources.front();
-    return {path, std::string{text}, lang::compile(text).value()};
+    // A higher version keeps the day of the registered one.
+    const auto registered =
+        find(node_url(common), "/v1/contracts/" + lang::compile(text).value().file.name);
+    return compile_template(path, text,
+                            registered ? lang::read_utc_offset(*registered) : find_utc_offset());
 }
 
 void register_contract(const ContractRegisterOptions& options) {
     const auto& common = options.common;
-    const auto source = compile_file_or_template(options.file);
+    const auto source = compile_file_or_template(options.file, common);
     const auto tests = run_tests(source);
     (common.json ? print_error : print)(tests.text);
     if (tests.failed > 0) throw RefusedError{"Nothing was registered, because tests failed."};

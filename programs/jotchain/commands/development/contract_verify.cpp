@@ -65,7 +65,8 @@ void add_contract_verify(CommandLine& line) {
                     "result with the registered program.",
          .example = "jotchain contract verify lend_book"});
     auto& options = command.make_options<ContractVerifyOptions>();
-    command.add_text("name", options.name, "name of the contract or the function, or NAME@VERSION")
+    command
+        .add_text("name", options.name, "name of the contract or the function, or FUNCTION@VERSION")
         .required();
     add_common_options(command, options.common, {.node = true});
     command.set_action([&options] {

@@ -14,6 +14,7 @@
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "store/data_dir.hpp"
+#include "tables/export_labels.hpp"
 #include "tables/export_table.hpp"
 #include "tables/private_file.hpp"
 #include "tables/record_comparison.hpp"
@@ -38,6 +39,11 @@ struct TableExportOptions {
     char separator = ',';
     bool csv = false;
     bool xlsx = false;
+    bool exact = false;
+    bool labels = false;
+    std::string language;
+
+    [[nodiscard]] bool has_labels() const { return labels || !language.empty(); }
 };
 
 enum class ExportFormat { csv, xlsx, json };
@@ -49,6 +55,8 @@ ExportFormat choose_export_format(const TableExportOptions& options) {
         throw UsageError{"Use only one of --xlsx, --csv and --json."};
     if (options.xlsx && options.out.empty() && ::isatty(STDOUT_FILENO) == 1)
         throw UsageError{"A terminal cannot show a workbook. Name a file with --out."};
+    if (options.has_labels() && options.common.json)
+        throw UsageError{"JSON has the names of the members. Leave out --labels and --language."};
     if (options.common.json) return ExportFormat::json;
     const auto extension = std::filesystem::path{options.out}.extension();
     const auto is_named = [&](const char* name) {
@@ -138,21 +146,47 @@ void print_export(std::string text, bool is_private) {
         if (errno != EPIPE) store::throw_errno("stdout");
 }
 
-std::string write_export(const TableExportOptions& options, ExportFormat format,
-                         const tables::ExportTable& table, std::int64_t height) {
-    const auto columns = table.choose_columns(split_list(options.columns));
-    if (format == ExportFormat::xlsx) return table.write_xlsx(columns);
-    if (format == ExportFormat::json)
-        return base::write_json(
-                   Json::object({{"height", height}, {"rows", table.to_json(columns)}})) +
-               '\n';
-    if (const auto fragile = table.find_fragile_columns(columns); !fragile.empty())
+void warn_of_changed_cells(const TableExportOptions& options, const tables::ExportSheet& sheet) {
+    if (const auto fragile = sheet.find_columns(csv::is_changed_by_spreadsheets); !fragile.empty())
         print_error(fmt::format("warning: CSV cannot mark a cell as text, so a spreadsheet program "
                                 "may change values of {}, as it changes 007 to 7 and 1.3 to a "
                                 "date. To keep them, export with -o FILE.xlsx.",
                                 fmt::join(fragile, ", ")));
-    return std::string{options.out.empty() ? "" : csv::kByteOrderMark} +
-           table.write_csv(columns, options.separator);
+    const auto risky = sheet.find_columns(csv::gets_apostrophe);
+    if (risky.empty()) return;
+    if (options.exact)
+        return print_error(fmt::format("warning: A spreadsheet program may run texts of {} as "
+                                       "formulas. Do not open this file in one.",
+                                       fmt::join(risky, ", ")));
+    print_error(fmt::format("warning: Texts of {} have an added apostrophe before =, +, - or @, so "
+                            "that no spreadsheet program runs them as formulas. The import removes "
+                            "it. For the exact texts, export with -o FILE.xlsx or with --exact.",
+                            fmt::join(risky, ", ")));
+}
+
+struct WrittenExport {
+    std::string bytes;
+    bool has_private_values = false;
+};
+
+WrittenExport write_export(const TableExportOptions& options, ExportFormat format,
+                           const tables::ExportTable& table, std::int64_t height) {
+    const auto columns = table.choose_columns(split_list(options.columns));
+    if (format == ExportFormat::json) {
+        const auto json = Json::object({{"height", height}, {"rows", table.to_json(columns)}});
+        return {base::write_json(json) + '\n', table.has_private_values()};
+    }
+    auto sheet = table.to_sheet(columns);
+    const auto language = options.language.empty() ? "en" : options.language;
+    const bool has_private_titles =
+        options.has_labels() && tables::add_labels(sheet, options.common, language, height);
+    const bool is_private = table.has_private_values() || has_private_titles;
+    if (format == ExportFormat::xlsx) return {sheet.write_xlsx(), is_private};
+    warn_of_changed_cells(options, sheet);
+    return {std::string{options.out.empty() ? "" : csv::kByteOrderMark} +
+                sheet.write_csv(options.separator,
+                                options.exact ? csv::Formulas::kept : csv::Formulas::escaped),
+            is_private};
 }
 
 void export_records(const TableExportOptions& options) {
@@ -175,8 +209,8 @@ void export_records(const TableExportOptions& options) {
                         ? "note: The export has no rows, because no records were found."
                         : "note: The export has no rows. Check the spelling and the "
                           "capitalisation in --where.");
-    const auto bytes = write_export(options, format, table, height);
-    if (options.out.empty()) return print_export(bytes, table.has_private_values());
+    const auto [bytes, is_private] = write_export(options, format, table, height);
+    if (options.out.empty()) return print_export(bytes, is_private);
     tables::write_private_file(options.out, bytes);
     print_error(fmt::format("{} has {} {} as of block {}.", options.out, table.size(),
                             table.size() == 1 ? "record" : "records", height));
@@ -215,6 +249,14 @@ void add_export(CommandLine& line) {
     command.add_flag("--xlsx", options.xlsx,
                      "write a workbook, which keeps ids such as 007 as text, and has dates and "
                      "decimals as such. This is the default if FILE ends with .xlsx.");
+    command.add_flag("--labels", options.labels,
+                     "for a declared collection, write the labels of columns and choices, and add "
+                     "the titles of the records that it refers to");
+    command.add_text("--language CODE", options.language,
+                     "language of the labels, such as de; implies --labels (default: en)");
+    command.add_flag("--exact", options.exact,
+                     "put no apostrophe before texts in CSV that a spreadsheet program would run "
+                     "as formulas. Use it only for other programs.");
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { export_records(options); });
 }

@@ -6,13 +6,17 @@ import {fileDetails, isFile} from "jotchain/file_values";
 import type {ListOptions, Row, StoredFile} from "jotchain/types";
 import {isAuthor, isEmptyList, memberOf} from "../forms/schema";
 import {rankIn, scopeOfCollection} from "../forms/scope";
-import {describeCollection} from "../state/descriptions";
+import {describeCollection, isDeclared} from "../state/descriptions";
 import {mayRead} from "../state/network";
 import {listAllRecords, readRecords} from "../state/records";
 import {client} from "../state/session";
 import {upload} from "../state/upload";
+import {language, t} from "../texts";
+import "../texts/en_register";
+import {formatList} from "../texts/format";
 import {compareTexts} from "../texts/unicode";
-import {downloadFile} from "../ui/basics";
+import {Button, Note, downloadFile} from "../ui/basics";
+import {Sheet, showDialog} from "../ui/sheet";
 import {type Member, listMembers} from "./members";
 
 export type ExportFormat = "csv" | "xlsx";
@@ -21,24 +25,40 @@ type Cell = string | number | boolean;
 const SORT_ATTEMPTS_MAX = 3;
 
 /** A spreadsheet may split at any separator, so a formula can begin after each of them. */
-export function writeCell(cell: string) {
-  const text =
-    /^-[\d.]*$/.test(cell) ? cell : cell.replace(/(^|[,;\t\r\n])(?=['" ]*[=+@-])/g, "$1'");
-  return /[,;\t\r\n"]|^ | $/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+const escapeFormulas = (cell: string): string =>
+  /^-[\d.]*$/.test(cell) ? cell : cell.replace(/(^|[,;\t\r\n])(?=['" ]*[=+@-])/g, "$1'");
+const quoteCell = (text: string): string =>
+  /[,;\t\r\n"]|^ | $/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+export const writeCell = (cell: string): string => quoteCell(escapeFormulas(cell));
+
+export const downloadCsv = (name: string, rows: string[][], separator = ",", write = writeCell) =>
+  downloadFile(name, "\ufeff" + rows.map((row) => row.map(write).join(separator) + "\n").join(""));
+
+/** Says which columns have got apostrophes, and offers the file without them. */
+function exportCsv(name: string, rows: string[][]): void {
+  downloadCsv(name, rows);
+  const changed = rows[0].filter((_, column) =>
+    rows.some((row) => escapeFormulas(row[column]) !== row[column]));
+  if (changed.length > 0) showDialog(<Sheet title={t.common.export}>
+    <Note kind="warn" title={t.register.hasApostrophes(formatList(changed))}>
+      {t.register.whyApostrophes}
+    </Note>
+    <p>{t.register.exactAdvice}</p>
+    <Button class="after" icon="export" onClick={() => downloadCsv(name, rows, ",", quoteCell)}>
+      {t.register.exportExact}
+    </Button>
+  </Sheet>);
 }
 
-export const downloadCsv = (name: string, rows: string[][], separator = ",") => downloadFile(name,
-  "\ufeff" + rows.map((row) => row.map(writeCell).join(separator) + "\n").join(""));
+/** docs/API.md describes these members of a request for a workbook. */
+type WorkbookOptions = {formats?: string[]; labels?: string};
 
-/**
- * `name` has no extension.  The node writes a workbook, and only for a user who is signed in.  With
- * the `formats` of the columns' schemas, it makes cells for dates and decimals.
- */
+/** `name` has no extension.  The node writes a workbook, and only for a user who is signed in. */
 export async function downloadTable(
-  name: string, rows: Cell[][], format: ExportFormat, formats?: string[],
-) {
-  if (format === "csv") return downloadCsv(`${name}.csv`, rows.map((row) => row.map(String)));
-  const body = new Blob([JSON.stringify({name, rows, formats})], {type: "application/json"});
+  name: string, rows: Cell[][], format: ExportFormat, options?: WorkbookOptions,
+): Promise<void> {
+  if (format === "csv") return exportCsv(`${name}.csv`, rows.map((row) => row.map(String)));
+  const body = new Blob([JSON.stringify({name, rows, ...options})], {type: "application/json"});
   downloadFile(`${name}.xlsx`, await (await upload("/v1/workbook", body)).blob());
 }
 
@@ -95,8 +115,10 @@ async function exportRows(collection: string, rows: Row<unknown>[], format: Expo
   const cells = records.map((record) =>
     columns.map((column) => toCell(record.get(column), privateNames.includes(column))));
   const formats = columns.map((column) => findFormat(listMembers(collection), column.split(".")));
-  await downloadTable(collection, [columns, ...cells], format,
-    formats.some(Boolean) ? formats : undefined);
+  await downloadTable(collection, [columns, ...cells], format, {
+    formats: formats.some(Boolean) ? formats : undefined,
+    labels: isDeclared(collection) ? language.value : undefined,
+  });
 }
 
 /** Downloads all records that the options select.  `key` can have any number of keys. */
