@@ -1,6 +1,7 @@
 """In a time zone whose day is not that of UTC, templates, proposals and views have the day of their user."""
 import datetime
 import json
+import os
 
 from harness import ENV, FOLDER, Node, fetch, jotchain
 from sheets import Sheet
@@ -27,7 +28,8 @@ PATH = "/v1/records/fees?view=Overdue+fees&today="
 assert [node.get(f"{PATH}{TODAY + days * DAY}")["total"] for days in (-1, 0, 1)] == [0, 1, 2]
 assert fetch(node.api + PATH + "soon")[0] == 400
 
-jotchain("contract", "new", FOLDER / "people", "--from", members.file, "--yes")
+os.chdir(FOLDER)
+jotchain("contract", "new", "people", "--from", members.file, "--yes")
 source = FOLDER / "people.jot"
 assert f'utc_offset "{HOURS:+}:00";' in source.read_text()
 node.cli("contract", "register", source)
