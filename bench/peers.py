@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """Measures four members of etcd and four nodes of jotchain, one after the other, and prints the ratios with their
-targets.  It needs an idle machine for about ten minutes.  docs/PERFORMANCE.md explains the method."""
+targets.  It needs an idle machine for about ten minutes.  bench/README.md explains the method."""
 import argparse
 import functools
 import pathlib

@@ -7,8 +7,9 @@ import {fileURLToPath} from "node:url";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const PATHS = ["README.md", "CHANGELOG.md", "src/postgres/schema.sql", "web/verify.html",
-  ...readdirSync(join(ROOT, "docs"), {withFileTypes: true})
-    .filter((entry) => entry.isFile()).map(({name}) => `docs/${name}`)];
+  ...["docs", "verifiers"].flatMap((folder) =>
+    readdirSync(join(ROOT, folder), {withFileTypes: true})
+      .filter((entry) => entry.isFile()).map(({name}) => `${folder}/${name}`))];
 
 // Code comes first, because `list[i](x)` is no link.
 const CODE_OR_LINK = /```[^]*?```|`[^`\n]*`|\[([^\]]*)\]\((?!#|https?:)([^)#]+)(#[^)]*)?\)/g;

@@ -39,7 +39,7 @@ MEANINGLESS = {"util", "utils", "common", "misc", "helpers"}
 COLUMNS = 100
 STATE = re.compile(r"^\s*(thread_local|static(?!_assert)(?!\s+(const|constexpr|consteval|"
                    r"constinit const|inline const)\b)(?![^=;{]*\())")
-# Only these folders and files may name the collections, members and actions of a template (docs/TEMPLATES.md).
+# Only these folders and files may name the collections, members and actions of a template (contracts/README.md).
 TEMPLATE_FOLDERS = ("src/certificates/", "src/sim/", "programs/sim/", "programs/jotchain/demo/",
                     "programs/jotchain/commands/records/site.", "programs/jotchain/commands/access/browser_login.",
                     "src/notary/")

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// node docs.js FILE: renders docs/, README.md and CHANGELOG.md as web pages without scripts, and
-// writes them to FILE in the format of app.pack (see web/bundle).  The node serves each page as
-// /docs/NAME.md, so a message that names a document also gives its address.  All links are
-// relative, because a proxy can serve the node under a path.
+// node docs.js FILE: renders docs/, README.md, CHANGELOG.md and verifiers/ as web pages without
+// scripts, and writes them to FILE in the format of app.pack (see web/bundle).  The node serves
+// each page as /docs/NAME.md, so a message that names a document also gives its address.  All links
+// are relative, because a proxy can serve the node under a path.
 import {execFileSync} from "node:child_process";
 import {readdirSync, readFileSync, writeFileSync} from "node:fs";
 import {basename, dirname, extname, join, resolve} from "node:path";
@@ -14,13 +14,20 @@ const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const DOCS = join(ROOT, "docs");
 const PICTURE_TYPES = {".svg": "image/svg+xml", ".webp": "image/webp", ".png": "image/png"};
 
-const listMarkdown = (folder) => readdirSync(folder, {withFileTypes: true}).flatMap((entry) =>
-  entry.isDirectory() ? listMarkdown(join(folder, entry.name))
-    : entry.name.endsWith(".md") ? [join(folder, entry.name)] : []).sort();
+const listFolder = (folder) => readdirSync(folder).sort().map((name) => join(folder, name));
 
-const PATHS = [join(ROOT, "README.md"), ...listMarkdown(DOCS), join(ROOT, "CHANGELOG.md")];
-if (new Set(PATHS.map((path) => basename(path))).size < PATHS.length)
-  throw new Error("Two documents have the same file name. Rename one of them.");
+const README = join(ROOT, "README.md");
+const PAGES = [README, ...listFolder(DOCS).filter((path) => path.endsWith(".md")),
+  join(ROOT, "CHANGELOG.md")];
+const PROGRAMS = listFolder(join(ROOT, "verifiers")).filter((path) => /\.(py|sh)$/.test(path));
+
+const addressOf = (path) => basename(path) + (PROGRAMS.includes(path) ? ".html" : "");
+
+/** Returns the Markdown of a page.  That of a program shows its source. */
+function readMarkdown(path) {
+  const text = readFileSync(path, "utf8");
+  return PROGRAMS.includes(path) ? `# ${basename(path)}\n\n~~~\n${text}~~~\n` : text;
+}
 
 const withoutTags = (html) => html.replace(/<[^>]*>/g, "");
 
@@ -29,9 +36,8 @@ function resolveLink(path, href) {
   if (/^(#|https?:)/.test(href)) return href;
   const [file, fragment] = href.split("#");
   const target = resolve(dirname(path), file);
-  if (PATHS.includes(target)) return basename(target) + (fragment ? `#${fragment}` : "");
-  return dirname(target) === DOCS && PATHS.some((one) => dirname(one) === target)
-    ? `./#${basename(target)}` : null;
+  if (!PAGES.includes(target) && !PROGRAMS.includes(target)) return null;
+  return addressOf(target) + (fragment ? `#${fragment}` : "");
 }
 
 function inlinePicture(path, href) {
@@ -60,8 +66,9 @@ function render(path) {
         : `<span title="${href.replaceAll("../", "")} in the source code">${html}</span>`;
     },
   };
-  const html = new Marked({renderer}).parse(readFileSync(path, "utf8"))
+  const html = new Marked({renderer}).parse(readMarkdown(path))
     .replace(/<img src="([^"]+)"/g, (_, href) => `<img src="${inlinePicture(path, href)}"`)
+    .replace(/<input disabled="" type="checkbox">/g, "☐")
     .replaceAll("<table>", '<div class="table" tabindex="0"><table>')
     .replaceAll("</table>", "</table></div>")
     .replaceAll("<pre>", '<pre tabindex="0">');
@@ -93,16 +100,27 @@ ${sections.length ? `<p>On this page</p>${listLinks(sections)}` : ""}
 `;
 }
 
-/** Lists the documents, with a section for each folder in docs/. */
+/** Returns the parts of the manual, from the table in the README. */
+function readParts() {
+  const rows = readMarkdown(README).matchAll(/^\| (\w+) \| (.*) \| (\[.*) \|$/gm);
+  const parts = [...rows].map(([, text, readers, links]) => ({
+    depth: 2, id: text.toLowerCase(), text, readers,
+    paths: [...links.matchAll(/\]\((.*?)\)/g)].map(([, file]) => join(ROOT, file)),
+  }));
+  parts[0].paths.unshift(README);
+  const unlisted = PAGES.find((page) => !parts.some(({paths}) => paths.includes(page)));
+  if (unlisted) throw new Error(`Add ${basename(unlisted)} to the table in README.md.`);
+  return parts;
+}
+
 function renderIndex(documents) {
-  const folderOf = ({path}) => dirname(dirname(path)) === DOCS ? basename(dirname(path)) : "guides";
-  const headings = [...new Set(documents.map(folderOf))].map((id) =>
-    ({depth: 2, id, text: id[0].toUpperCase() + id.slice(1)}));
-  const sections = headings.map(({id, text}) => `<h2 id="${id}">${text}</h2>` + listLinks(
-    documents.filter((one) => folderOf(one) === id).map(({path, title}) => [basename(path), title])));
+  const linkTo = (path) => [addressOf(path), documents.find((one) => one.path === path).title];
+  const headings = readParts();
+  const sections = headings.map(({id, text, readers, paths}) =>
+    `<h2 id="${id}">${text}</h2><p>For ${readers}.</p>${listLinks(paths.map(linkTo))}`);
   const html = `<h1>Documentation</h1><p>These documents describe the version of jotchain that runs
-on this node. If the node does not work as it should, read <a href="OPERATIONS.md">Running a
-node</a>.</p>${sections.join("")}`;
+on this node. If the node does not work as it should, read <a href="OPERATIONS.md">Monitoring and
+troubleshooting</a>.</p>${sections.join("")}`;
   return {title: "Documentation", html, headings};
 }
 
@@ -112,14 +130,14 @@ const writeRedirect = (target) => writePage({title: "Moved", headings: [],
   html: `<h1>Moved</h1><p>See <a href="${target}">${target}</a>.</p>`});
 
 const moved = JSON.parse(readFileSync(join(ROOT, "web/moved_docs.json"), "utf8"));
-const documents = PATHS.map(render);
+const documents = [...PAGES, ...PROGRAMS].map(render);
 const index = writePage(renderIndex(documents));
 const files = [
   ["", index.replace(/href="(?!#|data:)/g, "$&docs/")],
   ["/", index],
   ["/style.css", execFileSync(join(ROOT, "web/node_modules/.bin/esbuild"),
     [join(ROOT, "web/src/styles/docs.css"), "--bundle", "--minify"])],
-  ...documents.map((one) => [`/${basename(one.path)}`, writePage(one)]),
+  ...documents.map((one) => [`/${addressOf(one.path)}`, writePage(one)]),
   ...Object.entries(moved).flatMap(([target, names]) =>
     names.map((name) => [`/${name}`, writeRedirect(target)])),
 ];

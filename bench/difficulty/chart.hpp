@@ -4,7 +4,7 @@
 
 namespace bench {
 
-/// Draws docs/difficulty.svg: how the interval recovers after disturbances, and how the difficulty
+/// Draws bench/difficulty.svg: how the interval recovers after disturbances, and how the difficulty
 /// falls during a day with few transactions.
 std::string draw_charts();
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// jotchain-bench-difficulty prints how the difficulty follows the hash rate (docs/PERFORMANCE.md).
+// jotchain-bench-difficulty prints how the difficulty follows the hash rate (bench/README.md).
 // With the name of an SVG file as argument, it draws the charts instead.  The seeds are fixed, so
 // the figures are the same on every machine.
 #include <fmt/core.h>

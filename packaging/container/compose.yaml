@@ -1,4 +1,4 @@
-# Three nodes of one network on one machine, a copy in PostgreSQL, and Prometheus: see docs/CONTAINERS.md.
+# Three nodes of one network on one machine, a copy in PostgreSQL, and Prometheus: see docs/INSTALLING.md.
 x-jotchain: &jotchain
   image: jotchain:latest
   read_only: true

@@ -1,5 +1,5 @@
 # The nodes make their certificates after Prometheus is configured, so it cannot verify them.  That is acceptable only
-# within the network of Compose: docs/MONITORING.md has the settings for other machines.
+# within the network of Compose: docs/OPERATIONS.md has the settings for other machines.
 global: {scrape_interval: 5s}
 rule_files: [jotchain.rules.yml]
 scrape_configs:

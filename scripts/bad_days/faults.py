@@ -1,4 +1,4 @@
-"""The faults.  Each function causes one, and then does what docs/OPERATIONS.md tells the operator to do.
+"""The faults.  Each function causes one, and then does what the manual tells the operator to do.
 
 A private value is promised to survive the loss of one disk, so two disks are lost only when all readers have it."""
 import random

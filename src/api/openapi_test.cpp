@@ -42,7 +42,8 @@ TEST(ErrorPages, explain_each_code_and_no_others) {
     for (const auto& [code, page] : error_pages()) EXPECT_TRUE(codes.contains(code)) << code;
     for (const auto& rule : base::all_rules())
         EXPECT_THAT(std::string{error_pages().at(rule.name)},
-                    HasSubstr("rule " + std::string{rule.number}));
+                    HasSubstr("rule " + std::string{rule.number} + ". " + std::string{rule.text}))
+            << "Run scripts/reference_pages.py.";
 }
 
 TEST(Problems, have_a_code_and_refer_to_its_page) {

@@ -10,7 +10,7 @@
 
 namespace backup {
 
-// The list of the files in a backup.  docs/STORAGE.md defines its format.
+// The list of the files in a backup.  docs/SPEC.md defines its format.
 
 /// Format 2 can have attached files, vouchers, webhooks and a private register.  Other backups have
 /// format 1, which older programs read.

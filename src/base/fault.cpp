@@ -88,7 +88,8 @@ constexpr std::array kRules{
     RULE(block_signature, "3.11", blocks, never, 422,
          "Failed to verify the JWT signature of the block"),
     RULE(time_not_after_parent, "3.12", blocks, never, 422,
-         "The time of the block (iat) is not after the time of its parent"),
+         "The time of the block (iat) is before that of its parent, or equal to it where the "
+         "protocol requires a later one"),
     RULE(time_in_future, "3.13", blocks, block, 422,
          "The time of the block (iat) is too far ahead of this computer's clock"),
     RULE(wrong_entries_root, "3.14", blocks, never, 422,
@@ -108,7 +109,8 @@ constexpr std::array kRules{
     RULE(wrong_segment, "3.21", blocks, never, 422,
          "The segment that the block names is wrong, missing or not due"),
     RULE(wrong_work, "3.22", blocks, never, 422,
-         "The work of the block is not that of its parent plus its own difficulty"),
+         "The work of the block is not that of its parent plus its own difficulty, or plus 1 for "
+         "a follow-up block"),
     RULE(follow_up_not_allowed, "3.23", blocks, never, 422,
          "The block is a follow-up block, but its miner may not add one here"),
     RULE(second_limit, "3.24", blocks, never, 422,

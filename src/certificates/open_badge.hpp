@@ -9,7 +9,7 @@
 
 namespace certificates {
 
-/// What the credential of a certificate says (docs/CERTIFICATES.md).
+/// What the credential of a certificate says (docs/SPEC.md).
 struct OpenBadge {
     struct Grade {
         std::string course;  // id

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // One run of `jotchain site`: the files that transcripts and the certificates of records share.
-// docs/CERTIFICATES.md lists them.
+// docs/SPEC.md lists them.
 //
 // A clerk can put any text into a record.  So the name of a certificate's file is a hash that
 // includes the key of its record.

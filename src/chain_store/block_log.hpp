@@ -12,7 +12,7 @@
 namespace chain_store {
 
 /// The file `blocks.log`: accepted blocks in the order of their arrival, also those of other
-/// branches.  docs/STORAGE.md describes the format.  All offsets are logical: they stay the same
+/// branches.  docs/SPEC.md describes the format.  All offsets are logical: they stay the same
 /// when older records are dropped.  The log has at most one record in memory.
 ///
 /// After `open`, one thread may append while one other drops or rewrites.  Any thread may read.

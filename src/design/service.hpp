@@ -5,7 +5,7 @@
 
 namespace design {
 
-/// Answers `POST /v1/design/proposal` and `POST /v1/design/compile`, which docs/SPREADSHEETS.md
+/// Answers `POST /v1/design/proposal` and `POST /v1/design/compile`, which docs/SPEC.md
 /// describes, and passes other calls to `tables::serve_table`.  It writes neither to the disk nor
 /// to the log.  This is the function for `node::Options`.
 api::Response serve(node::TableCall& call);

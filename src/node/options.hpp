@@ -41,7 +41,7 @@ struct Options {
     int swarm_port = 0;                // 0: the first free port of 6881 to 6891; -1: any free port
     std::string api_address = "127.0.0.1";
     int api_port = 0;      // 0: any free port
-    std::string tls_cert;  // path of the certificate of the API; empty: see docs/HTTPS.md
+    std::string tls_cert;  // path of the certificate of the API; empty: see INSTALLING.md
     std::string tls_key;   // path of its private key
     std::vector<std::string> api_names;  // host names under which browsers may use the API
     std::int64_t api_rate =

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The proof of notarised files.  docs/NOTARY.md describes its format, and clients/js/src/notary.js
+// The proof of notarised files.  docs/SPEC.md describes its format, and clients/js/src/notary.js
 // reads and writes it too.
 //
 // The ledger has only the Merkle root of a batch.  Each leaf contains a random salt, so the hashes

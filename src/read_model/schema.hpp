@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The tables of `read_model.db`.  They use no function, collation or trigger of ours, so any
-// program with SQLite can read them.  docs/RECORDS.md describes the views.
+// program with SQLite can read them.  docs/POSTGRESQL.md describes the views.
 #pragma once
 #include <cstddef>
 #include <cstdint>

@@ -110,7 +110,7 @@ void votes_for_both(ScenarioRun& run) {
     run.measurements().attacks = attacker.pairs();
 }
 
-/// The seeds take turns with the three procedures of OPERATIONS.md: `jotchain restore`, a machine
+/// The seeds take turns with the three procedures of STORAGE.md: `jotchain restore`, a machine
 /// that was rolled back with its old `votes.json`, and a node that has only lost this file.
 void from_backup(ScenarioRun& run) {
     constexpr NodeIndex kRestored = 3;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The templates that are built into the program.  Each has a file contracts/NAME/template.json,
-// which docs/TEMPLATES.md describes.  Other modules know of a template only what it says there.
+// which contracts/README.md describes.  Other modules know of a template only what it says there.
 #pragma once
 #include <cstdint>
 #include <string>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The limit of each kind of file that users pass.  docs/FILES.md states them.  They count the bytes
+// The limit of each kind of file that users pass.  LIMITS.md states them.  They count the bytes
 // of the file as it was saved, so they leave room for UTF-16 and wrapped lines.
 #pragma once
 #include <cstddef>

@@ -1,5 +1,5 @@
 """The page has a control for each question about a file, and saves nothing until the user has chosen.  It runs behind
-nginx with the settings of docs/HTTPS.md."""
+nginx with the settings of docs/INSTALLING.md."""
 import pathlib
 import re
 
@@ -14,7 +14,7 @@ node, nginx = Node(ANNA.home.name), Nginx()
 node.cli("network", "create", "--name", "proxied", "--founder", ANNA.name, "--single-admin", "--difficulty", 256,
          "--interval", 1, *IVO.registration(IVO.roles))
 node.start("--alone", "--api-rate", 0, "--api-origin", nginx.api)
-(location,) = re.findall(r"location / \{.*?\}", (TESTS.parent / "docs/HTTPS.md").read_text(), re.DOTALL)
+(location,) = re.findall(r"location / \{.*?\}", (TESTS.parent / "docs/INSTALLING.md").read_text(), re.DOTALL)
 nginx.start(location.replace("http://127.0.0.1:8001", node.api))
 page = ImportPage(Browser(), nginx)
 

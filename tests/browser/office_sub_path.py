@@ -1,4 +1,4 @@
-"""nginx serves the application under /ledger/, with the settings of docs/HTTPS.md.  No request leaves that path."""
+"""nginx serves the application under /ledger/, with the settings of INSTALLING.md.  No request leaves that path."""
 import re
 
 from browser.devtools import Browser
@@ -11,7 +11,7 @@ node, nginx = Node(ANNA.home.name), Nginx()
 node.cli("network", "create", "--name", "proxied", "--founder", ANNA.name, "--single-admin", "--difficulty", 256,
          "--interval", 1)
 node.start("--alone", "--api-rate", 0, "--api-origin", nginx.api)
-location = re.search(r"location /ledger/ \{.*?\}", (TESTS.parent / "docs/HTTPS.md").read_text(), re.S)[0]
+location = re.search(r"location /ledger/ \{.*?\}", (TESTS.parent / "docs/INSTALLING.md").read_text(), re.S)[0]
 nginx.start(location.replace("http://127.0.0.1:8001", node.api) + " location / { return 404; }")
 nginx.api += "/ledger"
 assert "Leave out the path" in node.cli("config", "check", "--api-origin", nginx.api, code=2)

@@ -11,14 +11,16 @@ from browser.explorer import Explorer
 from harness import TESTS, create_network, fetch, wait_for
 
 ROOT = TESTS.parent
-# The documents that release eab3a6f served.
+# The documents that the releases eab3a6f and 54274d0 served.
 RELEASED = """
     0001-own-jose-profile 0002-state-as-immutable-trie 0003-own-logger 0004-pkcs11-without-engine
     0005-sqlite-for-the-read-model 0006-client-libraries 0007-openapi-from-the-table 0008-web-toolchain
     0009-state-as-base-and-log 0010-jemalloc 0011-toml-for-the-configuration 0012-prometheus-cpp 0013-libpq
     0014-demo-build 0015-engine-handlers ACCESS API ARCHITECTURE CERTIFICATES CHANGELOG CONFIGURATION CONTRACTS
     DIFFICULTY ERRORS FINALITY GLOSSARY HTTPS IMPORT KEYS METRICS MONITORING OPERATIONS POSTGRESQL PRIVATE_DATA
-    PROTOTYPE README READ_MODEL SECURITY SIMULATED_ATTACKS SIZING SPEC STORAGE VERIFY"""
+    PROTOTYPE README READ_MODEL SECURITY SIMULATED_ATTACKS SIZING SPEC STORAGE VERIFY
+    ATTACHMENTS CHANGING_A_REGISTER CLOSED_NETWORKS CONSENSUS CONTAINERS DEVELOPING FILES FILE_STORAGE GETTING_STARTED
+    INTEGRATION NOTARY ORGANISATIONS PERFORMANCE RECORDS REGISTERS SPREADSHEETS TEMPLATES UPGRADING VOUCHERS"""
 node = create_network()[0].start("--api-rate", 0, mine=False)
 
 
@@ -36,6 +38,11 @@ sources = [ROOT / "README.md", ROOT / "CHANGELOG.md", *(ROOT / "docs").rglob("*.
 pages = {path: read(path) for path in ["/docs", "/docs/", *(f"/docs/{source.name}" for source in sources)]}
 for index in "/docs", "/docs/":
     assert set(pages) - {"/docs"} <= {urllib.parse.urljoin(index, link) for link in find_all("href", pages[index])}
+assert re.findall(r"<h2 .*?>(.*?)<", pages["/docs"]) == [
+    "Start", "Use", "Build", "Operate", "Understand", "Reference", "Contribute"]
+for program in (ROOT / "verifiers").glob("*.[ps][yh]"):
+    page = pages[f"/docs/{program.name}.html"] = read(f"/docs/{program.name}.html")
+    assert program.read_text() in html.unescape(page), program
 ids = {path: {"", *find_all("id", page)} for path, page in pages.items()}
 broken = []
 for path, page in pages.items():
@@ -70,9 +77,9 @@ def follow(selector, title):
 tab = Explorer(Browser(), node)
 tab.visit("#home")
 follow(".side a[href='docs/']", "Documentation")
-follow("main a[href='OPERATIONS.md']", "Running a node")
+follow("main a[href='OPERATIONS.md']", "Monitoring and troubleshooting")
 assert tab.run("getComputedStyle(document.body).display") == "grid", "the style sheet applies"
-assert "jotchain resume" in tab.each("main code") and "Upgrading" in tab.each("nav a")
+assert "jotchain resume" in tab.each("main code") and "Alerts" in tab.each("nav a")
 follow("nav a[href='./']", "Documentation")
 follow("main a[href='README.md']", "jotchain")
 assert tab.each("img", "e.naturalWidth > 0") == [True]

@@ -1,9 +1,8 @@
 """A proof shows only the private values that its holder has appended.  `verify`, web/verify.html, the programs in
-docs/VERIFY.md and npm @sd-jwt/core read the same values.  False and repeated disclosures are refused."""
+verifiers/ and npm @sd-jwt/core read the same values.  False and repeated disclosures are refused."""
 # Threat: forged-disclosure
 import base64
 import json
-import re
 import subprocess
 
 from harness import FOLDER, TESTS, claims_of, create_network, jotchain, wait_for
@@ -13,8 +12,7 @@ from verifypage import verify_in_page
 
 NAME = 'Zoë "???>>>" 学生'
 FILE = FOLDER / "a.proof"
-page = (TESTS.parent / "docs/VERIFY.md").read_text()
-python, shell = (re.search(rf"```{kind}\n(.*?)```", page, re.S)[1] for kind in ("python", "sh"))
+PYTHON, SHELL = (TESTS.parent / "verifiers" / name for name in ("verify_proof.py", "disclose.sh"))
 
 node = create_network("disclosures", 1, "--interval", "1")[0].start("--alone")
 seat = {"course": "C1", "student": "S1"}
@@ -48,8 +46,8 @@ def values_in(result):
 
 def open_with_stock_tools():
     facts = FOLDER / "facts.txt"
-    facts.write_bytes(subprocess.check_output(["/usr/bin/python3", "-c", python, FILE, node.network], timeout=120))
-    return subprocess.run(["bash", "-c", shell, "-", FILE, facts], capture_output=True, text=True, timeout=120)
+    facts.write_bytes(subprocess.check_output(["/usr/bin/python3", PYTHON, FILE, node.network], timeout=120))
+    return subprocess.run(["bash", SHELL, FILE, facts], capture_output=True, text=True, timeout=120)
 
 
 expected = values_in(claims_of(token))

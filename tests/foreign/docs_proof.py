@@ -1,9 +1,8 @@
-"""The Python program in docs/VERIFY.md and the page web/verify.html verify the proofs of a node.  They refuse proofs
+"""verifiers/verify_proof.py and the page web/verify.html verify the proofs of a node.  They refuse proofs
 that a dishonest signer has changed before signing them, and the vectors that they must refuse."""
 import base64
 import hashlib
 import json
-import re
 import subprocess
 
 from cryptography.hazmat.primitives.asymmetric.padding import PKCS1v15
@@ -14,9 +13,8 @@ from harness import FOLDER, TESTS, Node, claims_of, jotchain, student, wait_for
 from inprocess import run_python
 from verifypage import verify_in_page
 
-page = (TESTS.parent / "docs/VERIFY.md").read_text()
-program = re.findall(r"```python\n(.*?)```", page, re.S)[0]
-assert "proof+jwt" in program and program.count("\n") <= 100, program
+program = (TESTS.parent / "verifiers/verify_proof.py").read_text()
+assert "proof+jwt" in program and len(program) <= 9000, "an auditor must be able to read all of it"
 (FOLDER / "verify_proof.py").write_text(program)
 
 # The network uses a known key, so that the test can sign false proofs with it.

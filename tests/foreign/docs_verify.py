@@ -1,5 +1,5 @@
-"""The programs in docs/VERIFY.md download and verify the files of a node.  They refuse a file with a changed byte, and
-invalid blocks that a dishonest miner has signed."""
+"""The command in docs/VERIFY.md downloads the files of a node, and the programs in verifiers/ verify them.  They refuse
+a file with a changed byte, and invalid blocks that a dishonest miner has signed."""
 import base64
 import hashlib
 import json
@@ -15,10 +15,9 @@ from harness import FOLDER, TESTS, Node, student
 from inprocess import run_python
 
 page = (TESTS.parent / "docs/VERIFY.md").read_text()
-programs = re.findall(r"```(bash|python)\n(.*?)```", page, re.S)
-assert [kind for kind, _ in programs] == ["python", "bash", "bash", "python"]
-_, fetch_sh, verify_sh, verify_py = (text for _, text in programs)  # the first one verifies proofs
-assert (fetch_sh + verify_sh).count("\n") <= 60 and verify_py.count("\n") <= 35
+(fetch_sh,) = re.findall(r"```bash\n(.*?)```", page, re.S)
+verify_sh, verify_py = ((TESTS.parent / f"verifiers/verify_blocks.{kind}").read_text() for kind in ("sh", "py"))
+assert len(verify_sh) <= 8000 and len(verify_py) <= 6000, "an auditor must be able to read all of them"
 (FOLDER / "fetch.sh").write_text(fetch_sh)
 (FOLDER / "verify.sh").write_text(verify_sh)
 (FOLDER / "verify.py").write_text(verify_py)

@@ -1,5 +1,5 @@
 """The library `standardwebhooks` verifies the deliveries of a closed network.  They are the changes of `/v1/changes`,
-filtered, and without private values.  The receiver in docs/INTEGRATION.md works."""
+filtered, and without private values.  The receiver in docs/API.md works."""
 # Threat: webhook-leak
 import atexit
 import json
@@ -51,7 +51,7 @@ assert everything.url.split("/")[2] not in shown
 assert not re.search("hidden|whsec_", shown + node.cli("webhook", "list") + node.cli("webhook", "list", "--json"))
 
 (FOLDER / "node_modules").symlink_to(npm.TREE / "node_modules")
-example = re.search(r"```js\n(.*?)```", (TESTS.parent / "docs/INTEGRATION.md").read_text(), re.S)[1]
+example = re.search(r"```js\n(.*?)```", (TESTS.parent / "docs/API.md").read_text(), re.S)[1]
 students.stop()
 (FOLDER / "receiver.mjs").write_text(example.replace("9000", str(students.reservation.getsockname()[1])))
 program = subprocess.Popen(["node", FOLDER / "receiver.mjs"], env=ENV | {"SECRET": other}, stdout=subprocess.PIPE,

@@ -1,4 +1,4 @@
-"""A clone from a git URL builds and installs with the commands of docs/OPERATIONS.md, and builds and runs the
+"""A clone from a git URL builds and installs with the commands of docs/INSTALLING.md, and builds and runs the
 demo.  Without the clone, the installed program runs its demo.  On another system than Debian, scripts/setup lists what
 is needed, and installs nothing."""
 import os
@@ -29,7 +29,7 @@ node = Node("unoptimised")
 assert "This program is not optimised." in run(
     "sh", "-c", f"build/demo/jotchain node --home {node.home} 2>&1 || true", cwd=clone)
 
-commands = re.search(r"```bash\n(scripts/setup\n.*?)```", (ROOT / "docs/OPERATIONS.md").read_text(), re.S)[1]
+commands = re.search(r"```bash\n(scripts/setup\n.*?)```", (ROOT / "docs/INSTALLING.md").read_text(), re.S)[1]
 run("bash", "-ec", commands.replace("~/.local", str(prefix)), cwd=clone)
 shutil.rmtree(clone)
 

@@ -1,4 +1,4 @@
-"""A real Prometheus scrapes two nodes by host name, with the configuration of docs/MONITORING.md.  Each query of the
+"""A real Prometheus scrapes two nodes by host name, with the configuration of docs/OPERATIONS.md.  Each query of the
 dashboard returns data.  Each alert is silent while the nodes are healthy, and fires when its cause is produced.
 The test shortens only the durations in the rules."""
 import atexit
@@ -93,7 +93,7 @@ miner.start(*OPTIONS, "--api-port", 8002, "--api-name", "miner.example.org", "--
             "--tls-key", FOLDER / "valid.key", link=witness.magnet,
             environment={**preloading("skip_time"), "SKIPPED_SECONDS": str(skipped)})
 
-guide = textwrap.dedent(re.search(r"```yaml\n(.*?) *```", (TESTS.parent / "docs/MONITORING.md").read_text(), re.S)[1])
+guide = textwrap.dedent(re.search(r"```yaml\n(.*?) *```", (TESTS.parent / "docs/OPERATIONS.md").read_text(), re.S)[1])
 head, heading, entry = guide.partition("scrape_configs:\n")
 (FOLDER / "prometheus.yml").write_text(
     "global: {scrape_interval: 1s, evaluation_interval: 1s}\n"

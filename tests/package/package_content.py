@@ -18,7 +18,7 @@ VERSION = run("dpkg-deb", "--field", DEB, "Version").strip()
 def check_documents():
     docs = USR / "share/doc/jotchain"
     pages = [path.name for path in ROOT.glob("docs/*.md")]
-    for name in (*pages, "README.md", "copyright", "schema.sql", "verify.html"):
+    for name in (*pages, "README.md", "copyright", "schema.sql", "verify.html", "verify_proof.py"):
         assert (docs / name).stat().st_size > 0, name
     broken = find_broken_links(docs.glob("*.md"))
     assert not broken, broken

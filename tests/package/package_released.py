@@ -1,4 +1,4 @@
-"""scripts/release signs the package with a temporary key.  The commands in docs/OPERATIONS.md accept the result, and
+"""scripts/release signs the package with a temporary key.  The commands in docs/INSTALLING.md accept the result, and
 notice a changed file and another key.  The licences name each library whose headers or code are in the program."""
 import json
 import os
@@ -33,7 +33,7 @@ def release(key, output, code=0):
 
 
 def verify(folder, code=0):
-    guide = (ROOT / "docs/OPERATIONS.md").read_text()
+    guide = (ROOT / "docs/INSTALLING.md").read_text()
     return run("bash", "-ec", re.search(r"```bash\n(gpgv .*?)```", guide, re.S)[1], cwd=folder, code=code)
 
 

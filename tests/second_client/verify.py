@@ -33,7 +33,7 @@ def read_text(name):
 
 
 def records_of_log(text):
-    """The blocks in a blocks.log (docs/STORAGE.md), up to the first damaged record."""
+    """The blocks in a blocks.log (docs/SPEC.md), up to the first damaged record."""
     at, records = text.find("\n") + 1 if text.startswith("# offset ") else 0, []
     while found := RECORD.match(text, at):
         at = found.end() + int(found[2])

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The transactions that were signed for an idempotency key, as docs/API.md describes them.
+// The transactions that were signed for an idempotency key, as docs/SPEC.md describes them.
 /** @import {Client} from "./client.js" */
 /** @import {Wallet} from "./wallet.js" */
 /** @import {Accepted, Action, AttemptStore, SubmitOptions} from "./types.js" */

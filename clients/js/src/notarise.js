@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The steps that notarise files (docs/NOTARY.md): make a batch and store it, submit its action,
+// The steps that notarise files (docs/VERIFY.md): make a batch and store it, submit its action,
 // wait until that is final, and prove the batch.
 /** @import {Client} from "./client.js" */
 /** @import {SaltedFile} from "./notary_proof.js" */

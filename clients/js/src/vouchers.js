@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Checks what outsiders say about the block of a proof (docs/VOUCHERS.md).
+// Checks what outsiders say about the block of a proof (docs/VERIFY.md).
 /** @import {Block} from "./types.js" */
 import {Der} from "./der.js";
 import {fromBase64url, fromHex} from "./encoding.js";

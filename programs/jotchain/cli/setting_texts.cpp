@@ -45,10 +45,17 @@ std::string describe_setting(const OptionInfo& option) {
     return text.ends_with('.') ? text : text + '.';
 }
 
+/// A flag shows its unit as the name of its value, which a key in the file lacks.
+std::string unit_of_setting(const OptionInfo& option) {
+    if (option.value_name == "MIB") return " MiB";
+    return option.value_name == "SECONDS" ? " seconds" : "";
+}
+
 std::string describe_setting_values(const OptionInfo& option) {
     switch (option.kind) {
         case OptionInfo::Kind::number:
-            return std::to_string(option.range.min) + " to " + std::to_string(option.range.max);
+            return std::to_string(option.range.min) + " to " + std::to_string(option.range.max) +
+                   unit_of_setting(option);
         case OptionInfo::Kind::text: return option.value_name;
         case OptionInfo::Kind::list: return "a list of " + option.value_name;
         case OptionInfo::Kind::flag:

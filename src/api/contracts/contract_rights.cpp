@@ -158,7 +158,7 @@ std::vector<std::string> list_rights_notices(const ledger::State& state) {
             ledger::find_contract_source(state, loose::text_or_empty(contract, "source"));
         if (const auto faults = describe_rights_faults(contract, source.value()); !faults.empty())
             notices.push_back(faults + " An admin corrects them with a higher version: see "
-                                       "\"Correcting rights\" in CHANGING_A_REGISTER.md.");
+                                       "\"Correcting rights\" in UPGRADING.md.");
     }
     const auto organisations = ledger::organisation_ids(state);
     if (const auto roles = list_unguarded_roles(state); !roles.empty() && !organisations.empty())

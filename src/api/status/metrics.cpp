@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// To add a metric, add a row, and run `jotchain metrics --reference > docs/METRICS.md`.  Names
-// follow https://prometheus.io/docs/practices/naming/.
+// To add a metric, add a row, and run scripts/reference_pages.py.  Names follow
+// https://prometheus.io/docs/practices/naming/.
 #include "api/status/metrics.hpp"
 
 #include <algorithm>

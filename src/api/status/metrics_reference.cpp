@@ -10,10 +10,10 @@ namespace {
 
 constexpr const char* kMetricsIntroduction = R"(# Metrics
 
-<!-- `jotchain metrics --reference` writes this page from src/api/status/metrics.cpp. -->
+<!-- scripts/reference_pages.py writes this page from `jotchain metrics --reference`. -->
 
 A node serves these metrics at `GET /metrics`, in the text format of Prometheus.
-[MONITORING.md](MONITORING.md) explains how to collect them, and what the alerts mean.
+[Monitoring](OPERATIONS.md#prometheus) explains how to collect them, and what the alerts mean.
 
 Counters begin at 0 when the node starts. No label contains a wallet, an address or a record.
 )";

@@ -16,7 +16,7 @@ struct SignedAttempt {
     bool is_proposal = false;
 };
 
-/// The attempts for one idempotency key, in the files that docs/API.md describes.  The libraries
+/// The attempts for one idempotency key, in the files that docs/SPEC.md describes.  The libraries
 /// use the same files.  Several processes can use a key at the same time.
 class AttemptLog {
   public:

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The collections and actions that a certificate generates.  docs/CERTIFICATES.md lists them, and
+// The collections and actions that a certificate generates.  docs/SPEC.md lists them, and
 // its clients derive their names from that of the certified collection.
 #pragma once
 #include <string>

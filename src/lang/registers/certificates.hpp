@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the declaration `certificate` means, and whether it makes sense (docs/CERTIFICATES.md).
+// What the declaration `certificate` means, and whether it makes sense (docs/CONTRACTS.md).
 #pragma once
 #include <expected>
 #include <string>

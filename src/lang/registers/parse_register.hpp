@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Parses what describes a register: collections, views, certificates and labels
-// (docs/REGISTERS.md).  Each function begins at the keyword, and adds to the file.
+// (docs/CONTRACTS.md).  Each function begins at the keyword, and adds to the file.
 #pragma once
 #include "lang/cursor.hpp"
 

@@ -16,7 +16,7 @@ namespace {
 constexpr const char* kOtherHistoryAdvice =
     "It has cosigned a history that this node does not continue, so it will refuse this log "
     "permanently. Final blocks were lost or replaced, or another node has the same log.key. Tell "
-    "your auditors, and see \"After a restore\" in VOUCHERS.md.";
+    "your auditors, and see \"After a restore\" in STORAGE.md.";
 
 OutsiderRefusal unexpected_status(const http::HttpReply& reply) {
     const int seconds = reply.retry_after_seconds;

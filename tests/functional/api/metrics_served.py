@@ -26,7 +26,7 @@ def scrape(token):
 
 
 reference = (TESTS.parent / "docs/METRICS.md").read_text()
-assert jotchain("metrics", "--reference") + "\n" == reference, "Run: jotchain metrics --reference > docs/METRICS.md"
+assert jotchain("metrics", "--reference") + "\n" == reference, "Run scripts/reference_pages.py."
 
 # The commands need no running node, and only the hash is saved.
 assert node.cli("metrics-token", "list") == "There are no metrics tokens."

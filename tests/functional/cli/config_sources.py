@@ -1,12 +1,12 @@
 """Settings come from the file, the environment and flags, in this order.  Mistakes are reported with their place.
-The example file, the reference and the running node agree with `jotchain config check`."""
+The example file and the running node agree with `jotchain config check`."""
 import json
 import re
 import socket
 import subprocess
 import tomllib
 
-from harness import ENV, FOLDER, JOTCHAIN, TESTS, create_network, jotchain, wait_for
+from harness import ENV, FOLDER, JOTCHAIN, create_network, jotchain, wait_for
 
 HOME = FOLDER / "home"
 HOME.mkdir()
@@ -40,7 +40,6 @@ for key, (value, _) in defaults.items():
     [comment] = [part for part in example.split("\n\n") if f"\n#{key} = " in part]
     needed = ("# Too low: ", "# Too high: ") if type(value) is int else (r"# (If \w+|Too low): ",)
     assert all(re.search(text, comment) for text in needed), f"{key} does not say what a wrong value does"
-subprocess.run([TESTS.parent / "scripts/configuration_doc.py", JOTCHAIN, "--check"], check=True)
 
 # Each source replaces the weaker ones.
 (HOME / "pass").touch()

@@ -1,7 +1,7 @@
-"""Every block of commands in docs/GETTING_STARTED.md works when it is pasted into a terminal.  The test pastes each
-block twice: into a terminal with bracketed paste, and line by line into one without it.  It runs the program that
-scripts/demo takes from build/release.  The README has only the first of these commands, and scripts/test, which runs
-this test."""
+"""The commands that get the program in docs/GETTING_STARTED.md, and those for three nodes in docs/ORGANISATIONS.md,
+work when they are pasted into a terminal.  The test pastes each block twice: into a terminal with bracketed paste, and
+line by line into one without it.  It runs the program that scripts/demo takes from build/release.  The README has only
+the first of these commands, and scripts/test, which runs this test."""
 import codecs
 import hashlib
 import json
@@ -22,7 +22,8 @@ SECONDS = 600  # for one block; the demo mines two dozen blocks
 PASSPHRASE = "a passphrase for all three"
 MEMBERS = ("carol", "bob", "alice")
 
-page = (ROOT / "docs/GETTING_STARTED.md").read_text()
+page = "".join((ROOT / "docs" / name).read_text().partition(f"\n## {heading}\n")[2].partition("\n## ")[0]
+               for name, heading in (("GETTING_STARTED.md", "1. Get the program"), ("ORGANISATIONS.md", "Three nodes")))
 fenced = re.findall(r"^```(\w*)\n(.*?)^```$", page, re.S | re.M)
 blocks = [text for language, text in fenced if language == "bash"]
 assert page.count("```bash") == len(blocks) >= 6, blocks
@@ -96,8 +97,8 @@ class Terminal:
 def check(terminal, outputs):
     """Checks the output of the commands, by the names that the loop below gives them."""
     record = json.loads(re.search(r"^\{.*\}\s*$", outputs["jotchain state"], re.M)[0])
-    assert record.pop("registered_by") == record.pop("changed_by"), record
-    assert record == {"department": "CS", "id": "S001", "name": "Zoë"}, record
+    assert record == {"joined": "2026-03-01", "kind": "regular", "name": "Zoë", "number": "M1", "revision": 1}, record
+    assert '"name":{"...":"private"}' in terminal.paste("jotchain state members M1 --home bob\n"), terminal.text
     assert "This link works only on this machine." in outputs["jotchain node"], outputs
     token = (terminal.folder / "alice/registration_blocks.txt").read_text().split("\n")[0]
     for text in (token, token.rpartition(".")[0]):

@@ -1,5 +1,5 @@
 """One command creates a private register and notarises.  The proofs verify without a node, also with the program in
-docs/NOTARY.md.  An interrupted run keeps its date, and a network can add the contract later."""
+verifiers/.  An interrupted run keeps its date, and a network can add the contract later."""
 import hashlib
 import json
 import os
@@ -76,11 +76,10 @@ Path("forged.proof").write_text(
     single.replace(hashlib.sha256(b"yes").hexdigest(), hashlib.sha256(CONTENTS["letter.txt"]).hexdigest()))
 assert "recorded root" in verify("letter.txt", "forged.proof", *trust, code=1)
 
-for script, page in ("verify_proof.py", "VERIFY.md"), ("verify_notarised.py", "NOTARY.md"):
-    Path(script).write_text(re.search("```python\n(.*?)```", (TESTS.parent / "docs" / page).read_text(), re.S)[1])
+VERIFIER = TESTS.parent / "verifiers/verify_notarised.py"
 for file, proof, code in ("plans/a.txt", "a.txt.proof", 0), ("letter.txt", "forged.proof", 1), (
         "letter.txt", "a.txt.proof", 1):
-    outsider = subprocess.run([sys.executable, "verify_notarised.py", file, proof, trust[1]], capture_output=True,
+    outsider = subprocess.run([sys.executable, "-B", VERIFIER, file, proof, trust[1]], capture_output=True,
                               text=True, timeout=120, check=False)
     assert outsider.returncode == code and ("Ada Example" in outsider.stdout) == (code == 0), outsider
 

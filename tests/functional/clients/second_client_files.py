@@ -104,7 +104,7 @@ assert {"1.04", "3.02", "3.05", "3.06", "3.07", "3.08", "3.14", "3.22"} <= rules
 node, member = create_network("second", 2, "--segment-blocks", "3", "--interval", "1")
 node.start("--alone")
 member.start("--member", link=node.magnet, mine=False)
-page = (TESTS.parent / "docs/CONTRACTS.md").read_text()
+page = (TESTS.parent / "docs/REGISTERS.md").read_text().partition("\n## Writing actions\n")[2]
 library = FOLDER / "library.jot"
 library.write_text(re.search(r"```jot\n(.*?)```", page, re.S)[1])
 node.cli("contract", "register", library)

@@ -1,4 +1,4 @@
-"""The example of docs/CHANGING_A_REGISTER.md keeps its records.  A version that could break them is refused before
+"""The changed register of docs/REGISTERS.md keeps its records.  A version that could break them is refused before
 anything is uploaded, and an older source gets a warning."""
 import json
 import re
@@ -6,7 +6,7 @@ import subprocess
 
 from harness import FOLDER, JOTCHAIN, TESTS, create_network, jotchain
 
-PAGE = (TESTS.parent / "docs/CHANGING_A_REGISTER.md").read_text()
+PAGE = (TESTS.parent / "docs/REGISTERS.md").read_text().partition("\n## Changing a register\n")[2]
 FIRST, SECOND = re.findall(r"^```jot\n(.*?)^```$", PAGE, re.M | re.S)
 old, new = FOLDER / "old.jot", FOLDER / "new.jot"
 old.write_text(FIRST)

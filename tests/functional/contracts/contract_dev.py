@@ -15,8 +15,8 @@ from harness import (ENV, FOLDER, JOTCHAIN, TESTS, Node, fetch, is_running, jotc
 
 TEMPORARY = FOLDER / "temporary"  # where `dev` creates its data directories
 TEMPORARY.mkdir()
-PAGE = TESTS.parent / "docs/CONTRACTS.md"
-LIBRARY = re.search(r"^```jot\n(.*?)^```$", PAGE.read_text(), re.M | re.S)[1].replace("contract library ", "")
+TUTORIAL = (TESTS.parent / "docs/REGISTERS.md").read_text().partition("\n## Writing actions\n")[2]
+LIBRARY = re.search(r"^```jot\n(.*?)^```$", TUTORIAL, re.M | re.S)[1].replace("contract library ", "")
 FILE = FOLDER / "library.jot"
 
 

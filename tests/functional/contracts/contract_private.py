@@ -5,7 +5,7 @@ import subprocess
 
 from harness import ENV, FOLDER, JOTCHAIN, TESTS, jotchain
 
-section = (TESTS.parent / "docs/CONTRACTS.md").read_text().partition("### Private values")[2]
+section = (TESTS.parent / "docs/CONTRACTS.md").read_text().partition("## Private values")[2]
 source = FOLDER / "club.jot"
 source.write_text(re.search(r"```jot\n(.*?)```", section, re.S)[1])
 

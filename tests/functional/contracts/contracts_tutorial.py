@@ -1,4 +1,4 @@
-"""The tutorial in docs/CONTRACTS.md works as it is written.  The test runs its commands: they test a new
+"""The tutorial in docs/REGISTERS.md works as it is written.  The test runs its commands: they test a new
 contract, register it in a running network of three nodes, call it from another node, and replace it by
 version 2.  After a restart, a node computes the same records from its blocks."""
 import atexit
@@ -13,7 +13,7 @@ from harness import (ENV, FOLDER, JOTCHAIN, TESTS, create_network, use_private_n
 
 use_private_network()
 
-tutorial = (TESTS.parent / "docs/CONTRACTS.md").read_text().partition("## Reference")[0]
+tutorial = (TESTS.parent / "docs/REGISTERS.md").read_text().partition("\n## Writing actions\n")[2].partition("\n## ")[0]
 parts = re.findall(r"^```(\w+)( \w+)?\n(.*?)^```$", tutorial, re.M | re.S)
 assert [kind for kind, *_ in parts].count("jot") == 1 and len(parts) >= 6
 

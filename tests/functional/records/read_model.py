@@ -1,4 +1,4 @@
-"""Lists, search and histories of a real node, and the SQL of docs/RECORDS.md.  The file has no private values, and
+"""Lists, search and histories of a real node, and the SQL of docs/POSTGRESQL.md.  The file has no private values, and
 is right again after `kill -9`, deletion and damage."""
 # Threat: private-search
 import contextlib
@@ -79,7 +79,7 @@ own = f"transactions?wallet={clerk.signer.kid}&limit=1"
 older = get(f"{own}&after={get(own)['next']}")
 assert [(t["id"], t["actions"]) for t in older["transactions"]] == [(first["id"], 7)] and "next" not in older
 
-commands = re.findall(r"```sh\n(.*?)```", (TESTS.parent / "docs/RECORDS.md").read_text(), re.S)
+commands = re.findall(r"```sh\n(.*?)```", (TESTS.parent / "docs/POSTGRESQL.md").read_text(), re.S)
 results = ["CS|1\nFine Arts|2\n", "|alice|update_student\n", "C001/S001|1\n", "C001/S002\n", 'alice|2|["registrar"]']
 for command, result in zip(commands, results, strict=True):
     output = subprocess.check_output(command.replace("~/.jotchain", str(node.home)), shell=True, text=True)

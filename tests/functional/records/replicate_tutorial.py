@@ -11,7 +11,7 @@ from postgres import AS_OWNER, SERVER_ENV, make_folder
 use_private_network()
 
 page = (TESTS.parent / "docs/POSTGRESQL.md").read_text()
-tutorial = re.search(r"^## Tutorial\n(.*?)^## ", page, re.S | re.M)[1]
+tutorial = re.search(r"^## PostgreSQL\n(.*?)^## ", page, re.S | re.M)[1]
 steps = re.findall(r"^```bash\n(.*?)^```\n(?:\n```text\n(.*?)^```\n)?", tutorial, re.S | re.M)
 assert len(steps) == tutorial.count("```bash") >= 10 and sum(bool(shown) for _, shown in steps) >= 5
 

@@ -1,4 +1,4 @@
-"""Carries out the chapters of docs/OPERATIONS.md on backups, moves and lost passphrases, for the only witness of a
+"""Carries out the chapters of the manual on backups, moves and lost passphrases, for the only witness of a
 network.  Each command runs as it is written there, in a terminal."""
 # Threat: old-backup, lost-passphrase
 import atexit
@@ -15,7 +15,7 @@ from keyfiles import decrypt, find_recovery_code
 
 use_private_network()
 
-GUIDE = (TESTS.parent / "docs/OPERATIONS.md").read_text()
+GUIDE = "".join((TESTS.parent / "docs" / page).read_text() for page in ("STORAGE.md", "KEYS.md"))
 PATH = f"{pathlib.Path(JOTCHAIN).resolve().parent}:{os.environ['PATH']}"
 
 

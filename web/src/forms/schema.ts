@@ -69,7 +69,7 @@ export function formatOf({format}: Schema) {
 const hasDateName = (name: string) =>
   /^(day|date|.*_date)$/.test(name) || template.value.dates.includes(name);
 
-/** docs/IMPORT.md defines the rule for a contract without a description. */
+/** docs/SPEC.md defines the rule for a contract without a description. */
 export const isDate = (name: string, schema: Schema, scope = NO_SCOPE) => formatOf(schema).isDate ||
   (schema.type === "string" && !scope.isDescribed &&
     (/YYYY-MM-DD(?!.*:(MM|mm))/.test(`${schema.title} ${schema.description}`) ||

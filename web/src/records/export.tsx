@@ -50,7 +50,7 @@ function exportCsv(name: string, rows: string[][]): void {
   </Sheet>);
 }
 
-/** docs/API.md describes these members of a request for a workbook. */
+/** docs/SPEC.md describes these members of a request for a workbook. */
 type WorkbookOptions = {formats?: string[]; labels?: string};
 
 /** `name` has no extension.  The node writes a workbook, and only for a user who is signed in. */

@@ -38,7 +38,7 @@ std::vector<Json> find_newer(const std::string& url, const std::vector<Json>& co
             newer.push_back(bundled);
         } else {
             print_error("note: The network keeps its own version of " + name +
-                        ". Compare it with \"Built-in contracts\" in CONTRACTS.md.");
+                        ". Compare it with \"Built-in contracts\" in UPGRADING.md.");
         }
     }
     return is_used ? newer : std::vector<Json>{};

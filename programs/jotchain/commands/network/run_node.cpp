@@ -140,7 +140,7 @@ NodeKeys open_keys(NodeOptions& options) {
 
 // This function is the table of settings.  The configuration file, the environment variables, the
 // example file, the man page and the completions follow from it.  After a change, run
-// scripts/configuration_doc.py.
+// scripts/reference_pages.py.
 void add_node_options(Command& command, NodeOptions& options) {
     auto& node = options.node;
     constexpr std::int64_t kPortMax = 65'535;
@@ -204,7 +204,7 @@ void add_node_options(Command& command, NodeOptions& options) {
                   ":: allows them with IPv6 too")
         .if_wrong("With a loopback address, no other machine can connect to the node, and the "
                   "traffic of --tracker, --dht, --lsd and --upnp stays on this machine. With a "
-                  "public address, anyone who has the magnet link can read the ledger from it.");
+                  "public address, anyone who has the magnet link can read an open network.");
     command
         .add_number("--port PORT", node.swarm_port, {-1, kPortMax},
                     "port for peers; -1: any free port (default: the first free port from 6881 "
@@ -223,19 +223,19 @@ void add_node_options(Command& command, NodeOptions& options) {
                   "also find peers with this BitTorrent tracker; can be repeated, and the node "
                   "announces itself to all")
         .if_wrong("The tracker learns the network's info-hash, with which its operator can "
-                  "download the ledger. The log reports a tracker that fails.");
+                  "download an open network. The log reports a tracker that fails.");
     command
         .add_flag("--lsd", options.lsd,
                   "always or never search for peers in the local network (BEP 14), which "
                   "reveals the network's info-hash there (default: auto, which searches only "
                   "while no saved peer answers, and never with a loopback address for --listen)")
         .if_off("Nodes do not find each other again if all their addresses have changed.")
-        .if_on("Other machines in the local network can find the node and read the ledger.");
+        .if_on("Others in the local network can find the node and read an open network.");
     command
         .add_flag("--dht", node.dht,
                   "find peers with the public DHT (BEP 5), which reveals the network's info-hash "
                   "to everyone")
-        .if_on("Anyone on the internet can find the node and read the ledger.");
+        .if_on("Anyone on the internet can find the node and read an open network.");
     command.add_flag("--upnp", node.upnp, "ask the router to forward the port for peers")
         .if_off("Peers cannot connect to a node behind a router, unless you forward the port.")
         .if_on("The port for peers may become reachable from the internet.");
@@ -263,7 +263,7 @@ void add_node_options(Command& command, NodeOptions& options) {
                   "local address of the HTTP API and the web page; 0.0.0.0 allows other "
                   "machines, which must use HTTPS")
         .if_wrong("With a loopback address, only this machine can use the API. With a public "
-                  "address, anyone can read the public records.");
+                  "address, anyone can read the public records of an open network.");
     command
         .add_text("--tls-cert FILE", node.tls_cert,
                   "certificate chain of the API in PEM format, which is read again when it "

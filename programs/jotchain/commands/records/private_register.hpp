@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // A private register is a closed network with one wallet, whose node runs only while a command
-// needs it (docs/NOTARY.md).  A file in its data directory tells it from other networks.
+// needs it (docs/VERIFY.md).  A file in its data directory tells it from other networks.
 #pragma once
 #include <memory>
 #include <optional>
