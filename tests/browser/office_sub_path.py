@@ -31,7 +31,7 @@ page.go("#members")
 page.click("Invite a colleague")
 page.see(nginx.api + "/#welcome/join", "dialog")
 
-for link, title in (".side a[href^=docs]", "Documentation"), ("main a[href^=HTTPS]", "HTTPS"), ("nav a", "proxied"):
+for link, title in (".side a[href^=docs]", "Documentation"), ("main a[href^=KEYS]", "Keys"), ("nav a", "proxied"):
     page.open(page.wait(link, f"document.querySelector({link!r})?.href"))
     page.wait(title, f"document.title.includes({title!r}) && document.readyState === 'complete'")
 assert all(url.startswith((nginx.api + "/", "data:", "blob:")) for url in page.requested()), page.requested()
