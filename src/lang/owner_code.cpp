@@ -2,6 +2,7 @@
 #include "lang/owner_code.hpp"
 
 #include "lang/ownership.hpp"
+#include "lang/registers/refusals.hpp"
 
 namespace lang {
 
@@ -40,7 +41,7 @@ void OwnerCode::check(const Collection& collection, const Operand& key) {
     call_or_jump(Port::SAME, cell(result_), Builder::port(Port::ORGANISATION), is_foreign);
     builder_.jump(is_allowed);
     builder_.place(is_foreign);
-    fail("this " + name_record(collection) + " belongs to another organisation");
+    fail(name_foreign_record(name_record(collection)));
     builder_.place(is_allowed);
 }
 

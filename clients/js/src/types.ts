@@ -40,6 +40,8 @@ export interface RequestOptions extends Abortable {
 export interface Failure {
   action: number; function: string; version: number; message: string;
   line?: number; source?: string;
+  /** For a message in a form that generated code uses (docs/SPEC.md, "Reason of a failure"). */
+  code?: string; values?: Record<string, string>;
 }
 export interface Problem {
   status: number; title?: string; type?: string; detail?: string; code?: string; rule?: string;

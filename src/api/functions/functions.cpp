@@ -8,6 +8,7 @@
 #include "api/records/documents.hpp"
 #include "api/records/old_blocks.hpp"
 #include "lang/compiler.hpp"
+#include "lang/registers/refusals.hpp"
 #include "ledger/contracts/registration.hpp"
 #include "templates/catalog.hpp"
 
@@ -147,6 +148,10 @@ Json describe_failed_call(const chain::ValidBlock& tip, const std::string& name,
                           const ledger::Receipt& receipt, std::optional<base::Height> height) {
     auto failure = Json::object(
         {{"action", receipt.action}, {"function", name}, {"message", failure_message(receipt)}});
+    if (const auto refusal = lang::recognise_refusal(failure_message(receipt))) {
+        failure.set("code", std::string{refusal->code});
+        failure.set("values", refusal->values);
+    }
     const auto function =
         function_document(tip, name, height ? find_version_before(tip.state, name, *height) : 0);
     if (!function) return failure;

@@ -12,6 +12,7 @@
 #include "lang/ownership.hpp"
 #include "lang/parser.hpp"
 #include "lang/registers/certificates.hpp"
+#include "lang/registers/refusals.hpp"
 
 namespace lang {
 
@@ -42,7 +43,7 @@ struct ActionText {
 constexpr ActionText kCertificateActions[] = {
     {"certify_$ONE(id: key(45..45), record: key, link: $PRIVATE string(66..66), "
      "shows: $PRIVATE string(64..64)) by $ISSUERS",
-     R"(require(exists($CERTIFIED[record]), "there is no $NOUN " + record);
+     R"(require(exists($CERTIFIED[record]), $IS_MISSING);
 let _stored = $CERTIFIED[record];
 $CHECK_OWNER
 $CHECK_WHILE
@@ -177,6 +178,8 @@ class CertificateWriter {
                   {"SETTERS", is_owned ? issuers : "admin"},
                   {"PUBLISHERS",
                    issuers + (std::ranges::count(roles, "publisher") > 0 ? "" : ", publisher")}};
+        words_["IS_MISSING"] = write_refusal(kRecordMissing, {{fill("$NOUN "), "record"}});
+        words_["IS_FOREIGN"] = write_refusal(kRecordForeign, {{fill("$NOUN")}});
         words_["SITE"] = fill("$SITES[$KEY]");
     }
 
@@ -189,7 +192,7 @@ class CertificateWriter {
             R"(require(organisation != "", "only the staff of an organisation can do this");)");
         words_["CHECK_OWNER"] = fill_if(
             certified_.is_owned, "require(exists(_stored.owner) && _stored.owner == organisation, "
-                                 R"("this $NOUN belongs to another organisation");)");
+                                 "$IS_FOREIGN);");
         std::vector<std::string> tests;
         for (const Json& condition : *entry.find("where")->array())
             tests.push_back(write_filter_test(condition, certified_.type));

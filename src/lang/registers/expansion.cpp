@@ -14,6 +14,7 @@
 #include "lang/registers/erasure.hpp"
 #include "lang/registers/file_types.hpp"
 #include "lang/registers/generated_actions.hpp"
+#include "lang/registers/refusals.hpp"
 #include "lang/registers/storage_functions.hpp"
 
 namespace lang {
@@ -34,12 +35,13 @@ void require_valid_arguments(Function& action, const File& file, TypeTable& type
             const auto target =
                 std::ranges::find(file.collections, type.limits->target, &Collection::name);
             if (target == file.collections.end()) return;  // `resolve` has reported it
-            out.add(fmt::format(R"(require(exists({0}[{1}]), "there is no {2} " + {1});)",
-                                target->name, value, name_record(*target)));
+            const auto noun = name_record(*target);
+            out.add(fmt::format("require(exists({}[{}]), {});", target->name, value,
+                                write_refusal(kRecordMissing, {{noun + ' ', value}})));
             if (is_own_ref(type) && !action.for_any_owner)
-                out.add(fmt::format(R"(require(exists({0}[{1}].owner) && {0}[{1}].owner == )"
-                                    R"(organisation, "this {2} belongs to another organisation");)",
-                                    target->name, value, name_record(*target)));
+                out.add(fmt::format(
+                    "require(exists({0}[{1}].owner) && {0}[{1}].owner == organisation, {2});",
+                    target->name, value, write_refusal(kRecordForeign, {{noun}})));
         });
         out.walk(parameter.name, parameter.name, field, is_file,
                  [&](auto& value, auto& path, const Type& type) {

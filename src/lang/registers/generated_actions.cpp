@@ -10,6 +10,7 @@
 #include "lang/registers/declarations.hpp"
 #include "lang/registers/erasure.hpp"
 #include "lang/registers/file_types.hpp"
+#include "lang/registers/refusals.hpp"
 
 namespace lang {
 
@@ -127,8 +128,8 @@ class ActionWriter {
     }
 
     void read_stored(const Right& right) {
-        out_.add(fmt::format(R"(require(exists({}[_key]), "there is no {} " + _key);)",
-                             collection_.name, noun_));
+        out_.add(fmt::format("require(exists({}[_key]), {});", collection_.name,
+                             write_refusal(kRecordMissing, {{noun_ + ' ', "_key"}})));
         out_.add(fmt::format("let _stored = {}[_key];", collection_.name));
         require_condition(right, "_stored");
     }
@@ -139,8 +140,8 @@ class ActionWriter {
 
     void write_create(const Right& right) {
         open(right, write_record_parameter(false), "record.");
-        out_.add(fmt::format(R"(require(!exists({}[_key]), "{} " + _key + " exists already");)",
-                             collection_.name, noun_));
+        out_.add(fmt::format("require(!exists({}[_key]), {});", collection_.name,
+                             write_refusal(kRecordExists, {{noun_ + ' ', "_key"}})));
         std::vector<std::string> added;
         for (const auto& member : rules_) {
             if (!member.value) continue;
@@ -163,9 +164,9 @@ class ActionWriter {
     void write_update(const Right& right) {
         open(right, write_record_parameter(true) + ", revision: int", "record.");
         read_stored(right);
-        out_.add(fmt::format(R"(require(_stored.revision == revision, )"
-                             R"("{} " + _key + " has changed since revision " + text(revision));)",
-                             noun_));
+        out_.add(fmt::format(
+            "require(_stored.revision == revision, {});",
+            write_refusal(kRecordChanged, {{noun_ + ' ', "_key"}, {"", "text(revision)"}})));
         remove_files();
         for (std::size_t i = 0; i < rules_.size(); ++i) {
             const auto& member = rules_[i];

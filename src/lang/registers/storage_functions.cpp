@@ -12,6 +12,7 @@
 #include "lang/registers/declarations.hpp"
 #include "lang/registers/file_types.hpp"
 #include "lang/registers/literals.hpp"
+#include "lang/registers/refusals.hpp"
 
 namespace lang {
 
@@ -116,7 +117,7 @@ class StorageWriter {
             out_.set_origin(member.position);
             walk("record", member, has_limits, [&](auto& value, auto& path, const Type& type) {
                 const auto add = [&](const std::string& test, const std::string& message) {
-                    require(test, member.path + path + ' ' + message);
+                    require_valid(test, member.path + path, message);
                 };
                 if (is_file(type)) return list_file_tests(value, type, add);
                 add(write_limit_test(value, type), describe_limits(type));
@@ -144,7 +145,7 @@ class StorageWriter {
         }
         for (const auto& [counted, referrer] : referrers)
             require(fmt::format(R"(!exists({}[sha256("{}/" + key)]))", index, counted),
-                    " cannot be deleted while a record of " + referrer + " refers to it");
+                    write_refusal(kRecordReferredTo, {{name_}, {"", "key"}, {referrer}}));
         if (notes_deletions()) write_note(index);
         out_.add(fmt::format("delete {}[key];", name_));
         out_.close();
@@ -188,10 +189,14 @@ class StorageWriter {
         out_.walk(record + member.path, "", member.field, is_wanted, visit);
     }
 
-    /// The message follows the name of the record.
+    /// `message` is an expression.
     void require(const std::string& test, const std::string& message) {
-        out_.add(fmt::format("require({}, {} + key + {});", test, quote_json(name_ + "[\""),
-                             quote_json("\"]" + message)));
+        out_.add(fmt::format("require({}, {});", test, message));
+    }
+
+    void require_valid(const std::string& test, const std::string& path,
+                       const std::string& reason) {
+        require(test, write_refusal(kRecordInvalid, {{name_}, {"", "key"}, {path}, {reason}}));
     }
 
     void read_old_record() {
@@ -200,7 +205,7 @@ class StorageWriter {
         out_.add(fmt::format("if (existed) {{ old = {}[key]; }}", name_));
         if (collection_.declared) {
             if (const auto key = write_key(collection_, "record."); !key.empty())
-                require("key == " + key, " would have another key in its members");
+                require_valid("key == " + key, "", "would have another key in its members");
             out_.add(fmt::format("if (existed) {{ record.revision = old.revision + 1; }} "
                                  "else {{ record.revision = {}; }}",
                                  notes_deletions() ? "__first_revision(" + write_note_key() + ')'
@@ -255,16 +260,18 @@ class StorageWriter {
             const auto& target = type.limits->target;
             referrers[target][member.counted + path] = name_;
             require(fmt::format("exists({}[{}])", target, value),
-                    member.path + path + " refers to no record of " + target);
+                    write_refusal(kReferenceMissing,
+                                  {{name_}, {"", "key"}, {member.path + path}, {target}}));
             if (is_own_ref(type))
-                require(fmt::format("exists({0}[{1}].owner) && {0}[{1}].owner == record_owner",
-                                    target, value),
-                        member.path + path + " refers to a record of another organisation");
+                require_valid(
+                    fmt::format("exists({0}[{1}].owner) && {0}[{1}].owner == record_owner", target,
+                                value),
+                    member.path + path, "refers to a record of another organisation");
             out_.add(fmt::format(R"(__count("{}{}/" + {}, 1);)", member.counted, path, value));
         });
         visit_unique("record", member, [&](auto& text) {
             require("__count(" + text + ", 1) == 1",
-                    member.path + " is already used by another record");
+                    write_refusal(kValueUsed, {{name_}, {"", "key"}, {member.path}}));
         });
         out_.close();
     }
@@ -289,8 +296,8 @@ class StorageWriter {
         const auto condition = write_condition(check, collection_, "record");
         test += test.empty() ? condition : '(' + condition + ')';
         if (check.message.empty())
-            return require(test, " must satisfy " + quoted(spell(check.tokens)));
-        out_.add(fmt::format("require({}, {});", test, quote_json(check.message)));
+            return require_valid(test, "", "must satisfy " + quoted(spell(check.tokens)));
+        require(test, quote_json(check.message));
     }
 
     const File& file_;

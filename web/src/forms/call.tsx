@@ -78,7 +78,7 @@ export class Call {
     } catch (error) {
       const [field, sentence] = this.#locate(error) ?? [];
       if (!field || !document.getElementById(field.id))
-        throw error instanceof RefusedError ? new Error(describeRefusal(error.message)) : error;
+        throw error instanceof RefusedError ? new Error(describeRefusal(error.failure)) : error;
       field.showFault(sentence!);
       return false;
     }
@@ -96,7 +96,7 @@ export class Call {
   }
 
   #locate(error: unknown): [Draft, string] | undefined {
-    if (error instanceof RefusedError) return locateRefusal(this.draft, error);
+    if (error instanceof RefusedError) return locateRefusal(this.draft, error.failure);
     if (!(error instanceof ArgumentError)) return;
     const field = this.draft.find(error.path);
     return field && [field, `${field.label} ${error.reason}.`];

@@ -63,8 +63,8 @@ async function findRevision({collection, key, value}: SeenRecord, stored: unknow
 /** A colleague can still be faster while the change waits for the node or for a block. */
 async function watchRefusal(change: Change, title: string) {
   await waitUntil(() => !change.isOpen);
-  const failure = change.error instanceof RefusedError ? change.error : change.transaction?.failure;
-  if (!isAboutRevision(failure?.message)) return;
+  const refused = change.error instanceof RefusedError ? change.error : change.transaction;
+  if (!isAboutRevision(refused?.failure)) return;
   change.note.value = t.register.hasChanged;
   change.warnings.value = [{title: t.register.notSaved(title), details: t.register.hasChanged,
     link: change.description.link!}];
@@ -113,7 +113,7 @@ async function submitCorrection(correction: Correction, mayRepeat = true): Promi
   try {
     await saveCorrection(takesRevision(correction.called) ? updated : correction);
   } catch (error) {
-    if (!mayRepeat || !(error instanceof RefusedError) || !isAboutRevision(error.message))
+    if (!mayRepeat || !(error instanceof RefusedError) || !isAboutRevision(error.failure))
       throw error;
     await submitCorrection(correction, false);
   }

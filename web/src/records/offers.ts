@@ -2,7 +2,7 @@
 // The actions that apply to a record.  Only a dry run knows the contract's conditions.
 import {READERS, isRestricted} from "jotchain/schema";
 import type {Action, LedgerFunction, RecordName} from "jotchain/types";
-import {isAboutOwner, isAboutReferences, isAboutRevision} from "../forms/refusals";
+import {type Refusal, isAboutOwner, isAboutReferences, isAboutRevision} from "../forms/refusals";
 import {makeUpdate} from "../forms/revisions";
 import {type Verb, describeAction, describeCollection, memberOf} from "../state/descriptions";
 import {mayCall, me} from "../state/network";
@@ -25,7 +25,7 @@ export type Offer = {
   /** The argument that takes the key of the record, unless the action is generated. */
   argument?: string;
   /** Why the contract would refuse it now. */
-  refusal?: string;
+  refusal?: Refusal;
 };
 
 const ORDER = ["update", undefined, "erase", "delete"];
@@ -64,18 +64,16 @@ export function findOwner({collection, stored}: StoredRecord): string | undefine
 export const isForeign = (record: StoredRecord): boolean =>
   ![undefined, me.value?.organisation].includes(findOwner(record));
 
-const FOREIGN = "this record belongs to another organisation";
-
 async function findRefusal(
   offer: Offer, record: StoredRecord, signal: AbortSignal,
-): Promise<string | undefined> {
+): Promise<Refusal | undefined> {
   const {called, verb, argument} = offer;
-  const run = async (action: Action): Promise<string | undefined> =>
-    (await client.dryRun(action, {signal})).failure?.message;
+  const run = async (action: Action): Promise<Refusal | undefined> =>
+    (await client.dryRun(action, {signal})).failure;
   const isDescribed = !!describeAction(called.name);
   // An action that takes values of an organisation is never `for any owner`.
   if (isForeign(record) && isRestricted(called.params) && (verb === "update" || argument === "id"))
-    return FOREIGN;
+    return {code: "record_foreign"};
   if (isDescribed && verb === "update") {
     const update = makeUpdate(called, record.stored, new Map());
     const refusal = await run(update);
@@ -101,7 +99,7 @@ export function useOffers(record: StoredRecord, value: unknown): Offer[] | undef
   const offers = listOffers(record.collection, value).filter(({verb}) =>
     verb !== "erase" || listErasable(record.stored).length > 0);
   const topics = [...new Set(offers.flatMap(({called}) => called.collections))];
-  const {data}: Query<Map<string, string | undefined>> = useQuery(topics, async (signal) =>
+  const {data}: Query<Map<string, Refusal | undefined>> = useQuery(topics, async (signal) =>
     new Map(await Promise.all(offers.map(async (offer) => [offer.called.name,
       await findRefusal(offer, record, signal).catch(() => undefined)] as const))),
   [record, offers.map(({called: {name, version}}) => [name, version])]);

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+// The messages with which generated code refuses a call.  The compiler writes them from these
+// patterns, and the API reads a code and its values back from them.
+//
+// A pattern must never change: nodes compile registered sources again and compare the programs,
+// and receipts keep the messages.
+#pragma once
+
+#include <initializer_list>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "base/json.hpp"
+
+namespace lang {
+
+/// `{NAME}` in the pattern stands for a value.  SPEC, "Reason of a failure", describes the values.
+struct RefusalForm {
+    std::string_view code;
+    std::string_view pattern;
+};
+
+inline constexpr RefusalForm kRecordForeign{"record_foreign",
+                                            "this {noun} belongs to another organisation"};
+inline constexpr RefusalForm kRecordChanged{"record_changed",
+                                            "{record} has changed since revision {revision}"};
+inline constexpr RefusalForm kRecordReferredTo{
+    "record_referred_to",
+    R"({collection}["{key}"] cannot be deleted while a record of {referrer} refers to it)"};
+inline constexpr RefusalForm kReferenceMissing{
+    "reference_missing", R"({collection}["{key}"]{path} refers to no record of {target})"};
+inline constexpr RefusalForm kValueUsed{
+    "value_used", R"({collection}["{key}"]{path} is already used by another record)"};
+inline constexpr RefusalForm kRecordInvalid{"record_invalid",
+                                            R"({collection}["{key}"]{path} {reason})"};
+inline constexpr RefusalForm kRecordExists{"record_exists", "{record} exists already"};
+inline constexpr RefusalForm kRecordMissing{"record_missing", "there is no {record}"};
+
+/// A fixed text, followed by the result of an expression of the contract language, if there is one.
+struct RefusalValue {
+    std::string text;
+    std::string expression = {};
+};
+
+/// Returns an expression of the contract language whose result is the message.
+/// Requires: there is one value for each placeholder, in their order.
+std::string write_refusal(const RefusalForm& form, std::initializer_list<RefusalValue> values);
+
+/// Returns the message of `kRecordForeign`, which has no expression.
+std::string name_foreign_record(std::string_view noun);
+
+struct RecognisedRefusal {
+    std::string_view code;
+    base::Json values;  // an object of texts
+};
+
+/// Also recognises a message that the author of a contract has written in one of these forms.
+std::optional<RecognisedRefusal> recognise_refusal(std::string_view message);
+
+}  // namespace lang
