@@ -1,15 +1,17 @@
 #!/usr/bin/python3
-"""Checks the C++ sources against the module declarations in src/CMakeLists.txt.
+"""Checks the C++ sources against the module declarations in src/CMakeLists.txt, and the layers of web/src.
 
 tidy.py ROOT          prints every violation; exit status 1 if there is one
 tidy.py --self-test   creates violations in a temporary directory and must find each
 tidy.py --longest     prints the longest files and functions, which may need another structure
 """
 import json
+import os
 import pathlib
 import re
 import sys
 import tempfile
+from collections.abc import Iterator
 
 # Headers that a pure module may not use: clock, disk, network, threads, random numbers, output.
 IMPURE = set(
@@ -32,6 +34,9 @@ FOREIGN = {"libtorrent/": "swarm", "boost/": "http", "jemalloc/": "node/storage/
 # Inside these folders, a part may include only the parts before it.  Files that are not listed are free.
 LAYERS = {"src/node": "files auth peers storage vouching serving snapshot loop node",
           "programs/jotchain": "cli dev demo commands"}
+# A folder of web/src may import only from those before it.  This includes types and dynamic imports.
+WEB_LAYERS = ("texts ui state widgets files registers forms records certificates members account import designer "
+              "notary network guide home university shell verify").split()
 PRINTS = re.compile(r"\b(stdout|stderr|std::c(out|err|log)|(fmt|std)::print(ln)?|(?<![.>])(printf|puts)(?=\())\b")
 MAY_PRINT = "log store/system_disk"  # the second one ends the process with a message
 TOPICS_MAX = 32  # in one folder; a header, its source and its test are one topic
@@ -119,6 +124,21 @@ def check_layers(name, line):
             yield f"{own[1]} is below {used[1]} and cannot include it"
 
 
+def check_web_layers(root: pathlib.Path) -> Iterator[str]:
+    """The entry points in web/src itself may import from any folder, and no folder may import them."""
+    web = root / "web/src"
+    for path in sorted(web.glob("*/**/*.ts*")):
+        own = path.relative_to(web).parts[0]
+        if own not in WEB_LAYERS:
+            yield f"{path.relative_to(root)}: add the folder {own} to WEB_LAYERS"
+            continue
+        allowed = [*WEB_LAYERS[:WEB_LAYERS.index(own) + 1], ".."]
+        for target in re.findall(r"""\b(?:from|import)\s*\(?\s*["'`](\.[^"'`]*)""", path.read_text()):
+            used = os.path.relpath(path.parent / target, web).split("/")[0]
+            if used not in allowed:
+                yield f"{path.relative_to(root)}: {own} is below {used} and cannot import {target}"
+
+
 def check_folders(root):
     for folder in sorted({path.parent for path in sources(root)}):
         topics = {re.sub(r"_(test|fixture)$", "", path.stem) for path in folder.iterdir()}
@@ -143,7 +163,7 @@ def sources(root):
 
 
 def check(root):
-    out, used = list(check_folders(root)), set()
+    out, used = [*check_folders(root), *check_web_layers(root)], set()
     modules, reserved = read_modules(root, out), template_names(root)
     for path in sources(root):
         name = str(path.relative_to(root))
@@ -226,6 +246,9 @@ def self_test():
         "src/node/files/p.cpp": ['#include "node/loop.hpp"', "files is below loop"],
         "programs/jotchain/cli/q.cpp": ['#include "programs/jotchain/demo/demo.hpp"', "cli is below demo"],
         "src/node/r.cpp": ['if (member == "isbn") return;', "only a template may know isbn"],
+        "web/src/ui/s.tsx": ['import type {Query} from "../state/query";', "ui is below state"],
+        "web/src/state/deep/t.ts": ['await import("../../home/page");', "state is below home"],
+        "web/src/unlisted/u.ts": ["export {};", "add the folder unlisted"],
         "src/CMakeLists.txt": ["jot_module(base PURE)\njot_module(rules PURE USES base)\n"
                                "jot_module(node USES base)\n", "node declares that it uses base"],
     }

@@ -149,7 +149,7 @@ std::string fill_title(std::string_view pattern, const TextMap& values) {
     return has_value ? title.erase(0, title.find_first_not_of(' ')) : "";
 }
 
-/// Reads titles as web/src/records/titles.ts does, but dates and decimals keep their stored form.
+/// Reads titles as web/src/registers/titles.ts does, but dates and decimals keep their stored form.
 class TitleReader {
   public:
     TitleReader(client::CommonOptions common, std::string language, std::optional<std::int64_t> at)

@@ -2,11 +2,11 @@
 // The parts of the pages that have no navigation.
 import type {ComponentChildren as Children} from "preact";
 import {useState} from "preact/hooks";
-import {Field} from "../forms/field";
-import {Brand} from "../shell/navigation";
 import {isOutside} from "../state/network";
 import {t} from "../texts";
 import {Note} from "../ui/basics";
+import {Field} from "../ui/field";
+import {Brand} from "../widgets/brand";
 import {FieldError, explainFailure} from "./failures";
 
 export const Card = ({title, children}: {title: string; children?: Children}) =>

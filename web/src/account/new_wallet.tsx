@@ -3,6 +3,7 @@
 import {createWallet} from "jotchain";
 import {t} from "../texts";
 import "../texts/en_account";
+import {isValidName} from "../texts/names";
 import {Note, downloadFile} from "../ui/basics";
 import {Input} from "./card";
 import {FieldError} from "./failures";
@@ -19,7 +20,7 @@ export function readPassphrase(data: FormData) {
 
 export function readName(data: FormData, mistake = t.account.wrongName) {
   const name = String(data.get("name")).trim();
-  if (!/^\P{Cc}{1,64}$/u.test(name)) throw new FieldError("name", mistake);
+  if (!isValidName(name)) throw new FieldError("name", mistake);
   return name;
 }
 

@@ -6,7 +6,7 @@ import {useState} from "preact/hooks";
 import {t} from "../texts";
 import "../texts/en_account";
 import {Button, Icon, Note} from "../ui/basics";
-import {Sheet, showDialog} from "../ui/sheet";
+import {Sheet, showDialog} from "../widgets/sheet";
 import {explainFailure} from "./failures";
 import {
   type KeptWallet, PasskeyError, findObstacle, forgetKeptWallet, keepWallet, keptWallets,

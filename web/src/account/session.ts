@@ -4,7 +4,7 @@ import {signal} from "@preact/signals";
 import {ApiError} from "jotchain/errors";
 import {unwrapToken} from "jotchain/saved_text";
 import type {Wallet} from "jotchain/wallet";
-import type {Invitation, Signer} from "jotchain/types";
+import type {Signer} from "jotchain/types";
 import {linkTo, route} from "../state/router";
 import {client, terminalToken, walletId} from "../state/session";
 import {watchIdleTime} from "./idle";
@@ -20,8 +20,6 @@ let returnAddress = "#home";
 /** The link of an organisation that the user has opened.  A sign-in leads back to it. */
 let invitationAddress: string | undefined;
 
-export const linkToInvitation = ({organisation, post}: Invitation) =>
-  linkTo("welcome", "join", organisation, ...post === "staff" ? [] : [post]);
 export const linkToJoin = () => invitationAddress ?? "#welcome/join";
 
 export async function signIn(signer: Signer) {

@@ -4,7 +4,7 @@ import {me} from "../state/network";
 import {LANGUAGES, chooseLanguage, language, t} from "../texts";
 import "../texts/en_account";
 import {Button, Facts, Heading, downloadFile} from "../ui/basics";
-import {Affiliation} from "../ui/values";
+import {Affiliation} from "../widgets/values";
 import {KeptWallets} from "./passkey_views";
 import {forgetFile, idleMinutes, rememberedFile, rememberedName, theme} from "./preferences";
 import {signOut} from "./session";

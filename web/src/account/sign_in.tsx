@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-import {
-  ApiError, InputError, type Wallet, WrongPassphraseError, openWallet, unwrapToken,
-} from "jotchain";
+import {InputError, type Wallet, WrongPassphraseError, openWallet, unwrapToken} from "jotchain";
 import {WALLET_BYTES_MAX} from "jotchain/wallet_file";
+import {findOwner} from "../members/common";
 import {isOutside, nameOf} from "../state/network";
 import {navigate} from "../state/router";
 import {client, walletId} from "../state/session";
@@ -11,7 +10,7 @@ import "../texts/en_account";
 import "../texts/en_organisations";
 import {formatDay} from "../texts/format";
 import {Button, Icon, Note} from "../ui/basics";
-import {listAdmins} from "../ui/values";
+import {listAdmins} from "../widgets/values";
 import {Card, CardForm, Input} from "./card";
 import {FieldError, readBlockTime} from "./failures";
 import {PasskeyButtons, PasskeyChoice, offerPasskey} from "./passkey_views";
@@ -23,15 +22,6 @@ function refuseFile(error: unknown): never {
     throw new FieldError("passphrase", t.account.wrongPassphrase);
   forgetFile();
   throw new FieldError("file", error instanceof InputError ? t.account.inHsm : t.account.noWallet);
-}
-
-/** Returns the member that has or had this key. */
-export async function findOwner(keyId: string) {
-  try {
-    return await client.member(keyId);
-  } catch (error) {
-    if (!(error instanceof ApiError && error.status === 404)) throw error;
-  }
 }
 
 /** Returns false if the network does not know the wallet. */

@@ -3,7 +3,6 @@
 import {Wallet, listJoinRequests, readJoinRequest, requestToJoin} from "jotchain";
 import type {Invitation, JoinRequest} from "jotchain/types";
 import {useState} from "preact/hooks";
-import {Field} from "../forms/field";
 import {isOrganisationId, nameMember, showOrganisation, sortedMembers} from "../members/common";
 import {isManager, isOutside, me, nameOf, organisations} from "../state/network";
 import {useQuery} from "../state/query";
@@ -11,7 +10,9 @@ import type {PageProps} from "../state/router";
 import {client, walletId} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_account";
-import {Button, Copyable, Icon, Loaded, Note} from "../ui/basics";
+import {Button, Copyable, Icon, Note} from "../ui/basics";
+import {Field} from "../ui/field";
+import {Loaded} from "../widgets/loaded";
 import {Card, CardForm, Footer} from "./card";
 import {FieldError} from "./failures";
 import {

@@ -3,6 +3,7 @@
 // #certified/COLLECTION/ID shows one, and #certified/COLLECTION/new/KEY issues one.
 import type {CertificateKind} from "jotchain/types";
 import type {ComponentType, VNode} from "preact";
+import {RecordTable} from "../records/record_table";
 import {findCertificateKind, singularOf, titleOfKind} from "../state/descriptions";
 import {mayRead} from "../state/network";
 import {type PageProps, linkToList} from "../state/router";
@@ -10,8 +11,8 @@ import {addTexts, t} from "../texts";
 import "../texts/en_organisations";
 import {formatDay, labelOf} from "../texts/format";
 import {Button, Empty, Heading, NotFound} from "../ui/basics";
-import {type Column, RecordTable} from "../ui/record_table";
-import {HiddenNote, RecordBadge} from "../ui/values";
+import type {Column} from "../ui/table";
+import {HiddenNote, RecordBadge} from "../widgets/values";
 import {IssuePage} from "./issue";
 import {IssuedPage} from "./issued";
 import {numberOf} from "./rows";

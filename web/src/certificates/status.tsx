@@ -10,7 +10,7 @@ import {me, nameOrganisation, network} from "../state/network";
 import {linkTo} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
-import {listAdmins} from "../ui/values";
+import {listAdmins} from "../widgets/values";
 import {type SitePlace, readSiteAt} from "./site";
 
 export type KindProps = {kind: CertificateKind};

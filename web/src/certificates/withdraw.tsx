@@ -4,7 +4,7 @@ import type {VNode} from "preact";
 import {save} from "../state/changes";
 import {mayCall} from "../state/network";
 import {Button} from "../ui/basics";
-import {Sheet, showDialog} from "../ui/sheet";
+import {Sheet, showDialog} from "../widgets/sheet";
 import {numberOf} from "./rows";
 import type {CommonTexts} from "./texts/en";
 

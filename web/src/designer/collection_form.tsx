@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The members of a registered collection, and the user's edits of them.
 import type {JSX} from "preact";
-import {isShownAsPrivate} from "../forms/schema";
-import {labelIn, scopeOfCollection} from "../forms/scope";
+import {isShownAsPrivate} from "../registers/schema";
+import {labelIn, scopeOfCollection} from "../registers/scope";
 import {type Description, memberOf} from "../state/descriptions";
 import {language, t} from "../texts";
 import {labelOf} from "../texts/format";

@@ -16,7 +16,7 @@ import {linkTo} from "../state/router";
 import {t} from "../texts";
 import {formatNumber} from "../texts/format";
 import {Button, Loading, Note} from "../ui/basics";
-import {askManager} from "../ui/values";
+import {askManager} from "../widgets/values";
 import {type Plan, type PlannedSheet, hashHeaders} from "./plan";
 
 type SheetProps = {

@@ -4,7 +4,7 @@ import {hashText} from "jotchain/encoding";
 import {nowSeconds} from "jotchain/time";
 import type {Action, Schema} from "jotchain/types";
 import {staySignedIn} from "../account/idle";
-import {countFitting, measure} from "../import/batch";
+import {countFitting, measure} from "../state/batch";
 import {type Change, save} from "../state/changes";
 import {network} from "../state/network";
 import {client} from "../state/session";

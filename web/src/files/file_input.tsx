@@ -4,10 +4,10 @@
 import {isFile} from "jotchain/file_values";
 import type {VNode} from "preact";
 import {useEffect} from "preact/hooks";
-import type {Control} from "../forms/field";
 import {t} from "../texts";
 import "../texts/en_files";
 import {Button, Icon} from "../ui/basics";
+import type {Control} from "../ui/field";
 import type {Attachment} from "./attachment";
 import {FileName, NameAndSize} from "./file_name";
 

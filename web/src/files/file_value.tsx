@@ -8,7 +8,7 @@ import {t} from "../texts";
 import "../texts/en_files";
 import {showDirections} from "../texts/format";
 import {Button, Icon, Note, downloadFile} from "../ui/basics";
-import {Dialog, closeDialog, showDialog} from "../ui/sheet";
+import {Dialog, closeDialog, showDialog} from "../widgets/sheet";
 import {type Content, NoPreview, Preview, Thumbnail, findPreviewKind, useContent} from "./content";
 import {FileName} from "./file_name";
 import {formatSize} from "./words";

@@ -6,20 +6,20 @@ import {READERS, isRestricted} from "jotchain/schema";
 import type {Action, LedgerFunction} from "jotchain/types";
 import type {ComponentChildren as Children} from "preact";
 import {useState} from "preact/hooks";
-import {makeTitle} from "../records/titles";
+import {createsRecord, findSubject, findWrapper, memberOf} from "../registers/schema";
+import {scopeOf} from "../registers/scope";
+import {makeTitle} from "../registers/titles";
 import {type Change, type Description, save} from "../state/changes";
 import {describeCollection} from "../state/descriptions";
 import {findFunction} from "../state/network";
 import {linkToList, linkToRecord} from "../state/router";
 import {t} from "../texts";
 import {labelOf} from "../texts/format";
-import {Sheet, showDialog} from "../ui/sheet";
+import {Sheet, showDialog} from "../widgets/sheet";
 import {Draft} from "./draft";
 import {Fields} from "./fields";
 import {ReaderFields, findObstacle} from "./readers";
 import {describeRefusal, locateRefusal} from "./refusals";
-import {createsRecord, findSubject, findWrapper, memberOf} from "./schema";
-import {scopeOf} from "./scope";
 import {compareWithStoredKeys, warnOfLookAlikes} from "./typed_keys";
 
 function describeCreation(

@@ -6,7 +6,7 @@ import {t} from "../texts";
 import "../texts/en_register";
 import {formatDate, isExistingDay, parseDate} from "../texts/spelling";
 import {Button} from "../ui/basics";
-import type {Control} from "./field";
+import type {Control} from "../ui/field";
 
 type DateProps = {control: Control; label: string; value: string; onChange: (text: string) => void};
 

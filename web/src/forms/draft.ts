@@ -6,6 +6,11 @@ import {fileLimits} from "jotchain/file_values";
 import type {Json, Schema} from "jotchain/types";
 import {Attachment} from "../files/attachment";
 import {describeLimits} from "../files/words";
+import {
+  findTarget, formatOf, isDate, isEmptyList, isPrivate, isShownAsPrivate, memberOf, orderMembers,
+  plainSchema,
+} from "../registers/schema";
+import {NO_SCOPE, type Scope, labelIn, pathIn} from "../registers/scope";
 import {describeCollection, itemsOf} from "../state/descriptions";
 import {t} from "../texts";
 import "../texts/en_register";
@@ -14,11 +19,6 @@ import {
   formatDate, formatDecimal, isExistingDay, looksLikeDate, parseDate, parseDecimal,
 } from "../texts/spelling";
 import {cleanText} from "../texts/unicode";
-import {
-  findTarget, formatOf, isDate, isEmptyList, isPrivate, isShownAsPrivate, memberOf, orderMembers,
-  plainSchema,
-} from "./schema";
-import {NO_SCOPE, type Scope, labelIn, pathIn} from "./scope";
 
 type Place = {
   name?: string; isOptional?: boolean; isPrivate?: boolean; scope?: Scope; path?: string[];

@@ -3,17 +3,17 @@
 import type {ComponentChildren as Children} from "preact";
 import {useLayoutEffect, useState} from "preact/hooks";
 import {FileInput} from "../files/file_input";
+import {findWrapper, formatOf, isWallet} from "../registers/schema";
+import {hintIn, labelChoice} from "../registers/scope";
 import {t} from "../texts";
 import "../texts/en_register";
 import {asSentence} from "../texts/format";
 import {formatDate} from "../texts/spelling";
 import {Button, Icon} from "../ui/basics";
+import {type Control, Field} from "../ui/field";
 import {DateInput} from "./date_input";
 import type {Draft} from "./draft";
-import {type Control, Field} from "./field";
 import {RecordPicker, WalletPicker} from "./pickers";
-import {findWrapper, formatOf, isWallet} from "./schema";
-import {hintIn, labelChoice} from "./scope";
 import {findDefaultDay} from "./today";
 
 export {Field};

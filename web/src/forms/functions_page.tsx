@@ -2,6 +2,7 @@
 // #functions lists the functions of all contracts, and #functions/NAME is the form of one.
 import type {LedgerFunction} from "jotchain/types";
 import {useLayoutEffect, useState} from "preact/hooks";
+import {scopeOf} from "../registers/scope";
 import {type Change, save} from "../state/changes";
 import {describeError} from "../state/errors";
 import {findFunction, functions, mayCall, me} from "../state/network";
@@ -11,12 +12,11 @@ import "../texts/en_register";
 import {formatList, labelOf} from "../texts/format";
 import {compareTexts, fold} from "../texts/unicode";
 import {Button, Empty, Facts, Heading, Icon, NotFound, Note} from "../ui/basics";
-import {SearchField, Table} from "../ui/record_table";
-import {Badge, askManager, listAdmins} from "../ui/values";
+import {SearchField, Table} from "../ui/table";
+import {Badge, askManager, listAdmins} from "../widgets/values";
 import {Call} from "./call";
 import {Fields} from "./fields";
 import {ReaderFields} from "./readers";
-import {scopeOf} from "./scope";
 
 const listRoles = ({roles}: LedgerFunction) =>
   formatList(roles.map(labelOf), "disjunction") || t.forms.everyMember;

@@ -4,7 +4,7 @@
 import {sleep} from "jotchain/time";
 import type {Row} from "jotchain/types";
 import {useState} from "preact/hooks";
-import {findTitles, searchWithTitles, showKeyBeside} from "../records/titles";
+import {findTitles, searchWithTitles, showKeyBeside} from "../registers/titles";
 import {resolveKey} from "../state/keys";
 import {members} from "../state/network";
 import {useQuery} from "../state/query";
@@ -13,7 +13,7 @@ import {t} from "../texts";
 import "../texts/en_forms";
 import {labelOf} from "../texts/format";
 import {cleanText, compareTexts} from "../texts/unicode";
-import type {Control} from "./field";
+import type {Control} from "../ui/field";
 
 type PickerProps = {control: Control; value: string; onChange: (value: string) => void};
 type Option = {key: string; title: string};

@@ -4,6 +4,8 @@ import type {Signal} from "@preact/signals";
 import {findDigests} from "jotchain/disclosures";
 import {isRestricted} from "jotchain/schema";
 import type {LedgerFunction} from "jotchain/types";
+import {listArguments} from "../registers/schema";
+import {labelIn, scopeOf} from "../registers/scope";
 import {me, nameOrganisation, organisations, status} from "../state/network";
 import {isAccepted, needsAcceptance, setAccepted} from "../state/readers";
 import {valueReaders} from "../state/records";
@@ -11,8 +13,6 @@ import {t} from "../texts";
 import "../texts/en_organisations";
 import {formatList, showDirections} from "../texts/format";
 import {Note} from "../ui/basics";
-import {listArguments} from "./schema";
-import {labelIn, scopeOf} from "./scope";
 
 type CallProps = {called: LedgerFunction};
 

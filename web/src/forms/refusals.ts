@@ -3,14 +3,14 @@
 // them codes and values (docs/SPEC.md, "Reason of a failure").
 import {RefusedError} from "jotchain/errors";
 import type {Failure} from "jotchain/types";
-import {showKey} from "../records/titles";
+import {labelIn, scopeOfCollection} from "../registers/scope";
+import {showKey} from "../registers/titles";
 import {isDeclared, singularOf} from "../state/descriptions";
 import {describeError} from "../state/errors";
 import {t} from "../texts";
 import "../texts/en_register";
 import {asSentence, formatList, labelOf} from "../texts/format";
 import type {Draft} from "./draft";
-import {labelIn, scopeOfCollection} from "./scope";
 
 export type Refusal = Partial<Failure>;
 

@@ -4,9 +4,9 @@
 import {FILE_ROOT, isFile} from "jotchain/file_values";
 import {READERS, isRestricted} from "jotchain/schema";
 import type {Action, LedgerFunction} from "jotchain/types";
+import {REMOVE_FILES, isPrivate, takesFiles} from "../registers/schema";
+import {scopeOf} from "../registers/scope";
 import {describeCollection, entriesOf, itemsOf, memberOf} from "../state/descriptions";
-import {REMOVE_FILES, isPrivate, takesFiles} from "./schema";
-import {scopeOf} from "./scope";
 
 export const revisionOf = (record: unknown): number => Number(memberOf(record, "revision") ?? 0);
 

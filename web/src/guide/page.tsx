@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // A short guide for clerks.  A template can add its own tasks.
-import {listCollections} from "../shell/collections";
+import {listCollections} from "../state/collections";
 import {hasRole} from "../state/network";
 import {linkTo} from "../state/router";
 import {type GuideTask, template} from "../state/template";
 import {t} from "../texts";
 import "../texts/en_pages";
 import {Facts, Heading, Icon} from "../ui/basics";
-import {Badge} from "../ui/values";
+import {Badge} from "../widgets/values";
 
 const STATES = ["waiting", "saved", "alone", "refused"] as const;
 

@@ -8,8 +8,9 @@ import {client} from "../state/session";
 import {template} from "../state/template";
 import {t} from "../texts";
 import {formatTime, labelOf} from "../texts/format";
-import {Avatar, Loaded} from "../ui/basics";
-import {Affiliation, Badge, HeightBadge} from "../ui/values";
+import {Avatar} from "../ui/basics";
+import {Loaded} from "../widgets/loaded";
+import {Affiliation, Badge, HeightBadge} from "../widgets/values";
 
 const LINES_MAX = 8;
 

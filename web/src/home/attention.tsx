@@ -5,16 +5,12 @@ import {notify} from "../state/events";
 import {admins, attention, hasRole, isForMe, listUnconfirmed, me} from "../state/network";
 import {describeWriteObstacle} from "../state/obstacle";
 import {linkTo} from "../state/router";
-import {template} from "../state/template";
+import {type Counts, type Task, template} from "../state/template";
 import {t} from "../texts";
 import {asSentence, formatList} from "../texts/format";
 import {Button, Icon} from "../ui/basics";
 
 const STATUS_MS = 10_000;
-
-/** The numbers of records, by collection. */
-export type Counts = Map<string, number>;
-export type Task = {icon: string; title: string; text?: string; link: string; action?: string};
 
 function* listNetworkTasks(): Generator<Task> {
   const {refused, changes} = attention.value;

@@ -1,17 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Finds records, members, pages and functions for the search.
 import {sleep} from "jotchain/time";
-import {findTitles, showKey} from "../records/titles";
-import {listCollections, listSearched, listViews} from "../shell/collections";
+import {findTitles, showKey} from "../registers/titles";
+import {listCollections, listSearched, listViews} from "../state/collections";
 import {functions, isInternal, mayCall, members} from "../state/network";
 import {listRecords} from "../state/records";
 import {linkTo, linkToRecord} from "../state/router";
-import {template} from "../state/template";
+import {type Result, template} from "../state/template";
 import {t} from "../texts";
 import {fold, labelOf} from "../texts/format";
 import {presetSearch} from "../state/list_views";
 
-export type Result = {title: string; link: string; detail?: string; onOpen?: () => void};
 export type ResultGroup = {title: string; icon: string; results: Result[]};
 
 const RESULTS_PER_GROUP = 5;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {VNode} from "preact";
-import {listCollections, listViews} from "../shell/collections";
+import {listCollections, listViews} from "../state/collections";
 import {describeAction, savedViews} from "../state/descriptions";
 import {offlineSince} from "../state/events";
 import {collections, functions, hasRole, mayCall, me, members, status} from "../state/network";
@@ -8,13 +8,14 @@ import {useQuery} from "../state/query";
 import {listRecords} from "../state/records";
 import {linkTo} from "../state/router";
 import {client} from "../state/session";
-import {template} from "../state/template";
+import {type Counts, template} from "../state/template";
 import {t} from "../texts";
 import {formatNumber, labelOf} from "../texts/format";
-import {Button, Empty, Facts, Loaded, Note} from "../ui/basics";
-import {listAdmins} from "../ui/values";
+import {Button, Empty, Facts, Note} from "../ui/basics";
+import {Loaded} from "../widgets/loaded";
+import {listAdmins} from "../widgets/values";
 import {Activity} from "./activity";
-import {Attention, type Counts} from "./attention";
+import {Attention} from "./attention";
 import {SearchButton} from "./search";
 
 const STARTS_MAX = 4;

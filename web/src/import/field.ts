@@ -3,8 +3,8 @@ import type {LedgerFunction, Schema} from "jotchain/types";
 import {Draft} from "../forms/draft";
 import {
   REMOVE_FILES, findWrapper, isPrivate, memberOf, orderMembers, plainSchema, takesFiles,
-} from "../forms/schema";
-import {type Scope, labelIn, scopeOf} from "../forms/scope";
+} from "../registers/schema";
+import {type Scope, labelIn, scopeOf} from "../registers/scope";
 import {t} from "../texts";
 import {formatList} from "../texts/format";
 import {asText} from "./row";

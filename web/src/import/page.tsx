@@ -10,7 +10,7 @@ import {t} from "../texts";
 import "../texts/en_pages";
 import {formatNumber, labelOf} from "../texts/format";
 import {Button, Copyable, Empty, Heading, Note, NotFound} from "../ui/basics";
-import {askManager, listAdmins} from "../ui/values";
+import {askManager, listAdmins} from "../widgets/values";
 import {CheckStep} from "./check_step";
 import {ColumnsStep} from "./columns_step";
 import {FileStep} from "./file_step";

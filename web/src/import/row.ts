@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-import type {Cost} from "./batch";
+import type {Cost} from "../state/batch";
 import type {CheckedRow, Status} from "./preview";
 
 /** A sentence about a row, or about one of its cells. */

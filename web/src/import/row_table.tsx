@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 import {findDigests} from "jotchain/disclosures";
 import {useState} from "preact/hooks";
-import {labelIn, scopeOf} from "../forms/scope";
+import {labelIn, scopeOf} from "../registers/scope";
 import {t} from "../texts";
 import {formatNumber} from "../texts/format";
 import {Button} from "../ui/basics";
-import {Value} from "../ui/values";
+import {Value} from "../widgets/values";
 import type {Job} from "./job";
 import type {Difference} from "./preview";
 import {type Finding, type Row, asText, isChange} from "./row";

@@ -3,7 +3,7 @@ import {linkToList, useLeaveWarning} from "../state/router";
 import {t} from "../texts";
 import {formatNumber} from "../texts/format";
 import {Button, Note} from "../ui/basics";
-import {Badge} from "../ui/values";
+import {Badge} from "../widgets/values";
 import {downloadResult} from "./downloads";
 import type {Job} from "./job";
 import {Progress, Stopped} from "./progress";

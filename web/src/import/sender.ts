@@ -6,6 +6,7 @@ import {FunctionChangedError, isTemporary} from "jotchain/errors";
 import {decideOutcome} from "jotchain/outcome";
 import {sleep} from "jotchain/time";
 import type {Accepted, Action, Failure, LedgerFunction, Schema} from "jotchain/types";
+import {ACTIONS_MAX, countFitting, measure} from "../state/batch";
 import {awaitTransaction} from "../state/changes";
 import {notify} from "../state/events";
 import {network} from "../state/network";
@@ -13,7 +14,6 @@ import {acceptsReaders} from "../state/readers";
 import {client} from "../state/session";
 import {t} from "../texts";
 import {asSentence} from "../texts/format";
-import {ACTIONS_MAX, countFitting, measure} from "./batch";
 import {type Journal, findTransaction} from "./journal";
 import type {Row} from "./row";
 

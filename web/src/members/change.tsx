@@ -13,16 +13,17 @@ import {linkTo} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
 import {asSentence, formatClock, formatDay, formatList} from "../texts/format";
+import {showInvisible} from "../texts/names";
 import {NodeText} from "../texts/node_text";
-import {Avatar, Button, Copyable, Heading, Loaded, Note, NotFound} from "../ui/basics";
-import {Affiliation, RecordBadge} from "../ui/values";
+import {Avatar, Button, Copyable, Heading, NotFound, Note} from "../ui/basics";
+import {Loaded} from "../widgets/loaded";
+import {Affiliation, RecordBadge} from "../widgets/values";
 import {ChangeWarnings, isForbidden} from "./change_warnings";
 import {NameWarning, TerminalNote, mayAdminister, nameMember} from "./common";
 import {
   type ActionText, type Line, describeActions, findLeading, formatJson, titleChange,
 } from "./describe_actions";
 import {type EndedChange, readEndedChange} from "./ended_changes";
-import {showInvisible} from "./names";
 
 /** Any transaction of an admin can end a warning, so the query follows each block. */
 export const useOpenChanges = () => useQuery([":block"],

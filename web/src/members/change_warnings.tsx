@@ -2,7 +2,7 @@
 // The node computes the warnings about a change (src/api/change_warnings.hpp).
 import type {ChangeWarning, OpenChange} from "jotchain/types";
 import type {ComponentChildren as Children} from "preact";
-import {memberOf} from "../forms/schema";
+import {memberOf} from "../registers/schema";
 import {findChange, save} from "../state/changes";
 import {describeError} from "../state/errors";
 import {linkTo} from "../state/router";
@@ -12,7 +12,7 @@ import "../texts/en_pages";
 import {formatDay, formatList} from "../texts/format";
 import {NodeText} from "../texts/node_text";
 import {Button, Note} from "../ui/basics";
-import {Sheet, showDialog} from "../ui/sheet";
+import {Sheet, showDialog} from "../widgets/sheet";
 import {mayAdminister, nameMember} from "./common";
 
 const warningsOf = (change: OpenChange) => change.warnings ?? [];

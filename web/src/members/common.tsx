@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 import {computed} from "@preact/signals";
-import {linkToInvitation} from "../account/session";
+import {ApiError} from "jotchain/errors";
 import {admins, hasRole, isManager, me, members, nameOf, nameOrganisation} from "../state/network";
+import {linkToInvitation} from "../state/router";
 import {client, nodeAddress} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_members";
 import "../texts/en_organisations";
+import {mixesScripts, showInvisible, simplifyName} from "../texts/names";
 import {compareTexts} from "../texts/unicode";
 import {Copyable, Note} from "../ui/basics";
 import {QrCode} from "../ui/qr_code";
-import {Sheet, showDialog} from "../ui/sheet";
-import {mixesScripts, showInvisible, simplifyName} from "./names";
+import {Sheet, showDialog} from "../widgets/sheet";
 
 export const neededApprovals = computed(() => Math.floor(admins.value.length / 2) + 1);
 export const sortedMembers = computed(() => [...members.value.values()]
@@ -84,3 +85,12 @@ export const showStaffInvitation = (id: string) => showDialog(<Sheet title={t.me
     {t.organisations.staffInvitation}
   </SharedLink>
 </Sheet>);
+
+/** Returns the member that has or had this key. */
+export async function findOwner(keyId: string) {
+  try {
+    return await client.member(keyId);
+  } catch (error) {
+    if (!(error instanceof ApiError && error.status === 404)) throw error;
+  }
+}

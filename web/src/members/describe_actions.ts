@@ -4,16 +4,16 @@
 import {readJoinRequest, readToken} from "jotchain";
 import {fromBase64url, sha256, toHex} from "jotchain/encoding.js";
 import type {Action, ContractChange, LedgerFunction} from "jotchain/types";
-import {listArguments} from "../forms/schema";
-import {
-  type ContractAction, type OrganisationAction, describeContract, describeOrganisation,
-} from "../organisations/describe_actions";
+import {listArguments} from "../registers/schema";
 import {findFunction, members, network} from "../state/network";
 import {client} from "../state/session";
 import {t} from "../texts";
 import {formatNumber, labelOf} from "../texts/format";
+import {showInvisible} from "../texts/names";
 import {nameMember} from "./common";
-import {showInvisible} from "./names";
+import {
+  type ContractAction, type OrganisationAction, describeContract, describeOrganisation,
+} from "./organisation_actions";
 import {describeRoles, explainRoles, listRoles} from "./roles";
 
 export type Line = {what: string; now?: string; after: string};

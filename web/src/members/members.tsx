@@ -2,8 +2,8 @@
 // #members, and the links that people send to an admin: #members/join/KEY and #members/key/TOKEN.
 import {unwrapToken} from "jotchain";
 import {useState} from "preact/hooks";
-import {StaffSheet} from "../organisations/staff_sheets";
 import {downloadTable} from "../records/export";
+import {ExportButton} from "../records/record_table";
 import {
   type Member, findOrganisation, hasRole, isManager, me, nameOrganisation, organisations,
 } from "../state/network";
@@ -11,9 +11,9 @@ import type {PageProps} from "../state/router";
 import {t} from "../texts";
 import {fold} from "../texts/format";
 import {Avatar, Button, Empty, Heading, Icon, Note} from "../ui/basics";
-import {ExportButton, Pager} from "../ui/record_table";
-import {showDialog} from "../ui/sheet";
-import {Affiliation, RecordBadge, listAdmins} from "../ui/values";
+import {Pager} from "../ui/table";
+import {showDialog} from "../widgets/sheet";
+import {Affiliation, RecordBadge, listAdmins} from "../widgets/values";
 import {
   TerminalNote, mayAdminister, mayManage, nameMember, showInvitation, showStaffInvitation,
   sortedMembers,
@@ -22,6 +22,7 @@ import {Admission} from "./namesakes";
 import {JoinRequests, KeyRequest, linkToProposal} from "./requests";
 import {describeDuties, describeReading, describeRoles, isReading} from "./roles";
 import {MemberSheet, RestoreSheet} from "./sheets";
+import {StaffSheet} from "./staff_sheets";
 
 const PAGE_ROWS = 25;
 

@@ -4,20 +4,21 @@ import {listJoinRequests, readJoinRequest, readToken} from "jotchain";
 import type {JoinRequest} from "jotchain/types";
 import type {ComponentChildren as Children} from "preact";
 import {useState} from "preact/hooks";
-import {AppointSheet, CreateSheet} from "../organisations/admin_sheets";
-import {AdmitStaffSheet} from "../organisations/staff_sheets";
 import {findChange} from "../state/changes";
 import {attention, isForMe, members, network} from "../state/network";
 import {useQuery} from "../state/query";
 import {linkTo} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
-import {Button, Loaded, Note} from "../ui/basics";
-import {Sheet, showDialog} from "../ui/sheet";
-import {RecordBadge} from "../ui/values";
+import {showInvisible} from "../texts/names";
+import {Button, Note} from "../ui/basics";
+import {Loaded} from "../widgets/loaded";
+import {Sheet, showDialog} from "../widgets/sheet";
+import {RecordBadge} from "../widgets/values";
+import {AppointSheet, CreateSheet} from "./admin_sheets";
 import {mayAdminister, mayManage, nameMember, showOrganisation} from "./common";
-import {showInvisible} from "./names";
 import {AdmitSheet, NewKeySheet, type RequestProps, nameApplicant} from "./sheets";
+import {AdmitStaffSheet} from "./staff_sheets";
 
 /** Anyone can send requests, and they must not fill the page. */
 const SHOWN_AT_FIRST = 3;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Roles in words, and the fields that choose them.
 import {useState} from "preact/hooks";
-import {listArguments} from "../forms/schema";
+import {listArguments} from "../registers/schema";
 import {describeCollection, isDeclared} from "../state/descriptions";
 import {NETWORK_ROLES, functions, isInternal, members, organisations} from "../state/network";
 import {template} from "../state/template";

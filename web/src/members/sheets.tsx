@@ -7,10 +7,10 @@ import {save} from "../state/changes";
 import {type Member, organisations, welcome} from "../state/network";
 import {linkTo, navigate, route} from "../state/router";
 import {t} from "../texts";
+import {showInvisible} from "../texts/names";
 import {Button, Facts, Note} from "../ui/basics";
-import {Sheet, showDialog} from "../ui/sheet";
+import {Sheet, showDialog} from "../widgets/sheet";
 import {NameWarning, SharedLink, nameMember, neededApprovals} from "./common";
-import {showInvisible} from "./names";
 import {Admission} from "./namesakes";
 import {
   RoleFields, describeDuties, describeReading, isImportant, isPowerful, readChosenRoles,

@@ -6,8 +6,9 @@ import {linkTo} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
 import {formatNumber, formatTime} from "../texts/format";
-import {Button, Loaded} from "../ui/basics";
-import {Badge, Value} from "../ui/values";
+import {Button} from "../ui/basics";
+import {Loaded} from "../widgets/loaded";
+import {Badge, Value} from "../widgets/values";
 import type {BlockSummary} from "./documents";
 import {TableSection} from "./table";
 

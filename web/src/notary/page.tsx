@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The page #notarise.
 import type {JSX} from "preact";
-import {hasNotary} from "../shell/collections";
+import {hasNotary} from "../state/collections";
 import {mayCall} from "../state/network";
 import {addTexts, t} from "../texts";
 import {Heading, NotFound, Note} from "../ui/basics";

@@ -5,7 +5,7 @@ import {findDigests} from "jotchain/disclosures";
 import type {LedgerFunction, RecordName} from "jotchain/types";
 import {
   createsRecord, findCollection, findSubject, findWrapper, formatOf, isPrivate, memberOf,
-} from "../forms/schema";
+} from "../registers/schema";
 import {
   describeAction, describeCollection, entriesOf, isOfCertificate,
 } from "../state/descriptions";

@@ -2,6 +2,8 @@
 // The table of a collection, or of one of its views.
 import type {VNode} from "preact";
 import {openCall} from "../forms/call";
+import {type Member, withInnerReferences} from "../registers/members";
+import {findTitles, makeTitle} from "../registers/titles";
 import {type SavedView, describeAction, describeCollection} from "../state/descriptions";
 import {describeError} from "../state/errors";
 import {FIRST_VIEW, type Filter, setView, views} from "../state/list_views";
@@ -12,18 +14,16 @@ import {t} from "../texts";
 import "../texts/en_register";
 import {labelOf, labelOfView} from "../texts/format";
 import {Button, Empty, Heading, Note} from "../ui/basics";
-import {RecordTable} from "../ui/record_table";
-import {Sheet, showDialog} from "../ui/sheet";
-import {HiddenNote} from "../ui/values";
+import {Sheet, showDialog} from "../widgets/sheet";
+import {HiddenNote} from "../widgets/values";
 import {openAction} from "./action_sheets";
 import {listAdding} from "./actions";
 import {ColumnsSheet, type TitledRow, addTitles, makeColumns} from "./columns";
 import {FilterSheet} from "./filter_sheet";
 import {FilterChips, listConditions, toWhere} from "./filters";
-import {type Member, withInnerReferences} from "./members";
 import {type Offer, listOffers} from "./offers";
+import {RecordTable} from "./record_table";
 import {offerReferredMatches} from "./referred_matches";
-import {findTitles, makeTitle} from "./titles";
 
 type Props = {collection: string; members: Member[]; view?: SavedView};
 

@@ -4,7 +4,9 @@ import {signal} from "@preact/signals";
 import {isSealed} from "jotchain/disclosures";
 import type {Row} from "jotchain/types";
 import type {VNode} from "preact";
-import {formatOf} from "../forms/schema";
+import {type Member, isRevision} from "../registers/members";
+import {formatOf} from "../registers/schema";
+import {type Titles, readTitles} from "../registers/titles";
 import {describeCollection, memberOf} from "../state/descriptions";
 import {mayRead, network} from "../state/network";
 import {linkToRecord} from "../state/router";
@@ -12,13 +14,11 @@ import {t} from "../texts";
 import "../texts/en_register";
 import {labelOf} from "../texts/format";
 import {Button} from "../ui/basics";
-import type {Column} from "../ui/record_table";
-import {Sheet} from "../ui/sheet";
-import {RecordBadge, Value} from "../ui/values";
+import type {Column} from "../ui/table";
+import {Sheet} from "../widgets/sheet";
+import {RecordBadge, Value} from "../widgets/values";
 import {membersOf} from "./differences";
 import {MemberValue, alignOf} from "./member_value";
-import {type Member, isRevision} from "./members";
-import {type Titles, readTitles} from "./titles";
 
 export type TitledRow = Row<unknown> & {titles?: Titles};
 

@@ -3,8 +3,10 @@
 import {findDigests} from "jotchain/disclosures";
 import type {Collection, RecordName} from "jotchain/types";
 import {useState} from "preact/hooks";
-import {isAuthor, isEmptyList} from "../forms/schema";
-import {scopeOfCollection} from "../forms/scope";
+import {isRevision, listMembers} from "../registers/members";
+import {isAuthor, isEmptyList} from "../registers/schema";
+import {scopeOfCollection} from "../registers/scope";
+import {makeTitle} from "../registers/titles";
 import {isHiddenCollection} from "../state/descriptions";
 import {collections as usedCollections, mayCall, me, network} from "../state/network";
 import {useQuery} from "../state/query";
@@ -14,18 +16,18 @@ import {template} from "../state/template";
 import {t} from "../texts";
 import "../texts/en_forms";
 import {formatDay, formatList, formatNumber, labelOf} from "../texts/format";
-import {Button, Empty, Heading, Loaded, NotFound, downloadFile} from "../ui/basics";
-import {ExportButton, Pager, Table} from "../ui/record_table";
-import {showDialog} from "../ui/sheet";
-import {HiddenNote, RecordBadge} from "../ui/values";
+import {Button, Empty, Heading, NotFound, downloadFile} from "../ui/basics";
+import {Pager, Table} from "../ui/table";
+import {Loaded} from "../widgets/loaded";
+import {showDialog} from "../widgets/sheet";
+import {HiddenNote, RecordBadge} from "../widgets/values";
 import {membersOf} from "./differences";
 import {EraseSheet, listAllowedErasures} from "./erase";
 import {History, deletionDay, readVersions} from "./history";
 import {MemberValue, listParts} from "./member_value";
-import {isRevision, listMembers} from "./members";
 import {MissingRecord} from "./missing_record";
+import {ExportButton} from "./record_table";
 import {type Related, findRelated} from "./related";
-import {makeTitle} from "./titles";
 
 /** The data of nearly every person fits on one page, so that it can be printed at once. */
 const PAGE_SIZE = 1000;

@@ -2,14 +2,14 @@
 // Compares two versions of a record.
 import {isSealed} from "jotchain";
 import {canonicalJson, isObject} from "jotchain/encoding";
-import {compareNames, entriesOf, isAuthor, isEmptyList} from "../forms/schema";
-import {NO_SCOPE} from "../forms/scope";
+import {type Member, findMember, isRevision} from "../registers/members";
+import {compareNames, entriesOf, isAuthor, isEmptyList} from "../registers/schema";
+import {NO_SCOPE} from "../registers/scope";
+import type {Titles} from "../registers/titles";
 import {members as wallets} from "../state/network";
 import {t} from "../texts";
 import "../texts/en_register";
 import {MemberValue} from "./member_value";
-import {type Member, findMember, isRevision} from "./members";
-import type {Titles} from "./titles";
 
 export type Difference = {
   name: string; member: Member; before: unknown; after: unknown;

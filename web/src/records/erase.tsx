@@ -8,7 +8,7 @@ import {t} from "../texts";
 import "../texts/en_forms";
 import {labelOf} from "../texts/format";
 import {Note} from "../ui/basics";
-import {Sheet, showDialog} from "../ui/sheet";
+import {Sheet, showDialog} from "../widgets/sheet";
 import {deletionDay} from "./history";
 import {type Related, splitIntoParts} from "./related";
 

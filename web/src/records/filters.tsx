@@ -2,7 +2,9 @@
 // The filters of a table: what they ask of the node, and how they read.
 import type {ListOptions} from "jotchain/types";
 import type {VNode} from "preact";
-import {formatOf, isDate} from "../forms/schema";
+import {type Member, isNumber, isRevision} from "../registers/members";
+import {formatOf, isDate} from "../registers/schema";
+import {type Titles, readTitles, showValue} from "../registers/titles";
 import {type SavedView, itemsOf, memberOf, textOf} from "../state/descriptions";
 import type {Filter} from "../state/list_views";
 import {mayRead} from "../state/network";
@@ -11,8 +13,6 @@ import {t} from "../texts";
 import "../texts/en_register";
 import {formatList, showDirections} from "../texts/format";
 import {Button} from "../ui/basics";
-import {type Member, isNumber, isRevision} from "./members";
-import {type Titles, readTitles, showValue} from "./titles";
 
 export type Condition = "range" | "oneOf" | "refers" | "empty" | "notEmpty";
 

@@ -6,7 +6,9 @@ import {apiPath} from "jotchain/transport";
 import type {Version} from "jotchain/types";
 import type {VNode} from "preact";
 import {useState} from "preact/hooks";
-import {isEmptyList} from "../forms/schema";
+import {listMembers, renameMembers} from "../registers/members";
+import {isEmptyList} from "../registers/schema";
+import {type Titles, readTitles} from "../registers/titles";
 import {describeCollection, itemsOf, memberOf, textOf} from "../state/descriptions";
 import {findFunction, network} from "../state/network";
 import {useQuery} from "../state/query";
@@ -16,13 +18,12 @@ import {client} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_forms";
 import {formatDay, formatList, formatNumber, formatTime, labelOf} from "../texts/format";
-import {Avatar, Button, Loaded} from "../ui/basics";
-import {Affiliation, HeightBadge} from "../ui/values";
+import {Avatar, Button} from "../ui/basics";
+import {Loaded} from "../widgets/loaded";
+import {Affiliation, HeightBadge} from "../widgets/values";
 import {
   type Difference, DifferencesInWords, findDifferences, isContent, isSame,
 } from "./differences";
-import {listMembers, renameMembers} from "./members";
-import {type Titles, readTitles} from "./titles";
 
 const PAGE_SIZE = 20;
 

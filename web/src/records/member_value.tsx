@@ -6,13 +6,13 @@ import {isFile} from "jotchain/file_values";
 import type {VNode} from "preact";
 import {FileName} from "../files/file_name";
 import {FileCard, FileLink} from "../files/file_value";
-import {formatOf} from "../forms/schema";
+import {type Member, findMember, isNumber} from "../registers/members";
+import {formatOf} from "../registers/schema";
+import {type Titles, showValue} from "../registers/titles";
 import {entriesOf, memberOf} from "../state/descriptions";
 import {linkToRecord} from "../state/router";
 import {showDirections} from "../texts/format";
-import {Affiliation, Value} from "../ui/values";
-import {type Member, findMember, isNumber} from "./members";
-import {type Titles, showValue} from "./titles";
+import {Affiliation, Value} from "../widgets/values";
 
 export type ValueProps = {
   member: Member; value: unknown; titles?: Titles;

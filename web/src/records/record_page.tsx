@@ -2,11 +2,11 @@
 // One record of any collection: its members, what refers to it, its actions and its history.
 import type {Collection} from "jotchain/types";
 import type {VNode} from "preact";
-import {CertifyButton} from "../certificates/button";
-import {CorrectSheet} from "../forms/correct";
 import {StoredReaders, listFurtherReaders} from "../forms/readers";
 import {describeRefusal, isAboutOwner} from "../forms/refusals";
-import {scopeOfCollection} from "../forms/scope";
+import {type Member, findMember, isRevision, toCurrentForm} from "../registers/members";
+import {scopeOfCollection} from "../registers/scope";
+import {type Titles, makeTitle, readTitles} from "../registers/titles";
 import {findChange} from "../state/changes";
 import {describeCollection} from "../state/descriptions";
 import {me, nameOrganisation} from "../state/network";
@@ -16,18 +16,19 @@ import {linkTo} from "../state/router";
 import {t} from "../texts";
 import "../texts/en_register";
 import {labelOf, showDirections} from "../texts/format";
-import {Button, Facts, Heading, Icon, Loaded, Note} from "../ui/basics";
-import {showDialog} from "../ui/sheet";
-import {Badge, HiddenNote, RecordBadge} from "../ui/values";
+import {Button, Facts, Heading, Icon, Note} from "../ui/basics";
+import {Loaded} from "../widgets/loaded";
+import {showDialog} from "../widgets/sheet";
+import {Badge, HiddenNote, RecordBadge} from "../widgets/values";
 import {type TitledRecord, openActionOn} from "./action_sheets";
+import {CertifyButton} from "./certify_button";
+import {CorrectSheet} from "./correct";
 import {membersOf} from "./differences";
 import {History} from "./history";
 import {FullValue} from "./member_value";
-import {type Member, findMember, isRevision, toCurrentForm} from "./members";
 import {MissingRecord} from "./missing_record";
 import {type Offer, findOwner, isForeign, useOffers} from "./offers";
 import {Referring} from "./referring";
-import {type Titles, makeTitle, readTitles} from "./titles";
 
 type Props = {collection: string; id: string; members: Member[]; listed: Collection[]};
 /** A deleted record has its last value, unless the node's history begins later. */

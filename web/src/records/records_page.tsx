@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // #records/COLLECTION, #records/COLLECTION/KEY and #views/COLLECTION/NAME show the records of any
 // contract.
+import {listMembers} from "../registers/members";
 import {type SavedView, isHiddenCollection, savedViews} from "../state/descriptions";
 import {collections} from "../state/network";
 import {useQuery} from "../state/query";
@@ -8,9 +9,9 @@ import type {PageProps} from "../state/router";
 import {client} from "../state/session";
 import "../texts/en_organisations";
 import "../texts/en_register";
-import {Loaded, NotFound} from "../ui/basics";
+import {NotFound} from "../ui/basics";
+import {Loaded} from "../widgets/loaded";
 import {CollectionPage} from "./collection_page";
-import {listMembers} from "./members";
 import {RecordPage} from "./record_page";
 
 function Records({collection, id, view}: {collection: string; id?: string; view?: SavedView}) {

@@ -2,13 +2,13 @@
 // A table shows titles in place of references, but the node searches only the stored keys.  So the
 // page also searches the records that a list can refer to, and offers each match as a filter.
 import type {VNode} from "preact";
+import {type Member, withInnerReferences} from "../registers/members";
+import {findTitles, searchWithTitles} from "../registers/titles";
 import type {Filter} from "../state/list_views";
 import {t} from "../texts";
 import "../texts/en_register";
 import {showDirections} from "../texts/format";
 import {Button} from "../ui/basics";
-import {type Member, withInnerReferences} from "./members";
-import {findTitles, searchWithTitles} from "./titles";
 
 const MATCHES_MAX = 8;
 

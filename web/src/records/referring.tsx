@@ -3,7 +3,8 @@
 import type {Collection, RecordName} from "jotchain/types";
 import type {VNode} from "preact";
 import {openCall} from "../forms/call";
-import {listCollections} from "../shell/collections";
+import {type Member, listMembers, withInnerReferences} from "../registers/members";
+import {listCollections} from "../state/collections";
 import {describeAction} from "../state/descriptions";
 import {FIRST_VIEW, setView} from "../state/list_views";
 import {mayCall} from "../state/network";
@@ -13,12 +14,12 @@ import {linkTo, navigate} from "../state/router";
 import {t} from "../texts";
 import "../texts/en_register";
 import {formatNumber, labelOf} from "../texts/format";
-import {Button, Loaded} from "../ui/basics";
-import {Table} from "../ui/record_table";
+import {Button} from "../ui/basics";
+import {Table} from "../ui/table";
+import {Loaded} from "../widgets/loaded";
 import {listAdding} from "./actions";
 import {addTitles, makeColumns} from "./columns";
 import {toWhere} from "./filters";
-import {type Member, listMembers, withInnerReferences} from "./members";
 
 const ROWS_MAX = 10;
 

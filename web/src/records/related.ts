@@ -3,15 +3,15 @@
 import {findDigests} from "jotchain/disclosures";
 import {canonicalJson, isObject} from "jotchain/encoding";
 import type {Action, LedgerFunction, Outcome, RecordName, Row} from "jotchain/types";
-import {entriesOf, findCollection, memberOf} from "../forms/schema";
+import {type Member, listMembers, listReferences, withInnerReferences} from "../registers/members";
+import {entriesOf, findCollection, memberOf} from "../registers/schema";
+import {readTitles} from "../registers/titles";
 import {describeAction, isDeclared, isHiddenCollection} from "../state/descriptions";
 import {functions, mayCall, members} from "../state/network";
 import {listAllRecords, readRecord, readRecords} from "../state/records";
 import {client, walletId} from "../state/session";
 import {template} from "../state/template";
 import {listErasable, makeCallFor} from "./actions";
-import {type Member, listMembers, listReferences, withInnerReferences} from "./members";
-import {readTitles} from "./titles";
 
 export type Related = RecordName & Row<unknown> & {
   /** The record as it is on the ledger, with digests in place of private values. */

@@ -2,7 +2,7 @@
 import {ArgumentError, RefusedError} from "jotchain";
 import type {Action, LedgerFunction} from "jotchain/types";
 import {describeFailure} from "../forms/refusals";
-import {type Cost, countFitting, measure} from "../import/batch";
+import {type Cost, countFitting, measure} from "../state/batch";
 import {type Change, type Description, save} from "../state/changes";
 import {findFunction} from "../state/network";
 

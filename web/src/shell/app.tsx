@@ -9,10 +9,12 @@ import {walletId} from "../state/session";
 import {template} from "../state/template";
 import {language, t} from "../texts";
 import {labelOf} from "../texts/format";
-import {Button, Loaded, Loading, Note, NotFound} from "../ui/basics";
-import {openDialog} from "../ui/sheet";
+import {Button, Loading, NotFound, Note} from "../ui/basics";
+import {Brand} from "../widgets/brand";
+import {Loaded} from "../widgets/loaded";
+import {openDialog} from "../widgets/sheet";
 import {Toast, Warnings} from "./changes";
-import {Brand, PhoneTabs, Sidebar, isMenuOpen} from "./navigation";
+import {PhoneTabs, Sidebar, isMenuOpen} from "./navigation";
 import {PAGES} from "./pages";
 
 /** A record of an unexpected shape can break one page, but not the application. */

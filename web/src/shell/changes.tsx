@@ -9,7 +9,7 @@ import {route} from "../state/router";
 import {t} from "../texts";
 import {formatClock, formatTime} from "../texts/format";
 import {Button, Note} from "../ui/basics";
-import {Badge} from "../ui/values";
+import {Badge} from "../widgets/values";
 
 /** Tells the state of the newest change for some seconds. */
 export function Toast() {

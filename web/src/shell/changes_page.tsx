@@ -9,8 +9,9 @@ import {linkToRecord} from "../state/router";
 import {client, walletId} from "../state/session";
 import {t} from "../texts";
 import {asSentence, formatTime, labelOf} from "../texts/format";
-import {Empty, Heading, Loaded} from "../ui/basics";
-import {Badge} from "../ui/values";
+import {Empty, Heading} from "../ui/basics";
+import {Loaded} from "../widgets/loaded";
+import {Badge} from "../widgets/values";
 
 type ItemProps = Parameters<typeof Badge>[0] &
   {title: string; link?: string; note?: string; time: number};

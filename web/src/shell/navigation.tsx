@@ -2,14 +2,15 @@
 import {signal} from "@preact/signals";
 import {SearchButton} from "../home/search";
 import {type ChangeState, changes} from "../state/changes";
+import {hasNotary, listCertificates, listCollections, listViews} from "../state/collections";
 import {
-  attention, hasRole, isForMe, listUnconfirmed, me, network, organisations, welcome,
+  attention, hasRole, isForMe, listUnconfirmed, me, network, organisations,
 } from "../state/network";
 import {linkTo, route} from "../state/router";
 import {t} from "../texts";
 import {Avatar, Icon} from "../ui/basics";
-import {Badge} from "../ui/values";
-import {hasNotary, listCertificates, listCollections, listViews} from "./collections";
+import {Brand} from "../widgets/brand";
+import {Badge} from "../widgets/values";
 
 /** On a phone, the navigation covers the page while this is true. */
 export const isMenuOpen = signal(false);
@@ -30,11 +31,6 @@ const Group = ({title, links}: {title?: string; links: LinkProps[]}) => <>
 
 const pageLink = (page: keyof typeof t.navigation, icon: string, count?: number) =>
   ({to: [page], icon, label: t.navigation[page], count});
-
-/** The page of `jotchain setup` has no network yet. */
-export const Brand = () => <a class="brand" href="#home">
-  <i class="mark" aria-hidden="true"/>{welcome.value?.name ?? "jotchain"}
-</a>;
 
 function Account() {
   if (!me.value) return <>

@@ -1,15 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The pages, by the first part of their address.  Most of them are loaded on demand.  A template
 // can add its own.
-import type {ComponentType} from "preact";
 import {HomePage} from "../home/page";
-import type {PageProps} from "../state/router";
-
-export type Page = {
-  load: (args: string[]) => ComponentType<PageProps> | Promise<ComponentType<PageProps>>;
-  /** The page has no navigation. */
-  isBare?: boolean;
-};
+import type {Page} from "../state/router";
 
 const loadSignIn = async () => (await import("../account/sign_in")).SignInPage;
 
@@ -24,7 +17,7 @@ export const PAGES = new Map<string, Page>([
   ["welcome", {load: async () => (await import("../account/welcome")).WelcomePage, isBare: true}],
   ["settings", {load: async () => (await import("../account/settings")).SettingsPage}],
   ["members", {load: async () => (await import("../members/members")).MembersPage}],
-  ["organisations", {load: async () => (await import("../organisations/page")).OrganisationsPage}],
+  ["organisations", {load: async () => (await import("../members/organisations_page")).OrganisationsPage}],
   ["approvals", {load: async () => (await import("../members/approvals")).ApprovalsPage}],
   ["changes", {load: async () => (await import("./changes_page")).ChangesPage}],
   ["network", {load: async () => (await import("../network/page")).NetworkPage}],

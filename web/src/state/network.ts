@@ -3,11 +3,10 @@
 import {batch, computed, effect, signal, untracked} from "@preact/signals";
 import {NetworkError} from "jotchain/errors";
 import type {Attention, JoinRequest, LedgerFunction, Organisation, Welcome} from "jotchain/types";
-import {loadUniversity} from "../university";
 import {contracts, isHiddenCollection, isOfCertificate} from "./descriptions";
 import {type Topic, keepRunning, markOffline, notify, offlineSince} from "./events";
 import {client, walletId} from "./session";
-import {NO_TEMPLATE, template} from "./template";
+import {NO_TEMPLATE, type TemplateLoader, template} from "./template";
 
 export type Member = {
   id: string; name: string;
@@ -149,10 +148,10 @@ async function loadMembers() {
   });
 }
 
-async function loadFunctions() {
+async function loadFunctions(loadTemplate: TemplateLoader) {
   const [all, listed] = await Promise.all([client.functions(), client.contracts()]);
   // If the script of a template does not arrive, the pages for any register show its records.
-  const found = await loadUniversity(all, listed).catch(() => template.peek());
+  const found = await loadTemplate(all, listed).catch(() => template.peek());
   batch(() => {
     contracts.value = listed.toSorted((a, b) => b.height - a.height);
     functions.value = all.map((one) =>
@@ -162,7 +161,7 @@ async function loadFunctions() {
 }
 
 /** Loads everything that the pages need, and keeps it current until the result is called. */
-function followNetwork() {
+function followNetwork(loadTemplate: TemplateLoader) {
   const controller = new AbortController();
   const {signal} = controller;
   follow([":attention", ":transaction", "wallets", "changes"], signal,
@@ -171,7 +170,7 @@ function followNetwork() {
     follow(["params", "functions"], signal,
       async () => network.value = await client.request("/v1/network")),
     follow([":status", ":block", ":final"], signal, loadStatus),
-    follow(["functions", "epochs"], signal, loadFunctions),
+    follow(["functions", "epochs"], signal, () => loadFunctions(loadTemplate)),
     follow(["wallets", "roles"], signal, loadMembers),
   ]).then(() => isLoaded.value = !signal.aborted);
   return () => {
@@ -192,7 +191,7 @@ async function loadWelcome() {
 }
 
 /** Returns when the node has said whether its network is closed. */
-export async function loadNetwork() {
+export async function loadNetwork(loadTemplate: TemplateLoader) {
   // No event says that private values have arrived, or were copied or deleted, or have lost a copy.
   setInterval(() => {
     const values = status.value?.private;
@@ -206,5 +205,5 @@ export async function loadNetwork() {
   }, DELETION_MS);
   effect(() => void (walletId.value && queueMicrotask(notify)));
   await follow([":status"], undefined, loadWelcome);
-  effect(() => isOutside.value ? undefined : untracked(followNetwork));
+  effect(() => isOutside.value ? undefined : untracked(() => followNetwork(loadTemplate)));
 }

@@ -2,10 +2,18 @@
 // The address of a page is #PAGE/ARGUMENT/….  Browsers keep addresses, so none may contain a
 // private value.
 import {signal} from "@preact/signals";
+import type {Invitation} from "jotchain/types";
+import type {ComponentType} from "preact";
 import {useLayoutEffect} from "preact/hooks";
 import {template} from "./template";
 
 export type PageProps = {args: string[]};
+
+export type Page = {
+  load: (args: string[]) => ComponentType<PageProps> | Promise<ComponentType<PageProps>>;
+  /** The page has no navigation. */
+  isBare?: boolean;
+};
 
 function readAddress() {
   try {
@@ -29,6 +37,9 @@ export function linkToRecord(collection: string, key: string) {
 export const addressOfList = (collection: string) =>
   template.value.lists.has(collection) ? [collection] : ["records", collection];
 export const linkToList = (collection: string) => linkTo(...addressOfList(collection));
+
+export const linkToInvitation = ({organisation, post}: Invitation) =>
+  linkTo("welcome", "join", organisation, ...post === "staff" ? [] : [post]);
 
 let leaveQuestion: string | false = false;
 

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // A template can bring its own pages.  This is all that the rest of the application knows of them.
 import {signal} from "@preact/signals";
-import type {Row, TransactionSummary} from "jotchain/types";
+import type {Contract, LedgerFunction, Row, TransactionSummary} from "jotchain/types";
 import type {ComponentType} from "preact";
-import type {Counts, Task} from "../home/attention";
-import type {Result} from "../home/find";
-import type {Page} from "../shell/pages";
+import type {Page} from "./router";
 
+/** The numbers of records, by collection. */
+export type Counts = Map<string, number>;
+export type Task = {icon: string; title: string; text?: string; link: string; action?: string};
+export type Result = {title: string; link: string; detail?: string; onOpen?: () => void};
 export type GuideTask = {icon: string; link: string; texts: string[]};
 
 /** Texts come from functions, because the user can change the language. */
@@ -47,6 +49,10 @@ export type Template = {
   notErasing: string[];
   warnOfErasure?: (collections: string[]) => string | undefined;
 };
+
+/** Returns the template that these functions belong to, if any. */
+export type TemplateLoader =
+  (functions: LedgerFunction[], contracts: Contract[]) => Promise<Template | undefined>;
 
 export const NO_TEMPLATE: Template = {
   id: "", pages: new Map(), lists: new Map(), withRecordPages: [], unlisted: [], unsearched: [],

@@ -3,7 +3,7 @@
 // others as English: advice for operators and developers, which names commands and source text.
 import type {VNode} from "preact";
 import {t} from ".";
-import {showInvisible} from "../members/names";
+import {showInvisible} from "./names";
 
 /**
  * Translations by the English pattern; the first one that matches counts.  `{}` stands for a name,

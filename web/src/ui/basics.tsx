@@ -2,9 +2,6 @@
 // Small components that all pages use.
 import type {ComponentChildren as Children} from "preact";
 import {useEffect, useState} from "preact/hooks";
-import {describeError, isMissingScript} from "../state/errors";
-import {notify} from "../state/events";
-import type {Query} from "../state/query";
 import {t} from "../texts";
 
 /** index.html contains the icons. */
@@ -86,16 +83,6 @@ export function Loading() {
   return <div class="loading" role="status" aria-busy="true" aria-label={t.common.loading}>
     {isLate && Array.from({length: 6}, () => <i/>)}
   </div>;
-}
-
-/** Shows the data of a query, or that it is loading, or why it has failed. */
-export function Loaded<T>({query, children}: {query: Query<T>; children: (data: T) => Children}) {
-  if (query.data !== undefined) return <>{children(query.data)}</>;
-  if (!query.error) return <Loading/>;
-  const retry = isMissingScript(query.error)
-    ? <Button onClick={() => location.reload()}>{t.common.reload}</Button>
-    : <Button onClick={() => notify()}>{t.common.retry}</Button>;
-  return <Note kind="bad" title={describeError(query.error)} buttons={retry}/>;
 }
 
 export function downloadFile(name: string, content: BlobPart) {

@@ -2,14 +2,12 @@
 // What the university adds to the home page and its search.
 import type {Row, TransactionSummary} from "jotchain/types";
 import type {VNode} from "preact";
-import type {Counts, Task} from "../home/attention";
-import type {Result} from "../home/find";
 import {presetSearch} from "../state/list_views";
 import {collections, mayCall, network} from "../state/network";
 import {useQuery} from "../state/query";
 import {listRecords} from "../state/records";
 import {linkTo, linkToRecord} from "../state/router";
-import {template} from "../state/template";
+import {type Counts, type Result, type Task, template} from "../state/template";
 import {t} from "../texts";
 import {type Poll, addOwnVotes, readText, titleOf} from "./campus/data";
 import {AddStudentButton, CallButton, ImportButton} from "./campus/parts";

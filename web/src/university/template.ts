@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the university adds to the application.
-import type {Page} from "../shell/pages";
 import {collections} from "../state/network";
+import type {Page} from "../state/router";
 import type {GuideTask, Template} from "../state/template";
 import {addTexts, t} from "../texts";
 import {labelOf} from "../texts/format";

@@ -2,9 +2,8 @@
 // The forms that undo an enrolment and correct the ID of a student.
 import type {Action, Row} from "jotchain/types";
 import {useState} from "preact/hooks";
-import {Field} from "../../forms/field";
-import {isEmptyList} from "../../forms/schema";
 import {splitIntoParts} from "../../records/related";
+import {isEmptyList} from "../../registers/schema";
 import {save} from "../../state/changes";
 import {describeError} from "../../state/errors";
 import {findKeys, findLookAlike} from "../../state/keys";
@@ -15,7 +14,8 @@ import "../../texts/en_forms";
 import "../texts/en_pages";
 import {cleanText} from "../../texts/unicode";
 import {Note} from "../../ui/basics";
-import {Sheet, showDialog} from "../../ui/sheet";
+import {Field} from "../../ui/field";
+import {Sheet, showDialog} from "../../widgets/sheet";
 import {type Enrolment, type Entry, type Seat, titleOf} from "./data";
 
 /** If a grade arrives that the user has not seen, the contract refuses the cancellation. */

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {Row} from "jotchain/types";
+import {RecordTable} from "../../records/record_table";
 import {useQuery} from "../../state/query";
 import {readRecords} from "../../state/records";
 import type {PageProps} from "../../state/router";
@@ -7,7 +8,7 @@ import {t} from "../../texts";
 import "../texts/en_pages";
 import {formatNumber, labelOf} from "../../texts/format";
 import {Empty, Heading, Meter} from "../../ui/basics";
-import {type Column, RecordTable} from "../../ui/record_table";
+import type {Column} from "../../ui/table";
 import {CourseDetails, describeSeats} from "./course";
 import {type Course, countRecords} from "./data";
 import {CallButton, ImportButton, WithEntry, entryColumns} from "./parts";

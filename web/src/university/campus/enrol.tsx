@@ -6,9 +6,10 @@ import {listRecords, readRecords} from "../../state/records";
 import {linkTo} from "../../state/router";
 import {t} from "../../texts";
 import "../texts/en_pages";
-import {Empty, Loaded, Note} from "../../ui/basics";
-import {SearchField} from "../../ui/record_table";
-import {Sheet} from "../../ui/sheet";
+import {Empty, Note} from "../../ui/basics";
+import {SearchField} from "../../ui/table";
+import {Loaded} from "../../widgets/loaded";
+import {Sheet} from "../../widgets/sheet";
 import {
   type Enrolment, type Entry, type Registry, keysOfEnrolment, readText, titleOf,
 } from "./data";

@@ -9,7 +9,7 @@ import {t} from "../../texts";
 import "../texts/en_pages";
 import {labelOf} from "../../texts/format";
 import {Button} from "../../ui/basics";
-import {Value} from "../../ui/values";
+import {Value} from "../../widgets/values";
 import {type Course, type Seat, readText, titleOf} from "./data";
 import {GradeDrafts} from "./grade_drafts";
 import {useGradeHints} from "./grade_hints";

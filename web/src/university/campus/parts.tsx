@@ -10,9 +10,10 @@ import type {Query} from "../../state/query";
 import {linkTo} from "../../state/router";
 import {t} from "../../texts";
 import {labelOf} from "../../texts/format";
-import {Button, Heading, Loaded} from "../../ui/basics";
-import type {Column} from "../../ui/record_table";
-import {Badge, RecordBadge, Value} from "../../ui/values";
+import {Button, Heading} from "../../ui/basics";
+import type {Column} from "../../ui/table";
+import {Loaded} from "../../widgets/loaded";
+import {Badge, RecordBadge, Value} from "../../widgets/values";
 import {type Entry, type PrivateText, type Registry, titleOf, useRecord} from "./data";
 
 /** A button that is there only for people who may call the function. */

@@ -2,14 +2,14 @@
 // Opens the forms of the registry.  Pages load this module when the user needs it.
 import type {Action, Row} from "jotchain/types";
 import {CallSheet} from "../../forms/call";
-import {CorrectSheet} from "../../forms/correct";
+import {CorrectSheet} from "../../records/correct";
 import {findChange} from "../../state/changes";
 import {offlineSince} from "../../state/events";
 import {linkToRecord, navigate} from "../../state/router";
 import {client} from "../../state/session";
 import {t} from "../../texts";
 import "../texts/en_pages";
-import {showDialog} from "../../ui/sheet";
+import {showDialog} from "../../widgets/sheet";
 import {CancelSheet, ChangeIdSheet} from "./corrections";
 import {type Entry, type Registry, type Seat, titleOf} from "./data";
 import {type EnrolProps, EnrolSheet} from "./enrol";

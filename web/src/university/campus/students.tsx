@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 import {IssueButton} from "../certificates/notices";
+import {RecordTable} from "../../records/record_table";
 import {mayRead} from "../../state/network";
 import {t} from "../../texts";
 import "../texts/en_pages";
 import {labelOf} from "../../texts/format";
 import {Empty, Heading} from "../../ui/basics";
-import {type Column, RecordTable} from "../../ui/record_table";
-import {HiddenNote, Value} from "../../ui/values";
+import type {Column} from "../../ui/table";
+import {HiddenNote, Value} from "../../widgets/values";
 import type {Entry} from "./data";
 import {AddStudentButton, EnrolButton, ImportButton, entryColumns} from "./parts";
 

@@ -2,6 +2,7 @@
 // The page of contracts/proposals.jot.
 import type {Row} from "jotchain/types";
 import {CallSheet} from "../../forms/call";
+import {RecordTable} from "../../records/record_table";
 import {findChange, save} from "../../state/changes";
 import {members} from "../../state/network";
 import {walletId} from "../../state/session";
@@ -9,9 +10,8 @@ import {t} from "../../texts";
 import "../texts/en_pages";
 import {formatNumber, labelOf, showDirections} from "../../texts/format";
 import {Empty, Heading, Meter} from "../../ui/basics";
-import {RecordTable} from "../../ui/record_table";
-import {Sheet, showDialog} from "../../ui/sheet";
-import {RecordBadge, Value} from "../../ui/values";
+import {Sheet, showDialog} from "../../widgets/sheet";
+import {RecordBadge, Value} from "../../widgets/values";
 import {type Poll, addOwnVotes} from "./data";
 import {CallButton} from "./parts";
 

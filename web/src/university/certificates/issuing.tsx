@@ -16,7 +16,7 @@ import {t} from "../../texts";
 import "../texts/en_pages";
 import {labelOf} from "../../texts/format";
 import {Empty, Heading, Note} from "../../ui/basics";
-import {HiddenNote} from "../../ui/values";
+import {HiddenNote} from "../../widgets/values";
 import {SOURCES} from "./notices";
 import {SITE, readSite} from "./site";
 import {numberOf} from "./status";

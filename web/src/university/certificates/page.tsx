@@ -2,6 +2,7 @@
 // #certificates and its views list them.  #certificates/ID/… shows one or several for printing.
 import type {CertificateRecord, Row} from "jotchain/types";
 import {useState} from "preact/hooks";
+import {RecordTable} from "../../records/record_table";
 import {collections} from "../../state/network";
 import {useQuery} from "../../state/query";
 import {listRecords} from "../../state/records";
@@ -9,9 +10,10 @@ import {type PageProps, linkTo} from "../../state/router";
 import {t} from "../../texts";
 import "../texts/en_pages";
 import {formatDay, formatNumber, labelOf} from "../../texts/format";
-import {Button, Empty, Heading, Loaded, NotFound} from "../../ui/basics";
-import {type Column, RecordTable, Table} from "../../ui/record_table";
-import {RecordBadge} from "../../ui/values";
+import {Button, Empty, Heading, NotFound} from "../../ui/basics";
+import {type Column, Table} from "../../ui/table";
+import {Loaded} from "../../widgets/loaded";
+import {RecordBadge} from "../../widgets/values";
 import {Issued} from "./issued";
 import {Locked} from "./issuing";
 import {SOURCES, mayReadCertificates} from "./notices";

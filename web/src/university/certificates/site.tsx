@@ -6,7 +6,7 @@ import {network} from "../../state/network";
 import {readRecord} from "../../state/records";
 import {t} from "../../texts";
 import "../texts/en_pages";
-import {listAdmins} from "../../ui/values";
+import {listAdmins} from "../../widgets/values";
 
 export const SITE = "certificate_site";
 export const readSite = () => readRecord<CertificateSite>(SITE, "site");

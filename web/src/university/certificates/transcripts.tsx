@@ -7,8 +7,9 @@ import {linkTo, useLeaveWarning} from "../../state/router";
 import {t} from "../../texts";
 import "../texts/en_pages";
 import {labelOf} from "../../texts/format";
-import {Button, Heading, Loaded, Meter} from "../../ui/basics";
-import {Badge} from "../../ui/values";
+import {Button, Heading, Meter} from "../../ui/basics";
+import {Loaded} from "../../widgets/loaded";
+import {Badge} from "../../widgets/values";
 import {
   canCertify, describeDelay, describeRefusal, describeSigning, issue, readSources,
 } from "./issuing";

@@ -12,7 +12,7 @@ import {missingValues} from "../state/records";
 import {client} from "../state/session";
 import {t} from "../texts";
 import {formatList, labelOf, showDirections} from "../texts/format";
-import {Button, Note} from "./basics";
+import {Button, Note} from "../ui/basics";
 
 export const Badge = ({state, children}: {state: ChangeState; children?: Children}) =>
   <span class="state" data-state={state}><i aria-hidden="true"/>{children ?? t.states[state]}</span>;

@@ -2,21 +2,22 @@
 // The dialogs in which a manager admits and changes the staff.
 import {setRoles} from "jotchain";
 import type {Action, Appointment} from "jotchain/types";
-import {mayAdminister, mayManage, nameMember, showOrganisation} from "../members/common";
-import {Admission} from "../members/namesakes";
-import {RoleFields, isImportant, readChosenRoles} from "../members/roles";
+import {type Member, NETWORK_ROLES, findOrganisation, isManager} from "../state/network";
+import {t} from "../texts";
+import {Button, Facts, Note} from "../ui/basics";
+import {Loaded} from "../widgets/loaded";
+import {Sheet, showDialog} from "../widgets/sheet";
+import type {OrganisationProps} from "./admin_sheets";
+import {mayAdminister, mayManage, nameMember, showOrganisation} from "./common";
+import {Admission} from "./namesakes";
+import {
+  compareRoles, describeNetworkStaff, listNetworkStaff, saveForOrganisation, useReadingRoles,
+} from "./organisations";
+import {RoleFields, isImportant, readChosenRoles} from "./roles";
 import {
   ApplicantFacts, DecisionSheet, type MemberProps, type RequestProps, RevokeSheet, leaveRequest,
   nameApplicant, saveForWallet,
-} from "../members/sheets";
-import {type Member, NETWORK_ROLES, findOrganisation, isManager} from "../state/network";
-import {t} from "../texts";
-import {Button, Facts, Loaded, Note} from "../ui/basics";
-import {Sheet, showDialog} from "../ui/sheet";
-import type {OrganisationProps} from "./admin_sheets";
-import {
-  compareRoles, describeNetworkStaff, listNetworkStaff, saveForOrganisation, useReadingRoles,
-} from "./common";
+} from "./sheets";
 
 type FieldsProps = {organisation?: string; chosen: string[]; hasNetworkRoles?: boolean};
 

@@ -3,12 +3,6 @@
 import type {Appointment, Organisation} from "jotchain/types";
 import type {ComponentType} from "preact";
 import {
-  TerminalNote, mayAdminister, mayManage, nameMember, showOrganisation, showStaffInvitation,
-} from "../members/common";
-import {MemberTable} from "../members/members";
-import {JoinRequests, linkToProposal} from "../members/requests";
-import {listRoles} from "../members/roles";
-import {
   findOrganisation, hasRole, isManager, listUnconfirmed, me, network, organisations, status,
 } from "../state/network";
 import {type PageProps, linkTo} from "../state/router";
@@ -16,13 +10,19 @@ import {nodeAddress} from "../state/session";
 import {t} from "../texts";
 import {formatList, formatNumber} from "../texts/format";
 import {Button, Copyable, Empty, Facts, Heading, NotFound, Note} from "../ui/basics";
-import {Table} from "../ui/record_table";
-import {showDialog} from "../ui/sheet";
-import {RecordBadge} from "../ui/values";
+import {Table} from "../ui/table";
+import {showDialog} from "../widgets/sheet";
+import {RecordBadge} from "../widgets/values";
 import {
   GrantSheet, InviteManagerSheet, InviteSheet, type OrganisationProps, ResumeSheet, SuspendSheet,
 } from "./admin_sheets";
-import {recordKey} from "./common";
+import {
+  TerminalNote, mayAdminister, mayManage, nameMember, showOrganisation, showStaffInvitation,
+} from "./common";
+import {MemberTable} from "./members";
+import {recordKey} from "./organisations";
+import {JoinRequests, linkToProposal} from "./requests";
+import {listRoles} from "./roles";
 import {ConfirmSheet, LeaveSheet} from "./staff_sheets";
 
 const listNames = (wallets: string[]) => formatList(wallets.map((id) => nameMember(id)));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Finds names that can be mistaken for others.  It knows only the common cases.
-import {escapeCharacter} from "../texts/format";
+import {escapeCharacter} from "./format";
 
 const INVISIBLE =
   /(?![\n\t ])[\p{Cc}\p{Z}\p{Co}\p{Default_Ignorable_Code_Point}\u2800\ufff9-\ufffc\u{1d159}]/gu;
@@ -10,6 +10,9 @@ const SIMILAR = ["aаАαΑɑ", "bВЬΒ", "cсСςΣ", "dԁ", "eеЕΕ", "gɡ",
   "liI1|ıǀіІӏӀιΙ", "mмМΜ", "nΝ", "o0оОοΟ", "pрРρΡ", "qԛ", "rг", "sѕЅ", "tтТΤ", "uυ", "vν", "wԝԜ",
   "xхХχΧ", "yуУγΥ", "zΖ"];
 const LATIN = new Map(SIMILAR.flatMap(([latin, ...rest]) => rest.map((one) => [one, latin])));
+
+/** Whether a wallet, an organisation or a network can have this name. */
+export const isValidName = (name: string) => /^\P{Cc}{1,64}$/u.test(name);
 
 /** Writes out the characters that look blank, or that change the order of the others. */
 export const showInvisible = (text: string) => text.replace(INVISIBLE, escapeCharacter);

@@ -6,12 +6,14 @@
 import {RefusedError} from "jotchain/errors";
 import type {LedgerFunction, Version} from "jotchain/types";
 import {useState} from "preact/hooks";
-import {
-  type Difference, DifferenceInWords, ValueOrEmpty, findDifferences, isContent, isSame,
-} from "../records/differences";
-import {readVersions} from "../records/history";
-import {type Member, findMember, listMembers, toCurrentForm} from "../records/members";
-import {type SeenRecord, watchOverwrites} from "../records/overwrites";
+import {Call} from "../forms/call";
+import {Fields} from "../forms/fields";
+import {ReaderFields} from "../forms/readers";
+import {describeFailure, isAboutRevision} from "../forms/refusals";
+import {makeUpdate, revisionOf, takesRevision, withoutRevision} from "../forms/revisions";
+import {type Member, findMember, listMembers, toCurrentForm} from "../registers/members";
+import {entriesOf, findWrapper, memberOf, titleOf} from "../registers/schema";
+import {scopeOfCollection} from "../registers/scope";
 import {type Change, findChange, save, unlessOffline, waitUntil} from "../state/changes";
 import {describeCollection} from "../state/descriptions";
 import {offlineSince} from "../state/events";
@@ -22,14 +24,12 @@ import {walletId} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_register";
 import {formatTime} from "../texts/format";
-import {Sheet, showDialog} from "../ui/sheet";
-import {Call} from "./call";
-import {Fields} from "./fields";
-import {ReaderFields} from "./readers";
-import {describeFailure, isAboutRevision} from "./refusals";
-import {makeUpdate, revisionOf, takesRevision, withoutRevision} from "./revisions";
-import {entriesOf, findWrapper, memberOf, titleOf} from "./schema";
-import {scopeOfCollection} from "./scope";
+import {Sheet, showDialog} from "../widgets/sheet";
+import {
+  type Difference, DifferenceInWords, ValueOrEmpty, findDifferences, isContent, isSame,
+} from "./differences";
+import {readVersions} from "./history";
+import {type SeenRecord, watchOverwrites} from "./overwrites";
 
 /** The new values of members.  An undefined value removes its member. */
 type Edits = Map<string, unknown>;

@@ -3,14 +3,14 @@
 import {hasStatus} from "jotchain/errors";
 import {fileDetails, isFile} from "jotchain/file_values";
 import type {ListOptions, Row} from "jotchain/types";
-import {formatOf, titleOf} from "../forms/schema";
-import {labelChoice} from "../forms/scope";
 import {describeCollection, itemsOf, memberOf} from "../state/descriptions";
 import {nameOrganisation} from "../state/network";
 import {listRecords, readRecords} from "../state/records";
 import {t} from "../texts";
 import {formatDate, formatDecimal} from "../texts/spelling";
 import {type Member, listMembers, listReferences} from "./members";
+import {formatOf, titleOf} from "./schema";
+import {labelChoice} from "./scope";
 
 /** By `COLLECTION/KEY`. */
 export type Titles = Map<string, string>;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
+import {labelOf, labelOfView} from "../texts/format";
 import {
   certificateKinds, contracts, isDeclared, isOfCertificate, savedViews, titleOfKind,
-} from "../state/descriptions";
-import {collections} from "../state/network";
-import {addressOfList} from "../state/router";
-import {template} from "../state/template";
-import {labelOf, labelOfView} from "../texts/format";
+} from "./descriptions";
+import {collections} from "./network";
+import {addressOfList} from "./router";
+import {template} from "./template";
 
 /** The collections that the navigation offers.  `to` is the address of a list. */
 export function listCollections() {

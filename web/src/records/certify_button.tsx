@@ -5,7 +5,7 @@ import {mayCall} from "../state/network";
 import {linkTo} from "../state/router";
 import {Button} from "../ui/basics";
 
-/** Leads from a record to its certificate.  The other code of this folder is loaded only there. */
+/** Leads from a record to its certificate.  The code of certificates is loaded only there. */
 export function CertifyButton({collection, id}: {collection: string; id: string}): VNode | null {
   const kind = findCertificateKind(collection);
   return !kind || !mayCall(kind.actions.issue) ? null

@@ -3,25 +3,26 @@
 import {setRoles} from "jotchain";
 import type {Organisation} from "jotchain/types";
 import {useState} from "preact/hooks";
-import {readName} from "../account/new_wallet";
-import {linkToInvitation} from "../account/session";
-import {Field} from "../forms/field";
-import {SharedLink, isOrganisationId, showOrganisation} from "../members/common";
-import {
-  RoleGroup, isImportant, isPowerful, listReadingRoles, listUsedRoles, readChosenRoles,
-} from "../members/roles";
-import {
-  ApplicantFacts, DecisionSheet, type RequestProps, nameApplicant, saveForWallet,
-} from "../members/sheets";
 import {findOrganisation, network} from "../state/network";
+import {linkToInvitation} from "../state/router";
 import {t} from "../texts";
 import "../texts/en_account";
 import {labelOf} from "../texts/format";
-import {Loaded, Note} from "../ui/basics";
-import {Sheet} from "../ui/sheet";
+import {isValidName} from "../texts/names";
+import {Note} from "../ui/basics";
+import {Field} from "../ui/field";
+import {Loaded} from "../widgets/loaded";
+import {Sheet} from "../widgets/sheet";
+import {SharedLink, isOrganisationId, showOrganisation} from "./common";
 import {
   compareRoles, describeNetworkStaff, listNetworkStaff, saveForOrganisation, useReadingRoles,
-} from "./common";
+} from "./organisations";
+import {
+  RoleGroup, isImportant, isPowerful, listReadingRoles, listUsedRoles, readChosenRoles,
+} from "./roles";
+import {
+  ApplicantFacts, DecisionSheet, type RequestProps, nameApplicant, saveForWallet,
+} from "./sheets";
 
 export type OrganisationProps = {organisation: Organisation};
 
@@ -55,7 +56,8 @@ function GrantFields({chosen}: {chosen: string[]}) {
 export function CreateSheet({request}: RequestProps) {
   const {token, wallet, organisation: id = ""} = request;
   function submit(form: HTMLFormElement) {
-    const name = readName(new FormData(form), t.organisations.wrongName);
+    const name = String(new FormData(form).get("name")).trim();
+    if (!isValidName(name)) throw new Error(t.organisations.wrongName);
     const roles = readChosenRoles(form).toSorted();
     // A role that was granted once needs approval from then on (docs/CONTRACTS.md, "Owners").
     const give = network.value.unguarded_roles.filter((role) => !roles.includes(role));

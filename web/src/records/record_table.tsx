@@ -3,7 +3,6 @@
 import type {ListOptions, Row} from "jotchain/types";
 import type {ComponentChildren as Children, VNode} from "preact";
 import {useLayoutEffect, useState} from "preact/hooks";
-import type {ExportFormat} from "../records/export";
 import {describeError} from "../state/errors";
 import type {Topic} from "../state/events";
 import {FIRST_VIEW, type View, setView, views} from "../state/list_views";
@@ -12,32 +11,17 @@ import {listDistinct, listRecords} from "../state/records";
 import {walletId} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_register";
-import {formatNumber, labelOf} from "../texts/format";
+import {labelOf} from "../texts/format";
 import {cleanText, compareTexts} from "../texts/unicode";
-import {Button, Empty, Icon, Loaded, Note} from "./basics";
+import {Button, Empty, Note} from "../ui/basics";
+import {type Column, Pager, SearchField, Table} from "../ui/table";
+import {Loaded} from "../widgets/loaded";
+import {Sheet, openDialog, showDialog} from "../widgets/sheet";
+import {NotSearched} from "../widgets/values";
+import type {ExportFormat} from "./export";
 import {Printout, readPrintedRows} from "./printout";
-import {Sheet, openDialog, showDialog} from "./sheet";
-import {NotSearched} from "./values";
 
 const PAGE_SIZE = 25;
-
-export type Column<V> = {
-  title: string;
-  cell: (row: Row<V>) => Children;
-  /** The member by which the node can sort.  The empty text stands for the key. */
-  sort?: string;
-  /** Phones do not show a column of the class "wide". */
-  class?: string;
-};
-
-export function SearchField(props: {label: string; value: string; onInput: (q: string) => void}) {
-  return <label class="search">
-    <Icon name="search"/>
-    <input type="search" autocomplete="off" spellcheck={false} maxLength={200} value={props.value}
-      placeholder={props.label} aria-label={props.label}
-      onInput={(event) => props.onInput(event.currentTarget.value)}/>
-  </label>;
-}
 
 /** Returns a function that starts the task unless it runs, and the label of its button. */
 function useTask(label: string, run: () => Promise<unknown>): [() => Promise<void>, string] {
@@ -79,76 +63,6 @@ export const ExportButtons = ({run}: {run: (format: ExportFormat) => Promise<unk
   <ExportButton run={() => run("csv")}/>
   {walletId.value && <ExportButton run={() => run("xlsx")} label={t.common.exportWorkbook}/>}
 </>;
-
-type PagerProps = {offset: number; total: number; size: number; onMove: (offset: number) => void};
-
-export function Pager({offset, total, size, onMove}: PagerProps) {
-  const [page, pages] = [Math.floor(offset / size) + 1, Math.ceil(total / size)];
-  const [first, last, all] = [offset + 1, Math.min(offset + size, total), total].map(formatNumber);
-  function goTo(wanted: number) {
-    onMove(size * (Math.max(1, Math.min(pages, Math.floor(wanted) || 1)) - 1));
-  }
-  return <div class="pages">
-    <p role="status">{t.table.range(first, last, all)}</p>
-    {(pages > 1 || page > 1) && <>
-      <Button disabled={page === 1} onClick={() => goTo(page - 1)}>{t.table.previous}</Button>
-      <input key={page} class="wide" type="number" aria-label={t.table.page} min={1} max={pages}
-        defaultValue={`${page}`} onChange={(event) => goTo(event.currentTarget.valueAsNumber)}/>
-      <Button disabled={page >= pages} onClick={() => goTo(page + 1)}>{t.table.next}</Button>
-    </>}
-  </div>;
-}
-
-export type Sorting = {sort: string; onSort: (sort: string) => void};
-type Selection = {keys: string[]; onChange: (keys: string[]) => void};
-
-function ColumnHeader<V>({column, sorting}: {column: Column<V>; sorting?: Sorting}) {
-  const {title, sort} = column;
-  if (!sorting || sort === undefined) return <th class={column.class}>{title}</th>;
-  const order = sorting.sort === sort ? "ascending"
-    : sorting.sort === `-${sort}` ? "descending" : undefined;
-  return <th class={column.class} aria-sort={order}>
-    <Button onClick={() => sorting.onSort(order === "ascending" ? `-${sort}` : sort)}>
-      {title}
-    </Button>
-  </th>;
-}
-
-function Tick({keys, label, selection}: {keys: string[]; label: string; selection: Selection}) {
-  const isTicked = keys.every((key) => selection.keys.includes(key));
-  const others = selection.keys.filter((key) => !keys.includes(key));
-  return <td class="tick">
-    <input type="checkbox" aria-label={label} checked={isTicked}
-      onChange={() => selection.onChange(isTicked ? others : [...others, ...keys])}/>
-  </td>;
-}
-
-type TableProps<V> = {
-  rows: Row<V>[]; columns: Column<V>[]; class?: string; sorting?: Sorting; selection?: Selection;
-  /** The table scrolls sideways instead of breaking its lines. */
-  scrolls?: boolean;
-  /** Names a row in the label of its tick box.  The default is the key. */
-  nameRow?: (row: Row<V>) => string;
-};
-
-/** The first column names the row. */
-export function Table<V>({rows, columns, sorting, selection, scrolls, ...rest}: TableProps<V>) {
-  const {nameRow = ({key}) => key} = rest;
-  const table = <table class={`records ${rest.class ?? ""}`}>
-    <thead><tr>
-      {selection &&
-        <Tick keys={rows.map(({key}) => key)} label={t.table.selectPage} selection={selection}/>}
-      {columns.map((column) => <ColumnHeader column={column} sorting={sorting}/>)}
-    </tr></thead>
-    <tbody>{rows.map((row) => <tr key={row.key}>
-      {selection &&
-        <Tick keys={[row.key]} label={t.table.select(nameRow(row))} selection={selection}/>}
-      {columns.map((column, index) => index === 0 ? <th scope="row">{column.cell(row)}</th>
-        : <td class={column.class}>{column.cell(row)}</td>)}
-    </tr>)}</tbody>
-  </table>;
-  return scrolls ? <div class="scroller">{table}</div> : table;
-}
 
 type FilterProps = {collection: string; member: string; rows: Row<unknown>[]; value: string;
   onChange: (value: string) => void};
@@ -225,7 +139,7 @@ export function RecordTable<V>(props: RecordTableProps<V>) {
   const {view, change, options, page} = useList(props);
   const [ticked, setTicked] = useState<string[]>([]);
   const exportButton = (chosen: ListOptions) => <ExportButtons run={async (format) =>
-    (await import("../records/export")).exportRecords(collection, chosen, format)}/>;
+    (await import("./export")).exportRecords(collection, chosen, format)}/>;
   const [printout, setPrintout] = useState<VNode>();
   useLayoutEffect(() => setPrintout(undefined), [page.data]);
   async function printAll(): Promise<void> {

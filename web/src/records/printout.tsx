@@ -8,7 +8,7 @@ import {listRecords} from "../state/records";
 import {t} from "../texts";
 import "../texts/en_register";
 import {formatNumber} from "../texts/format";
-import type {Column} from "./record_table";
+import type {Column} from "../ui/table";
 
 const ROWS_MAX = 5000;
 /** The widths of A4 and of Letter between the margins, whichever is less. */

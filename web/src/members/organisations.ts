@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the dialogs of admins and of managers have in common.
 import type {Action, CollectionDescription} from "jotchain/types";
-import {nameMember} from "../members/common";
-import {isImportant} from "../members/roles";
 import {save} from "../state/changes";
 import {type Member, members} from "../state/network";
 import {type Query, useQuery} from "../state/query";
@@ -10,6 +8,8 @@ import {linkTo} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
 import {formatList} from "../texts/format";
+import {nameMember} from "./common";
+import {isImportant} from "./roles";
 
 type RoleChange = {give: string[]; take: string[]};
 

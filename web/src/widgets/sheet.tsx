@@ -6,7 +6,7 @@ import {describeError} from "../state/errors";
 import {route} from "../state/router";
 import {client, walletId} from "../state/session";
 import {t} from "../texts";
-import {Button, Note} from "./basics";
+import {Button, Note} from "../ui/basics";
 
 /** The dialog above the page. */
 export const openDialog = signal<VNode | null>(null);

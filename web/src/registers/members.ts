@@ -3,12 +3,12 @@
 import {isObject} from "jotchain/encoding";
 import {fileLimits} from "jotchain/file_values";
 import type {Collection, Schema} from "jotchain/types";
-import {
-  compareNames, findTarget, findWrapper, formatOf, isPrivate, isShownAsPrivate, plainSchema,
-} from "../forms/schema";
-import {type Scope, labelIn, rankIn, scopeOfCollection} from "../forms/scope";
 import {describeCollection, entriesOf, itemsOf, memberOf, textOf} from "../state/descriptions";
 import {functions} from "../state/network";
+import {
+  compareNames, findTarget, findWrapper, formatOf, isPrivate, isShownAsPrivate, plainSchema,
+} from "./schema";
+import {type Scope, labelIn, rankIn, scopeOfCollection} from "./scope";
 
 export type Member = {
   name: string; label: string; scope: Scope; path: string[];

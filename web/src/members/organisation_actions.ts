@@ -3,15 +3,14 @@
 // members/describe_actions.ts apply.
 import {readJoinRequest, readToken} from "jotchain";
 import type {ContractChange} from "jotchain/types";
-import {findOwner} from "../account/sign_in";
-import {nameMember, showOrganisation} from "../members/common";
-import type {ActionText} from "../members/describe_actions";
-import {showInvisible} from "../members/names";
-import {describeRoles, explainRoles, listRoles} from "../members/roles";
 import {isHidden} from "../state/descriptions";
 import {findOrganisation} from "../state/network";
 import {client} from "../state/session";
 import {t} from "../texts";
+import {showInvisible} from "../texts/names";
+import {findOwner, nameMember, showOrganisation} from "./common";
+import type {ActionText} from "./describe_actions";
+import {describeRoles, explainRoles, listRoles} from "./roles";
 
 export type ContractAction =
   | {action: "contract.register"; token: string}
