@@ -5,6 +5,7 @@ import {partOf, textsIn} from "jotchain/certificate_kinds.js";
 import {isObject} from "jotchain/encoding.js";
 import {resolveShown} from "jotchain/shown_values.js";
 import type {CertificateKind, CertifiedContent, ShownMember} from "jotchain/types";
+import {plainSchema, propertiesOf, propertyOf} from "../registers/properties";
 import {formatDateIn, formatDecimalIn} from "../texts/locale_spelling";
 
 export type Language = {code: string; locale: string; yes: string; no: string};
@@ -19,21 +20,12 @@ type Place = {path: string; schema: unknown};
 /** The beginning of the id, by which a list finds a certificate. */
 export const numberOf = (id: string): string => id.replace("urn:uuid:", "").slice(0, 8);
 
-/** The description of a private value has the schema of its content. */
-function plainSchemaOf(schema: unknown): unknown {
-  try {
-    const isPrivate = partOf(schema, "items", "properties", "...");
-    return isPrivate ? JSON.parse(partOf(schema, "description").replace(/^private /, "")) : schema;
-  } catch {
-    return {};
-  }
-}
-
+const plainSchemaOf = (schema: unknown): unknown => plainSchema(Object(schema));
 const itemOf = ({path, schema}: Place): Place =>
   ({path, schema: partOf(plainSchemaOf(schema), "items")});
 const memberOf = ({path, schema}: Place, name: string): Place =>
-  ({path: `${path}.${name}`, schema: partOf(plainSchemaOf(schema), "properties", name)});
-const isFile = ({schema}: Place): boolean => !!partOf(schema, "properties", "@file");
+  ({path: `${path}.${name}`, schema: propertyOf(plainSchemaOf(schema), name)});
+const isFile = ({schema}: Place): boolean => propertiesOf(schema).has("@file");
 const inWords = (name: string): string =>
   name === "id" ? "ID" : name.replaceAll("_", " ").replace(/^./, (first) => first.toUpperCase());
 

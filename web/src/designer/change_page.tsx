@@ -4,7 +4,7 @@ import {apiPath} from "jotchain/transport";
 import type {Contract} from "jotchain/types";
 import type {JSX} from "preact";
 import {useState} from "preact/hooks";
-import {contracts, describeCollection, isDeclared} from "../state/descriptions";
+import {contracts, describeCollection, isDeclared, namesCompiler} from "../state/descriptions";
 import {useQuery} from "../state/query";
 import {type PageProps, useLeaveWarning} from "../state/router";
 import {client} from "../state/session";
@@ -61,7 +61,7 @@ function Form({contract, source, onSent}: Props): JSX.Element {
   const [ticks, setTicks] = useState<Ticks>({});
   useLeaveWarning(edits.length > 0 && t.designer.leave);
   // The first generation of the compiler is not named.  A new version corrects its faults.
-  const isOld = !contract.description?.compiler;
+  const isOld = !namesCompiler(contract);
   const sent = edits.length === 0 && isOld ? [{verb: "correct" as const}] : edits;
   const isComplete = sent.length > 0 && edits.every(({label}) => label?.trim() !== "");
   const answer = useAnswer(edits, async (signal) =>

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // The members of a registered collection, and the user's edits of them.
 import type {JSX} from "preact";
+import {propertyOf} from "../registers/properties";
 import {isShownAsPrivate} from "../registers/schema";
 import {labelIn, scopeOfCollection} from "../registers/scope";
-import {type Description, memberOf} from "../state/descriptions";
+import type {Description} from "../state/descriptions";
 import {language, t} from "../texts";
 import {labelOf} from "../texts/format";
 import {Button} from "../ui/basics";
@@ -30,7 +31,7 @@ function MemberRow({collection, edits, onChange, member}: Props & {member: strin
   const edit = edits.find((one) => one.collection === collection.name && one.member === member);
   const change = (after?: Omit<Edit, "collection">): void =>
     onChange(replace(edits, edit, after && {...after, collection: collection.name, member}));
-  const schema = memberOf(memberOf(collection.schema, "properties"), member) ?? {};
+  const schema = propertyOf(collection.schema, member);
   const isKey = collection.key.includes(member);
   const isRemoved = edit?.verb === "remove";
   return <tr>

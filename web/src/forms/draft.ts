@@ -6,18 +6,18 @@ import {fileLimits} from "jotchain/file_values";
 import type {Json, Schema} from "jotchain/types";
 import {Attachment} from "../files/attachment";
 import {describeLimits} from "../files/words";
+import {isPrivate, plainSchema} from "../registers/properties";
 import {
-  findTarget, formatOf, isDate, isEmptyList, isPrivate, isShownAsPrivate, memberOf, orderMembers,
-  plainSchema,
+  findTarget, isEmptyList, isShownAsPrivate, orderMembers, targetOf,
 } from "../registers/schema";
 import {NO_SCOPE, type Scope, labelIn, pathIn} from "../registers/scope";
-import {describeCollection, itemsOf} from "../state/descriptions";
+import {typeOf} from "../registers/types";
+import {
+  type ValueType, describeLength, findLengthFault, rangeOf,
+} from "../registers/types/value_type";
+import {describeCollection, memberOf} from "../state/descriptions";
 import {t} from "../texts";
 import "../texts/en_register";
-import {formatNumber} from "../texts/format";
-import {
-  formatDate, formatDecimal, isExistingDay, looksLikeDate, parseDate, parseDecimal,
-} from "../texts/spelling";
 import {cleanText} from "../texts/unicode";
 
 type Place = {
@@ -34,6 +34,7 @@ export class Draft {
   readonly path: string[];
   /** For a private argument, this is the schema of its plain value. */
   readonly schema: Schema;
+  readonly type: ValueType;
   readonly isOptional: boolean;
   readonly isPrivate: boolean;
   /** The initial value is private, and hidden or erased.  It stays unless the user enters one. */
@@ -60,6 +61,7 @@ export class Draft {
     this.name = place.name ?? "";
     this.scope = place.scope ?? NO_SCOPE;
     this.path = place.path ?? (this.name ? [this.name] : []);
+    this.type = typeOf(this.schema, this.name, this.scope);
     this.isOptional = !!place.isOptional;
     this.isPrivate = place.isPrivate || isShownAsPrivate(declared);
     this.isHidden = isPrivate(declared) &&
@@ -79,7 +81,7 @@ export class Draft {
 
   get label() {
     const {schema, scope, path} = this;
-    const {target} = formatOf(schema.items ?? schema);
+    const target = targetOf(schema.items ?? schema);
     return String(schema.title || labelIn(scope, path, target).trim() || t.forms.value);
   }
 
@@ -95,9 +97,8 @@ export class Draft {
 
   /** The contract computes a value if there is none, such as today's date. */
   get hasComputedDefault() {
-    const needed = itemsOf(memberOf(describeCollection(this.scope.name).schema, "required"));
     return this.scope.verb === "create" && this.isOptional && this.#default === undefined &&
-      needed.includes(this.place);
+      describeCollection(this.scope.name).required.includes(this.place);
   }
 
   get #default() {
@@ -105,13 +106,8 @@ export class Draft {
     return describeCollection(this.scope.name).defaults.get(this.place);
   }
 
-  get decimals() {
-    return formatOf(this.schema).decimals;
-  }
-
-  /** Only a declared date has the local spelling.  Any other one is a text to the contract. */
-  get isLocalDate() {
-    return formatOf(this.schema).isDate;
+  get isText() {
+    return this.kind === "string" && !!this.type.isText;
   }
 
   get mayBeLeftOut() {
@@ -119,32 +115,20 @@ export class Draft {
   }
 
   get mayBeEmpty() {
-    const isSized =
-      this.kind === "array" || (this.kind === "string" && !this.isDate && !this.decimals);
-    return this.mayBeLeftOut || (isSized && !this.#range[0] && !formatOf(this.schema).target);
+    const isSized = this.kind === "array" || this.isText;
+    return this.mayBeLeftOut || (isSized && !rangeOf(this.schema)[0] && !targetOf(this.schema));
   }
 
   get isCheckbox() {
     return this.schema.type === "boolean" && this.choices?.length === 2 && !this.mayBeLeftOut;
   }
 
-  get isDate() {
-    return isDate(this.name, this.schema, this.scope);
-  }
-
   /** The limits in words, for example "up to 32 characters". */
   get limits() {
     if (this.attachment) return describeLimits(this.attachment.limits);
     if (this.kind === "choice") return "";
-    if (this.isLocalDate) return t.register.date(formatDate("2027-12-31"));
-    if (this.isDate) return t.forms.date;
-    if (this.decimals)
-      return t.register.decimal(this.decimals,
-        formatDecimal(`12.${"5".padEnd(this.decimals, "0")}`));
-    const [min, max] = this.#range;
-    if (this.kind === "integer") return t.forms.number(describeRange(min, max));
-    const range = describeRange(min === max || (min ?? 0) > 1 ? min : undefined, max);
-    return range && (this.kind === "array" ? t.forms.entries(range) : t.forms.characters(range));
+    return this.kind === "array" ? describeLength(this.schema, t.forms.entries)
+      : this.type.describeLimits();
   }
 
   /** The value for the action.  It is undefined for an argument that is left out. */
@@ -152,15 +136,13 @@ export class Draft {
     if (this.#isLeftOut) return this.isHidden || this.#wasEmpty ? this.initial : undefined;
     if (this.attachment) return this.attachment.value.value;
     const text = this.text.value;
-    if (this.isLocalDate) return parseDate(cleanText(text));
-    if (this.decimals) return parseDecimal(cleanText(text), this.decimals);
     switch (this.kind) {
       case "choice": return text ? JSON.parse(text) : undefined;
-      case "integer": return /^-?\d+$/.test(cleanText(text)) ? Number(cleanText(text)) : undefined;
       case "array": return this.parts.value.map((item) => item.value);
       case "object": return Object.fromEntries(this.parts.value
         .map(({name, value}) => [name, value]).filter(([, value]) => value !== undefined));
-      default: return text === this.initial || text === this.storedKey ? text : cleanText(text);
+      default: return this.isText && (text === this.initial || text === this.storedKey) ? text
+        : this.type.read(cleanText(text));
     }
   }
 
@@ -224,15 +206,8 @@ export class Draft {
       if (Array.isArray(value)) value.forEach((item) => this.addItem(item));
       else if (!this.mayBeEmpty) this.addItem();
     } else if (typeof value === "string" || typeof value === "number") {
-      this.text.value = this.isLocalDate ? formatDate(String(value))
-        : this.decimals ? formatDecimal(String(value), false) : String(value);
+      this.text.value = this.type.edit?.(String(value)) ?? String(value);
     }
-  }
-
-  get #range() {
-    const {minimum, minLength, minItems, maximum, maxLength, maxItems} = this.schema;
-    return [minimum ?? minLength ?? minItems, maximum ?? maxLength ?? maxItems]
-      .map((limit) => Math.abs(limit ?? Infinity) < Number.MAX_SAFE_INTEGER ? limit : undefined);
   }
 
   get #wasEmpty() {
@@ -260,25 +235,8 @@ export class Draft {
     if (this.#isEmpty) return this.mayBeEmpty ? "" : t.forms.missing(this.label);
     if (this.kind === "choice" || this.kind === "object" || this.attachment) return "";
     const {value, label, limits} = this;
-    const [min = -Infinity, max = Infinity] = this.#range;
-    const fits = (size: number) => Number.isSafeInteger(size) && size >= min && size <= max;
-    if (this.isDate && !looksLikeDate(String(value))) return t.forms.mustBe(label, limits);
-    if (this.isDate) return isExistingDay(String(value)) ? "" : t.forms.noSuchDay(label);
-    if (this.decimals) return value === undefined ? t.forms.mustBe(label, limits) : "";
-    if (this.kind === "integer") return fits(Number(value)) ? "" : t.forms.mustBe(label, limits);
-    const size = [...value as Iterable<unknown>].length;
-    if (formatOf(this.schema).target && !fits(size)) return t.register.refersToNothing(label);
-    return fits(size) ? "" : t.forms.mustHave(label, limits, size);
+    if (this.kind === "array") return findLengthFault(this.schema, value, label, limits);
+    const fault = this.type.findFault(value, label, limits);
+    return fault && targetOf(this.schema) ? t.register.refersToNothing(label) : fault;
   }
-}
-
-/** A limit of four digits may be a year. */
-const formatLimit = (limit: number): string =>
-  Math.abs(limit) < 10_000 ? String(limit) : formatNumber(limit);
-
-function describeRange(min?: number, max?: number) {
-  if (min === undefined) return max === undefined ? "" : t.forms.atMost(formatLimit(max));
-  if (max === undefined) return t.forms.atLeast(formatLimit(min));
-  return min === max ? t.forms.exactly(formatLimit(min))
-    : t.forms.between(formatLimit(min), formatLimit(max));
 }

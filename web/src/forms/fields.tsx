@@ -3,18 +3,17 @@
 import type {ComponentChildren as Children} from "preact";
 import {useLayoutEffect, useState} from "preact/hooks";
 import {FileInput} from "../files/file_input";
-import {findWrapper, formatOf, isWallet} from "../registers/schema";
+import {findWrapper, isWallet, targetOf} from "../registers/schema";
 import {hintIn, labelChoice} from "../registers/scope";
+import {formatDate} from "../registers/types/date";
+import {describeCollection} from "../state/descriptions";
 import {t} from "../texts";
 import "../texts/en_register";
-import {asSentence} from "../texts/format";
-import {formatDate} from "../texts/spelling";
+import {asSentence, writeToday} from "../texts/format";
 import {Button, Icon} from "../ui/basics";
 import {type Control, Field} from "../ui/field";
-import {DateInput} from "./date_input";
 import type {Draft} from "./draft";
 import {RecordPicker, WalletPicker} from "./pickers";
-import {findDefaultDay} from "./today";
 
 export {Field};
 
@@ -28,8 +27,9 @@ const Marks = ({draft}: {draft: Draft}) => <>
 function hintOf(draft: Draft) {
   const {schema, kind, collection, limits, isHidden, scope, path} = draft;
   const advice = kind === "string" && collection ? t.forms.search : limits;
-  const day = draft.hasComputedDefault && findDefaultDay(scope.name, draft.place);
-  const ifEmpty = day ? t.register.defaultDay(formatDate(day)) : t.register.hasDefault;
+  const {today, utcOffset} = describeCollection(scope.name);
+  const ifEmpty = !today.includes(draft.place) ? t.register.hasDefault
+    : t.register.defaultDay(formatDate(writeToday(utcOffset)));
   return [hintIn(scope, path) || schema.description, !isWallet(schema) && advice,
     isHidden && t.forms.keepHidden, draft.hasComputedDefault && ifEmpty]
     .filter(Boolean).map((text) => asSentence(String(text))).join(" ");
@@ -49,26 +49,20 @@ function Input({draft, control, isFixed}: Omit<PartProps, "label"> & {control: C
     draft.error.value = "";
   }
   const onInput = (event: {currentTarget: {value: string}}) => onChange(event.currentTarget.value);
-  const shared = {...control, value, "aria-required": !draft.mayBeEmpty};
-  if (choices) return <select {...shared} disabled={isFixed} onChange={onInput}>
+  const shared = {...control, "aria-required": !draft.mayBeEmpty};
+  if (choices) return <select {...shared} value={value} disabled={isFixed} onChange={onInput}>
     <option value="">{t.forms.choose}</option>
     {choices.map((one) =>
       <option value={JSON.stringify(one)}>{describeChoice(draft, one)}</option>)}
   </select>;
-  const {target, isText} = formatOf(schema);
+  const target = targetOf(schema);
   if (target)
     return <RecordPicker {...{control, value, onChange, isFixed}} collection={target} isCertain/>;
-  if (isFixed) return <input {...shared} readOnly/>;
-  if (draft.isLocalDate) return <DateInput {...{control, value, onChange}} label={draft.label}/>;
-  if (isWallet(schema)) return <WalletPicker {...{control, value, onChange}}/>;
-  if (collection) return <RecordPicker {...{control, value, onChange, collection}}/>;
-  // Browsers store what they complete, and some send the text to a server to check its spelling.
-  const typed = {...shared, onInput, autocomplete: "off", spellcheck: false};
-  const isLong = !draft.scope.isDescribed && (schema.maxLength ?? 0) > 300 &&
-    !/^(id|name|title)$/.test(draft.name);
-  if (draft.decimals) return <input {...typed} inputMode="decimal"/>;
-  if (isText || isLong || value.includes("\n")) return <textarea {...typed} rows={3}/>;
-  return <input {...typed} inputMode={(schema.minimum ?? -1) >= 0 ? "numeric" : undefined}/>;
+  if (isFixed) return <input {...shared} value={value} readOnly/>;
+  if (draft.isText && isWallet(schema)) return <WalletPicker {...{control, value, onChange}}/>;
+  if (draft.isText && collection)
+    return <RecordPicker {...{control, value, onChange, collection}}/>;
+  return <draft.type.Input control={shared} label={draft.label} {...{value, onChange}}/>;
 }
 
 const Group = ({draft, label, children}: PartProps & {children: Children}) =>

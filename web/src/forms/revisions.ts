@@ -4,7 +4,8 @@
 import {FILE_ROOT, isFile} from "jotchain/file_values";
 import {READERS, isRestricted} from "jotchain/schema";
 import type {Action, LedgerFunction} from "jotchain/types";
-import {REMOVE_FILES, isPrivate, takesFiles} from "../registers/schema";
+import {isPrivate, propertiesOf, propertyOf, withProperties} from "../registers/properties";
+import {REMOVE_FILES, takesFiles} from "../registers/schema";
 import {scopeOf} from "../registers/scope";
 import {describeCollection, entriesOf, itemsOf, memberOf} from "../state/descriptions";
 
@@ -18,13 +19,13 @@ export const takesRevision = (called: LedgerFunction): boolean => scopeOf(called
  */
 export function withoutRevision(called: LedgerFunction): LedgerFunction {
   if (!takesRevision(called)) return called;
-  const {revision: _, record = {}, ...others} = called.params.properties ?? {};
-  const needed = itemsOf(memberOf(describeCollection(scopeOf(called).name).schema, "required"));
-  const {[REMOVE_FILES]: __, ...properties} = record.properties ?? {};
-  const required = Object.keys(properties).filter((name) => needed.includes(name));
-  return {...called,
-    params: {type: "object", required: ["record"],
-      properties: {...others, record: {...record, properties, required}}}};
+  const record = propertyOf(called.params, "record");
+  const [all, members] = [propertiesOf(called.params), propertiesOf(record)];
+  all.delete("revision");
+  members.delete(REMOVE_FILES);
+  const {required} = describeCollection(scopeOf(called).name);
+  all.set("record", withProperties(record, members, required.filter((name) => members.has(name))));
+  return {...called, params: withProperties({type: "object"}, all, ["record"])};
 }
 
 /** The files that stay in a list keep their digests, and so their readers. */
@@ -35,17 +36,17 @@ const keepStoredFiles = (edited: unknown, stored: unknown): unknown[] => itemsOf
 export function makeUpdate(
   called: LedgerFunction, stored: unknown, edits: Map<string, unknown>,
 ): Action {
-  const {properties = {}} = called.params.properties?.record ?? {};
-  const takes = ([name]: [string, unknown]): boolean => Object.hasOwn(properties, name);
+  const properties = propertiesOf(propertyOf(called.params, "record"));
+  const takes = ([name]: [string, unknown]): boolean => properties.has(name);
   const kept = entriesOf(stored).filter(takes)
-    .filter(([name]) => !isPrivate(properties[name]) && !takesFiles(properties[name]));
+    .filter(([name]) => !isPrivate(properties.get(name)!) && !takesFiles(properties.get(name)!));
   const edited = [...edits].filter(takes).map(([name, value]): [string, unknown] => {
-    const schema = properties[name];
+    const schema = properties.get(name)!;
     if (schema.items && takesFiles(schema))
       return [name, keepStoredFiles(value, memberOf(stored, name))];
     return [name, value ?? (isPrivate(schema) ? [] : undefined)];
   });
-  const removed = edited.filter(([name, value]) => !value && takesFiles(properties[name]));
+  const removed = edited.filter(([name, value]) => !value && takesFiles(properties.get(name)!));
   if (removed.length > 0) edited.push([REMOVE_FILES, removed.map(([name]) => name)]);
   return {action: called.name, record: Object.fromEntries([...kept, ...edited]),
     revision: revisionOf(stored), ...isRestricted(called.params) && {[READERS]: []}};

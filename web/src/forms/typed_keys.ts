@@ -11,8 +11,7 @@ const isId = ({name, scope, isNewKey, collection}: Draft): boolean =>
   scope.isDescribed ? isNewKey && !collection : /^((new_)?id|key)$/.test(name);
 
 const listPublicTexts = (draft: Draft): Draft[] =>
-  draft.kind === "string" && !draft.isPrivate && !draft.isLocalDate && !draft.decimals
-    ? [draft] : draft.parts.value.flatMap(listPublicTexts);
+  draft.isText && !draft.isPrivate ? [draft] : draft.parts.value.flatMap(listPublicTexts);
 
 /** Without a description, and if no field is named like an ID, any of them may be one. */
 function listPossibleKeys(draft: Draft): Draft[] {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {LedgerFunction, Schema} from "jotchain/types";
 import {Draft} from "../forms/draft";
-import {
-  REMOVE_FILES, findWrapper, isPrivate, memberOf, orderMembers, plainSchema, takesFiles,
-} from "../registers/schema";
+import {isPrivate, plainSchema} from "../registers/properties";
+import {REMOVE_FILES, findWrapper, orderMembers, takesFiles} from "../registers/schema";
 import {type Scope, labelIn, scopeOf} from "../registers/scope";
+import {memberOf} from "../state/descriptions";
 import {t} from "../texts";
 import {formatList} from "../texts/format";
 import {asText} from "./row";
@@ -32,7 +32,7 @@ export class Field {
 
   /** Only such a field can get several columns. */
   get isText() {
-    return this.#draft.kind === "string" && !this.#draft.isDate && !this.#draft.decimals;
+    return this.#draft.isText;
   }
 
   /** Returns the sentence for a cell that does not fit. */

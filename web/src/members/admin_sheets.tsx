@@ -11,11 +11,10 @@ import {labelOf} from "../texts/format";
 import {isValidName} from "../texts/names";
 import {Note} from "../ui/basics";
 import {Field} from "../ui/field";
-import {Loaded} from "../widgets/loaded";
 import {Sheet} from "../widgets/sheet";
 import {SharedLink, isOrganisationId, showOrganisation} from "./common";
 import {
-  compareRoles, describeNetworkStaff, listNetworkStaff, saveForOrganisation, useReadingRoles,
+  compareRoles, describeNetworkStaff, listNetworkStaff, listReadersOf, saveForOrganisation,
 } from "./organisations";
 import {
   RoleGroup, isImportant, isPowerful, listReadingRoles, listUsedRoles, readChosenRoles,
@@ -43,14 +42,14 @@ export function InviteSheet() {
 
 function GrantFields({chosen}: {chosen: string[]}) {
   const everyday = listUsedRoles().filter((role) => !isPowerful(role));
-  const query = useReadingRoles((collection) => collection.private !== "readers");
-  return <Loaded query={query}>{(needless) => <>
+  const needless = listReadersOf((one) => !one.hasPrivate || one.isForOwners);
+  return <>
     <RoleGroup title={t.organisations.grants} hint={t.organisations.grantsHint} roles={everyday}
       chosen={chosen}/>
     <RoleGroup title={t.organisations.commonValues} hint={t.organisations.commonHint}
       roles={listReadingRoles().filter((role) => !needless.includes(role) || chosen.includes(role))}
       chosen={chosen}/>
-  </>}</Loaded>;
+  </>;
 }
 
 export function CreateSheet({request}: RequestProps) {

@@ -2,8 +2,8 @@
 // The node computes the warnings about a change (src/api/change_warnings.hpp).
 import type {ChangeWarning, OpenChange} from "jotchain/types";
 import type {ComponentChildren as Children} from "preact";
-import {memberOf} from "../registers/schema";
 import {findChange, save} from "../state/changes";
+import {memberOf} from "../state/descriptions";
 import {describeError} from "../state/errors";
 import {linkTo} from "../state/router";
 import {walletId} from "../state/session";

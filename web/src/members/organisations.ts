@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the dialogs of admins and of managers have in common.
-import type {Action, CollectionDescription} from "jotchain/types";
+import type {Action} from "jotchain/types";
 import {save} from "../state/changes";
+import {type Description, listDescriptions} from "../state/descriptions";
 import {type Member, members} from "../state/network";
-import {type Query, useQuery} from "../state/query";
 import {linkTo} from "../state/router";
-import {client} from "../state/session";
 import {t} from "../texts";
 import {formatList} from "../texts/format";
 import {nameMember} from "./common";
@@ -36,8 +35,5 @@ export const describeNetworkStaff = (staff: Member[]): string =>
   t.organisations.holdsNetworkRoles(formatList(staff.map(({id}) => nameMember(id))));
 
 /** Returns the role `reads_COLLECTION` of each described collection that passes the test. */
-export function useReadingRoles(test: (one: CollectionDescription) => boolean): Query<string[]> {
-  return useQuery([], async () => (await client.contracts())
-    .flatMap(({collections}) => Object.entries(collections))
-    .filter(([, description]) => test(description)).map(([name]) => `reads_${name}`));
-}
+export const listReadersOf = (test: (one: Description) => boolean): string[] =>
+  listDescriptions().filter(test).map(({name}) => `reads_${name}`);

@@ -5,13 +5,12 @@ import type {Action, Appointment} from "jotchain/types";
 import {type Member, NETWORK_ROLES, findOrganisation, isManager} from "../state/network";
 import {t} from "../texts";
 import {Button, Facts, Note} from "../ui/basics";
-import {Loaded} from "../widgets/loaded";
 import {Sheet, showDialog} from "../widgets/sheet";
 import type {OrganisationProps} from "./admin_sheets";
 import {mayAdminister, mayManage, nameMember, showOrganisation} from "./common";
 import {Admission} from "./namesakes";
 import {
-  compareRoles, describeNetworkStaff, listNetworkStaff, saveForOrganisation, useReadingRoles,
+  compareRoles, describeNetworkStaff, listNetworkStaff, listReadersOf, saveForOrganisation,
 } from "./organisations";
 import {RoleFields, isImportant, readChosenRoles} from "./roles";
 import {
@@ -25,13 +24,11 @@ type FieldsProps = {organisation?: string; chosen: string[]; hasNetworkRoles?: b
 function StaffRoleFields({organisation, chosen, hasNetworkRoles}: FieldsProps) {
   const granted = findOrganisation(organisation)?.roles ?? [];
   // These roles open only the organisation's own values, and so need no grant.
-  const query = useReadingRoles((one) => !!one.owned && one.private === "owner");
-  return <Loaded query={query}>{(own) => {
-    const ofManager = [...granted, ...own, ...chosen].filter((role) => !isImportant(role));
-    const offered = [...mayManage(organisation) ? new Set(ofManager.toSorted()) : [],
-      ...hasNetworkRoles ? NETWORK_ROLES : []];
-    return <RoleFields chosen={chosen} offered={offered}/>;
-  }}</Loaded>;
+  const own = listReadersOf((one) => one.isOwned && one.isForOwners);
+  const ofManager = [...granted, ...own, ...chosen].filter((role) => !isImportant(role));
+  const offered = [...mayManage(organisation) ? new Set(ofManager.toSorted()) : [],
+    ...hasNetworkRoles ? NETWORK_ROLES : []];
+  return <RoleFields chosen={chosen} offered={offered}/>;
 }
 
 export function AdmitStaffSheet({request}: RequestProps) {

@@ -3,11 +3,12 @@
 // their arguments tell.
 import {findDigests} from "jotchain/disclosures";
 import type {LedgerFunction, RecordName} from "jotchain/types";
+import {isPrivate, propertiesOf, propertyOf} from "../registers/properties";
 import {
-  createsRecord, findCollection, findSubject, findWrapper, formatOf, isPrivate, memberOf,
+  createsRecord, findCollection, findSubject, targetOf, unwrapParams,
 } from "../registers/schema";
 import {
-  describeAction, describeCollection, entriesOf, isOfCertificate,
+  describeAction, describeCollection, entriesOf, isOfCertificate, memberOf,
 } from "../state/descriptions";
 import {functions} from "../state/network";
 
@@ -17,14 +18,14 @@ export const functionsUsing = (collection: string) =>
 
 /** Returns the name of the argument that takes a key of the collection. */
 export function findKeyArgument(called: LedgerFunction, collection: string) {
-  const {properties = {}} = called.params;
+  const properties = propertiesOf(called.params);
   const described = describeAction(called.name);
   if (described?.verb) return;
-  const reference = [...described?.order ?? [], ...Object.keys(properties)].find((name) =>
-    Object.hasOwn(properties, name) && formatOf(properties[name]).target === collection);
+  const reference = [...described?.order ?? [], ...properties.keys()]
+    .find((name) => targetOf(properties.get(name) ?? {}) === collection);
   if (reference || described) return reference;
   const takesOwnKey = !createsRecord(called) && (findSubject(called) ?? collection) === collection;
-  return Object.entries(properties).find(([name, {type}]) => type === "string" &&
+  return [...properties].find(([name, {type}]) => type === "string" &&
     (name === "id" || name === "key" ? takesOwnKey : findCollection(name) === collection))?.[0];
 }
 
@@ -49,8 +50,7 @@ export const listErasable = (stored: unknown) =>
 
 /** Whether the function takes the id and the members of the record, as `update_book` does. */
 export function corrects(called: LedgerFunction, collection: string, value: unknown) {
-  const wrapper = findWrapper(called.params);
-  const {required = []} = wrapper ? called.params.properties![wrapper] : called.params;
+  const {required = []} = unwrapParams(called.params);
   return isCorrection(called) && findSubject(called) === collection &&
     required.includes("id") &&
     required.every((name) => name === "id" || memberOf(value, name) !== undefined);
@@ -61,7 +61,7 @@ export function corrects(called: LedgerFunction, collection: string, value: unkn
  * be the record as it is on the ledger, so that no private value becomes a public argument.
  */
 export function makeCallFor(called: LedgerFunction, record: RecordName & {stored: unknown}) {
-  const {properties = {}, required = []} = called.params;
+  const {required = []} = called.params;
   const keyArgument = findKeyArgument(called, record.collection);
   const described = describeAction(called.name);
   if (described) {
@@ -74,6 +74,7 @@ export function makeCallFor(called: LedgerFunction, record: RecordName & {stored
   }
   const values = required.map((name) =>
     [name, name === keyArgument ? record.key : memberOf(record.stored, name)] as const);
-  if (values.some(([name, value]) => value === undefined || isPrivate(properties[name]))) return;
+  if (values.some(([name, value]) =>
+    value === undefined || isPrivate(propertyOf(called.params, name)))) return;
   if (values.length > 0) return {...Object.fromEntries(values), action: called.name};
 }

@@ -5,7 +5,6 @@ import {isSealed} from "jotchain/disclosures";
 import type {Row} from "jotchain/types";
 import type {VNode} from "preact";
 import {type Member, isRevision} from "../registers/members";
-import {formatOf} from "../registers/schema";
 import {type Titles, readTitles} from "../registers/titles";
 import {describeCollection, memberOf} from "../state/descriptions";
 import {mayRead, network} from "../state/network";
@@ -18,7 +17,7 @@ import type {Column} from "../ui/table";
 import {Sheet} from "../widgets/sheet";
 import {RecordBadge, Value} from "../widgets/values";
 import {membersOf} from "./differences";
-import {MemberValue, alignOf} from "./member_value";
+import {MemberValue} from "./member_value";
 
 export type TitledRow = Row<unknown> & {titles?: Titles};
 
@@ -86,9 +85,9 @@ export function makeColumns(
   const shown = listOthers(members, name).filter((one) => isShown(one) && one.name !== leftOut);
   return [makeFirstColumn(collection, first), ...shown.map((member): Column<unknown> => {
     const isSimple = !member.isList && member.members.length === 0 && member.schema.type !== "object";
-    const {isText, isDate} = formatOf(member.schema);
+    const {cellClass} = member.type;
     return {title: member.label,
-      class: isText ? "prose" : isDate && !member.isList ? "whole" : alignOf(member),
+      class: member.isList && cellClass !== "prose" ? undefined : cellClass,
       sort: isSimple && (!member.isPrivate || mayRead(collection)) ? member.name : undefined,
       cell: (row) => <Cell member={member} row={row}/>};
   })];

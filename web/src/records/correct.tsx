@@ -12,10 +12,11 @@ import {ReaderFields} from "../forms/readers";
 import {describeFailure, isAboutRevision} from "../forms/refusals";
 import {makeUpdate, revisionOf, takesRevision, withoutRevision} from "../forms/revisions";
 import {type Member, findMember, listMembers, toCurrentForm} from "../registers/members";
-import {entriesOf, findWrapper, memberOf, titleOf} from "../registers/schema";
+import {propertiesOf} from "../registers/properties";
+import {findWrapper, titleOf, unwrapParams} from "../registers/schema";
 import {scopeOfCollection} from "../registers/scope";
 import {type Change, findChange, save, unlessOffline, waitUntil} from "../state/changes";
-import {describeCollection} from "../state/descriptions";
+import {describeCollection, entriesOf, memberOf} from "../state/descriptions";
 import {offlineSince} from "../state/events";
 import {findFunction} from "../state/network";
 import {readRecord} from "../state/records";
@@ -47,9 +48,9 @@ function findWaitingEdits(collection: string, key: string): Edits {
 
 function toArguments({params}: LedgerFunction, key: string, record: unknown, edits: Edits) {
   const wrapper = findWrapper(params);
-  const {properties = {}} = wrapper ? params.properties![wrapper] : params;
+  const properties = propertiesOf(unwrapParams(params));
   const values = Object.fromEntries([["id", key] as const, ...entriesOf(record), ...edits]
-    .filter(([name]) => Object.hasOwn(properties, name)));
+    .filter(([name]) => properties.has(name)));
   return wrapper ? {[wrapper]: values} : values;
 }
 

@@ -3,9 +3,10 @@
 import {isSealed} from "jotchain";
 import {canonicalJson, isObject} from "jotchain/encoding";
 import {type Member, findMember, isRevision} from "../registers/members";
-import {compareNames, entriesOf, isAuthor, isEmptyList} from "../registers/schema";
+import {compareNames, isAuthor, isEmptyList} from "../registers/schema";
 import {NO_SCOPE} from "../registers/scope";
 import type {Titles} from "../registers/titles";
+import {entriesOf} from "../state/descriptions";
 import {members as wallets} from "../state/network";
 import {t} from "../texts";
 import "../texts/en_register";

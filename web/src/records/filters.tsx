@@ -2,8 +2,7 @@
 // The filters of a table: what they ask of the node, and how they read.
 import type {ListOptions} from "jotchain/types";
 import type {VNode} from "preact";
-import {type Member, isNumber, isRevision} from "../registers/members";
-import {formatOf, isDate} from "../registers/schema";
+import {type Member, isRevision} from "../registers/members";
 import {type Titles, readTitles, showValue} from "../registers/titles";
 import {type SavedView, itemsOf, memberOf, textOf} from "../state/descriptions";
 import type {Filter} from "../state/list_views";
@@ -18,15 +17,15 @@ export type Condition = "range" | "oneOf" | "refers" | "empty" | "notEmpty";
 
 /** Returns the conditions that suit a member, the most useful one first. */
 export function listConditions(member: Member): Condition[] {
-  const {name, schema, scope, isList, members, target} = member;
+  const {schema, type, scope, isList, members, target} = member;
   const byPresence: Condition[] = ["empty", "notEmpty"];
   if ((member.isPrivate && !mayRead(scope.name)) || isRevision(member)) return [];
   if (target) return member.path.length > 1 ? ["refers"] : ["refers", ...byPresence];
   // A member of an unknown type can have texts or numbers.
   if (!schema.type) return ["oneOf", "range", ...byPresence];
-  if (isList || members.length > 0 || schema.type === "object" || formatOf(schema).isText)
+  if (isList || members.length > 0 || schema.type === "object" || !type.condition)
     return byPresence;
-  return [isNumber(member) || isDate(name, schema, scope) ? "range" : "oneOf", ...byPresence];
+  return [type.condition, ...byPresence];
 }
 
 export function toWhere(filters: Filter[]): ListOptions["where"] {

@@ -6,8 +6,7 @@ import {isFile} from "jotchain/file_values";
 import type {VNode} from "preact";
 import {FileName} from "../files/file_name";
 import {FileCard, FileLink} from "../files/file_value";
-import {type Member, findMember, isNumber} from "../registers/members";
-import {formatOf} from "../registers/schema";
+import {type Member, findMember} from "../registers/members";
 import {type Titles, showValue} from "../registers/titles";
 import {entriesOf, memberOf} from "../state/descriptions";
 import {linkToRecord} from "../state/router";
@@ -34,9 +33,8 @@ export function listParts(
 
 function SimpleValue({member, value, titles, isPlain}: ValueProps & {value: string}): VNode {
   const {schema, target, isOwner, isPrivate} = member;
-  const {isDate, decimals} = formatOf(schema);
   if (isOwner) return <Affiliation id={value}/>;
-  if (!target && !isDate && !decimals && !schema.enum) return <Value value={value}/>;
+  if (!target && !member.type.show && !schema.enum) return <Value value={value}/>;
   const text = <bdi>{showDirections(showValue(member, value, titles))}</bdi>;
   if (schema.enum)
     return <span class="choice" data-colour={schema.enum.indexOf(value) % COLOURS}>{text}</span>;
@@ -65,7 +63,7 @@ export function MemberValue(props: ValueProps): VNode {
 }
 
 export const alignOf = (member: Member): string | undefined =>
-  isNumber(member) && !member.isList ? "number" : undefined;
+  member.type.cellClass === "number" && !member.isList ? "number" : undefined;
 
 /** Like `MemberValue`, but a list of objects becomes a table, and a file gets its buttons. */
 export function FullValue(props: ValueProps): VNode {

@@ -4,6 +4,7 @@ import {READERS, isRestricted} from "jotchain/schema";
 import type {Action, LedgerFunction, RecordName} from "jotchain/types";
 import {type Refusal, isAboutOwner, isAboutReferences, isAboutRevision} from "../forms/refusals";
 import {makeUpdate} from "../forms/revisions";
+import {propertyOf} from "../registers/properties";
 import {type Verb, describeAction, describeCollection, memberOf} from "../state/descriptions";
 import {mayCall, me} from "../state/network";
 import {type Query, useQuery} from "../state/query";
@@ -35,7 +36,7 @@ function makeOffer(called: LedgerFunction, collection: string, value: unknown): 
   const label = labelOf(called.name);
   if (described?.verb) {
     const {verb} = described;
-    const isUsable = verb !== "update" || called.params.properties?.record?.type === "object";
+    const isUsable = verb !== "update" || propertyOf(called.params, "record").type === "object";
     return described.collection === collection && verb !== "create" && isUsable
       ? {called, verb, label: t.register.verbs[verb]} : undefined;
   }

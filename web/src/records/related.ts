@@ -4,9 +4,11 @@ import {findDigests} from "jotchain/disclosures";
 import {canonicalJson, isObject} from "jotchain/encoding";
 import type {Action, LedgerFunction, Outcome, RecordName, Row} from "jotchain/types";
 import {type Member, listMembers, listReferences, withInnerReferences} from "../registers/members";
-import {entriesOf, findCollection, memberOf} from "../registers/schema";
+import {findCollection} from "../registers/schema";
 import {readTitles} from "../registers/titles";
-import {describeAction, isDeclared, isHiddenCollection} from "../state/descriptions";
+import {
+  describeAction, entriesOf, isDeclared, isHiddenCollection, memberOf,
+} from "../state/descriptions";
 import {functions, mayCall, members} from "../state/network";
 import {listAllRecords, readRecord, readRecords} from "../state/records";
 import {client, walletId} from "../state/session";

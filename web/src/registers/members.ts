@@ -5,15 +5,16 @@ import {fileLimits} from "jotchain/file_values";
 import type {Collection, Schema} from "jotchain/types";
 import {describeCollection, entriesOf, itemsOf, memberOf, textOf} from "../state/descriptions";
 import {functions} from "../state/network";
-import {
-  compareNames, findTarget, findWrapper, formatOf, isPrivate, isShownAsPrivate, plainSchema,
-} from "./schema";
+import {isPrivate, plainSchema, propertiesOf} from "./properties";
+import {compareNames, findTarget, isShownAsPrivate, unwrapParams} from "./schema";
 import {type Scope, labelIn, rankIn, scopeOfCollection} from "./scope";
+import {typeOf} from "./types";
+import type {ValueType} from "./types/value_type";
 
 export type Member = {
   name: string; label: string; scope: Scope; path: string[];
   /** For a list, this describes its items.  It is empty if the type is not known. */
-  schema: Schema;
+  schema: Schema; type: ValueType;
   isList: boolean; isPrivate: boolean;
   /** The member names the organisation that owns the record. */
   isOwner: boolean;
@@ -43,10 +44,9 @@ function readMember(scope: Scope, path: string[], declared: unknown): Member {
   const schema = readSchema(item);
   const target = isPrivate(outer) ? undefined : findTarget(name, schema, scope);
   return {name, path, scope, schema, isList, target, label: labelIn(scope, path, target),
-    isPrivate: isShownAsPrivate(outer) || isPrivate(inner),
+    type: typeOf(schema, name, scope), isPrivate: isShownAsPrivate(outer) || isPrivate(inner),
     isOwner: path.join() === "owner" && describeCollection(scope.name).isOwned,
-    members: fileLimits(item) ? []
-      : readMembers(scope, path, entriesOf(memberOf(item, "properties")))};
+    members: fileLimits(item) ? [] : readMembers(scope, path, [...propertiesOf(item)])};
 }
 
 const readMembers = (scope: Scope, parent: string[], schemas: [string, unknown][]): Member[] =>
@@ -54,17 +54,15 @@ const readMembers = (scope: Scope, parent: string[], schemas: [string, unknown][
     .sort((a, b) => rankIn(scope, a.path) - rankIn(scope, b.path) || compareNames(a.name, b.name));
 
 /** Without a contract, an argument with the name of a member probably has its type. */
-function guessSchema(collection: string, name: string): unknown {
-  return functions.value.filter((one) => one.collections.includes(collection)).map(({params}) => {
-    const wrapper = findWrapper(params);
-    return memberOf((wrapper ? params.properties![wrapper] : params).properties, name);
-  }).find(Boolean);
+function guessSchema(collection: string, name: string): Schema {
+  return functions.value.filter((one) => one.collections.includes(collection))
+    .map(({params}) => propertiesOf(unwrapParams(params)).get(name)).find(Boolean) ?? {};
 }
 
 /** `listed` is the node's list of collections, which knows the members that records have. */
 export function listMembers(collection: string, listed: Collection[] = []): Member[] {
   const scope = scopeOfCollection(collection);
-  const schemas = new Map(entriesOf(memberOf(describeCollection(collection).schema, "properties")));
+  const schemas = propertiesOf(describeCollection(collection).schema);
   if (scope.isDescribed) return readMembers(scope, [], [...schemas]);
   const stored = listed.find(({name}) => name === collection)?.members ?? [];
   for (const {name} of stored)
@@ -78,9 +76,6 @@ export function listMembers(collection: string, listed: Collection[] = []): Memb
 /** Also returns a member for a name that the collection does not describe. */
 export const findMember = (members: Member[], scope: Scope, path: string[]): Member =>
   members.find(({name}) => name === path.at(-1)) ?? readMember(scope, path, {});
-
-export const isNumber = ({schema}: Member): boolean =>
-  schema.type === "integer" || formatOf(schema).decimals > 0;
 
 /** The page sends the revision of a record, and its history makes showing it needless. */
 export const isRevision = ({scope, path}: Member): boolean =>

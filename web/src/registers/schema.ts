@@ -5,15 +5,13 @@ import {privateSchema} from "jotchain";
 import {fileLimits} from "jotchain/file_values";
 import {READERS} from "jotchain/schema";
 import type {LedgerFunction, Schema} from "jotchain/types";
-import {entriesOf, memberOf} from "../state/descriptions";
+import {memberOf} from "../state/descriptions";
 import {collections} from "../state/network";
 import {template} from "../state/template";
+import {isPrivate, plainSchema, propertiesOf, propertyOf} from "./properties";
 import {NO_SCOPE, type Scope, rankIn} from "./scope";
 
-export {entriesOf, memberOf};
 export const isEmptyList = (value: unknown) => Array.isArray(value) && value.length === 0;
-
-export const isPrivate = (schema: Schema) => !!schema.items?.properties?.["..."];
 
 /** Also true for a private file, which is an object with a private member, and for a list of them. */
 export const isShownAsPrivate = (schema: Schema) =>
@@ -24,16 +22,6 @@ export const takesFiles = (schema: Schema) => !!fileLimits(schema.items ?? schem
 
 /** In the record that a generated `update` takes: the optional files that it removes. */
 export const REMOVE_FILES = "remove_files";
-
-/** The ledger does not check the schema of a private value.  Signing refuses a damaged one. */
-export function plainSchema(schema: Schema): Schema {
-  if (!isPrivate(schema)) return schema;
-  try {
-    return privateSchema(schema) ?? {type: "string"};
-  } catch {
-    return {type: "string"};
-  }
-}
 
 function isSealable(schema: Schema) {
   try {
@@ -48,8 +36,8 @@ export function listArguments(schema: Schema, path = ""): {path: string; isPriva
   if (isSealable(schema)) return [{path, isPrivate: true}];
   if (takesFiles(schema)) return [{path, isPrivate: isShownAsPrivate(schema)}];
   if (schema.items) return listArguments(schema.items, path);
-  if (!schema.properties) return [{path, isPrivate: false}];
-  return Object.entries(schema.properties)
+  if (schema.type !== "object" && !propertiesOf(schema).size) return [{path, isPrivate: false}];
+  return [...propertiesOf(schema)]
     .flatMap(([name, part]) => listArguments(part, path ? `${path}.${name}` : name));
 }
 
@@ -58,27 +46,22 @@ const hasLength = (schema: Schema, length: number) =>
 
 export const isWallet = (schema: Schema) => hasLength(schema, 43);
 
-/** What the format of a string says.  `decimals` is 0 for anything but a decimal. */
-export function formatOf({format}: Schema) {
-  const [name, detail] = String(format).split(":");
-  return {isDate: name === "date", isText: name === "text",
-    target: name === "ref" ? detail : undefined,
-    decimals: name === "decimal" && /^[1-9]$/.test(detail) ? Number(detail) : 0};
-}
+/** Returns the collection that a `ref` refers to. */
+export const targetOf = ({format}: Schema) => /^ref:([^:]*)/.exec(String(format))?.[1];
 
 const hasDateName = (name: string) =>
   /^(day|date|.*_date)$/.test(name) || template.value.dates.includes(name);
 
 /** docs/SPEC.md defines the rule for a contract without a description. */
-export const isDate = (name: string, schema: Schema, scope = NO_SCOPE) => formatOf(schema).isDate ||
-  (schema.type === "string" && !scope.isDescribed &&
+export const isPresumedDate = (name: string, schema: Schema, scope: Scope) =>
+  schema.type === "string" && !scope.isDescribed &&
     (/YYYY-MM-DD(?!.*:(MM|mm))/.test(`${schema.title} ${schema.description}`) ||
-      (hasLength(schema, 10) && hasDateName(name))));
+      (hasLength(schema, 10) && hasDateName(name)));
 
 /** Returns the collection whose keys a public member has. */
 export function findTarget(name: string, schema: Schema, scope: Scope) {
   const mayBeKey = !scope.isDescribed && !schema.format && (schema.type ?? "string") === "string";
-  return formatOf(schema).target ?? (mayBeKey ? findCollection(name) : undefined);
+  return targetOf(schema) ?? (mayBeKey ? findCollection(name) : undefined);
 }
 
 /** Whether a member says who has written its record. */
@@ -100,15 +83,14 @@ export const compareNames = (a: string, b: string) => rankName(a) - rankName(b);
  * Members have the order of the source.  Without one, simple members come before groups and lists,
  * and required ones before optional ones.  `path` leads to the object.
  */
-export function orderMembers(
-  {properties = {}, required = []}: Schema, scope = NO_SCOPE, path: string[] = [],
-) {
+export function orderMembers(schema: Schema, scope = NO_SCOPE, path: string[] = []) {
+  const [properties, {required = []}] = [propertiesOf(schema), schema];
   const place = (name: string) => rankIn(scope, [...path, name]);
   const rank = (name: string) => {
-    const {type} = plainSchema(properties[name]);
+    const {type} = plainSchema(properties.get(name)!);
     return (type === "object" || type === "array" ? 2 : 0) + (required.includes(name) ? 0 : 1);
   };
-  return Object.entries(properties).filter(([name]) => name !== READERS)
+  return [...properties].filter(([name]) => name !== READERS)
     .sort(([a], [b]) => place(a) - place(b) || rank(a) - rank(b) || compareNames(a, b));
 }
 
@@ -129,10 +111,16 @@ export const findSubject = ({name, collections: used}: LedgerFunction) =>
   used.length === 1 ? used[0] : used.find((one) => one === findCollection(name));
 
 /** Returns the name of the only argument if it is an object, as in `update_book(book)`. */
-export function findWrapper({properties = {}, required = []}: Schema) {
-  const [name, ...others] = Object.keys(properties).filter((one) => one !== READERS);
-  if (!others.length && required.length && properties[name].type === "object" &&
-    !fileLimits(properties[name])) return name;
+export function findWrapper(params: Schema) {
+  const [only, ...others] = [...propertiesOf(params)].filter(([name]) => name !== READERS);
+  if (!others.length && params.required?.length && only[1].type === "object" &&
+    !fileLimits(only[1])) return only[0];
+}
+
+/** Returns the schema of the only argument if it is an object, and otherwise that of all. */
+export function unwrapParams(params: Schema) {
+  const wrapper = findWrapper(params);
+  return wrapper ? propertyOf(params, wrapper) : params;
 }
 
 /** Returns the name or title of a record, if the user can read one. */

@@ -7,9 +7,8 @@ import {describeCollection, itemsOf, memberOf} from "../state/descriptions";
 import {nameOrganisation} from "../state/network";
 import {listRecords, readRecords} from "../state/records";
 import {t} from "../texts";
-import {formatDate, formatDecimal} from "../texts/spelling";
 import {type Member, listMembers, listReferences} from "./members";
-import {formatOf, titleOf} from "./schema";
+import {titleOf} from "./schema";
 import {labelChoice} from "./scope";
 
 /** By `COLLECTION/KEY`. */
@@ -25,11 +24,10 @@ export function showValue(member: Member, value: unknown, titles?: Titles): stri
   if (typeof value === "number") return String(value);
   if (isFile(value)) return fileDetails(value)?.name ?? "";
   if (typeof value !== "string") return "";
-  const {isDate, decimals} = formatOf(member.schema);
   if (member.target) return titles?.get(`${member.target}/${value}`) ?? value;
   if (member.isOwner) return nameOrganisation(value);
   if (member.schema.enum) return labelChoice(member.scope, member.path, value);
-  return isDate ? formatDate(value) : decimals ? formatDecimal(value) : value;
+  return member.type.show?.(value) ?? value;
 }
 
 /** A key of several parts is stored as a list in JSON, unless that is too long. */

@@ -17,7 +17,8 @@ export const PAGES = new Map<string, Page>([
   ["welcome", {load: async () => (await import("../account/welcome")).WelcomePage, isBare: true}],
   ["settings", {load: async () => (await import("../account/settings")).SettingsPage}],
   ["members", {load: async () => (await import("../members/members")).MembersPage}],
-  ["organisations", {load: async () => (await import("../members/organisations_page")).OrganisationsPage}],
+  ["organisations", {load: async () =>
+    (await import("../members/organisations_page")).OrganisationsPage}],
   ["approvals", {load: async () => (await import("../members/approvals")).ApprovalsPage}],
   ["changes", {load: async () => (await import("./changes_page")).ChangesPage}],
   ["network", {load: async () => (await import("../network/page")).NetworkPage}],

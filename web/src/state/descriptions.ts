@@ -4,7 +4,7 @@
 import {computed, effect, signal} from "@preact/signals";
 import {readCertificateKind} from "jotchain/certificate_kinds";
 import {isObject} from "jotchain/encoding";
-import type {CertificateKind, Contract} from "jotchain/types";
+import type {CertificateKind, Contract, Schema} from "jotchain/types";
 import {language, t} from "../texts";
 import {givenLabels, inWords} from "../texts/format";
 import {template} from "./template";
@@ -19,7 +19,9 @@ export const textsOf = (value: unknown): string[] =>
   itemsOf(value).filter((item) => typeof item === "string");
 
 export type Description = {
-  name: string; contract: string; text: string; schema: unknown;
+  name: string; contract: string; text: string; schema: Schema;
+  /** The members that each record has. */
+  required: string[];
   isOwned: boolean; hasPrivate: boolean; isForOwners: boolean;
   /** The paths of the members, in the order of the source. */
   order: string[];
@@ -27,6 +29,8 @@ export type Description = {
   singular: string;
   key: string[]; title: string; removed: string[];
   hints: Map<string, unknown>; defaults: Map<string, unknown>;
+  /** The members that get the present day if they are left out, at this offset in minutes. */
+  today: string[]; utcOffset: number;
   /** The former names of each member, the newest first. */
   was: Map<string, string[]>;
 };
@@ -47,39 +51,48 @@ export const contracts = signal<Contract[]>([]);
 
 /** The compiler keeps counts in this collection.  No other one can be hidden from users. */
 export const isHidden = (contract: string, name: string, collection: unknown): boolean =>
-  name === `${contract}_index` && !!memberOf(collection, "hidden");
+  name === `${contract}_index` && memberOf(collection, "hidden") === true;
 
-function readDescription(contract: string, name: string, collection: unknown): Description {
-  const part = (member: string): unknown => memberOf(collection, member);
+const partOf = (contract: unknown, name: string): unknown =>
+  memberOf(memberOf(contract, "description"), name);
+
+function readDescription(contract: Contract | undefined, name: string): Description {
+  const part = (member: string): unknown => memberOf(memberOf(contract?.collections, name), member);
   return {
-    name, contract, text: textOf(part("description")), schema: part("schema"),
+    name, contract: contract?.name ?? "", text: textOf(part("description")),
+    schema: Object(part("schema")), required: textsOf(memberOf(part("schema"), "required")),
     isOwned: !!part("owned"), hasPrivate: !!part("private"),
     isForOwners: part("private") === "owner",
     order: [...textsOf(part("order")), ...textsOf(part("members"))],
     singular: textOf(part("singular")), key: textsOf(part("key")), title: textOf(part("title")),
     removed: textsOf(part("removed")), hints: new Map(entriesOf(part("hints"))),
-    defaults: new Map(entriesOf(part("defaults"))),
+    defaults: new Map(entriesOf(part("defaults"))), today: textsOf(part("today")),
+    utcOffset: Number(partOf(contract, "utc_offset")) % 1440 || 0,
     was: new Map(entriesOf(part("was")).map(([member, names]) => [member, textsOf(names)])),
   };
 }
 
 const descriptions = computed(() => new Map(contracts.value.toReversed().flatMap((contract) =>
-  entriesOf(contract.collections).map(([name, collection]) =>
-    [name, readDescription(contract.name, name, collection)]))));
+  entriesOf(contract.collections).map(([name]) => [name, readDescription(contract, name)]))));
 
 /** A collection without a contract gets an empty description. */
 export const describeCollection = (name: string): Description =>
-  descriptions.value.get(name) ?? readDescription("", name, {});
+  descriptions.value.get(name) ?? readDescription(undefined, name);
+export const listDescriptions = (): Description[] => [...descriptions.value.values()];
 export const isDeclared = (name: string): boolean => !!descriptions.value.get(name)?.singular;
+/** Answers for contracts that are loaded, but not yet in `contracts`. */
+export const isDeclaredIn = (all: Contract[], name: string): boolean =>
+  all.some((contract) => readDescription(contract, name).singular);
 
 export const isHiddenCollection = (name: string): boolean =>
   contracts.value.some((one) => isHidden(one.name, name, memberOf(one.collections, name)));
 
 const current = computed(() => contracts.value.filter(({retired}) => retired === undefined));
-const partOf = (contract: Contract, name: string): unknown =>
-  memberOf(memberOf(contract, "description"), name);
 const owns = (contract: Contract, name: string): boolean =>
   !!memberOf(contract.collections, name);
+
+/** Whether the compiler that made the contract has recorded its generation. */
+export const namesCompiler = (contract: Contract): boolean => !!partOf(contract, "compiler");
 
 /** Describes an action of a contract that declares collections.  Others have no description. */
 export function describeAction(name: string): ActionDescription | undefined {
@@ -93,7 +106,7 @@ export function describeAction(name: string): ActionDescription | undefined {
 }
 
 /** Also those of retired contracts, whose certificates stay valid. */
-export const certificateKinds = computed(() => [...descriptions.value.values()].flatMap((one) =>
+export const certificateKinds = computed(() => listDescriptions().flatMap((one) =>
   readCertificateKind(contracts.value.find(({name}) => name === one.contract), one.name) ?? []));
 export const findCertificateKind = (collection: string): CertificateKind | undefined =>
   certificateKinds.value.find((kind) => kind.collection === collection);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Only a network with functions of the university loads anything else from this folder.
 import type {Contract, LedgerFunction} from "jotchain/types";
-import {memberOf} from "../state/descriptions";
+import {isDeclaredIn} from "../state/descriptions";
 import type {Template} from "../state/template";
 
 /** The functions that show that a collection is that of the university.  Its name does not. */
@@ -16,9 +16,8 @@ const MARKS = {
 export async function loadUniversity(
   functions: LedgerFunction[], contracts: Contract[],
 ): Promise<Template | undefined> {
-  const isDeclared = (collection: string): boolean =>
-    contracts.some((one) => memberOf(memberOf(one.collections, collection), "singular"));
-  const parts = Object.entries(MARKS).filter(([collection, marks]) => !isDeclared(collection) &&
+  const parts = Object.entries(MARKS).filter(([collection, marks]) =>
+    !isDeclaredIn(contracts, collection) &&
     functions.some((one) => marks.includes(one.name) && one.collections.includes(collection)))
     .map(([collection]) => collection)
     .filter((collection, _, all) => collection !== "certificates" || all.includes("students"));

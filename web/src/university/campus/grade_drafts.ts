@@ -8,6 +8,7 @@ import {NetworkError} from "jotchain";
 import type {Action, Row} from "jotchain/types";
 import {Draft as FieldDraft} from "../../forms/draft";
 import {watchOverwrites} from "../../records/overwrites";
+import {propertyOf} from "../../registers/properties";
 import {type Description, findChange} from "../../state/changes";
 import {markOffline, notify, offlineSince} from "../../state/events";
 import {findFunction} from "../../state/network";
@@ -26,8 +27,8 @@ const conflictsWith = (draft: Draft, grade?: Row<Grade>) =>
 
 /** Says why a text does not fit the schema of a grade, if that is so. */
 function findFault(text: string) {
-  const schema = findFunction("issue_grade")?.params.properties?.grade;
-  const field = new FieldDraft(schema ?? {}, cleanText(text), {name: "grade"});
+  const schema = propertyOf(findFunction("issue_grade")?.params, "grade");
+  const field = new FieldDraft(schema, cleanText(text), {name: "grade"});
   field.validate();
   return field.error.value;
 }

@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+// The types of simple values.  A new type is a file of this folder, and a line in `typeOf`.
+import type {Schema} from "jotchain/types";
+import {isPresumedDate} from "../schema";
+import type {Scope} from "../scope";
+import {DATE_TYPE, PRESUMED_DATE_TYPE} from "./date";
+import {makeDecimalType} from "./decimal";
+import {makeIntegerType} from "./integer";
+import {makeTextType} from "./text";
+import type {ValueType} from "./value_type";
+
+/** Any other schema gets the type of a text. */
+export function typeOf(schema: Schema, name: string, scope: Scope): ValueType {
+  const [format, detail] = String(schema.format).split(":");
+  if (schema.type === "integer") return makeIntegerType(schema);
+  if (format === "date") return DATE_TYPE;
+  if (format === "decimal" && /^[1-9]$/.test(detail)) return makeDecimalType(Number(detail));
+  if (isPresumedDate(name, schema, scope)) return PRESUMED_DATE_TYPE;
+  return makeTextType(schema,
+    !scope.isDescribed && (schema.maxLength ?? 0) > 300 && !/^(id|name|title)$/.test(name));
+}

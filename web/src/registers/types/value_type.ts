@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the application knows about one type of simple value.  Choices, references, files, lists and
+// objects have a structure of their own, and are not such types.
+import type {Schema} from "jotchain/types";
+import type {ComponentType} from "preact";
+import {t} from "../../texts";
+import "../../texts/en_forms";
+import {formatNumber} from "../../texts/format";
+import type {Control} from "../../ui/field";
+
+export type InputProps = {
+  control: Control & {"aria-required": boolean};
+  label: string; value: string; onChange: (text: string) => void;
+};
+
+export type ValueType = {
+  /** Only a text can be empty, can look like a key, or can be joined from several columns. */
+  isText?: boolean;
+  /** Returns a stored text in the user's spelling.  Without this, it is shown as it is stored. */
+  show?: (stored: string) => string;
+  /** The same for a field, in a form that `read` accepts. */
+  edit?: (stored: string) => string;
+  /** Returns the value for a text that the user has typed.  `findFault` checks it. */
+  read: (text: string) => unknown;
+  /** The values that it allows, in words: "up to 32 characters". */
+  describeLimits: () => string;
+  /** Returns a sentence or "".  `limits` is the result of `describeLimits`. */
+  findFault: (value: unknown, label: string, limits: string) => string;
+  Input: ComponentType<InputProps>;
+  /** What a filter can ask, apart from whether there is a value. */
+  condition?: "range" | "oneOf";
+  /** The class of its cells in a table. */
+  cellClass?: "number" | "prose" | "whole";
+};
+
+/** Browsers store what they complete, and some send the text to a server to check its spelling. */
+export const makeAttributes = ({control, value, onChange}: InputProps): object => ({
+  ...control, value, autocomplete: "off", spellcheck: false,
+  onInput: (event: {currentTarget: {value: string}}) => onChange(event.currentTarget.value),
+});
+
+/** Returns the limits of a number, or of the length of a text or a list. */
+export const rangeOf = (schema: Schema): (number | undefined)[] => [
+  schema.minimum ?? schema.minLength ?? schema.minItems,
+  schema.maximum ?? schema.maxLength ?? schema.maxItems,
+].map((limit) => Math.abs(limit ?? Infinity) < Number.MAX_SAFE_INTEGER ? limit : undefined);
+
+export function isInRange(schema: Schema, size: number): boolean {
+  const [min = -Infinity, max = Infinity] = rangeOf(schema);
+  return Number.isSafeInteger(size) && size >= min && size <= max;
+}
+
+/** A limit of four digits may be a year. */
+const formatLimit = (limit: number): string =>
+  Math.abs(limit) < 10_000 ? String(limit) : formatNumber(limit);
+
+export function describeRange(min?: number, max?: number): string {
+  if (min === undefined) return max === undefined ? "" : t.forms.atMost(formatLimit(max));
+  if (max === undefined) return t.forms.atLeast(formatLimit(min));
+  return min === max ? t.forms.exactly(formatLimit(min))
+    : t.forms.between(formatLimit(min), formatLimit(max));
+}
+
+/** `count` adds the unit.  It goes without saying that a text or a list is not empty. */
+export function describeLength(schema: Schema, count: (range: string) => string): string {
+  const [min, max] = rangeOf(schema);
+  const range = describeRange(min === max || (min ?? 0) > 1 ? min : undefined, max);
+  return range && count(range);
+}
+
+export function findLengthFault(
+  schema: Schema, value: unknown, label: string, limits: string,
+): string {
+  const size = [...value as Iterable<unknown>].length;
+  return isInRange(schema, size) ? "" : t.forms.mustHave(label, limits, size);
+}
