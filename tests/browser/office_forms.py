@@ -124,6 +124,9 @@ def check_exports_equal_those_of_the_command():
         page.see(key, "table")
         exported = page.download("Export").read_bytes()
         assert exported == expected.read_bytes(), (exported, expected.read_bytes())
+        if b"'=" in exported:
+            page.see("The file has apostrophes", "dialog")
+            page.click("Close")
         assert page.download("Export for Excel").read_bytes() == workbook.read_bytes(), collection
 
 
