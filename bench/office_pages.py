@@ -74,7 +74,7 @@ def main():
         measure_first_page(page, "#home")
         measure_first_page(page, "#students")
         page.sign_in(IVO)
-        page.fill("Search by name", "")
+        page.fill("Search", "")
         page.see(f"of {OPTIONS.students:,}")
         measure_search(page, "search in the list of students", "main [type=search]")
         page.go("#home")

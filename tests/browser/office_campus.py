@@ -59,7 +59,7 @@ def grade(student, text):
 def start_with_an_empty_registry():
     page.sign_in(IVO)
     page.click("Look", "Add your courses")
-    page.see("No courses yet")
+    page.see("There are no records yet")
     page.click("Add a course")
     page.fill("Name", "Medieval History")
     page.fill("Department", "History")
@@ -82,11 +82,14 @@ def use_the_list():
     page.click("ID")
     page.see("S062", "tbody tr:first-child")
     page.click("ID")
-    page.fill("Department", "Law")
+    page.click("Filter")
+    page.fill("Column", "Department")
+    page.click("Law")
+    page.click("Apply")
     page.see("1–25 of 31")
     assert len(read_csv(page.download("Export"))) == 1 + 31
-    page.fill("Search by name", "nobody")
-    page.click("Clear the search")
+    page.fill("Search", "nobody")
+    page.click("Clear the search and the filters")
     page.see("1–25 of 62")
     page.click("Add a student")
     page.fill("Name", "Pilar Ivanova")
@@ -105,7 +108,7 @@ def search_and_correct_a_name():
     page.see("Show all 6", "[aria-selected=true]")
     press("Enter")
     page.see("1–6 of 6")
-    page.fill("Search by name", "")
+    page.fill("Search", "")
     page.go("#home")
     press("/")
     expect_focus("Search everything")
@@ -123,8 +126,8 @@ def search_and_correct_a_name():
 
 def enrol_until_the_course_is_full():
     page.go("#students")
-    for key in IDS[:5]:
-        page.click(f"Select {key}")
+    for name in NAMES[:5]:
+        page.click(f"Select {name}")
     page.check_accessibility("students")
     page.click("Enrol")
     page.click("Medieval History")
@@ -163,19 +166,20 @@ def vote_and_hand_on_a_token():
     page.click("Propose something")
     page.fill("Description", MARKUP)
     page.click("Propose and vote for it")
-    page.see(MARKUP, ".votes")
+    page.see(MARKUP, "tbody")
     page.check_accessibility("votes")
     page.go("#nfts")
     page.click("Make a token")
     for label, text in {"Name": "Seal", "Artist": "Ivo", "Creation date": "2026-09-01", "Description": "Wax"}.items():
         page.fill(label, text)
     page.click("Save")
-    page.see("Seal Yours")
+    page.see("Seal", "h1")
+    page.see(f"Owner {IVO.name}", ".facts")
     page.check_accessibility("tokens")
     page.click("Transfer")
     page.fill("To", INES.id)
     page.click("Transfer")
-    page.see(INES.name, ".tokens")
+    page.see(f"Owner {INES.name}", ".facts")
 
 
 def type_and_paste_grades():
@@ -185,7 +189,7 @@ def type_and_paste_grades():
     page.see("6 of 6 5", "tbody")
     assert "Add a course" not in page.text()
     page.check_accessibility("courses")
-    page.click("Medieval History")
+    page.click("C001")
     page.click("Enter grades")
     expect_focus("Grade of Amara Rossi")
     type_text("A")
@@ -286,7 +290,7 @@ def work_without_names():
     page.see("Student S001 hidden S001 hidden")
     assert ["C001", "S001", "", ""] in read_csv(page.download("Export"))
     page.go("#students")
-    page.fill("Search by ID", "jensen")
+    page.fill("Search", "jensen")
     page.see("Nothing found Names and other private values that are hidden from you were not searched.")
     page.click("Clear the search")
     press("/")
@@ -305,7 +309,10 @@ def filter_by_a_rare_department():
         ANNA.submit(node, *({"action": "register_student", "student": student} for student in part))
     page.go("#home")
     page.go("#students")
-    page.see("Art Economics History Law", "select")
+    page.click("Filter")
+    page.fill("Column", "Department")
+    page.see("Art Economics History Law", "dialog")
+    page.click("Cancel")
 
 
 def visit_on_a_phone():
@@ -314,7 +321,7 @@ def visit_on_a_phone():
     page.see("You can read what is public.")
     page.click("Search")
     page.fill("Search everything", "S004")
-    page.click("Student S004")
+    page.click("S004")
     page.see("Medieval History hidden")
     assert "Zoë" not in page.text() and page.text("main button") == ""
     page.check_accessibility("visitor")

@@ -116,7 +116,7 @@ def check_token() -> None:
     page.click("Add a picture", "Token N1")
     attach(page, "Picture", photo)
     page.click("Save")
-    see_picture(".tokens", 200)
+    see_picture("tbody", 200)
     page.check_accessibility("files_tokens")
 
 

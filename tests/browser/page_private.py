@@ -20,8 +20,8 @@ tab = Explorer(Browser(), node)
 def wait_for_names(*names):
     """Waits until the table shows these names.  Marks are in parentheses."""
     tab.visit("#students")
-    tab.expect("tbody th", list(names), "e.querySelector('.sealed')?.textContent.replace(/.+/, '($&)') ?? "
-               "e.querySelector('a').textContent")
+    tab.expect("tbody th + td", list(names),
+               "e.querySelector('.sealed')?.textContent.replace(/.+/, '($&)') ?? e.textContent")
 
 
 def wait_for_text(selector, text):

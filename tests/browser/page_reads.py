@@ -115,7 +115,7 @@ assert OPERATED - {"textbox"} <= all_roles, all_roles
 assert {("BUTTON", "button"), ("INPUT", "search"), ("PRE", "json"), ("PRE", "raw")} <= stops, stops
 
 # The search covers all rows.
-tab.fill("Search by", "faculty 7")
+tab.fill("Search", "faculty 7")
 tab.see("1–1 of 1", ".pages")
 assert len(tab.each("tbody tr")) == 1 and "Faculty 7" in tab.text("tbody")
 assert not tab.complaints(), tab.complaints()

@@ -89,7 +89,7 @@ tab.see(SCRIPT, ".me")
 for address in "#students", "#courses", "#proposals":
     visit(address, *SHORT, *LONG)
 visit("#nfts", *LONG)
-tab.see(IMAGE, ".tokens .under")  # the name of the owner
+tab.see(IMAGE, "tbody td:last-child")  # the name of the owner
 for short, long in zip(SHORT, LONG):
     for address in "#students/{}", "#courses/{}", "#courses/{}/grades", "#data/students/{}", "#issue/{}":
         visit(address.format(quote(short, safe="")), long)

@@ -64,25 +64,26 @@ tab = Explorer(browser, nodes[0])
 
 
 def expect_rows(*rows):
-    """Waits until the table has these names, IDs and departments."""
-    tab.expect("tbody tr", list(rows), "[e.querySelector('.sealed') ?? e.querySelector('a'), "
-               "...e.querySelectorAll('.wide')].slice(0, 3).map((cell) => cell.textContent)")
+    """Waits until the table has these IDs, names and departments."""
+    tab.expect("tbody tr", list(rows), "[e.querySelector('th a'), ...e.querySelectorAll('th ~ td')]"
+               ".slice(0, 3).map((cell) => cell.textContent)")
 
 
 tab.visit("#students")
-expect_rows(["hidden", "S001", "CS"])
+expect_rows(["S001", "hidden", "CS"])
 tab.visit("#courses")
-expect_rows(["Ledgers", "C001", "Études"])
+expect_rows(["C001", "Ledgers", "Études"])
 tab.visit("#nfts")
-tab.see("RareArt peer 2")
-tab.click("RareArt")
+tab.see("NFT001 RareArt", "tbody")
+tab.see("peer 2", "tbody")
+tab.click("NFT001")
 for text in "NFT001", "Alice", "2024-11-23", "A rare piece", "peer 2":
     tab.see(text, ".facts")
 tab.visit("#records/votes")
 assert len(tab.each("tbody tr")) == 3
 tab.visit("#proposals")
-tab.see("Increase Funding P001 2 of 3 members")
-tab.see("A second library P002 1 of 3 members")
+tab.see("P001 Increase Funding 2 of 3 members")
+tab.see("P002 A second library 1 of 3 members")
 assert sorted(tab.each(".meter b", "Math.round(30 * e.offsetWidth / e.parentElement.offsetWidth)")) == [10, 20]
 
 tab.visit("#network")
@@ -176,7 +177,7 @@ assert 'require(exists(courses[course]), "there is no such course");' == why["so
 
 # The key of a record is a link to its history.  It works with the keyboard.
 tab.visit("#records/proposals")
-tab.each("a[href='#records/proposals/P001']", "e.focus()")
+tab.each("a[href='#proposals/P001']", "e.focus()")
 tab.key("Enter", 13, "\r")
 
 
@@ -202,7 +203,7 @@ other = Explorer(browser, nodes[2], "#network")  # This node has no read model.
 other.see("Block", LINKS)
 other.open_block(2)
 submit(nodes[1], "register_student", student={"id": "S002", "name": "Grace", "department": "Math"})
-expect_rows(["hidden", "S001", "CS"], ["hidden", "S002", "Math"])
+expect_rows(["S001", "hidden", "CS"], ["S002", "hidden", "Math"])
 head = wait_until_idle(nodes)["height"]
 overview.expect("[aria-label=Blocks] tr:first-child a", [f"Block {head}"])
 overview.see("Registered student", ".news")
@@ -234,4 +235,4 @@ assert not tab.complaints(), tab.complaints()
 # The page says that the node has stopped, and still shows the records.
 nodes[0].kill()
 tab.see("No answer from the node")
-expect_rows(["hidden", "S001", "CS"], ["hidden", "S002", "Math"], ["hidden", "S003", "Math"])
+expect_rows(["S001", "hidden", "CS"], ["S002", "hidden", "Math"], ["S003", "hidden", "Math"])

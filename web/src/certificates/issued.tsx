@@ -1,128 +1,109 @@
 // SPDX-License-Identifier: Apache-2.0
-// One certificate of a record.  The ledger has only the hash of what it shows, so the paper shows
-// the present values, and only while they have this hash.
-import {isPublished} from "jotchain/certificate_status";
-import {readCertified, writeRecordLink} from "jotchain/record_certificates";
-import type {
-  CertificateKind, CertificateSite, CertifiedContent, IssuedRecord,
-} from "jotchain/types";
+// One certificate that was issued, or several for printing.
 import type {VNode} from "preact";
-import {findChange} from "../state/changes";
-import {titleOfKind} from "../state/descriptions";
+import {findChange, save} from "../state/changes";
 import {mayCall, nameOf} from "../state/network";
 import {useQuery} from "../state/query";
-import {readRecord} from "../state/records";
 import {linkToRecord} from "../state/router";
-import {client} from "../state/session";
 import {t} from "../texts";
 import {formatDay} from "../texts/format";
-import {CopyButton, Empty, Facts, Heading, Loading, NotFound, Note} from "../ui/basics";
+import {Button, Empty, Facts, Heading, Loading, NotFound, Note} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
+import {Sheet, showDialog} from "../widgets/sheet";
 import {RecordBadge} from "../widgets/values";
-import {IssueButton, describeObstacle} from "./issue";
-import {PrintButton} from "./paper";
-import {RecordPaper, wordingOf} from "./record_paper";
+import {type Kind, type Opened, StatusPill, linkWithin} from "./kind";
 import {numberOf} from "./rows";
-import {readSiteAt} from "./site";
-import {
-  type Certificate, type KindProps, StatusPill, addStatus, findIssuer, linkToCertified, listTopics,
-  placeOf,
-} from "./status";
-import {WithdrawButton} from "./withdraw";
 
-/** `successor` is what a new certificate would show, if this one is out of date. */
-type Opened =
-  {value: Certificate; height: number; site: CertificateSite; successor?: CertifiedContent};
-type Props = KindProps & Opened & {id: string};
+type Props = {kind: Kind; opened: Opened};
 
-async function open(kind: CertificateKind, id: string): Promise<Opened | null> {
-  const [found, site] =
-    await Promise.all([readRecord<IssuedRecord>(kind.issued, id), readSiteAt(placeOf(kind))]);
-  if (!found || !site || found.value.owner !== findIssuer(kind)) return null;
-  const [row] = await addStatus(kind, [found]);
-  const [successor] = await readCertified(client, kind,
-    row.value.status === "outdated" ? [{record: row.value.record, members: kind.members}] : []);
-  return {value: row.value, height: row.height, site: site.value, successor};
+function WithdrawSheet({kind: {place, issued, withdraw}, opened: {key}}: Props): VNode {
+  const {texts} = place;
+  const submit = (): unknown => save({action: withdraw, id: key}, {link: linkWithin(place, key),
+    title: `${texts.states.withdrawn}: ${texts.certificate} ${numberOf(key)}`,
+    records: [{collection: issued, key}]});
+  return <Sheet title={texts.withdrawTitle} action={texts.withdraw} isDangerous onSubmit={submit}>
+    <p>{texts.withdrawEffect}</p>
+    <p>{texts.irreversible}</p>
+  </Sheet>;
 }
 
-function StatusNote({kind, id, value, height, site, successor}: Props): VNode | null {
-  const texts = t.certified;
-  const isOnSite = isPublished(site, {height});
-  const {status, withdrawn_by: wallet = "", withdrawn_at: time = 0} = value;
-  if (status === "withdrawn")
+function StatusNote({kind: {place}, opened}: Props): VNode | null {
+  const {texts} = place;
+  const {value, isOnSite, paper, fault, correction} = opened;
+  const {status, replaced_by: successor, withdrawn_by: wallet = "", withdrawn_at: time = 0} = value;
+  if (value.state === "withdrawn")
     return <Note kind="bad"
-      title={texts.endedBy(texts.states[status], nameOf(wallet), formatDay(time))}>
+      title={texts.endedBy(texts.states[status], nameOf(wallet), formatDay(time))}
+      buttons={successor && <Button href={linkWithin(place, successor)}>{texts.showNew}</Button>}>
       {isOnSite ? texts.notAccepted : texts.stillGenuine}
     </Note>;
-  if (successor) {
-    const obstacle = describeObstacle(kind, successor);
-    const replace = !obstacle && mayCall(kind.actions.issue) &&
-      <IssueButton kind={kind} content={successor} replaces={id}/>;
-    return <Note kind="warn" title={texts.outdated} buttons={replace}>
-      {obstacle || texts.changed} {texts.siteSaysSo}
-    </Note>;
-  }
-  if (status === "rejected") return <Note kind="bad" title={texts.rejected}/>;
-  return isOnSite ? null : <Note kind="good" title={texts.ready}>{texts.handOver}</Note>;
+  if (status === "outdated") return correction ?? null;
+  if (status === "rejected") return <Note kind="bad" title={fault ?? texts.rejected}/>;
+  return isOnSite || !paper ? null : <Note kind="good"
+    title={value.replaces ? texts.readyInstead : texts.ready}>{texts.handOver}</Note>;
 }
 
-function About({kind, id, value, height, site}: Props): VNode {
-  const texts = t.certified;
-  const {status, record} = value;
-  const [onSite, notOnSite] =
-    status === "withdrawn" ? [texts.marked, texts.unmarked] : [texts.published, texts.unpublished];
+function About({kind, opened: {key, value, height, isOnSite}}: Props): VNode {
+  const {texts} = kind.place;
+  const [onSite, notOnSite] = value.state === "withdrawn"
+    ? [texts.marked, texts.unmarked] : [texts.published, texts.unpublished];
+  const isUnfit = value.status === "rejected" || value.status === "incomplete";
   return <section>
-    <h2>{texts.about} <RecordBadge collection={kind.issued} id={id} height={height}/></h2>
-    <p><a href={linkToRecord(kind.collection, record)}>{wordingOf(kind).nameRecord(record)}</a></p>
+    <h2>{texts.about} <RecordBadge collection={kind.issued} id={key} height={height}/></h2>
+    <p><a href={linkToRecord(kind.certified, value.record)}><bdi>{value.holder}</bdi></a></p>
     <Facts class="after" rows={[
-      [texts.state, <StatusPill status={status}/>],
-      [texts.number, numberOf(id)],
+      [texts.state, <StatusPill status={value.status} texts={texts}/>],
+      [texts.number, numberOf(key)],
       [texts.issuedBy, nameOf(value.issued_by)],
       [texts.issued, formatDay(value.issued_at)],
-      [texts.site,
-        status === "rejected" ? t.common.no : isPublished(site, {height}) ? onSite : notOnSite],
+      [texts.site, isUnfit ? t.common.no : isOnSite ? onSite : notOnSite],
     ]}/>
   </section>;
 }
 
+const PrintButton = ({isMain}: {isMain: boolean}): VNode =>
+  <Button class={isMain ? "main" : ""} icon="print" onClick={() => print()}>
+    {t.common.print}
+  </Button>;
+
 function One(props: Props): VNode {
-  const {kind, id, site, value} = props;
-  const {status, content, link: secret, shows} = value;
-  const texts = t.certified;
-  const isShown = (status === "issued" || status === "expired") && shows === content?.shows;
-  const link = isShown && typeof secret === "string" && writeRecordLink(site, id, secret);
-  const absence = {withdrawn: texts.deleted, outdated: texts.outdated, rejected: texts.rejected};
+  const {kind, opened: {value: {state, status}, title, paper, fault, buttons, aside}} = props;
+  const {texts, page} = kind.place;
+  const absence = state === "withdrawn" ? texts.deleted
+    : status === "outdated" || status === "rejected" ? texts[status] : texts.missing;
   return <div class="issued">
-    <Heading title={`${titleOfKind(kind)} ${numberOf(id)}`}
-      back={[linkToCertified(kind), texts.all]}>
-      {status !== "withdrawn" && <WithdrawButton action={{action: kind.actions.withdraw, id}}
-        record={{collection: kind.issued, key: id}} link={linkToCertified(kind, id)}
-        texts={texts}/>}
-      {link && <PrintButton isMain={status === "issued"}/>}
+    <Heading title={title} back={[page, texts.all]}>
+      {state !== "withdrawn" && mayCall(kind.withdraw) &&
+        <Button onClick={() => showDialog(<WithdrawSheet {...props}/>)}>{texts.withdraw}</Button>}
+      {paper && <>{buttons}<PrintButton isMain={status === "issued"}/></>}
     </Heading>
     <StatusNote {...props}/>
     <div class="split">
-      {link && content ? <RecordPaper kind={kind} shown={content} site={site}
-        issue={{id, link, by: nameOf(value.issued_by), time: value.issued_at}}/>
-        : <div class="preview"><Empty icon="paper" title={texts.unavailable}>
-          {absence[status as keyof typeof absence] ?? texts.missing}
-        </Empty></div>}
-      <aside>
-        <About {...props}/>
-        {link && <section>
-          <h2>{texts.link}</h2>
-          <p class="hint">{texts.linkHint}</p>
-          <p class="after"><CopyButton text={link}/></p>
-        </section>}
-      </aside>
+      {paper ?? <div class="preview">
+        <Empty icon="paper" title={texts.unavailable}>{fault ?? absence}</Empty>
+      </div>}
+      <aside><About {...props}/>{paper && aside}</aside>
     </div>
   </div>;
 }
 
-export function IssuedPage({kind, id}: KindProps & {id: string}): VNode {
-  const query = useQuery(listTopics(kind), () => open(kind, id), [kind.members]);
-  return <Loaded query={query}>{(opened) => {
-    if (!opened) return findChange(kind.issued, id)?.isOpen ? <Loading/> : <NotFound/>;
-    return <One {...opened} kind={kind} id={id}/>;
+function Several({kind, all, wanted}: {kind: Kind; all: Opened[]; wanted: number}): VNode {
+  const {texts, page} = kind.place;
+  const papers = all.flatMap(({value, paper}) => value.status === "issued" && paper || []);
+  return <div class="issued">
+    <Heading title={kind.title} back={[page, texts.all]}>
+      {papers.length > 0 && <PrintButton isMain/>}
+    </Heading>
+    {papers.length < wanted && <Note kind="warn" title={texts.leftOut(wanted - papers.length)}/>}
+    {papers}
+  </div>;
+}
+
+export function IssuedPage({kind, ids}: {kind: Kind; ids: string[]}): VNode {
+  const query = useQuery(kind.topics, (signal) => kind.open(ids, signal));
+  return <Loaded query={query}>{(all) => {
+    if (ids.length > 1) return <Several kind={kind} all={all} wanted={ids.length}/>;
+    if (all.length > 0) return <One kind={kind} opened={all[0]}/>;
+    return findChange(kind.issued, ids[0])?.isOpen ? <Loading/> : <NotFound/>;
   }}</Loaded>;
 }

@@ -1,71 +1,138 @@
 // SPDX-License-Identifier: Apache-2.0
-// #certified/COLLECTION lists the certificates that a contract declares for its records.
-// #certified/COLLECTION/ID shows one, and #certified/COLLECTION/new/KEY issues one.
-import type {CertificateKind} from "jotchain/types";
+// The certificates that a contract declares for its records, at #certified/COLLECTION.
+// #certified/COLLECTION/new/KEY issues one.  The ledger has only the hash of what a certificate
+// shows, so the paper shows the present values, and only while they have this hash.
+import {isPublished} from "jotchain/certificate_status";
+import {certifyContent, readCertified, writeRecordLink} from "jotchain/record_certificates";
+import type {CertificateKind, CertifiedContent, IssuedRecord} from "jotchain/types";
 import type {ComponentType, VNode} from "preact";
-import {RecordTable} from "../records/record_table";
+import {save} from "../state/changes";
 import {findCertificateKind, singularOf, titleOfKind} from "../state/descriptions";
-import {mayRead} from "../state/network";
-import {type PageProps, linkToList} from "../state/router";
+import {mayCall, nameOf} from "../state/network";
+import {useQuery} from "../state/query";
+import {listAllRecords, readRecords} from "../state/records";
+import {type PageProps, linkToRecord} from "../state/router";
+import {client} from "../state/session";
 import {addTexts, t} from "../texts";
 import "../texts/en_organisations";
-import {formatDay, labelOf} from "../texts/format";
-import {Button, Empty, Heading, NotFound} from "../ui/basics";
-import type {Column} from "../ui/table";
-import {HiddenNote, RecordBadge} from "../widgets/values";
-import {IssuePage} from "./issue";
-import {IssuedPage} from "./issued";
+import {labelOf} from "../texts/format";
+import {Button, CopyButton, NotFound, Note} from "../ui/basics";
+import {Loaded} from "../widgets/loaded";
+import {type Accepted, DraftPage, IssueButton} from "./issue";
+import type {Kind, Opened} from "./kind";
+import {CertificatePages, Locked, findHidden} from "./list";
+import {RecordPaper, wordingOf} from "./record_paper";
 import {numberOf} from "./rows";
-import {SiteSection} from "./site";
+import {readSiteAt} from "./site";
 import {
-  type Certificate, type KindProps, StatusPill, addStatus, findIssuer, linkToCertified,
-  listPrivateTopics, listTopics, placeOf,
+  type KindProps, addStatus, findIssuer, linkToCertified, listPrivateTopics, listTopics, placeOf,
 } from "./status";
 import english from "./texts/en";
 
-const listColumns = (kind: CertificateKind): Column<Certificate>[] => [
-  {title: singularOf(kind.collection), sort: "record", cell: ({key, value, height}) => <>
-    <a href={linkToCertified(kind, key)}>{value.record}</a>{" "}
-    <RecordBadge collection={kind.issued} id={key} height={height}/>
-  </>},
-  {title: t.certified.number, class: "under wide", cell: ({key}) => numberOf(key)},
-  {title: t.certified.issued, class: "under", sort: "index",
-    cell: ({value}) => formatDay(value.issued_at)},
-  {title: t.certified.state, cell: ({value}) => <StatusPill status={value.status}/>},
-];
-
-function ListPage({kind}: KindProps): VNode {
-  const texts = t.certified;
-  const owner = findIssuer(kind);
-  const list = labelOf(kind.collection);
-  const empty = <Empty icon="paper" title={texts.empty}
-    buttons={<Button class="main" href={linkToList(kind.collection)}>{list}</Button>}/>;
-  return <>
-    <Heading title={titleOfKind(kind)} under={texts.howToIssue(list)}/>
-    <section>
-      <RecordTable collection={kind.issued} columns={listColumns(kind)} sort="-index" empty={empty}
-        where={owner ? {owner} : undefined} searchLabel={texts.search} topics={listTopics(kind)}
-        extend={(rows) => addStatus(kind, rows)}/>
-    </section>
-    <SiteSection place={placeOf(kind)}/>
-  </>;
+/** Returns an empty text if the user's organisation can certify this content. */
+function describeObstacle(kind: CertificateKind, {obstacle, owner}: CertifiedContent): string {
+  const {obstacles} = t.certified;
+  if (obstacle !== "missing" && owner !== findIssuer(kind)) return obstacles.foreign;
+  return obstacle ? obstacles[obstacle] : "";
 }
 
-function CertifiedPage({args: [collection, id, ...key]}: PageProps): VNode {
-  const texts = t.certified;
-  const kind = findCertificateKind(collection);
-  if (!kind) return <NotFound/>;
-  const hidden = listPrivateTopics(kind).find((one) => !mayRead(one));
-  const lacksIssuer = kind.isOwned && !findIssuer(kind);
-  if (hidden || lacksIssuer) return <>
-    <Heading title={titleOfKind(kind)}/>
-    {hidden && <HiddenNote collection={hidden} isForOwners={kind.isOwned}/>}
-    <Empty icon="lock" title={lacksIssuer ? texts.onlyStaff : texts.locked}>
-      {lacksIssuer && texts.signInAsStaff}
-    </Empty>
-  </>;
-  if (id === "new" && key.length > 0) return <IssuePage kind={kind} record={key.join("/")}/>;
-  return id ? <IssuedPage kind={kind} id={id}/> : <ListPage kind={kind}/>;
+async function issue(
+  kind: CertificateKind, content: CertifiedContent, old?: string,
+): Promise<Accepted> {
+  const action = certifyContent(kind, content);
+  await save([action, ...old ? [{action: kind.actions.withdraw, id: old}] : []],
+    {title: `${titleOfKind(kind)} ${numberOf(action.id)}`, link: linkToCertified(kind, action.id),
+      records: [{collection: kind.issued, key: action.id}]});
+  return {id: action.id};
+}
+
+function IssuePage({kind, record}: KindProps & {record: string}): VNode {
+  const [texts, place] = [t.certified, placeOf(kind)];
+  const query = useQuery(listTopics(kind), async () => {
+    const owner = findIssuer(kind);
+    const where = {record, state: "issued", ...owner && {owner}};
+    const [[content], site, earlier] = await Promise.all([
+      readCertified(client, kind, [{record, members: kind.members}]), readSiteAt(place),
+      listAllRecords<IssuedRecord>(kind.issued, {where}).then((rows) => addStatus(kind, rows))]);
+    return {content, site: site?.value,
+      valid: earlier.find(({value}) => value.status === "issued")};
+  }, [kind.members]);
+  return <Loaded query={query}>{({content, site, valid}) => {
+    if (content.obstacle === "missing") return <NotFound/>;
+    const obstacle =
+      mayCall(kind.actions.issue) ? describeObstacle(kind, content) : texts.mayNotIssue;
+    const notes = <>
+      {obstacle && <Note kind="warn" title={texts.cannotIssue}>{obstacle}</Note>}
+      {valid && <Note kind="good" title={texts.existing}
+        buttons={<Button href={linkToCertified(kind, valid.key)}>{texts.show}</Button>}/>}
+    </>;
+    return <DraftPage place={place} hasSite={!!site} notes={notes}
+      back={[linkToRecord(kind.collection, record), wordingOf(kind).nameRecord(record)]}
+      paper={content.obstacle !== "hidden" && <RecordPaper {...{kind, site}} shown={content}/>}>
+      <p class="hint">{texts.reveals}</p>
+      <IssueButton place={place} issue={() => issue(kind, content)} disabled={!site || !!obstacle}/>
+    </DraftPage>;
+  }}</Loaded>;
+}
+
+/** `successor` is what a new certificate would show. */
+type CorrectionProps = KindProps & {id: string; successor: CertifiedContent};
+
+function Correction({kind, id, successor}: CorrectionProps): VNode {
+  const obstacle = describeObstacle(kind, successor);
+  const replace = !obstacle && mayCall(kind.actions.issue) &&
+    <IssueButton place={placeOf(kind)} issue={() => issue(kind, successor, id)} replaces/>;
+  return <Note kind="warn" title={t.certified.outdated} buttons={replace}>
+    {obstacle || t.certified.changed} {t.certified.siteSaysSo}
+  </Note>;
+}
+
+const HolderLink = ({link}: {link: string}): VNode => <section>
+  <h2>{t.certified.link}</h2>
+  <p class="hint">{t.certified.linkHint}</p>
+  <p class="after"><CopyButton text={link}/></p>
+</section>;
+
+async function open(kind: CertificateKind, ids: string[]): Promise<Opened[]> {
+  const [found, site] =
+    await Promise.all([readRecords<IssuedRecord>(kind.issued, ids), readSiteAt(placeOf(kind))]);
+  const own =
+    ids.flatMap((id) => found.get(id) ?? []).filter(({value}) => value.owner === findIssuer(kind));
+  return !site ? [] : Promise.all((await addStatus(kind, own)).map(async (row) => {
+    const {key: id, value, value: {status, content, record}} = row;
+    const [successor] = await readCertified(client, kind,
+      status === "outdated" ? [{record, members: kind.members}] : []);
+    const isShown = (status === "issued" || status === "expired") && value.shows === content?.shows;
+    const link =
+      isShown && typeof value.link === "string" && writeRecordLink(site.value, id, value.link);
+    return {...row, value: {...value, holder: wordingOf(kind).nameRecord(record)},
+      title: `${titleOfKind(kind)} ${numberOf(id)}`, isOnSite: isPublished(site.value, row),
+      correction: successor && <Correction {...{kind, id, successor}}/>,
+      ...link && content && {aside: <HolderLink link={link}/>,
+        paper: <RecordPaper key={id} kind={kind} shown={content} site={site.value}
+          issue={{id, link, by: nameOf(value.issued_by), time: value.issued_at}}/>}};
+  }));
+}
+
+const describeKind = (kind: CertificateKind): Kind<IssuedRecord> => ({
+  place: placeOf(kind), title: titleOfKind(kind),
+  howToIssue: t.certified.howToIssue(labelOf(kind.collection)),
+  issued: kind.issued, certified: kind.collection, withdraw: kind.actions.withdraw,
+  topics: listTopics(kind), privateTopics: listPrivateTopics(kind),
+  isOwned: kind.isOwned, owner: findIssuer(kind),
+  labels: {holder: singularOf(kind.collection)}, sorts: {holder: "record", issued: "index"},
+  addStatus: (rows) => addStatus(kind, rows), open: (ids) => open(kind, ids),
+});
+
+function CertifiedPage({args: [collection, ...args]}: PageProps): VNode {
+  const declared = findCertificateKind(collection);
+  if (!declared) return <NotFound/>;
+  const kind = describeKind(declared);
+  if (kind.isOwned && !kind.owner)
+    return <Locked kind={kind} reason={t.certified.onlyStaff}>{t.certified.signInAsStaff}</Locked>;
+  if (args[0] === "new" && args.length > 1 && !findHidden(kind))
+    return <IssuePage kind={declared} record={args.slice(1).join("/")}/>;
+  return <CertificatePages key={declared.members.join()} kind={kind} args={args}/>;
 }
 
 const loadTexts = async (language: string): Promise<object> =>

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A certificate as it is printed.  Transcripts and the certificates of records fill the same frame.
 import type {ComponentChildren as Children, VNode} from "preact";
-import {t} from "../texts";
 import {formatDay} from "../texts/format";
-import {Button} from "../ui/basics";
 import {QrCode} from "../ui/qr_code";
 import {Rosette} from "../ui/rosette";
 import {type SitePlace, useLogo} from "./site";
@@ -45,8 +43,3 @@ export function PaperFrame({place, site, title, seed, isLong, issue, children}: 
     </article>
   </div>;
 }
-
-export const PrintButton = ({isMain}: {isMain: boolean}): VNode =>
-  <Button class={isMain ? "main" : ""} icon="print" onClick={() => print()}>
-    {t.common.print}
-  </Button>;

@@ -5,7 +5,7 @@ import {collections} from "../state/network";
 import {useQuery} from "../state/query";
 import {linkTo, linkToRecord} from "../state/router";
 import {client} from "../state/session";
-import {template} from "../state/template";
+import {findWords, template} from "../state/template";
 import {t} from "../texts";
 import {formatTime, labelOf} from "../texts/format";
 import {Avatar} from "../ui/basics";
@@ -40,7 +40,7 @@ function describeCall(action: string) {
   if (verb) return t.home.didWith[verb](labelOf(collection));
   const did: Record<string, string> = {...t.home.did, ...t.staff.did};
   return Object.hasOwn(did, action) ? did[action]
-    : template.value.describeActivity?.(action) ?? t.home.used(labelOf(action));
+    : findWords("did", action) ?? t.home.used(labelOf(action));
 }
 
 /** The node names only the first action of a transaction. */

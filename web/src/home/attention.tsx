@@ -33,7 +33,7 @@ function* listNetworkTasks(): Generator<Task> {
     title: t.home.inviteAdmins, text: t.home.inviteAdvice, action: t.home.invite};
 }
 
-/** The hooks of a template differ, so this component needs its id as a key. */
+/** A template adds hooks, so this component needs another key while there is one. */
 export function Attention({counts}: {counts: Counts}) {
   // No event says that a miner has gone.
   useEffect(() => {

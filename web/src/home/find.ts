@@ -6,11 +6,11 @@ import {listCollections, listSearched, listViews} from "../state/collections";
 import {functions, isInternal, mayCall, members} from "../state/network";
 import {listRecords} from "../state/records";
 import {linkTo, linkToRecord} from "../state/router";
-import {type Result, template} from "../state/template";
 import {t} from "../texts";
 import {fold, labelOf} from "../texts/format";
 import {presetSearch} from "../state/list_views";
 
+export type Result = {title: string; link: string; detail?: string; onOpen?: () => void};
 export type ResultGroup = {title: string; icon: string; results: Result[]};
 
 const RESULTS_PER_GROUP = 5;
@@ -26,9 +26,8 @@ async function findRecords(collection: string, link: string, q: string, signal: 
   const {records, total = 0} =
     await listRecords(collection, {q, sort: "key", limit: RESULTS_PER_GROUP, signal});
   const titles = await findTitles(collection, records, signal);
-  const results = records.map((row, index): Result =>
-    template.value.describeResult?.(collection, row) ?? {title: titles[index],
-      detail: showKey(collection, row.key), link: linkToRecord(collection, row.key)});
+  const results = records.map((row, index): Result => ({title: titles[index],
+    detail: showKey(collection, row.key), link: linkToRecord(collection, row.key)}));
   if (total > records.length)
     results.push({title: t.home.showAll(total), link, onOpen: () => presetSearch(collection, q)});
   return results;

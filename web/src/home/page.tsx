@@ -79,7 +79,7 @@ export function HomePage() {
     <div class="split">
       <div>
         {me.value && <Loaded query={sizes}>{(counts) =>
-          <Attention key={template.value.id} counts={counts}/>}
+          <Attention key={!!template.value.useTasks} counts={counts}/>}
         </Loaded>}
         <Activity/>
       </div>

@@ -4,13 +4,12 @@ import {useLayoutEffect, useState} from "preact/hooks";
 import {listSearched} from "../state/collections";
 import {useQuery} from "../state/query";
 import {navigate} from "../state/router";
-import type {Result} from "../state/template";
 import {t} from "../texts";
 import {Button, Empty, Icon} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
 import {Dialog, closeDialog, openDialog, showDialog} from "../widgets/sheet";
 import {NotSearched} from "../widgets/values";
-import type {ResultGroup} from "./find";
+import type {Result, ResultGroup} from "./find";
 
 /** People who dictate must be able to turn off a shortcut of one character (WCAG 2.1.4). */
 const slashOpensSearch = () => localStorage.getItem("slash") !== "false";

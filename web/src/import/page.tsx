@@ -69,7 +69,8 @@ function Obstacle({target}: {target?: LedgerFunction}) {
 
 export function ImportPage({args: [name]}: PageProps) {
   const names = functions.value.map((one) => one.name);
-  const usual = [...template.value.usualImports, ...names].find(mayCall) ?? names[0];
+  const suggested = [...template.value.functions].filter(([, use]) => use === "usual");
+  const usual = [...suggested.map(([one]) => one), ...names].find(mayCall) ?? names[0];
   const target = findFunction(name || usual);
   if (name && !target) return <NotFound/>;
   if (target && mayCall(target.name) && client.signer?.hasKey) return <Import first={target}/>;

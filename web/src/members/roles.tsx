@@ -4,7 +4,7 @@ import {useState} from "preact/hooks";
 import {listArguments} from "../registers/schema";
 import {describeCollection, isDeclared} from "../state/descriptions";
 import {NETWORK_ROLES, functions, isInternal, members, organisations} from "../state/network";
-import {template} from "../state/template";
+import {findWords, template} from "../state/template";
 import {t} from "../texts";
 import {labelOf} from "../texts/format";
 import {Note} from "../ui/basics";
@@ -59,7 +59,7 @@ export function listReadingRoles() {
 
 function explainRole(role: string) {
   if (isImportant(role)) return t.members.roleHints[role];
-  return template.value.explainRole?.(role) ?? functions.value
+  return findWords("roleHints", role) ?? functions.value
     .filter(({name, roles}) => roles.includes(role) && !isInternal(name))
     .map(({name}) => labelOf(name)).join(", ");
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table of a collection, or of one of its views.
+import type {Row} from "jotchain/types";
 import type {VNode} from "preact";
 import {openCall} from "../forms/call";
 import {type Member, withInnerReferences} from "../registers/members";
@@ -18,6 +19,7 @@ import {Sheet, showDialog} from "../widgets/sheet";
 import {HiddenNote} from "../widgets/values";
 import {openAction} from "./action_sheets";
 import {listAdding} from "./actions";
+import type {ListAdditions} from "./additions";
 import {ColumnsSheet, type TitledRow, addTitles, makeColumns} from "./columns";
 import {FilterSheet} from "./filter_sheet";
 import {FilterChips, listConditions, toWhere} from "./filters";
@@ -26,10 +28,14 @@ import {RecordTable} from "./record_table";
 import {offerReferredMatches} from "./referred_matches";
 
 type Props = {collection: string; members: Member[]; view?: SavedView};
+type Part = {collection: string; added: ListAdditions};
 
-function HeadButtons({collection}: {collection: string}): VNode {
+const isOffered = ({offered}: ListAdditions, name: string): boolean =>
+  offered?.includes(name) ?? true;
+
+function HeadButtons({collection, added}: Part): VNode {
   const {singular, contract} = describeCollection(collection);
-  const adding = listAdding(collection).filter(({name}) => mayCall(name));
+  const adding = listAdding(collection).filter(({name}) => mayCall(name) && isOffered(added, name));
   const create = adding.find(({name}) => describeAction(name)?.verb);
   const main = create ?? (adding.length === 1 ? adding[0] : undefined);
   return <>
@@ -42,12 +48,13 @@ function HeadButtons({collection}: {collection: string}): VNode {
       icon={called === create ? "plus" : undefined} onClick={() => openCall(called.name)}>
       {labelOf(called.name)}
     </Button>)}
+    {added.buttons}
   </>;
 }
 
-type BulkProps = {collection: string; keys: string[]; onDone: (refused: string[]) => void};
+type BulkProps = Part & {keys: string[]; onDone: (refused: string[]) => void};
 
-function BulkButtons({collection, keys, onDone}: BulkProps): VNode {
+function BulkButtons({collection, added, keys, onDone}: BulkProps): VNode {
   async function open(offer: Offer): Promise<void> {
     const [shown, stored] = await Promise.all(
       [readRecords(collection, keys), readRecords(collection, keys, {private: false})]);
@@ -57,7 +64,8 @@ function BulkButtons({collection, keys, onDone}: BulkProps): VNode {
     openAction({offer, onDone, records: rows.map(({key}, index) =>
       ({collection, key, stored: stored.get(key)?.value, title: titles[index]}))});
   }
-  return <>{listOffers(collection).map((offer) =>
+  const offers = listOffers(collection).filter(({called}) => isOffered(added, called.name));
+  return <>{added.bulk?.(keys)}{offers.map((offer) =>
     <Button class={offer.verb === "delete" ? "danger" : undefined}
       onClick={() => open(offer).catch((error: unknown) => showDialog(
         <Sheet title={offer.label}><Note kind="bad" title={describeError(error)}/></Sheet>))}>
@@ -65,10 +73,12 @@ function BulkButtons({collection, keys, onDone}: BulkProps): VNode {
     </Button>)}</>;
 }
 
-export function CollectionPage({collection, members, view}: Props): VNode {
+export function CollectionPage({collection, view, added, ...props}: Props & Part): VNode {
+  const members = props.members.filter(({name}) => !added.omitted?.includes(name));
+  const sort = view?.sort ?? added.sort;
   const {text, isForOwners} = describeCollection(collection);
   const id = view ? `${collection}/${view.name}` : collection;
-  const chosen = views.value.get(id) ?? {...FIRST_VIEW, sort: view?.sort ?? ""};
+  const chosen = views.value.get(id) ?? {...FIRST_VIEW, sort: sort ?? ""};
   const filterable = withInnerReferences(members).filter((one) => listConditions(one).length > 0);
   // A new version of the contract can lack the member of a filter.
   const filters = chosen.filters.filter(({member}) => filterable.some(({name}) => name === member));
@@ -81,6 +91,10 @@ export function CollectionPage({collection, members, view}: Props): VNode {
     const kept = now.filters.filter(({member}) => member !== filter.member);
     setView(id, {...now, q: "", offset: 0, filters: [...kept, filter]});
   }
+  const extend = async (rows: Row<unknown>[], signal: AbortSignal): Promise<TitledRow[]> =>
+    addTitles(members, await added.extend?.(rows, signal) ?? rows, signal);
+  const columns = makeColumns(collection, members).map((column, index) =>
+    added.wraps && index > 1 ? {...column, class: `wide ${column.class ?? ""}`} : column);
   const chips = <FilterChips members={withInnerReferences(members)} {...{filters, view}}
     onEdit={edit} onRemove={(filter) => setFilters(others(filter))}/>;
   const tools = <>
@@ -94,17 +108,18 @@ export function CollectionPage({collection, members, view}: Props): VNode {
   return <div class="register">
     <Heading title={view ? labelOfView(view.name) : labelOf(collection)} under={!view && text}
       back={view && [linkTo("records", collection), labelOf(collection)]}>
-      <HeadButtons collection={collection}/>
+      <HeadButtons collection={collection} added={added}/>
     </Heading>
     {members.some(({isPrivate}) => isPrivate) &&
       <HiddenNote collection={collection} isForOwners={isForOwners}/>}
-    <RecordTable id={id} collection={collection} columns={makeColumns(collection, members)}
-      scrolls sort={view?.sort} tools={tools} where={toWhere(filters)} view={view?.name}
-      topics={[...new Set(members.flatMap(({target}) => target ?? []))]}
-      extend={(rows, signal) => addTitles(members, rows, signal)}
+    <RecordTable id={id} collection={collection} scrolls={!added.wraps}
+      columns={[...columns, ...added.columns ?? []]}
+      sort={sort} tools={tools} where={toWhere(filters)} view={view?.name}
+      topics={[...new Set(members.flatMap(({target}) => target ?? [])), ...added.topics ?? []]}
+      extend={extend}
       suggest={(q, signal) => offerReferredMatches(members, q, signal, replaceSearch)}
       nameRow={({key, value, titles}: TitledRow) => makeTitle(collection, key, value, titles)}
-      bulk={(keys, onDone) => <BulkButtons {...{collection, keys, onDone}}/>}
+      bulk={(keys, onDone) => <BulkButtons {...{collection, added, keys, onDone}}/>}
       chips={chips}
       empty={view && <>{chips}<Empty icon="filter" title={t.register.emptyView}/></>}/>
   </div>;

@@ -12,7 +12,7 @@ import {collections as usedCollections, mayCall, me, network} from "../state/net
 import {useQuery} from "../state/query";
 import {type PageProps, linkTo, linkToRecord} from "../state/router";
 import {client} from "../state/session";
-import {template} from "../state/template";
+import {traitsOf} from "../state/template";
 import {t} from "../texts";
 import "../texts/en_forms";
 import {formatDay, formatList, formatNumber, labelOf} from "../texts/format";
@@ -46,14 +46,13 @@ async function exportData(person: RecordName, related: RecordName[]) {
 
 function listShown({collection, value}: Related, collections: Collection[]) {
   const scope = scopeOfCollection(collection);
-  const only = template.value.listShownMembers?.(collection);
+  const only = traitsOf(collection).readableMembers;
   const values = membersOf(value);
   const members = listMembers(collection, collections);
   return listParts({members, scope, path: []}, Object.fromEntries(values))
-    .filter((member) => only ? only.has(member.name)
+    .filter((member) => only ? only.includes(member.name)
       : scope.isDescribed ? !isRevision(member) : !isAuthor(member.name))
-    .map((member) =>
-      ({...member, label: only?.get(member.name) ?? member.label, value: values.get(member.name)}));
+    .map((member) => ({...member, value: values.get(member.name)}));
 }
 
 const Content = ({record, collections}: {record: Related; collections: Collection[]}) => <>

@@ -3,7 +3,7 @@ import type {Action} from "jotchain/types";
 import {save} from "../state/changes";
 import {describeError} from "../state/errors";
 import {mayCall} from "../state/network";
-import {template} from "../state/template";
+import {findWords, traitsOf} from "../state/template";
 import {t} from "../texts";
 import "../texts/en_forms";
 import {labelOf} from "../texts/format";
@@ -41,7 +41,8 @@ export function EraseSheet({id, name, erasures}: {id: string; name: string; eras
     const ticked = new FormData(form);
     return erase(id, erasures.filter((_, index) => ticked.has(`erase-${index}`)));
   }
-  const warning = template.value.warnOfErasure?.(erasures.map(({record}) => record.collection));
+  const warning = erasures.map(({record: {collection}}) =>
+    traitsOf(collection).icon && findWords("erasureWarnings", collection)).find(Boolean);
   return <Sheet title={t.records.eraseTitle(name)} action={t.records.eraseTicked} isDangerous
     onSubmit={submit}>
     <p>{t.records.eraseEffect(deletionDay(Date.now() / 1000))}</p>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // One record of any collection: its members, what refers to it, its actions and its history.
-import type {Collection} from "jotchain/types";
+import type {Collection, Row} from "jotchain/types";
 import type {VNode} from "preact";
 import {StoredReaders, listFurtherReaders} from "../forms/readers";
 import {describeRefusal, isAboutOwner} from "../forms/refusals";
@@ -12,7 +12,7 @@ import {describeCollection} from "../state/descriptions";
 import {me, nameOrganisation} from "../state/network";
 import {useQuery} from "../state/query";
 import {listVersions, readRecord} from "../state/records";
-import {linkTo} from "../state/router";
+import {linkTo, linkToList} from "../state/router";
 import {t} from "../texts";
 import "../texts/en_register";
 import {labelOf, showDirections} from "../texts/format";
@@ -21,6 +21,7 @@ import {Loaded} from "../widgets/loaded";
 import {showDialog} from "../widgets/sheet";
 import {Badge, HiddenNote, RecordBadge} from "../widgets/values";
 import {type TitledRecord, openActionOn} from "./action_sheets";
+import type {RecordAdditions} from "./additions";
 import {CertifyButton} from "./certify_button";
 import {CorrectSheet} from "./correct";
 import {membersOf} from "./differences";
@@ -30,7 +31,10 @@ import {MissingRecord} from "./missing_record";
 import {type Offer, findOwner, isForeign, useOffers} from "./offers";
 import {Referring} from "./referring";
 
-type Props = {collection: string; id: string; members: Member[]; listed: Collection[]};
+type Props = {
+  collection: string; id: string; members: Member[]; listed: Collection[];
+  add?: (row: Row<unknown>) => RecordAdditions;
+};
 /** A deleted record has its last value, unless the node's history begins later. */
 type Found = {
   value?: unknown; stored?: unknown; height: number; titles?: Titles; isDeleted?: boolean;
@@ -93,13 +97,16 @@ function Record(props: Props & Found): VNode {
   const record = {collection, key: id, stored, title: makeTitle(collection, id, value, titles)};
   const exists = !props.isDeleted;
   const all = useOffers(record, exists ? value : undefined);
-  const offers = exists && all || [];
+  const added = exists && props.add?.({key: id, value, height}) || {};
+  const offers = (exists && all || []).flatMap((offer) => !added.correction ? offer
+    : offer.called.name === added.correction ? {...offer, label: t.register.verbs.update} : []);
   const owner = isForeign(record) && findOwner(record);
   return <>
-    <Heading title={record.title} back={[linkTo("records", collection), labelOf(collection)]}
+    <Heading title={record.title} back={[linkToList(collection), labelOf(collection)]}
       under={<RecordBadge collection={collection} id={id} height={height}/>}>
       {me.value && <Button href={linkTo("data", collection, id)}>{t.records.allData}</Button>}
       {exists && !owner && <CertifyButton collection={collection} id={id}/>}
+      {added.buttons}
       {offers.filter(({refusal}) => !refusal).toReversed().map((offer) =>
         <OfferButton key={offer.called.name} {...{offer, record, value}}/>)}
     </Heading>
@@ -109,6 +116,7 @@ function Record(props: Props & Found): VNode {
       <HiddenNote collection={collection}
         isForOwners={describeCollection(collection).isForOwners}/>}
     <StoredReaders stored={stored}/>
+    {added.notes}
     <div class="split">
       {!exists ? <div>
         <Note kind="lock" title={t.records.isDeleted}>
@@ -117,9 +125,10 @@ function Record(props: Props & Found): VNode {
         {value !== undefined && <section><MemberFacts {...props}/></section>}
       </div> : <div>
         <section aria-busy={!all}><MemberFacts {...props}/><Unavailable offers={offers}/></section>
+        {added.sections}
         <Referring record={record} listed={listed}/>
       </div>}
-      <aside><History collection={collection} id={id}/></aside>
+      <aside>{added.aside}<History collection={collection} id={id}/></aside>
     </div>
   </>;
 }

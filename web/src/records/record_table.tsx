@@ -7,12 +7,10 @@ import {describeError} from "../state/errors";
 import type {Topic} from "../state/events";
 import {FIRST_VIEW, type View, setView, views} from "../state/list_views";
 import {useQuery} from "../state/query";
-import {listDistinct, listRecords} from "../state/records";
+import {listRecords} from "../state/records";
 import {walletId} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_register";
-import {labelOf} from "../texts/format";
-import {cleanText, compareTexts} from "../texts/unicode";
 import {Button, Empty, Note} from "../ui/basics";
 import {type Column, Pager, SearchField, Table} from "../ui/table";
 import {Loaded} from "../widgets/loaded";
@@ -64,36 +62,13 @@ export const ExportButtons = ({run}: {run: (format: ExportFormat) => Promise<unk
   {walletId.value && <ExportButton run={() => run("xlsx")} label={t.common.exportWorkbook}/>}
 </>;
 
-type FilterProps = {collection: string; member: string; rows: Row<unknown>[]; value: string;
-  onChange: (value: string) => void};
-
-/** Reads the choices once, and adds those that appear in the list later. */
-function Filter({collection, member, rows, value, onChange}: FilterProps) {
-  const [seen] = useState(new Set(value ? [value] : []));
-  const {data: found} = useQuery([], (signal) => listDistinct(collection, member, signal));
-  found?.texts.forEach((text) => seen.add(text));
-  for (const row of rows) {
-    const text: unknown = Object(row.value)[member];
-    if (typeof text === "string") seen.add(text);
-  }
-  return <select aria-label={labelOf(member)} value={value}
-    onChange={(event) => onChange(event.currentTarget.value)}>
-    <option value="">{t.table.all(labelOf(member))}</option>
-    {[...new Set([...seen].map((text) => text === value ? text : cleanText(text) || text))]
-      .sort(compareTexts).map((choice) => <option key={choice} value={choice}>{choice}</option>)}
-    {found?.isComplete === false && <option disabled>{t.table.searchForOthers}</option>}
-  </select>;
-}
-
 export type RecordTableProps<V> = {
   collection: string;
   /** The user's search and order are kept under this name.  The default is the collection. */
   id?: string;
-  columns?: Column<V>[];
+  columns: Column<V>[];
   scrolls?: boolean;
   nameRow?: (row: Row<V>) => string;
-  /** Shows the rows of a page in a form other than a table. */
-  children?: (rows: Row<V>[]) => Children;
   searchLabel?: string;
   where?: ListOptions["where"];
   /** The name of a view of the contract. */
@@ -102,8 +77,6 @@ export type RecordTableProps<V> = {
   tools?: Children; chips?: Children;
   /** The order at the beginning. */
   sort?: string;
-  /** A member with few different texts, of which the user can choose one. */
-  filter?: string;
   /** Is shown if the collection has no records. */
   empty?: Children;
   /** With this, rows can be ticked.  It returns the buttons for their keys. */
@@ -117,16 +90,15 @@ export type RecordTableProps<V> = {
 
 /** Returns what the user has chosen, the function that changes it, and the page that results. */
 function useList<V>(props: RecordTableProps<V>) {
-  const {collection, id = collection, where, sort = "", filter, extend, topics, suggest} = props;
+  const {collection, id = collection, where, sort = "", extend, topics, suggest} = props;
   const view = views.value.get(id) ?? {...FIRST_VIEW, sort};
   const change = (part: Partial<View>) => setView(id, {...view, offset: 0, ...part});
   const options = {view: props.view, q: view.q.trim() || undefined,
-    sort: view.sort === "-" ? "-key" : view.sort || undefined,
-    where: filter && view.filter ? {...where, [filter]: view.filter} : where};
+    sort: view.sort === "-" ? "-key" : view.sort || undefined, where};
   const page = useQuery([collection, "epochs", ...topics ?? []], async (signal) => {
     const {records, total = 0} = await listRecords<V>(collection,
       {...options, sort: options.sort ?? "key", offset: view.offset, limit: PAGE_SIZE, signal});
-    const isFiltered = options.q || view.filter || view.filters.length > 0;
+    const isFiltered = options.q || view.filters.length > 0;
     const [rows = records, suggestions] =
       await Promise.all([extend?.(records, signal), options.q && suggest?.(options.q, signal)]);
     return {rows, total, isFiltered, suggestions};
@@ -135,7 +107,7 @@ function useList<V>(props: RecordTableProps<V>) {
 }
 
 export function RecordTable<V>(props: RecordTableProps<V>) {
-  const {collection, columns = [], filter, bulk} = props;
+  const {collection, columns, bulk} = props;
   const {view, change, options, page} = useList(props);
   const [ticked, setTicked] = useState<string[]>([]);
   const exportButton = (chosen: ListOptions) => <ExportButtons run={async (format) =>
@@ -147,9 +119,8 @@ export function RecordTable<V>(props: RecordTableProps<V>) {
     const extended = await props.extend?.(rows, new AbortController().signal);
     setPrintout(<Printout rows={extended ?? rows} columns={columns}/>);
   }
-  const isPrintable = columns.length > 0 && !props.children;
   const searched = [collection, ...(props.suggest && props.topics) ?? []];
-  const clear = <Button onClick={() => change({q: "", filter: "", filters: []})}>
+  const clear = <Button onClick={() => change({q: "", filters: []})}>
     {view.filters.length > 0 ? t.table.clearFilters : t.table.clear}
   </Button>;
 
@@ -159,17 +130,15 @@ export function RecordTable<V>(props: RecordTableProps<V>) {
     <div class="tools">
       <SearchField label={props.searchLabel ?? t.common.search} value={view.q}
         onInput={(q) => change({q})}/>
-      {filter && <Filter collection={collection} member={filter} rows={page.data?.rows ?? []}
-        value={view.filter} onChange={(value) => change({filter: value})}/>}
       {props.tools}
       <div class="exports">
         {exportButton(options)}
-        {isPrintable && <PrintButton run={printAll}/>}
+        <PrintButton run={printAll}/>
       </div>
     </div>
     {props.chips}
     {printout}
-    {isPrintable && page.data && page.data.total > page.data.rows.length &&
+    {page.data && page.data.total > page.data.rows.length &&
       <p class="printed">{t.register.onlyOnePage}</p>}
     {page.data?.suggestions}
     <Loaded query={page}>{({rows, total, suggestions}) => total === 0
@@ -179,9 +148,9 @@ export function RecordTable<V>(props: RecordTableProps<V>) {
         </Empty>
       </div>
       : <>
-        {props.children?.(rows) ?? <Table rows={rows} columns={columns} scrolls={props.scrolls}
+        <Table rows={rows} columns={columns} scrolls={props.scrolls}
           sorting={{sort: view.sort, onSort: (sort) => change({sort})}} nameRow={props.nameRow}
-          selection={bulk && {keys: ticked, onChange: setTicked}}/>}
+          selection={bulk && {keys: ticked, onChange: setTicked}}/>
         <Pager offset={view.offset} total={total} size={PAGE_SIZE}
           onMove={(offset) => change({offset})}/>
       </>}

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // #records/COLLECTION, #records/COLLECTION/KEY and #views/COLLECTION/NAME show the records of any
 // contract.
+import type {Row} from "jotchain/types";
 import {listMembers} from "../registers/members";
 import {type SavedView, isHiddenCollection, savedViews} from "../state/descriptions";
 import {collections} from "../state/network";
@@ -11,18 +12,27 @@ import "../texts/en_organisations";
 import "../texts/en_register";
 import {NotFound} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
+import type {ListAdditions, RecordAdditions} from "./additions";
 import {CollectionPage} from "./collection_page";
 import {RecordPage} from "./record_page";
 
-function Records({collection, id, view}: {collection: string; id?: string; view?: SavedView}) {
+type RecordsProps<V> = {
+  collection: string; id?: string; view?: SavedView;
+  /** A template knows the type of its records. */
+  list?: ListAdditions<V>; record?: (row: Row<V>) => RecordAdditions;
+};
+
+/** Without `id`, it shows the list. */
+export function Records<V>(props: RecordsProps<V>) {
+  const {collection, id, view, list = {}, record} = props as RecordsProps<unknown>;
   const query = useQuery([collection], () => client.collections());
   return <Loaded query={query}>{(listed) => {
     const isKnown =
       collections.value.includes(collection) || listed.some(({name}) => name === collection);
     if (isHiddenCollection(collection) || (!isKnown && id === undefined)) return <NotFound/>;
     const members = listMembers(collection, listed);
-    return id === undefined ? <CollectionPage {...{collection, members, view}}/>
-      : <RecordPage {...{collection, id, members, listed}}/>;
+    return id === undefined ? <CollectionPage {...{collection, members, view}} added={list}/>
+      : <RecordPage {...{collection, id, members, listed}} add={record}/>;
   }}</Loaded>;
 }
 

@@ -121,7 +121,7 @@ async function addErasures(called: LedgerFunction, all: Related[], signal: Abort
   const wallet = findCaller(called);
   const {verb} = describeAction(called.name) ?? {};
   // A declared record loses its private values here.  Its own page deletes it as a whole.
-  if (verb === "delete" || template.value.notErasing.includes(called.name)) return;
+  if (verb === "delete" || template.value.functions.get(called.name) === "moving") return;
   const calls = all.flatMap((record) => {
     const isPointless = verb === "erase" && !listErasable(record.stored).length;
     const action =

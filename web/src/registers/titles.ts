@@ -3,9 +3,10 @@
 import {hasStatus} from "jotchain/errors";
 import {fileDetails, isFile} from "jotchain/file_values";
 import type {ListOptions, Row} from "jotchain/types";
-import {describeCollection, itemsOf, memberOf} from "../state/descriptions";
+import {describeCollection, itemsOf, memberOf, textOf} from "../state/descriptions";
 import {nameOrganisation} from "../state/network";
 import {listRecords, readRecords} from "../state/records";
+import {traitsOf} from "../state/template";
 import {t} from "../texts";
 import {type Member, listMembers, listReferences} from "./members";
 import {titleOf} from "./schema";
@@ -54,11 +55,12 @@ export function makeTitle(
   collection: string, key: string, value: unknown, titles?: Titles,
 ): string {
   const {singular, title} = describeCollection(collection);
-  if (!singular) return titleOf(value) ?? key;
+  const member = traitsOf(collection).title;
+  if (!singular) return (member ? textOf(memberOf(value, member)) : titleOf(value)) || key;
   const members = listMembers(collection);
   const show = (name: string): string => {
-    const member = members.find((one) => one.name === name);
-    return member ? showValue(member, memberOf(value, name), titles) : "";
+    const shown = members.find((one) => one.name === name);
+    return shown ? showValue(shown, memberOf(value, name), titles) : "";
   };
   const pattern = [title, patternOfKey(collection)]
     .find((one) => [...one.matchAll(PLACEHOLDER)].some(([, name]) => show(name)));

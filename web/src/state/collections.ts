@@ -5,21 +5,22 @@ import {
 } from "./descriptions";
 import {collections} from "./network";
 import {addressOfList} from "./router";
-import {template} from "./template";
+import {template, traitsOf} from "./template";
 
 /** The collections that the navigation offers.  `to` is the address of a list. */
 export function listCollections() {
-  const {lists, unlisted} = template.value;
-  return [...new Set([...lists.keys(), ...collections.value])]
-    .filter((name) => isDeclared(name) || !(unlisted.includes(name) || isOfCertificate(name)))
+  const own = template.value.collections;
+  const iconOf = (name: string) => traitsOf(name).icon;
+  return [...new Set([...own.keys(), ...collections.value])]
+    .filter((name) => isDeclared(name) || (own.has(name) ? iconOf(name) : !isOfCertificate(name)))
     .map((name) =>
-      ({name, label: labelOf(name), icon: lists.get(name) ?? "table", to: addressOfList(name)}));
+      ({name, label: labelOf(name), icon: iconOf(name) ?? "table", to: addressOfList(name)}));
 }
 
 export const hasNotary = () => contracts.value.some((one) => one.name === "notary" && !one.retired);
 
 export const listSearched = () =>
-  listCollections().filter(({name}) => !template.value.unsearched.includes(name));
+  listCollections().filter(({name}) => !traitsOf(name).readableMembers);
 
 export const listCertificates = (collection: string) => certificateKinds.value
   .filter((kind) => kind.collection === collection)

@@ -156,6 +156,6 @@ function listLabels(contract: Contract): Map<string, string> {
 
 effect(() => {
   void language.value;  // The labels of the template depend on it too.
-  givenLabels.value = new Map([...Object.entries(template.value.labels()),
+  givenLabels.value = new Map([...Object.entries(template.value.words?.().labels ?? {}),
     ...contracts.value.toReversed().flatMap((contract) => [...listLabels(contract)])]);
 });

@@ -8,8 +8,8 @@ export type Filter = {
   member: string; from?: unknown; to?: unknown; oneOf?: unknown[]; refers?: string;
   isEmpty?: boolean;
 };
-export type View = {q: string; filter: string; filters: Filter[]; sort: string; offset: number};
-export const FIRST_VIEW: View = {q: "", filter: "", filters: [], sort: "", offset: 0};
+export type View = {q: string; filters: Filter[]; sort: string; offset: number};
+export const FIRST_VIEW: View = {q: "", filters: [], sort: "", offset: 0};
 
 /** The user finds each list as it was left.  A search can contain a name, so it is not stored. */
 export const views = signal(new Map<string, View>());

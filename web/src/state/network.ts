@@ -74,7 +74,7 @@ export const listUnconfirmed = (id?: string) => findOrganisation(id)?.appointmen
 export const findFunction = (name: string) => functions.value.find((one) => one.name === name);
 /** Programs call these functions as a part of other work. */
 export const isInternal = (name: string) =>
-  template.value.internalFunctions.includes(name) || isOfCertificate(name);
+  template.value.functions.get(name) === "internal" || isOfCertificate(name);
 
 export function mayCall(name: string) {
   const roles = me.value && findFunction(name)?.roles;

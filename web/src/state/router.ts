@@ -5,7 +5,7 @@ import {signal} from "@preact/signals";
 import type {Invitation} from "jotchain/types";
 import type {ComponentType} from "preact";
 import {useLayoutEffect} from "preact/hooks";
-import {template} from "./template";
+import {traitsOf} from "./template";
 
 export type PageProps = {args: string[]};
 
@@ -28,14 +28,11 @@ export const linkTo = (...parts: (string | number)[]) =>
   "#" + parts.map(encodeURIComponent).join("/");
 export const navigate = (link: string) => void (location.hash = link);
 
-/** The page that shows a record best. */
-export function linkToRecord(collection: string, key: string) {
-  const hasPage = template.value.withRecordPages.includes(collection);
-  return hasPage ? linkTo(collection, key) : linkTo("records", collection, key);
-}
-
 export const addressOfList = (collection: string) =>
-  template.value.lists.has(collection) ? [collection] : ["records", collection];
+  traitsOf(collection).icon ? [collection] : ["records", collection];
+/** The page that shows a record best. */
+export const linkToRecord = (collection: string, key: string) =>
+  linkTo(...addressOfList(collection), key);
 export const linkToList = (collection: string) => linkTo(...addressOfList(collection));
 
 export const linkToInvitation = ({organisation, post}: Invitation) =>

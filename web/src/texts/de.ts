@@ -142,7 +142,6 @@ const texts: Texts = {
   },
 
   table: {
-    all: (member: string) => `${member}: alle`,
     searchForOthers: "Weitere finden Sie über die Suche",
     previous: "Zurück",
     next: "Weiter",

@@ -119,7 +119,6 @@ const texts = {
   },
 
   table: {
-    all: (member: string) => `${member}: all`,
     searchForOthers: "Search to find others",
     previous: "Previous",
     next: "Next",

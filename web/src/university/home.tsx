@@ -1,24 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the university adds to the home page and its search.
-import type {Row, TransactionSummary} from "jotchain/types";
+import type {TransactionSummary} from "jotchain/types";
 import type {VNode} from "preact";
-import {presetSearch} from "../state/list_views";
 import {collections, mayCall, network} from "../state/network";
 import {useQuery} from "../state/query";
 import {listRecords} from "../state/records";
-import {linkTo, linkToRecord} from "../state/router";
-import {type Counts, type Result, type Task, template} from "../state/template";
+import {linkTo} from "../state/router";
+import {type Counts, type Task, traitsOf} from "../state/template";
 import {t} from "../texts";
-import {type Poll, addOwnVotes, readText, titleOf} from "./campus/data";
-import {AddStudentButton, CallButton, ImportButton} from "./campus/parts";
+import {type Poll, addOwnVotes} from "./campus/data";
+import {AddButton, CallButton, ImportButton} from "./campus/parts";
 import {useOutdated} from "./certificates/notices";
 
 const POLLS_MAX = 50;
 
-const has = (part: string): boolean => template.value.lists.has(part);
+const has = (part: string): boolean => !!traitsOf(part).icon;
 
 export const Starts = (): VNode => <>
-  {has("students") && <><AddStudentButton/><ImportButton name="register_student"/></>}
+  {has("students") && <><AddButton to="students"/><ImportButton name="register_student"/></>}
   {has("courses") && <CallButton needs="issue_grade" icon="book" href="#courses">
     {t.university.enterGrades}
   </CallButton>}
@@ -63,13 +62,4 @@ export function linkToActivity({action, records}: TransactionSummary): string | 
   // With more slashes, a key does not show where the ID of the course ends.
   const parts = record.collection === "enrolled" ? [record.key] : record.key.split("/");
   if (parts.length <= 2) return linkTo("courses", parts[0]);
-}
-
-export function describeResult(collection: string, {key, value}: Row<unknown>): Result | undefined {
-  if (!has(collection)) return;
-  const {name, description, department}: Record<string, unknown> = Object(value);
-  const result = {title: titleOf(collection, key, name ?? description),
-    detail: [key, readText(department)].filter(Boolean).join(" · ")};
-  if (collection !== "proposals") return {...result, link: linkToRecord(collection, key)};
-  return {...result, link: linkTo(collection), onOpen: () => presetSearch(collection, key)};
 }

@@ -63,23 +63,29 @@ export const makeCommon = (one: string, many: string): CommonTexts => ({
   logo: "Logo",
   logoHint: "Ein Bild bis 5 MB. Es wird verkleinert und ist für alle sichtbar.",
   badLogo: "Diese Datei ist größer als 5 MB oder kein Bild. Wählen Sie PNG, JPEG oder SVG.",
+  checked: (count: string) => `Geprüfte ${many}: ${count}`,
+  noneOutdated: `Kein ${one} ist veraltet`,
+  moreOutdated: "Ersetzen Sie diese, und prüfen Sie dann hier die übrigen.",
+  openAll: "Zum Drucken öffnen",
+  leftOut: (count: number) => `Ausgelassen, weil nicht gültig: ${count}.`,
+  showNew: "Neues anzeigen",
+  locked: `Diese ${many} enthalten private Werte`,
+  search: "Nach Kennung oder Nummer suchen",
+  handOver: "Drucken Sie es oder senden Sie den Link. Prüfbar ist es, sobald die Website " +
+    "aktualisiert ist.",
   removeLogo: "Logo entfernen",
 });
 
 const texts: CertifiedTexts = {
   certified: {
     ...makeCommon("Zertifikat", "Zertifikate"),
-    locked: "Diese Zertifikate enthalten private Werte",
     onlyStaff: "Jede Organisation hat ihre eigenen Zertifikate",
     signInAsStaff: "Melden Sie sich als Mitglied ihres Personals an.",
     askIssuer: "Wer Zertifikate ausstellen darf, kann sie festlegen.",
     howToIssue: (list) => `Öffnen Sie zum Ausstellen einen Eintrag unter ${list}.`,
-    search: "Nach Kennung oder Nummer suchen",
     reveals: "Seine Datei enthält auch alle Angaben dieser Einträge, die nicht privat sind.",
     existing: "Dieser Eintrag hat schon ein gültiges Zertifikat.",
     show: "Anzeigen",
-    handOver: "Drucken Sie es oder senden Sie den Link. Prüfbar ist es, sobald die Website " +
-      "aktualisiert ist.",
     link: "Link zum Weitergeben",
     linkHint: "Wer ihn hat, sieht das Zertifikat und kann es als Datei speichern.",
     changed: "Eine Angabe darauf hat sich geändert.",

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** The pages of the university use these too. */
+/** All kinds of certificate have these.  The university replaces some of them. */
 export const common = {
   certificate: "Certificate",
   states: {issued: "Valid", outdated: "Out of date", withdrawn: "Withdrawn",
@@ -58,22 +58,28 @@ export const common = {
   logo: "Logo",
   logoHint: "A picture of up to 5 MB. It is made smaller, and anyone can see it.",
   badLogo: "This file is larger than 5 MB, or is no picture. Choose a PNG, JPEG or SVG file.",
+  checked: (count: string) => `Certificates checked: ${count}`,
+  noneOutdated: "No certificate is out of date",
+  moreOutdated: "Replace these, then check the rest here.",
+  openAll: "Open for printing",
+  leftOut: (count: number) => `Left out, because they are not valid: ${count}.`,
+  showNew: "Show the new one",
+  locked: "These certificates have private values",
+  search: "Search by ID or number",
+  handOver: "Print it, or send its link. It can be checked after the website’s next update.",
   removeLogo: "Remove the logo",
 };
 
 const texts = {
   certified: {
     ...common,
-    locked: "These certificates have private values",
     onlyStaff: "Each organisation has its own certificates",
     signInAsStaff: "Sign in as a member of its staff.",
     askIssuer: "Someone who may issue certificates can set it.",
     howToIssue: (list: string) => `To issue one, open a record in ${list}.`,
-    search: "Search by ID or number",
     reveals: "Its file also contains all members of these records that are not private.",
     existing: "This record has a valid certificate already.",
     show: "Show",
-    handOver: "Print it, or send its link. It can be checked after the website’s next update.",
     link: "Link for the holder",
     linkHint: "Anyone who has it sees the certificate, and can save it as a file.",
     changed: "A member that it shows has changed.",

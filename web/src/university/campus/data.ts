@@ -2,7 +2,7 @@
 // The records of contracts/campus.jot and contracts/proposals.jot.
 import type {ListOptions, Row, Sealed} from "jotchain/types";
 import {useQuery} from "../../state/query";
-import {listAllRecords, readRecord, readRecords} from "../../state/records";
+import {listAllRecords, readRecords} from "../../state/records";
 import {client, walletId} from "../../state/session";
 import {t} from "../../texts";
 import {compareTexts} from "../../texts/unicode";
@@ -12,12 +12,18 @@ export type PrivateText = string | Sealed | [];
 export type Registry = "students" | "courses";
 /** What students and courses have in common. */
 export type Entry = {id: string; name: PrivateText; department: string; changed_by: string};
-export type Student = Entry & {born?: PrivateText; registered_by: string};
 export type Course = Entry & {capacity?: number};
 export type Enrolment = {course: string; student: string};
 export type Grade = Enrolment & {grade: PrivateText; by: string};
 /** An enrolment with its grade.  In a class, `name` is the student's, otherwise the course's. */
 export type Seat = Enrolment & {name?: PrivateText; grade?: Row<Grade>};
+
+/** The collections to which the user adds records, with an ID that the form suggests. */
+export const KINDS = {
+  students: {argument: "student", add: "register_student", firstId: "S00001"},
+  courses: {argument: "course", add: "add_course", firstId: "C001"},
+  nfts: {argument: "nft", add: "generate_nft", firstId: "N001"},
+};
 
 /** The two keys that an enrolment and its grade can have.  See `key_of` in the contract. */
 export const keysOfEnrolment = ({course, student}: Enrolment) => [`${course}/${student}`,
@@ -31,9 +37,6 @@ export const titleOf = (collection: string, id: string, name: unknown) =>
 
 export const countRecords = async (collection: string, options: ListOptions) =>
   (await client.list(collection, {...options, limit: 0})).total ?? 0;
-
-export const useRecord = <V>(collection: string, key: string) =>
-  useQuery([collection], (signal) => readRecord<V>(collection, key, {signal}), [key]);
 
 /** The class of a course, or the courses of a student, in the order of the names. */
 export function useSeats(owner: keyof Enrolment, id: string) {

@@ -2,7 +2,6 @@
 // Opens the forms of the registry.  Pages load this module when the user needs it.
 import type {Action, Row} from "jotchain/types";
 import {CallSheet} from "../../forms/call";
-import {CorrectSheet} from "../../records/correct";
 import {findChange} from "../../state/changes";
 import {offlineSince} from "../../state/events";
 import {linkToRecord, navigate} from "../../state/router";
@@ -11,14 +10,9 @@ import {t} from "../../texts";
 import "../texts/en_pages";
 import {showDialog} from "../../widgets/sheet";
 import {CancelSheet, ChangeIdSheet} from "./corrections";
-import {type Entry, type Registry, type Seat, titleOf} from "./data";
+import {type Entry, KINDS, type Seat, titleOf} from "./data";
 import {type EnrolProps, EnrolSheet} from "./enrol";
 
-const KINDS = {
-  students: {argument: "student", add: "register_student", firstId: "S00001"},
-  courses: {argument: "course", add: "add_course", firstId: "C001"},
-  nfts: {argument: "nft", add: "generate_nft", firstId: "N001"},
-};
 type Kind = keyof typeof KINDS;
 
 const CANDIDATES = 100;
@@ -42,16 +36,11 @@ export async function addEntry(collection: Kind) {
   function describe(action: Action) {
     const {id: key, name} = action[argument] as Entry;
     return {title: t.campus.added(titleOf(collection, key, name)),
-      link: collection === "nfts" ? "#nfts" : linkToRecord(collection, key),
-      records: [{collection, key}]};
+      link: linkToRecord(collection, key), records: [{collection, key}]};
   }
   showDialog(<CallSheet name={add} title={t.university.add[collection]} values={{[argument]: {id}}}
     describe={describe} onSaved={({description}) => navigate(description.link!)}/>);
 }
-
-export const correctEntry = (collection: Registry, {key, value}: Row<Entry>) => showDialog(
-  <CorrectSheet name={`update_${KINDS[collection].argument}`} collection={collection} id={key}
-    value={value} title={t.campus.correctEntry(titleOf(collection, key, value.name))}/>);
 
 export const changeId = (row: Row<Entry>) => showDialog(<ChangeIdSheet row={row}/>);
 export const cancelEnrolment = (seat: Row<Seat>) => showDialog(<CancelSheet seat={seat}/>);

@@ -1,17 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // The page of contracts/proposals.jot.
-import type {Row} from "jotchain/types";
+import type {Action, Row} from "jotchain/types";
+import type {VNode} from "preact";
 import {CallSheet} from "../../forms/call";
-import {RecordTable} from "../../records/record_table";
+import {Records} from "../../records/records_page";
 import {findChange, save} from "../../state/changes";
 import {members} from "../../state/network";
+import type {PageProps} from "../../state/router";
 import {walletId} from "../../state/session";
 import {t} from "../../texts";
 import "../texts/en_pages";
-import {formatNumber, labelOf, showDirections} from "../../texts/format";
-import {Empty, Heading, Meter} from "../../ui/basics";
+import {formatNumber, labelOf} from "../../texts/format";
+import {Meter} from "../../ui/basics";
 import {Sheet, showDialog} from "../../widgets/sheet";
-import {RecordBadge, Value} from "../../widgets/values";
+import {Value} from "../../widgets/values";
 import {type Poll, addOwnVotes} from "./data";
 import {CallButton} from "./parts";
 
@@ -22,66 +24,45 @@ const describe = (title: string, key: string) =>
 function propose() {
   const id = `P${Date.now().toString(36).toUpperCase()}`;
   showDialog(<CallSheet name="vote_proposal" title={t.campus.propose} action={t.campus.openVote}
-    values={{proposal: {id}}} fixed={["id"]} describe={() => describe(t.campus.openVote, id)}/>);
+    values={{proposal: {id}}} fixed={["id"]} describe={() => describe(t.campus.openVote, id)}>
+    <p>{t.campus.votesAdvice}</p>
+  </CallSheet>);
 }
 
-function confirmVote({id, description}: Poll) {
-  const vote = () =>
-    save({action: "vote_proposal", proposal: {id, description}}, describe(t.campus.voteFor, id));
-  showDialog(<Sheet title={t.campus.voteFor} action={t.campus.voteFor} onSubmit={vote}>
-    <p><b><Value value={description}/></b></p><p>{t.campus.votesAdvice}</p>
+function ask({id, description}: Poll, action: Action, title: string, advice: string): void {
+  showDialog(<Sheet title={title} action={title} onSubmit={() => save(action, describe(title, id))}>
+    <p><b><Value value={description}/></b></p><p>{advice}</p>
   </Sheet>);
 }
 
-function confirmClosing({id, description}: Poll) {
-  const close = () => save({action: "close_proposal", id}, describe(t.campus.closeVote, id));
-  showDialog(<Sheet title={t.campus.closeVote} action={t.campus.closeVote} onSubmit={close}>
-    <p><b><Value value={description}/></b></p><p>{t.campus.closeAdvice}</p>
-  </Sheet>);
-}
-
-function PollButtons({poll}: {poll: Poll}) {
+function showButtons({value: poll}: Row<Poll>): VNode | null {
+  const {id, description} = poll;
+  const {voteFor, votesAdvice, closeVote, closeAdvice} = t.campus;
   if (poll.closed) return <span class="pill">{t.campus.closed}</span>;
-  if (!walletId.value || findChange("proposals", poll.id)?.state.value === "waiting") return null;
-  return <>
+  if (!walletId.value || findChange("proposals", id)?.state.value === "waiting") return null;
+  const vote = {action: "vote_proposal", proposal: {id, description}};
+  return <div class="buttons">
     {poll.hasVoted ? <span class="pill" data-kind="good">{t.campus.youVoted}</span>
-      : <CallButton needs="vote_proposal" class="main" onClick={() => confirmVote(poll)}>
-        {t.campus.voteFor}
+      : <CallButton needs="vote_proposal" onClick={() => ask(poll, vote, voteFor, votesAdvice)}>
+        {voteFor}
       </CallButton>}
-    <CallButton needs="close_proposal" onClick={() => confirmClosing(poll)}>
+    <CallButton needs="close_proposal"
+      onClick={() => ask(poll, {action: "close_proposal", id}, closeVote, closeAdvice)}>
       {t.common.close}
     </CallButton>
-  </>;
+  </div>;
 }
 
-function PollList({title, rows}: {title: string; rows: Row<Poll>[]}) {
-  const voters = members.value.size;
-  return rows.length === 0 ? null : <section class="after">
-    <h2>{title}</h2>
-    <ul class="votes">{rows.map(({key, value, height}) => <li key={key}>
-      <div>
-        <h3><Value value={value.description}/></h3>
-        <p class="under">
-          {showDirections(key)} <RecordBadge collection="proposals" id={key} height={height}/>
-        </p>
-      </div>
-      <Meter count={value.votes} max={voters}>
-        {t.campus.voters(formatNumber(value.votes), formatNumber(voters))}
-      </Meter>
-      <div class="buttons"><PollButtons poll={value}/></div>
-    </li>)}</ul>
-  </section>;
-}
+const showVotes = ({value}: Row<Poll>): VNode => <Meter count={value.votes} max={members.value.size}>
+  {t.campus.voters(formatNumber(value.votes), formatNumber(members.value.size))}
+</Meter>;
 
-export const VotesPage = () => <>
-  <Heading title={labelOf("proposals")} under={t.campus.votesAdvice}>
-    <CallButton needs="vote_proposal" icon="plus" onClick={propose}>{t.campus.propose}</CallButton>
-  </Heading>
-  <RecordTable<Poll> collection="proposals" sort="-closed" extend={addOwnVotes}
-    empty={<Empty icon="vote" title={t.campus.noVotes}/>}>
-    {(rows) => <>
-      <PollList title={t.campus.open} rows={rows.filter(({value}) => !value.closed)}/>
-      <PollList title={t.campus.closed} rows={rows.filter(({value}) => value.closed)}/>
-    </>}
-  </RecordTable>
-</>;
+export const VotesPage = ({args: [id]}: PageProps): VNode =>
+  <Records<Poll> collection="proposals" id={id || undefined} list={{
+    offered: [], omitted: ["closed", "votes"], sort: "-closed", extend: addOwnVotes, wraps: true,
+    buttons: <CallButton needs="vote_proposal" icon="plus" onClick={propose}>
+      {t.campus.propose}
+    </CallButton>,
+    columns: [{title: labelOf("votes"), sort: "votes", cell: showVotes},
+      {title: labelOf("state"), sort: "closed", cell: showButtons}],
+  }}/>;

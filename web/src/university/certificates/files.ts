@@ -2,10 +2,11 @@
 // Saves a certificate for its holder.  Browsers keep the names of files, so they name nobody.
 import {addCredentialToPng, certificatePicture} from "jotchain/certificate_picture";
 import {isTranscript} from "jotchain/credential";
+import {numberOf} from "../../certificates/rows";
 import {formatDay} from "../../texts/format";
 import {downloadFile} from "../../ui/basics";
 import type {Verified} from "./paper";
-import {numberOf, titleOf} from "./status";
+import {titleOf} from "./status";
 
 export const saveFile = ({facts, credential}: Verified) =>
   downloadFile(`certificate-${numberOf(facts.id)}.jwt`, credential);

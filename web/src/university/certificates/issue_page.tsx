@@ -1,17 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 // #issue/STUDENT prepares one certificate.  With several students, each gets a transcript.
 import {useState} from "preact/hooks";
-import {collections, network} from "../../state/network";
+import {DraftPage, IssueButton} from "../../certificates/issue";
+import {Locked} from "../../certificates/list";
+import {collections} from "../../state/network";
 import {type PageProps, linkTo} from "../../state/router";
 import {t} from "../../texts";
 import "../texts/en_pages";
-import {Button, Empty, Heading, NotFound, Note} from "../../ui/basics";
+import {Button, Empty, NotFound, Note} from "../../ui/basics";
 import {Loaded} from "../../widgets/loaded";
 import {HeightBadge} from "../../widgets/values";
-import {Locked, type Sources, canCertify, describeDelay, useIssuing, useSources} from "./issuing";
-import {mayIssue} from "./notices";
+import {type Sources, canCertify, describeDelay, issue, useSources} from "./issuing";
+import {mayIssue, mayReadCertificates} from "./notices";
+import {describeKind} from "./page";
 import {Paper} from "./paper";
-import {NoSiteNote} from "./site";
+import {findPlace} from "./status";
 import {Transcripts} from "./transcripts";
 
 type ChoiceProps = Pick<Sources, "grades"> &
@@ -40,38 +43,34 @@ function GradeChoice({grades, chosen, onChange}: ChoiceProps) {
 function Draft({sources}: {sources: Sources}) {
   const {site, student, grades: all} = sources;
   const [ticked, setTicked] = useState<string[]>();
-  const {start, notes, isBusy} = useIssuing();
+  const [texts, place] = [t.certificates, findPlace()];
   const grades = all.filter(({course}) => ticked?.includes(course) ?? true);
   const courses = grades.map(({course}) => course);
   const delay = describeDelay(sources, courses);
-  const issuer = site ?? {name: network.value.name, url: ""};
-  return <>
-    {!site && <NoSiteNote/>}
-    <div role="status">{delay && <Note kind="warn" title={delay}/>}</div>
-    {notes}
-    <div class="split">
-      <Paper content={{site: issuer, student, grades, gradesRecorded: all.length}}/>
-      <aside>
-        <GradeChoice grades={all} chosen={courses} onChange={setTicked}/>
-        <button class="main" disabled={!site || !!delay || !grades.length} aria-disabled={isBusy}
-          onClick={() => start({student: student.id, courses})}>{t.certificates.issue}</button>
-      </aside>
-    </div>
-  </>;
+  const issuer = site ?? {name: place.usualName, url: ""};
+  const notes = !canCertify(sources)
+    ? <Empty icon="paper" title={texts.nothing}>{texts.needsGrade}</Empty>
+    : <div role="status">{delay && <Note kind="warn" title={delay}/>}</div>;
+  return <DraftPage place={place} hasSite={!!site} notes={notes}
+    back={[linkTo("students", student.id), student.name || student.id]}
+    paper={canCertify(sources) &&
+      <Paper content={{site: issuer, student, grades, gradesRecorded: all.length}}/>}>
+    <GradeChoice grades={all} chosen={courses} onChange={setTicked}/>
+    <IssueButton place={place} issue={() => issue({student: student.id, courses})}
+      disabled={!site || !!delay || !grades.length}/>
+  </DraftPage>;
 }
 
-const NewCertificate = ({id}: {id: string}) => <Loaded query={useSources(id)}>{(sources) =>
-  !sources ? <NotFound/> : <>
-    <Heading title={t.certificates.new}
-      back={[linkTo("students", id), sources.student.name || id]}/>
-    {canCertify(sources) ? <Draft sources={sources}/>
-      : <Empty icon="paper" title={t.certificates.nothing}>{t.certificates.needsGrade}</Empty>}
-  </>}
+const NewCertificate = ({id}: {id: string}) => <Loaded query={useSources(id)}>
+  {(sources) => sources ? <Draft sources={sources}/> : <NotFound/>}
 </Loaded>;
 
 export function IssuePage({args}: PageProps) {
   if (args.length === 0 || !collections.value.includes("certificates")) return <NotFound/>;
-  if (!mayIssue()) return <Locked/>;
+  if (!mayReadCertificates()) return <Locked kind={describeKind()}/>;
+  if (!mayIssue()) return <Locked kind={describeKind()} reason={t.certificates.mayNotIssue}>
+    {t.errors.missing_role}
+  </Locked>;
   if (args.length === 1) return <NewCertificate id={args[0]}/>;
   return <Transcripts students={[...new Set(args)]}/>;
 }

@@ -11,7 +11,7 @@ import {Button, Note} from "../../ui/basics";
 /** The collections whose private values a certificate needs. */
 export const SOURCES = ["certificates", "students", "grades"];
 export const mayReadCertificates = () =>
-  template.value.lists.has("certificates") && SOURCES.every(mayRead);
+  template.value.collections.has("certificates") && SOURCES.every(mayRead);
 export const mayIssue = () => mayReadCertificates() && mayCall("issue_certificate");
 
 export type Scope = {student?: string; course?: string};

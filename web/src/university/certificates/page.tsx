@@ -1,97 +1,90 @@
 // SPDX-License-Identifier: Apache-2.0
-// #certificates and its views list them.  #certificates/ID/… shows one or several for printing.
-import type {CertificateRecord, Row} from "jotchain/types";
-import {useState} from "preact/hooks";
-import {RecordTable} from "../../records/record_table";
+// Transcripts on the pages of certificates.  The paper shows the verified credential, never the
+// record's copy.
+import {VerificationError} from "jotchain";
+import {isPublished} from "jotchain/certificate_status";
+import {openCertificate} from "jotchain/certificates";
+import type {CertificateRecord, Correction} from "jotchain/types";
+import {IssueButton} from "../../certificates/issue";
+import type {Kind, Opened} from "../../certificates/kind";
+import {CertificatePages} from "../../certificates/list";
 import {collections} from "../../state/network";
-import {useQuery} from "../../state/query";
-import {listRecords} from "../../state/records";
-import {type PageProps, linkTo} from "../../state/router";
+import {readRecords} from "../../state/records";
+import type {PageProps} from "../../state/router";
+import {client} from "../../state/session";
 import {t} from "../../texts";
+import {labelOf} from "../../texts/format";
+import {Button, NotFound, Note} from "../../ui/basics";
 import "../texts/en_pages";
-import {formatDay, formatNumber, labelOf} from "../../texts/format";
-import {Button, Empty, Heading, NotFound} from "../../ui/basics";
-import {type Column, Table} from "../../ui/table";
-import {Loaded} from "../../widgets/loaded";
-import {RecordBadge} from "../../widgets/values";
-import {Issued} from "./issued";
-import {Locked} from "./issuing";
-import {SOURCES, mayReadCertificates} from "./notices";
-import {SITE, SiteSection} from "./site";
-import {type Certificate, StatePill, addStatus, isOutdated, numberOf} from "./status";
+import {saveFile, savePicture} from "./files";
+import {describeDelay, issue, useSources} from "./issuing";
+import {SOURCES, mayIssue} from "./notices";
+import {Paper, type Verified} from "./paper";
+import {type Certificate, SITE, addStatus, findPlace, readSite} from "./status";
 
-const VIEWS = ["all", "outdated", "withdrawn"] as const;
-const OUTDATED_SHOWN = 100;
-
-const listColumns = (): Column<Certificate>[] => [
-  {title: t.certificates.name, cell: ({key, value, height}) => <>
-    <a href={linkTo("certificates", key)}>{value.holder}</a>{" "}
-    <RecordBadge collection="certificates" id={key} height={height}/>
-    <small class="narrow">{value.subject} · {formatDay(value.issued_at)}</small>
-  </>},
-  {title: t.certificates.what, class: "wide", cell: ({value}) => value.subject},
-  {title: t.certificates.number, class: "under wide", cell: ({key}) => numberOf(key)},
-  {title: t.certificates.issued, class: "under wide", sort: "issued_at",
-    cell: ({value}) => formatDay(value.issued_at)},
-  {title: t.certificates.state, sort: "state", cell: ({value}) => <StatePill certificate={value}/>},
-];
-
-/** The node does not know which certificates are out of date, so this reads page after page. */
-async function searchOutdated(signal: AbortSignal, onProgress: (checked: number) => void) {
-  const rows: Row<Certificate>[] = [];
-  let checked = 0;
-  let after: string | undefined;
-  do {
-    const page = await listRecords<CertificateRecord>("certificates",
-      {where: {state: "issued"}, private: false, limit: 200, after, signal});
-    rows.push(...(await addStatus(page.records)).filter(isOutdated));
-    onProgress(checked += page.records.length);
-    after = page.next;
-  } while (after && rows.length < OUTDATED_SHOWN);
-  return {rows, isComplete: !after};
+/** A transcript is replaced by one with all present grades, and others keep their courses. */
+function ReplaceNote({value, verified}: {value: Certificate; verified?: Verified}) {
+  const {id, student, courses, transcript, corrections} = value;
+  const texts = t.certificates;
+  const {data: sources} = useSources(student);
+  const request = {student, courses: transcript ? undefined : courses, replaces: id};
+  const delay = sources && describeDelay(sources, request.courses);
+  const canReplace = mayIssue() && corrections.every(({now}) => now !== undefined);
+  function describe({course, then, now}: Correction) {
+    const grade = verified?.facts.grades.find((one) => one.course === course);
+    const what = grade?.name ?? course ?? labelOf("name");
+    return now === undefined ? texts.erased(what) : texts.corrected(what, then, now);
+  }
+  const replace = <IssueButton place={findPlace()} issue={() => issue(request)} replaces
+    disabled={!sources || !!delay}/>;
+  return <Note kind="warn" title={texts.outdated} buttons={canReplace && replace}>
+    {corrections.map(describe).join(" ")} {texts.siteSaysSo}
+    {canReplace && delay && ` ${delay}`}
+  </Note>;
 }
 
-function OutdatedList() {
-  const [checked, setChecked] = useState(0);
-  const query = useQuery([], (signal) => searchOutdated(signal, setChecked));
-  return <>
-    <p class="hint">{t.certificates.checked(formatNumber(checked))}</p>
-    <Loaded query={query}>{({rows, isComplete}) => rows.length === 0
-      ? <Empty icon="check" title={t.certificates.noneOutdated}/> : <>
-        <Table rows={rows} columns={listColumns()}/>
-        {!isComplete && <p class="after">{t.certificates.moreOutdated}</p>}
-      </>}
-    </Loaded>
-  </>;
+/** A certificate that does not verify still has a page, so that it can be withdrawn. */
+async function verify(value: Certificate): Promise<Partial<Opened>> {
+  const texts = t.certificates;
+  if (value.status === "rejected") return {};
+  try {
+    const verified = await openCertificate(client, value);
+    return {correction: <ReplaceNote value={value} verified={verified}/>, ...verified && {
+      paper: <Paper key={value.id} content={verified.facts} issued={verified}/>,
+      buttons: <>
+        <Button icon="export" onClick={() => saveFile(verified)}>{texts.saveFile}</Button>
+        <Button icon="export" onClick={() => savePicture(verified)}>{texts.savePicture}</Button>
+      </>,
+      aside: <section><h2>{texts.othersSee}</h2><p class="under">{texts.codeLeads}</p></section>,
+    }};
+  } catch (error) {
+    if (!(error instanceof VerificationError)) throw error;
+    const status = value.state === "withdrawn" ? value.status : "rejected";
+    return {fault: error.message, value: {...value, status}};
+  }
 }
 
-function CertificateList({state}: {state?: string}) {
-  const students = <Button class="main" href="#students">{labelOf("students")}</Button>;
-  const empty = state ? <Empty icon="paper" title={t.table.nothingFound}/>
-    : <Empty icon="paper" title={t.certificates.empty} buttons={students}/>;
-  const openAll = (ids: string[]) =>
-    <Button icon="print" href={linkTo("certificates", ...ids)}>{t.certificates.openAll}</Button>;
-  return <RecordTable collection="certificates" columns={listColumns()} sort="-issued_at"
-    where={state ? {state} : undefined} searchLabel={t.certificates.search} empty={empty}
-    extend={addStatus} topics={[...SOURCES, SITE]} bulk={openAll}/>;
+async function open(ids: string[], signal: AbortSignal) {
+  const PER_REQUEST = 20;
+  const site = (await readSite())?.value;
+  const opened: Opened[] = [];
+  for (const rest = [...ids]; rest.length > 0;) {
+    const some = rest.splice(0, PER_REQUEST);
+    const rows = await readRecords<CertificateRecord>("certificates", some, {signal});
+    for (const row of await addStatus(some.flatMap((id) => rows.get(id) ?? [])))
+      opened.push({...row, title: row.value.subject, isOnSite: isPublished(site, row),
+        ...await verify(row.value)});
+  }
+  return opened;
 }
 
-export function CertificatesPage({args}: PageProps) {
-  if (!collections.value.includes("certificates")) return <NotFound/>;
-  if (!mayReadCertificates()) return <Locked/>;
-  const view = VIEWS.find((name) => name === (args[0] ?? "all"));
-  if (!view) return <Issued ids={[...new Set(args)]}/>;
-  return <>
-    <Heading title={labelOf("certificates")} under={t.certificates.howToIssue}/>
-    <section>
-      <div class="segments">{VIEWS.map((name) =>
-        <a href={linkTo("certificates", name)} aria-current={name === view ? "page" : undefined}>
-          {name === "all" ? t.certificates.all : t.certificates.states[name]}
-        </a>)}
-      </div>
-      {view === "outdated" ? <OutdatedList/>
-        : <CertificateList state={view === "all" ? undefined : view}/>}
-    </section>
-    <SiteSection/>
-  </>;
-}
+export const describeKind = (): Kind<CertificateRecord> => ({
+  place: findPlace(), title: labelOf("certificates"), howToIssue: t.certificates.howToIssue,
+  issued: "certificates", certified: "students", withdraw: "withdraw_certificate",
+  topics: [...SOURCES, SITE], privateTopics: SOURCES, hasPublicStatus: true,
+  labels: {holder: labelOf("name"), subject: t.certificates.what}, sorts: {issued: "issued_at"},
+  addStatus, open,
+});
+
+export const CertificatesPage = ({args}: PageProps) => !collections.value.includes("certificates")
+  ? <NotFound/> : <CertificatePages kind={describeKind()} args={args}/>;

@@ -4,8 +4,7 @@ import type {CertificateFacts} from "jotchain/types";
 import {PaperFrame} from "../../certificates/paper";
 import {t} from "../../texts";
 import "../texts/en_pages";
-import {findPlace} from "./site";
-import {titleOf} from "./status";
+import {findPlace, titleOf} from "./status";
 
 /** A certificate whose credential was verified. */
 export type Verified = {facts: CertificateFacts; credential: string; link: string};

@@ -1,28 +1,41 @@
 // SPDX-License-Identifier: Apache-2.0
 // Finds certificates, and whether they still agree with the records.
 import {findOutdated} from "jotchain/certificate_status";
-import type {CertificateRecord, Correction, ListOptions, Row} from "jotchain/types";
+import type {
+  CertificateRecord, CertificateSite, Correction, ListOptions, Row,
+} from "jotchain/types";
 import {type Grade, keysOfEnrolment} from "../campus/data";
+import {type Listed, StatusPill} from "../../certificates/kind";
+import type {SitePlace} from "../../certificates/site";
+import {network} from "../../state/network";
 import {useQuery} from "../../state/query";
-import {listAllRecords, listRecords, readRecords} from "../../state/records";
+import {listAllRecords, listRecords, readRecord, readRecords} from "../../state/records";
 import {linkTo} from "../../state/router";
 import {client} from "../../state/session";
 import {t} from "../../texts";
 import "../texts/en_pages";
 import {formatList, labelOf} from "../../texts/format";
+import {listAdmins} from "../../widgets/values";
 import {SOURCES, type Scope} from "./notices";
-import {SITE, readSite} from "./site";
 
 /** A record with what lists show about it.  `holder` is the current name, or else the ID. */
-export type Certificate =
-  CertificateRecord & {holder: string; subject: string; corrections: Correction[]; isRejected: boolean};
+export type Certificate = CertificateRecord & Listed & {subject: string; corrections: Correction[]};
 
 const NEWEST_CHECKED = 50;
 const CHANGED_STUDENTS_CHECKED = 20;
 
+export const SITE = "certificate_site";
+export const readSite = () => readRecord<CertificateSite>(SITE, "site");
+
+export const findPlace = (): SitePlace => ({
+  sites: SITE, logos: "certificate_logo", key: "site", page: "#certificates",
+  actions: {setSite: "set_certificate_site", setLogo: "set_certificate_logo"},
+  usualName: network.value.name, advice: t.certificates.askForSite(listAdmins()),
+  texts: t.certificates,
+});
+
 export const titleOf = (isTranscript: boolean) =>
   isTranscript ? t.certificates.transcript : t.certificates.certificate;
-export {numberOf} from "../../certificates/rows";
 
 /** Returns a function that gives the name for a key, or else the key itself. */
 export async function readNames(collection: "students" | "courses", keys: string[]) {
@@ -44,13 +57,14 @@ export async function addStatus(rows: Row<CertificateRecord>[]): Promise<Row<Cer
   return rows.map((row) => {
     const {id, state, student, courses, transcript} = row.value;
     const subject = courses.length === 1 ? nameOfCourse(courses[0]) : titleOf(transcript);
-    const status = {subject, holder: nameOfStudent(student), corrections: outdated.get(id) ?? []};
-    const isRejected = state === "issued" && !!site?.value.published?.left_out.includes(id);
-    return {...row, value: {...row.value, ...status, isRejected}};
+    const corrections = outdated.get(id) ?? [];
+    const status = state === "withdrawn" ? row.value.replaced_by ? "replaced" : state
+      : state === "issued" && site?.value.published?.left_out.includes(id) ? "rejected"
+      : corrections.length > 0 ? "outdated" : state;
+    return {...row, value: {...row.value, status, subject, corrections, record: student,
+      holder: nameOfStudent(student)}};
   });
 }
-
-export const isOutdated = ({value}: Row<Certificate>) => value.corrections.length > 0;
 
 /** Leaves out the private values, because credentials are long. */
 const listPublic = (options: ListOptions) =>
@@ -93,7 +107,7 @@ async function listRecent() {
 export async function describeOutdated({student, course}: Scope) {
   const candidates =
     student ? listOfStudent(student) : course ? listRegraded(course) : listRecent();
-  const rows = (await addStatus(await candidates)).filter(isOutdated);
+  const rows = (await addStatus(await candidates)).filter(({value}) => value.status === "outdated");
   if (rows.length === 0) return undefined;
   const names = [...new Set(rows.map(({value}) => value.holder))];
   const holders = names.length > 3 ? t.certificates.students(names.length) : formatList(names);
@@ -104,22 +118,14 @@ export async function describeOutdated({student, course}: Scope) {
   };
 }
 
-export function StatePill({certificate}: {certificate: Certificate}) {
-  const {state, replaced_by: successor, corrections, isRejected} = certificate;
-  const {states} = t.certificates;
-  if (state === "withdrawn")
-    return <span class="pill">{successor ? states.replaced : states.withdrawn}</span>;
-  const shown = isRejected ? "rejected" : corrections.length > 0 ? "outdated" : state;
-  return <span class="pill" data-kind={shown === "issued" ? "good" : "warn"}>{states[shown]}</span>;
-}
-
 export function CertificatesOf({student}: {student: string}) {
   const {data: rows} =
     useQuery([...SOURCES, SITE], () => listOfStudent(student).then(addStatus), [student]);
   return !rows?.length ? null : <section>
     <h2>{labelOf("certificates")}</h2>
     <ul>{rows.map(({key, value}) => <li key={key} class="between">
-      <a href={linkTo("certificates", key)}>{value.subject}</a><StatePill certificate={value}/>
+      <a href={linkTo("certificates", key)}>{value.subject}</a>
+      <StatusPill status={value.status} texts={t.certificates}/>
     </li>)}</ul>
   </section>;
 }

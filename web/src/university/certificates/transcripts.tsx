@@ -2,6 +2,9 @@
 // Issues a transcript for each of many students.
 import {signal} from "@preact/signals";
 import {useLayoutEffect, useState} from "preact/hooks";
+import {describeSigning} from "../../certificates/issue";
+import {NoSiteNote} from "../../certificates/site";
+import {describeError} from "../../state/errors";
 import {useQuery} from "../../state/query";
 import {linkTo, useLeaveWarning} from "../../state/router";
 import {t} from "../../texts";
@@ -10,11 +13,8 @@ import {labelOf} from "../../texts/format";
 import {Button, Heading, Meter} from "../../ui/basics";
 import {Loaded} from "../../widgets/loaded";
 import {Badge} from "../../widgets/values";
-import {
-  canCertify, describeDelay, describeRefusal, describeSigning, issue, readSources,
-} from "./issuing";
-import {NoSiteNote, SITE, readSite} from "./site";
-import {readNames} from "./status";
+import {canCertify, describeDelay, issue, readSources} from "./issuing";
+import {SITE, findPlace, readNames, readSite} from "./status";
 
 /** While the transcript waits, it has neither an id nor a refusal. */
 type Outcome = {id?: string; refusal?: string};
@@ -35,7 +35,7 @@ class Batch {
     for (const student of students.filter((one) => !this.outcomes.value.get(one)?.id)) {
       if (waiting.length === WAITING_MAX) await waiting.shift();
       if (this.#isStopped) break;
-      const refuse = (error: unknown) => this.#set(student, {refusal: describeRefusal(error)});
+      const refuse = (error: unknown) => this.#set(student, {refusal: describeError(error)});
       this.#set(student, {});
       try {
         const {id, saved} = await issueTranscript(student);
@@ -92,7 +92,7 @@ export function Transcripts({students}: {students: string[]}) {
       {!isRunning && issued.length > 0 &&
         <Button class="main" href={linkTo("certificates", ...issued)}>{texts.openAll}</Button>}
     </Heading>
-    {site === null && <NoSiteNote/>}
+    {site === null && <NoSiteNote place={findPlace()}/>}
     <div role="status">
       <Meter count={issued.length} max={students.length}>
         {texts.progress(issued.length, students.length)}
@@ -100,7 +100,9 @@ export function Transcripts({students}: {students: string[]}) {
       {isRunning && describeSigning()}
     </div>
     <Loaded query={names}>{(nameOf) => <table class="after">
-      <thead><tr><th>{texts.name}</th><th>{labelOf("id")}</th><th>{texts.state}</th></tr></thead>
+      <thead>
+        <tr><th>{labelOf("name")}</th><th>{labelOf("id")}</th><th>{texts.state}</th></tr>
+      </thead>
       <tbody>{students.map((id) => <tr key={id}>
         <th scope="row">{nameOf(id)}</th><td>{id}</td><td><Result outcome={outcomes.get(id)}/></td>
       </tr>)}</tbody>

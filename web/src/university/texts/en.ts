@@ -6,7 +6,7 @@ const texts = {
   university: {
     labels: {
       born: "Date of birth", proposals: "Votes", votes: "Votes cast", nfts: "Tokens",
-      change_student_id: "Change student ID",
+      change_student_id: "Change student ID", "certificates.shows": "Name and grades",
       set_nft_picture: "Add the picture of a token",
       generate_nft: "Make a token", transfer_nft: "Transfer a token", vote_proposal: "Vote",
     } as Record<string, string>,
@@ -25,11 +25,10 @@ const texts = {
     openVotes: (count: number) => `${count} ${count === 1 ? "vote is" : "votes are"} open`,
     notVoted: "You have not voted yet.",
     vote: "Vote",
-    certified: "Name and grades",
-    eraseCertificates:
+    erasureWarnings: {certificates:
       "Withdrawing a certificate cannot be undone. The website still shows it as genuine " +
-      "until its next update.",
-    publisher: "For nodes: reports updates of the website for certificates",
+      "until its next update."},
+    roleHints: {publisher: "For nodes: reports updates of the website for certificates"},
     did: {
       register_student: "registered a student",
       update_student: "corrected a student",

@@ -4,34 +4,16 @@ import {NotFinalError, TerminalSigner} from "jotchain";
 import {createCertificate} from "jotchain/certificates";
 import type {CertificateRequest} from "jotchain/types";
 import type {Wallet} from "jotchain/wallet";
-import {useState} from "preact/hooks";
+import {numberOf} from "../../certificates/rows";
 import {type Change, findChange, save} from "../../state/changes";
-import {describeError} from "../../state/errors";
-import {finalHeight, mayRead} from "../../state/network";
+import {finalHeight} from "../../state/network";
 import {useQuery} from "../../state/query";
 import {listAllRecords, readRecord, readRecords} from "../../state/records";
-import {linkTo, navigate, route} from "../../state/router";
+import {linkTo} from "../../state/router";
 import {client} from "../../state/session";
 import {t} from "../../texts";
 import "../texts/en_pages";
-import {labelOf} from "../../texts/format";
-import {Empty, Heading, Note} from "../../ui/basics";
-import {HiddenNote} from "../../widgets/values";
-import {SOURCES} from "./notices";
-import {SITE, readSite} from "./site";
-import {numberOf} from "./status";
-
-/** The page for a user who may not read certificates, or may not issue them. */
-export function Locked() {
-  const hidden = SOURCES.find((collection) => !mayRead(collection));
-  return <>
-    <Heading title={labelOf("certificates")}/>
-    {hidden && <HiddenNote collection={hidden}/>}
-    <Empty icon="lock" title={hidden ? t.certificates.locked : t.certificates.mayNotIssue}>
-      {!hidden && t.errors.missing_role}
-    </Empty>
-  </>;
-}
+import {SITE, readSite} from "./status";
 
 /** Returns what a certificate of this student can say, or null if there is no such student. */
 export async function readSources(id: string) {
@@ -69,8 +51,10 @@ export function describeDelay({student, height, siteHeight, grades}: Sources, co
   return siteHeight > finalHeight.value ? texts.notFinal(texts.siteAddress) : "";
 }
 
-export const describeRefusal = (error: unknown) => error instanceof NotFinalError
-  ? t.certificates.notFinal(t.certificates.otherSource) : describeError(error);
+function explainDelay(error: unknown): never {
+  const {notFinal, otherSource} = t.certificates;
+  throw error instanceof NotFinalError ? new Error(notFinal(otherSource)) : error;
+}
 
 async function requireSaved(changes: Change[]) {
   for (const change of changes)
@@ -84,40 +68,11 @@ export async function issue(request: CertificateRequest) {
     const accepted = await signer.issueCertificate(client, request);
     return {id: accepted.certificate, saved: client.follow(accepted.id, {until: "block"})};
   }
-  const {id, transactions} = await createCertificate(client, signer as Wallet, request);
+  const {id, transactions} =
+    await createCertificate(client, signer as Wallet, request).catch(explainDelay);
   const description = {title: `${t.certificates.certificate} ${numberOf(id)}`,
     link: linkTo("certificates", id), records: [{collection: "certificates", key: id}]};
   const changes = [];
   for (const actions of transactions) changes.push(await save(actions, description));
   return {id, saved: requireSaved(changes)};
-}
-
-export const describeSigning = () => client.signer?.hasKey ? "" : t.changes.inTerminal;
-
-/** `start` issues one certificate and opens its page.  `notes` say what happens meanwhile. */
-export function useIssuing() {
-  const [step, setStep] = useState<"signing" | "saving">();
-  const [refusal, setRefusal] = useState("");
-  async function start(request: CertificateRequest) {
-    if (step) return;
-    const page = route.value;
-    setRefusal("");
-    setStep("signing");
-    try {
-      const {id, saved} = await issue(request);
-      setStep("saving");
-      await saved;
-      if (route.value === page) navigate(linkTo("certificates", id));
-    } catch (error) {
-      setRefusal(describeRefusal(error));
-      setStep(undefined);
-    }
-  }
-  const notes = <div role="status">
-    {refusal && <Note kind="bad" title={refusal}/>}
-    {step && <Note kind="lock" title={t.certificates.issuing}>
-      {step === "signing" && describeSigning()}
-    </Note>}
-  </div>;
-  return {start, notes, isBusy: !!step};
 }

@@ -5,18 +5,17 @@ import {endOfDay} from "jotchain/record_credential";
 import {resolveShown} from "jotchain/shown_values";
 import {nowSeconds} from "jotchain/time";
 import type {CertificateKind, CertifiedContent, IssuedRecord, Row} from "jotchain/types";
-import type {VNode} from "preact";
 import {me, nameOrganisation, network} from "../state/network";
 import {linkTo} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
 import {listAdmins} from "../widgets/values";
+import type {Listed} from "./kind";
 import {type SitePlace, readSiteAt} from "./site";
 
 export type KindProps = {kind: CertificateKind};
-export type Status = "issued" | "withdrawn" | "outdated" | "expired" | "rejected";
 /** `content` is what its members are now.  A withdrawn certificate has none. */
-export type Certificate = IssuedRecord & {status: Status; content?: CertifiedContent};
+export type Certificate = IssuedRecord & Listed & {content?: CertifiedContent};
 
 export const linkToCertified = ({collection}: CertificateKind, ...rest: string[]): string =>
   linkTo("certified", collection, ...rest);
@@ -51,11 +50,6 @@ export async function addStatus(
     const status = !content ? "withdrawn" : isOutOfDate(row.value, content) ? "outdated"
       : site?.value.published?.left_out.includes(row.key) ? "rejected"
       : (endOfDay(row.value.expires) ?? Infinity) <= nowSeconds() ? "expired" : "issued";
-    return {...row, value: {...row.value, status, content}};
+    return {...row, value: {...row.value, status, content, holder: row.value.record}};
   });
 }
-
-const TONES: Partial<Record<Status, string>> = {issued: "good", outdated: "warn", rejected: "warn"};
-
-export const StatusPill = ({status}: {status: Status}): VNode =>
-  <span class="pill" data-kind={TONES[status]}>{t.certified.states[status]}</span>;

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// What a template adds to the list of one of its collections, and to the page of a record.
+import type {Row} from "jotchain/types";
+import type {ComponentChildren as Children} from "preact";
+import type {Topic} from "../state/events";
+import type {Column} from "../ui/table";
+
+export type ListAdditions<V = unknown> = {
+  /** Only these functions get the usual buttons.  The template has forms for the others. */
+  offered?: string[];
+  buttons?: Children;
+  /** Returns buttons for the keys of the ticked rows. */
+  bulk?: (keys: string[]) => Children;
+  /** The members that get no column, and the columns that follow the others. */
+  omitted?: string[]; columns?: Column<V>[];
+  sort?: string;
+  /** The table breaks long texts instead of scrolling.  Phones then show only two members. */
+  wraps?: boolean;
+  /** Adds data from other collections to the rows of a page.  `topics` names these. */
+  extend?: (rows: Row<V>[], signal: AbortSignal) => Promise<Row<V>[]>;
+  topics?: Topic[];
+};
+
+export type RecordAdditions = {
+  /** The function behind the button "Correct".  No other one then gets the usual button. */
+  correction?: string;
+  buttons?: Children; notes?: Children; sections?: Children; aside?: Children;
+};
