@@ -15,7 +15,8 @@ page = ImportPage(Browser(), node)
 
 
 def test_shared_cases():
-    modules = "".join(f"export * from './src/{name}';" for name in ("forms/schema", "records/export", "state/template"))
+    modules = "".join(f"export * from './src/{name}';" for name in (
+        "records/export", "registers/scope", "registers/types", "registers/types/date", "state/template"))
     esbuild = TESTS.parent / "web/node_modules/.bin/esbuild"
     page.run(subprocess.check_output([esbuild, "--bundle", "--global-name=tested"], input=modules, text=True,
                                      cwd=TESTS.parent / "web"))
@@ -23,7 +24,8 @@ def test_shared_cases():
         assert page.run(f"tested.writeCell({json.dumps(case['cell'])})") == case["text"], case
     page.run("tested.template.value = {...tested.NO_TEMPLATE, dates: ['born']}")  # as in a university
     for case in CASES["date_fields"]:
-        assert page.run(f"tested.isDate(...{json.dumps([case['field'], case['schema']])})") == case["is_date"], case
+        found = f"tested.typeOf(...{json.dumps([case['schema'], case['field']])}, tested.NO_SCOPE)"
+        assert page.run(f"[tested.DATE_TYPE, tested.PRESUMED_DATE_TYPE].includes({found})") == case["is_date"], case
 
 
 students = list_students("S", 480)

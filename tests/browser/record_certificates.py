@@ -169,6 +169,13 @@ page.go("#certified/calibrations")
 page.wait("the states", "[...document.querySelectorAll('tbody .pill')].map((e) => e.innerText).join() === "
                         "'Out of date,Out of date,Withdrawn,Valid'")
 page.check_accessibility("certified_list")
+page.click("Select all on this page")
+page.click("Open for printing")
+page.see("Left out, because they are not valid: 3.")
+assert count_printed_pages(page, "certified_several") == 1
+page.go("#certified/calibrations/outdated")
+page.wait("the certificates that are out of date",
+          "[...document.querySelectorAll('tbody a')].map((e) => e.innerText).sort().join() === 'C3,C4'")
 page.click("C4")
 page.click("Replace it")
 page.see("Print it, or send its link.")
