@@ -142,7 +142,8 @@ def export_references() -> None:
     assert node.cli("export", "mixtures", "--labels").splitlines() == [
         'ID,"Parts (ID, Name)",Parts,revision', 'M1,"L001 Flour; X0 Bread","[""L001"",""X0""]",1']
     assert node.cli("export", "lots", "--language", "de", "--where", "id=X0").splitlines() == [
-        'ID,Name,"Stammlos (ID, Name)",Stammlos,Best before,State,revision', "X0,Bread,L001 Flour,L001,2027-05-06,offen,1"]
+        'ID,Name,"Stammlos (ID, Name)",Stammlos,Best before,State,revision',
+        "X0,Bread,L001 Flour,L001,2027-05-06,offen,1"]
     for collection, count in ("lots", 240), ("mixtures", 1):
         node.cli("export", collection, "--language", "de", "-o", FOLDER / "labelled.xlsx")
         report = node.cli("import", FOLDER / "labelled.xlsx", "--action", collection, "--dry-run")
