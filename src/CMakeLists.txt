@@ -24,7 +24,7 @@ jot_module(engine    PURE HOT USES base contract ledger chain wire private_data
 jot_module(api       PURE     USES base vouchers contract ledger chain private_data engine lang templates
                          TESTS_USE testnet)
 jot_module(sim       PURE TESTING USES base jose ledger chain testnet wire disk chain_store engine)
-jot_module(store              USES base disk)
+jot_module(store              USES base disk engine api)
 jot_module(read_model         USES base text contract ledger chain private_data engine api
                          TESTS_USE testnet lang disk chain_store LINKS PkgConfig::sqlite Threads::Threads)
 jot_module(postgres       HOT USES base contract ledger chain private_data engine api lang
@@ -39,16 +39,16 @@ jot_module(attachments        USES base jose contract ledger chain wire private_
                          TESTS_USE testnet LINKS Threads::Threads)
 jot_module(webhooks           USES base jose chain api store wallet log http
                          LINKS OpenSSL::Crypto Threads::Threads)
-jot_module(node               USES base vouchers jose ledger chain wire private_data engine api read_model store swarm miner wallet
-                              contract disk chain_store log http attachments webhooks
-                         TESTS_USE testnet LINKS Threads::Threads PkgConfig::prometheus jot_allocator jot_built_in)
-jot_module(client             USES base vouchers jose oisc wire text contract ledger chain lang workbench api store wallet log http node
+jot_module(client             USES base vouchers jose oisc wire text contract ledger chain lang workbench api store wallet log http
                               templates)
-jot_module(tables             USES base jose text csv sheets contract ledger api store read_model wallet log http node client
+jot_module(tables             USES base jose text csv sheets contract ledger api store read_model wallet log http client
                               lang templates)
-jot_module(design             USES base text sheets contract ledger lang api http node client tables
+jot_module(design             USES base text sheets contract ledger lang api http client tables
                          TESTS_USE workbench)
-jot_module(backup             USES base chain chain_store store wallet log attachments webhooks node client)
+jot_module(node               USES base vouchers jose ledger chain wire private_data engine api read_model store swarm miner wallet
+                              contract disk chain_store log http attachments webhooks tables design
+                         TESTS_USE testnet LINKS Threads::Threads PkgConfig::prometheus jot_allocator jot_built_in)
+jot_module(backup             USES base chain chain_store store wallet log attachments webhooks client)
 jot_module(certificates       USES base jose text contract ledger api store wallet log client
                          TESTS_USE lang chain testnet LINKS jot_built_in PkgConfig::zlib)
 jot_module(setup              USES base jose ledger chain chain_store api store miner wallet http node client lang templates)

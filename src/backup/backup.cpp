@@ -9,10 +9,9 @@
 #include "client/errors.hpp"
 #include "client/wallets/key_files.hpp"
 #include "log/notes.hpp"
-#include "node/files/genesis_file.hpp"
-#include "node/files/private_file.hpp"
 #include "store/data_dir.hpp"
 #include "store/data_format.hpp"
+#include "store/file_names.hpp"
 
 namespace backup {
 
@@ -23,7 +22,7 @@ namespace {
 void require_keys_or_network(const std::string& home) {
     std::error_code is_missing;
     for (const auto& entry : std::filesystem::directory_iterator{home, is_missing})
-        if (entry.path().extension() == ".jwe" || entry.path().filename() == node::kGenesisFile)
+        if (entry.path().extension() == ".jwe" || entry.path().filename() == store::kGenesisFile)
             return;
     if (is_missing && is_missing != std::errc::no_such_file_or_directory)
         throw std::system_error{is_missing, home};
@@ -32,7 +31,7 @@ void require_keys_or_network(const std::string& home) {
 
 /// From now on, the node counts the deposits for its own key as copies.
 void note_backup_of_data_keys(const std::string& home, base::Time begun) {
-    const auto path = home + '/' + node::kBackedUpFile;
+    const auto path = home + '/' + store::kBackedUpFile;
     try {
         store::write_file(path, std::to_string(begun.seconds) + '\n', 0600);
     } catch (const std::system_error& error) {

@@ -10,7 +10,7 @@
 #include "attachments/file_folder.hpp"
 #include "base/blocks_file.hpp"
 #include "client/errors.hpp"
-#include "node/files/checked_json.hpp"
+#include "store/checked_json.hpp"
 #include "store/data_dir.hpp"
 #include "webhooks/webhook_files.hpp"
 
@@ -87,11 +87,11 @@ std::string write_manifest(const BackupManifest& manifest) {
     const bool needs_format_2 = std::ranges::any_of(manifest.files, [](const BackupFile& file) {
         return is_attached_file(file) || is_new_in_format_2(file.name);
     });
-    return node::write_checked_json(Json::object({{"all_blocks", manifest.has_all_blocks},
-                                                  {"created", manifest.created.seconds},
-                                                  {"files", files},
-                                                  {"format", needs_format_2 ? kBackupFormat : 1},
-                                                  {"height", manifest.height.value}})) +
+    return store::write_checked_json(Json::object({{"all_blocks", manifest.has_all_blocks},
+                                                   {"created", manifest.created.seconds},
+                                                   {"files", files},
+                                                   {"format", needs_format_2 ? kBackupFormat : 1},
+                                                   {"height", manifest.height.value}})) +
            '\n';
 }
 
@@ -111,7 +111,7 @@ BackupManifest read_manifest(const std::string& folder) {
     const RefusedError damaged{path + " is damaged. Use another backup."};
     if (fs::file_size(path) > kManifestBytesMax) throw damaged;
     const auto json =
-        node::parse_checked_json(store::read_file(path, kManifestBytesMax).value_or(""));
+        store::parse_checked_json(store::read_file(path, kManifestBytesMax).value_or(""));
     const auto* format = json ? json->find("format") : nullptr;
     if (format != nullptr && format->integer() != nullptr && *format->integer() > kBackupFormat)
         throw RefusedError{"A newer version of jotchain has written " + folder +

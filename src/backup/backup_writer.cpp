@@ -35,9 +35,9 @@
 #include "client/clock.hpp"
 #include "client/home_owner.hpp"
 #include "log/notes.hpp"
-#include "node/snapshot/provisional_store.hpp"
 #include "store/config_location.hpp"
 #include "store/data_dir.hpp"
+#include "store/file_names.hpp"
 #include "store/system_disk.hpp"
 
 namespace backup {
@@ -53,7 +53,7 @@ class BackupWriter {
 
     BackupResult write(bool with_segments, bool with_files) {
         manifest_.created = now();
-        const auto provisional = disk_.open(disk::join(node::kSnapshotFolder, "blocks.log"));
+        const auto provisional = disk_.open(disk::join(store::kSnapshotFolder, "blocks.log"));
         const auto log = disk_.open("blocks.log");
         copy_segments(with_segments);
         if (log || provisional)

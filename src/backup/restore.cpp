@@ -10,9 +10,8 @@
 #include "base/blocks_file.hpp"
 #include "client/errors.hpp"
 #include "client/wallets/key_files.hpp"
-#include "node/files/genesis_file.hpp"
-#include "node/files/private_file.hpp"
-#include "node/files/restore_mark.hpp"
+#include "store/file_names.hpp"
+#include "store/restore_mark.hpp"
 #include "store/system_disk.hpp"
 
 namespace backup {
@@ -64,9 +63,9 @@ void move_restored_files(const std::string& home) {
         disk.sync_folder("");
     };
     for (const auto& name : disk.list(kRestoreFolder))
-        if (name != "segments" && name != node::kGenesisFile) move(name);
+        if (name != "segments" && name != store::kGenesisFile) move(name);
     move("segments");
-    move(node::kGenesisFile);
+    move(store::kGenesisFile);
     disk.remove(kRestoreFolder);
 }
 
@@ -96,8 +95,8 @@ void restore_files(const std::string& folder, const BackupManifest& manifest,
             wallet::write_all(file, "0 segments/" + base::segment_name(0) + '\n');
         });
     output.sync();
-    if (has_node_wallet) node::write_restore_mark(dir, {});
-    if (manifest.contains(kDataKeysFile)) dir.write_file(node::kBackedUpFile, "", 0600);
+    if (has_node_wallet) store::write_restore_mark(dir, {});
+    if (manifest.contains(kDataKeysFile)) dir.write_file(store::kBackedUpFile, "", 0600);
     output.keep();
     move_restored_files(home);
     give_files_to_owner(home);

@@ -13,7 +13,7 @@
 namespace client {
 
 // Requests to the HTTP API of a node.  All functions throw RefusedError with the node's error
-// message if the request fails, and node::ConnectionError if the node does not answer.
+// message if the request fails, and http::ConnectionError if the node does not answer.
 
 /// Returns the address of the node: --node, $JOTCHAIN_NODE, or the address that the node of the
 /// data directory wrote to api.url.  Throws UsageError if there is none.

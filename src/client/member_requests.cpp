@@ -13,7 +13,7 @@
 #include "client/sign_in.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "http/in_process.hpp"
-#include "node/auth/api_key.hpp"
+#include "store/api_key.hpp"
 
 namespace client {
 namespace {
@@ -39,7 +39,7 @@ KnownNodes& known_nodes() {
 /// that the next commands need no passphrase to read.
 std::string find_member_bearer(const KnownNode& node) {
     const auto& common = node.common;
-    if (auto key = node::find_api_key(common.home, node.origin)) return std::move(*key);
+    if (auto key = store::find_api_key(common.home, node.origin)) return std::move(*key);
     const SavedLogin saved{common, node.origin};
     if (const auto token = saved.find(); token && token->bearer() != node.bearer)
         return token->bearer();

@@ -11,7 +11,7 @@
 #include "client/wallets/wallet_files.hpp"
 #include "http/in_process.hpp"
 #include "ledger/login_token.hpp"
-#include "node/auth/api_key.hpp"
+#include "store/api_key.hpp"
 #include "store/data_dir.hpp"
 
 namespace client {
@@ -123,7 +123,7 @@ bool SavedLogin::revoke() const {
 }
 
 Credential operator_credential(const std::string& home, const std::string& origin) {
-    if (auto key = node::find_api_key(home, origin)) return {origin, std::move(*key)};
+    if (auto key = store::find_api_key(home, origin)) return {origin, std::move(*key)};
     throw RefusedError{"Only the operator of a node can do this, and the node of " + home +
                        " does not run at " + origin +
                        ". Start it, or pass the data directory of the running node with --home."};
@@ -132,7 +132,7 @@ Credential operator_credential(const std::string& home, const std::string& origi
 Credential sign_in(const CommonOptions& common, const std::string& scope,
                    jose::Signer* open_wallet) {
     const auto origin = login_origin(common);
-    if (auto key = node::find_api_key(common.home, origin)) return {origin, std::move(*key)};
+    if (auto key = store::find_api_key(common.home, origin)) return {origin, std::move(*key)};
     (void)get(origin, "/v1/login/challenge");  // without a node, do not ask for the passphrase
     if (auto saved = SavedLogin{common, origin}.find(scope); saved && is_still_accepted(*saved))
         return std::move(*saved);
@@ -146,7 +146,7 @@ Json get_signed_in(const CommonOptions& common, const std::string& path,
     if (common.node_url == http::kInProcessUrl) return get(common.node_url, path);
     const auto origin = login_origin(common);
     // api.key is looked up for each request, because its node may have ended meanwhile.
-    if (const auto key = node::find_api_key(common.home, origin))
+    if (const auto key = store::find_api_key(common.home, origin))
         return Credential{origin, *key}.get(path);
     static std::map<std::string, Credential> tokens;
     const auto name = origin + ' ' + wallet_path(common);

@@ -25,7 +25,7 @@ constexpr std::chrono::seconds kDesignTimeMax{120};
 
 /// The result sends a sign of life, and throws once the time is up.  It also throws if the client
 /// has left.  Reading a sheet and compiling are not interrupted: the limits of size bound them.
-std::function<void()> start_time_limit(const node::TableCall& call) {
+std::function<void()> start_time_limit(const tables::TableCall& call) {
     call.stream("{}\n");
     return [&call, end = std::chrono::steady_clock::now() + kDesignTimeMax] {
         if (std::chrono::steady_clock::now() > end)
@@ -40,7 +40,7 @@ api::Response refuse_design_body(const std::string& expected) {
                         "The body must be " + expected + ", which /v1/openapi.json describes.");
 }
 
-api::Response serve_proposal(const node::TableCall& call) {
+api::Response serve_proposal(const tables::TableCall& call) {
     const std::string_view body = call.body;
     const auto end = body.find('\n');
     Choices choices;
@@ -92,7 +92,7 @@ Json compile_draft(const std::string& source, const std::function<void()>& tick)
     return answer;
 }
 
-api::Response serve_compiler(const node::TableCall& call) {
+api::Response serve_compiler(const tables::TableCall& call) {
     const auto json = base::parse_json(call.body).value_or(Json{});
     std::string source;
     std::vector<Edit> edits;
@@ -120,7 +120,7 @@ api::Response serve_compiler(const node::TableCall& call) {
 
 }  // namespace
 
-api::Response serve(node::TableCall& call) {
+api::Response serve(tables::TableCall& call) {
     if (!call.route.starts_with("/v1/design/")) return tables::serve_table(call);
     try {
         return call.route == "/v1/design/proposal" ? serve_proposal(call) : serve_compiler(call);

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include "api/request.hpp"
-#include "node/serving/table_call.hpp"
+#include "tables/table_call.hpp"
 
 namespace design {
 
 /// Answers `POST /v1/design/proposal` and `POST /v1/design/compile`, which docs/SPEC.md
 /// describes, and passes other calls to `tables::serve_table`.  It writes neither to the disk nor
-/// to the log.  This is the function for `node::Options`.
-api::Response serve(node::TableCall& call);
+/// to the log.
+api::Response serve(tables::TableCall& call);
 
 }  // namespace design

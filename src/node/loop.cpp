@@ -8,6 +8,7 @@
 #include "api/status/protocol_advice.hpp"
 #include "node/mining_log.hpp"
 #include "node/no_space.hpp"
+#include "store/file_names.hpp"
 
 namespace node {
 
@@ -294,7 +295,8 @@ void Loop::check_clock() {
 
 void Loop::update_circumstances() {
     if (exchange_)
-        exchange_->set_circumstances({node_.disk.exists(kBackedUpFile), !abandoned_file_.empty(),
+        exchange_->set_circumstances({node_.disk.exists(store::kBackedUpFile),
+                                      !abandoned_file_.empty(),
                                       read_backup_time(node_.options.home)});
 }
 

@@ -15,6 +15,7 @@
 #include "node/snapshot/provisional_store.hpp"
 #include "node/snapshot/snapshot_start.hpp"
 #include "store/data_format.hpp"
+#include "store/file_names.hpp"
 #include "store/system_disk.hpp"
 
 namespace node {
@@ -52,7 +53,7 @@ struct Node::Impl {
         static_assert(store::kDataFormat == 1, "write the file before any file of the new format");
         write_if_space([this] { store::write_data_format(options.home); });
         if (options.full) dir.write_file(kFullSyncFile, "", 0600);
-        const bool is_missing = !dir.read_file(kGenesisFile, kGenesisBytesMax) &&
+        const bool is_missing = !dir.read_file(store::kGenesisFile, kGenesisBytesMax) &&
                                 !repair_genesis_file(options.home, wall_clock(), log);
         if (is_missing) download_genesis(link);
         if (queue.is_stopped()) return;
@@ -61,10 +62,10 @@ struct Node::Impl {
             log.write("damaged", "pinned.json was damaged. The node has restored it from its copy.",
                       base::Json::object(), logging::Level::warning);
         const auto text = genesis_text();
-        const auto torrent = base::torrent_v2(kGenesisFile, text).id;
+        const auto torrent = base::torrent_v2(store::kGenesisFile, text).id;
         if (link != nullptr) accept_link(*link, torrent, *first_blocks.genesis);
         if (options.only_join) return;
-        adopt_first_log(options.home);
+        store::adopt_first_log(options.home);
         const bool is_closed = chain::is_closed(*first_blocks.genesis);
         if (is_closed && !signers.key_id()) throw WalletNeeded{};
         if (!is_closed && !options.mirror.empty())
@@ -108,7 +109,8 @@ struct Node::Impl {
     std::optional<LoopDamage> run_loop(const GenesisBlocks& first_blocks) {
         manager.set_status("Reading the blocks on the disk");
         const auto& genesis = first_blocks.genesis;
-        const std::string folder = disk.exists(kSnapshotFolder) ? kSnapshotFolder : "";
+        const std::string folder =
+            disk.exists(store::kSnapshotFolder) ? store::kSnapshotFolder : "";
         chain_store::ChainStore store{
             disk,
             folder,
@@ -140,7 +142,7 @@ struct Node::Impl {
 
     void prepare_repair(const LoopDamage& damage) {
         const char* remedy = " The node opens its files again.";
-        if (disk.exists(kSnapshotFolder)) {
+        if (disk.exists(store::kSnapshotFolder)) {
             discard_damaged_snapshot(disk);
             remedy = " The node gets its state from the peers again.";
         } else if (damage.needs_rebuild) {
@@ -163,7 +165,7 @@ struct Node::Impl {
 
     void download_genesis(const wire::Magnet* link) {
         if (link == nullptr && disk.exists("blocks.log"))
-            throw StartupError{options.home + '/' + kGenesisFile +
+            throw StartupError{options.home + '/' + store::kGenesisFile +
                                " is missing. Copy it from a backup or from another node of this "
                                "network, or get it with `jotchain join`."};
         if (link == nullptr)
@@ -176,11 +178,11 @@ struct Node::Impl {
     }
 
     [[nodiscard]] std::string genesis_text() const {
-        return dir.read_file(kGenesisFile, kGenesisBytesMax).value_or("");
+        return dir.read_file(store::kGenesisFile, kGenesisBytesMax).value_or("");
     }
 
     GenesisBlocks read_genesis(bool was_downloaded) {
-        const auto path = options.home + '/' + kGenesisFile;
+        const auto path = options.home + '/' + store::kGenesisFile;
         try {
             return read_genesis_file(path, genesis_text(), wall_clock(), log);
         } catch (const StartupError&) {

@@ -30,9 +30,6 @@ namespace node {
 using ViewObserver = std::function<api::ReplicationInfo(std::shared_ptr<const engine::View>)>;
 
 struct VoucherSettings;
-struct TableCall;
-/// Reads or writes a spreadsheet for a client, on a thread of its own.  See serving/table_call.hpp.
-using TableService = api::Response (*)(TableCall&);
 
 /// The options of a node.
 struct Options {
@@ -84,7 +81,6 @@ struct Options {
     /// before it closes them, and no view may be read afterwards.
     std::function<ViewObserver(const logging::Logger&)> make_view_observer;
     std::shared_ptr<const VoucherSettings> vouchers;  // null: the node asks no outsider
-    TableService serve_table = nullptr;  // null: the endpoints for spreadsheets answer 503
     std::string mirror;  // a folder with encrypted files of a closed network; may be empty
     /// Returns the wallet token with which a node asks to join a closed network.  May be null.
     std::function<std::string(jose::Signer&, const base::NetworkId&)> sign_join_request;

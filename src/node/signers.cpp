@@ -4,9 +4,9 @@
 #include <filesystem>
 #include <ranges>
 
-#include "node/files/restore_mark.hpp"
 #include "node/tick.hpp"
 #include "private_data/exchange.hpp"
+#include "store/restore_mark.hpp"
 
 namespace node {
 
@@ -28,19 +28,19 @@ std::vector<engine::Witness> Signers::read_witnesses(const store::DataDir& dir,
     if (key_ == nullptr || (!options_.mine && !options_.vote)) return witnesses;
     const auto add = [&](jose::Signer& key, const char* file) {
         const auto id = key.key().id();
-        const VoteStore store{dir, network, id, file};
+        const store::VoteStore store{dir, network, id, file};
         witnesses.push_back({id, read_last_vote(store)});
         voting_keys_.emplace(id,
                              VotingKey{key, store, store::SectorFile{options_.home + '/' + file}});
     };
-    add(*key_, VoteStore::kFile);
-    if (previous_key_ != nullptr) add(*previous_key_, VoteStore::kPreviousFile);
+    add(*key_, store::VoteStore::kFile);
+    if (previous_key_ != nullptr) add(*previous_key_, store::VoteStore::kPreviousFile);
     return witnesses;
 }
 
 /// If the option allows it, the witness votes although its last vote is not known.  An intact
 /// file always counts, because the option may stay in a service file.
-std::optional<engine::VoteMemory> Signers::read_last_vote(const VoteStore& store) const {
+std::optional<engine::VoteMemory> Signers::read_last_vote(const store::VoteStore& store) const {
     try {
         const auto vote = store.read();
         if (vote || !options_.vote_without_history) return vote;
@@ -51,7 +51,7 @@ std::optional<engine::VoteMemory> Signers::read_last_vote(const VoteStore& store
 }
 
 std::optional<engine::VoteMemory> Signers::begin_recovery(const store::DataDir& dir) {
-    restore_mark_ = voting_keys_.empty() ? std::nullopt : read_restore_mark(dir);
+    restore_mark_ = voting_keys_.empty() ? std::nullopt : store::read_restore_mark(dir);
     if (restore_mark_)
         log_.write("log", engine::VoteRecovery{*restore_mark_, options_.only_member}.describe());
     return restore_mark_;
@@ -61,13 +61,13 @@ void Signers::save_recovery(const store::DataDir& dir, const engine::Engine& eng
     const auto& recovery = engine.vote_recovery();
     if (!restore_mark_ || !recovery) return;
     if (recovery->state() != engine::VoteRecovery::State::done) {
-        if (recovery->found() != *restore_mark_) write_restore_mark(dir, recovery->found());
+        if (recovery->found() != *restore_mark_) store::write_restore_mark(dir, recovery->found());
         restore_mark_ = recovery->found();
         return;
     }
     for (const auto& voter : engine.voters())
         if (voter.last_vote()) voting_keys_.at(voter.key()).save(*voter.last_vote());
-    std::filesystem::remove(options_.home + '/' + kRestoreMarkFile);
+    std::filesystem::remove(options_.home + '/' + store::kRestoreMarkFile);
     restore_mark_.reset();
 }
 

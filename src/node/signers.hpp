@@ -8,10 +8,10 @@
 
 #include "api/status/node_info.hpp"
 #include "jose/jws.hpp"
-#include "node/files/vote_store.hpp"
 #include "node/key_devices.hpp"
 #include "node/options.hpp"
 #include "store/sector_file.hpp"
+#include "store/vote_store.hpp"
 
 namespace node {
 
@@ -58,13 +58,14 @@ class Signers {
   private:
     struct VotingKey {
         jose::Signer& signer;
-        VoteStore votes;
+        store::VoteStore votes;
         store::SectorFile file;  // of `votes`
 
         void save(const engine::VoteMemory& last_vote) { file.write(votes.text(last_vote)); }
     };
 
-    [[nodiscard]] std::optional<engine::VoteMemory> read_last_vote(const VoteStore& store) const;
+    [[nodiscard]] std::optional<engine::VoteMemory> read_last_vote(
+        const store::VoteStore& store) const;
 
     const Options& options_;
     const logging::Logger& log_;

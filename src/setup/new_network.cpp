@@ -17,10 +17,10 @@
 #include "client/sealing.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "miner/miner.hpp"
-#include "node/files/genesis_file.hpp"
-#include "node/files/restore_mark.hpp"
-#include "node/files/vote_store.hpp"
 #include "setup/param_changes.hpp"
+#include "store/file_names.hpp"
+#include "store/restore_mark.hpp"
+#include "store/vote_store.hpp"
 
 namespace setup {
 
@@ -204,7 +204,7 @@ ledger::Params params_of(const NewNetwork& options) {
 }
 
 void refuse_existing_network(const std::string& home) {
-    for (const char* file : {node::kGenesisFile, "blocks.log"})
+    for (const char* file : {store::kGenesisFile, "blocks.log"})
         if (std::filesystem::exists(home + '/' + file))
             throw UsageError{home + " already belongs to a network. Start its node with `jotchain "
                                     "node`, or use another directory."};
@@ -217,17 +217,17 @@ GenesisIds write_genesis_file(NewNetwork options, jose::Signer& signer, const st
     add_first_actions(options, signer, genesis);
 
     // An empty file says that this witness has not voted yet, so it may vote at once.
-    node::VoteStore{dir, genesis.network(), signer.key().id()}.write({});
+    store::VoteStore{dir, genesis.network(), signer.key().id()}.write({});
     // A wallet from a backup has no earlier votes in a new network.
-    std::filesystem::remove(home + '/' + node::kRestoreMarkFile);
-    const auto torrent = base::torrent_v2(node::kGenesisFile, genesis.text());
+    std::filesystem::remove(home + '/' + store::kRestoreMarkFile);
+    const auto torrent = base::torrent_v2(store::kGenesisFile, genesis.text());
     dir.write_file("registration_blocks.torrent", torrent.text, 0644);
     dir.write_file("registration_blocks.v1.torrent",
-                   base::torrent_v1(node::kGenesisFile, genesis.text()).text, 0644);
-    dir.remove_file(node::kFirstLogFile);  // of an attempt that was interrupted
-    if (options.is_closed) dir.write_file(node::kFirstLogFile, genesis.log(), 0600);
-    dir.write_file(node::kGenesisFile, genesis.text(), 0644);  // the network exists from here on
-    node::adopt_first_log(home);
+                   base::torrent_v1(store::kGenesisFile, genesis.text()).text, 0644);
+    dir.remove_file(store::kFirstLogFile);  // of an attempt that was interrupted
+    if (options.is_closed) dir.write_file(store::kFirstLogFile, genesis.log(), 0600);
+    dir.write_file(store::kGenesisFile, genesis.text(), 0644);  // the network exists from here on
+    store::adopt_first_log(home);
     return {genesis.network(), torrent.id};
 }
 

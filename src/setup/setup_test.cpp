@@ -8,9 +8,9 @@
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
 #include "http/http_client.hpp"
-#include "node/files/genesis_file.hpp"
 #include "setup/new_network.hpp"
 #include "setup/setup_server.hpp"
+#include "store/file_names.hpp"
 #include "tests/keys/test_keys.hpp"
 #include "tests/support/temporary_folder.hpp"
 
@@ -34,7 +34,7 @@ TEST(NewNetwork, has_three_valid_blocks_and_is_never_overwritten) {
 
     ledger::ValidationCache cache;
     const auto file = chain::verify_file(
-        client::read_bytes(home / node::kGenesisFile, text::kBlocksLimit), client::now(), cache);
+        client::read_bytes(home / store::kGenesisFile, text::kBlocksLimit), client::now(), cache);
     ASSERT_TRUE(file);
     EXPECT_EQ(file->blocks, 3);
     EXPECT_EQ(file->tip->network, ids.network);
@@ -64,7 +64,7 @@ TEST(NewNetwork, is_not_written_if_nobody_would_be_an_admin) {
     EXPECT_THROW(write_genesis_file(network, *test_keys::signer("founder"), home.path(),
                                     store::DataDir{home.path()}),
                  client::RefusedError);
-    EXPECT_FALSE(std::filesystem::exists(home / node::kGenesisFile));
+    EXPECT_FALSE(std::filesystem::exists(home / store::kGenesisFile));
 }
 
 TEST(SetupServer, serves_the_setup_page_and_requires_the_secret_of_its_link) {

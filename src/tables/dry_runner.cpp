@@ -7,7 +7,7 @@
 #include "client/node_reply.hpp"
 #include "client/private_values.hpp"
 #include "ledger/limits.hpp"
-#include "node/auth/api_key.hpp"
+#include "store/api_key.hpp"
 
 namespace tables {
 
@@ -42,7 +42,7 @@ std::vector<ActionEffect> request_effects(const CommonOptions& common, const std
     const auto reply = retry_while_busy(kDryRunRetrySeconds, [&] {
         // The rates of a node do not apply to its operator.  They would slow down a large file.
         const auto url = node_url(common);
-        const auto key = common.home.empty() ? std::nullopt : node::find_api_key(common.home, url);
+        const auto key = common.home.empty() ? std::nullopt : store::find_api_key(common.home, url);
         return send_request("POST", full_url(url, "/v1/dry-run"),
                             {"application/json", body, key.value_or("")});
     });

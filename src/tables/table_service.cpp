@@ -22,21 +22,20 @@ using base::Json;
 
 namespace {
 
-constexpr std::size_t kPreviewOptionsBytesMax = node::kUploadBytesMax - sheets::kFileBytesMax;
+constexpr std::size_t kPreviewOptionsBytesMax = kUploadBytesMax - sheets::kFileBytesMax;
 constexpr std::size_t kPreviewLineBytes = 256 << 10;  // a line of rows ends after this size
 constexpr std::chrono::milliseconds kPreviewProgressPause{200};
 /// A parsed value needs 40 bytes or more, but only two in the body.
 constexpr std::ptrdiff_t kWorkbookValuesMax = 3'000'000;
 constexpr std::ptrdiff_t kWorkbookColumnsMax = 16'384;
 
-void stream_json(const node::TableCall& call, const char* name, Json value) {
+void stream_json(const TableCall& call, const char* name, Json value) {
     auto line = Json::object();
     line.set(name, std::move(value));
     call.stream(base::write_json(line) + '\n');
 }
 
-void stream_checked_rows(const node::TableCall& call, ImportSettings settings,
-                         const ImportFile& file) {
+void stream_checked_rows(const TableCall& call, ImportSettings settings, const ImportFile& file) {
     client::CommonOptions common;
     common.node_url = http::kInProcessUrl;
     Import job{std::move(common), std::move(settings), file, {}};
@@ -59,7 +58,7 @@ void stream_checked_rows(const node::TableCall& call, ImportSettings settings,
     }
 }
 
-api::Response preview_import(node::TableCall& call) {
+api::Response preview_import(TableCall& call) {
     const auto end = call.body.find('\n');
     auto options = end <= kPreviewOptionsBytesMax
                        ? parse_preview_options(std::string_view{call.body}.substr(0, end))
@@ -137,7 +136,7 @@ api::Response write_workbook(std::string body) {
 
 }  // namespace
 
-api::Response serve_table(node::TableCall& call) {
+api::Response serve_table(TableCall& call) {
     return call.action ? preview_import(call) : write_workbook(std::move(call.body));
 }
 

@@ -11,9 +11,9 @@
 #include "client/client.hpp"
 #include "client/sign_in.hpp"
 #include "http/http_client.hpp"
-#include "node/files/genesis_file.hpp"
 #include "programs/jotchain/demo/peer.hpp"
 #include "store/data_dir.hpp"
+#include "store/file_names.hpp"
 
 namespace programs {
 namespace {
@@ -56,7 +56,7 @@ void show_closed_network(const DemoOptions& demo,
     const auto stranger = folder + "/stranger";
     run({"join", member.magnet, "--only", "--no-config", "--port", "-1", "--home", stranger});
     const auto genesis =
-        store::read_file(stranger + '/' + node::kGenesisFile, kFileBytesMax).value();
+        store::read_file(stranger + '/' + store::kGenesisFile, kFileBytesMax).value();
     const auto name = wait_for_encrypted_file(member);
     const auto copy = http::http_request("GET", member.api + "/v1/files/" + name).body;
     const auto refusal = http::http_request("GET", member.api + "/v1/blocks/1");

@@ -6,8 +6,8 @@
 #include "client/errors.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "log/notes.hpp"
-#include "node/files/private_file.hpp"
 #include "store/data_dir.hpp"
+#include "store/file_names.hpp"
 #include "wallet/data_key_file.hpp"
 #include "wallet/file.hpp"
 #include "wallet/hsm_signer.hpp"
@@ -52,7 +52,7 @@ std::shared_ptr<const jose::DataKeys> create_data_keys(const CommonOptions& comm
             " cannot be read. Restore it from a backup. If there is none, move " + values +
             " to another directory; the node then fetches the values that other members have."};
     if (!passphrase) passphrase = choose_passphrase(given_passphrase(common), path);
-    fs::remove(common.home + '/' + node::kBackedUpFile);  // no backup has the new keys
+    fs::remove(common.home + '/' + store::kBackedUpFile);  // no backup has the new keys
     const jose::Secret keys{wallet::generate_data_keys()};
     wallet::write_new_file(
         path, wallet::encrypt_keys(keys.bytes, passphrase->bytes, wallet::kJwkSetType));

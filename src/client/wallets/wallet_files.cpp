@@ -8,9 +8,9 @@
 #include "client/user_files.hpp"
 #include "client/wallets/key_files.hpp"
 #include "ledger/tx.hpp"
-#include "node/files/vote_store.hpp"
 #include "store/data_dir.hpp"
 #include "store/data_format.hpp"
+#include "store/vote_store.hpp"
 #include "text/saved_text.hpp"
 
 namespace client {
@@ -54,11 +54,11 @@ std::unique_ptr<jose::Signer> open_wallet(const CommonOptions& common) {
 
 void save_unused_key(const std::string& home, const base::KeyId& key) {
     if (store::find_lock_owner(home)) return;  // a node without a wallet runs here
-    node::VoteStore{store::DataDir{home}, {}, key}.write({});
+    store::VoteStore{store::DataDir{home}, {}, key}.write({});
 }
 
 bool is_unused_key(const std::string& home, const base::KeyId& key) {
-    return node::VoteStore{store::DataDir{home}, {}, key}.read().has_value();
+    return store::VoteStore{store::DataDir{home}, {}, key}.read().has_value();
 }
 
 void check_name(const std::string& name) {

@@ -8,18 +8,10 @@
 #include "chain/verify.hpp"
 #include "node/options.hpp"
 #include "store/format_0.hpp"
-#include "store/system_disk.hpp"
 
 namespace node {
 
 using base::Json;
-
-void adopt_first_log(const std::string& home) {
-    store::SystemDisk disk{home};
-    if (!disk.exists(kFirstLogFile) || disk.exists("blocks.log")) return;
-    disk.rename(kFirstLogFile, "blocks.log");
-    disk.sync_folder("");
-}
 
 bool begins_closed_network(std::string_view text) {
     const auto token = chain::parse_block_token(text.substr(0, text.find('\n')));

@@ -8,15 +8,7 @@
 
 namespace node {
 
-inline constexpr const char* kGenesisFile = "registration_blocks.txt";
 inline constexpr std::size_t kGenesisBytesMax = 8 << 20;
-
-/// The genesis file of a closed network has only block 0, because anyone can download it.  Its
-/// founder writes blocks 1 and 2 to this file, as records of the block log, before the genesis
-/// file.
-inline constexpr const char* kFirstLogFile = "blocks.log.first";
-/// Makes kFirstLogFile the block log, if it exists.  Requires: the genesis file exists.
-void adopt_first_log(const std::string& home);
 
 /// Returns true if the text begins with block 0 of a closed network.  Does not validate it.
 bool begins_closed_network(std::string_view text);

@@ -6,7 +6,7 @@
 #include <sstream>
 #include <stdexcept>
 
-#include "node/files/checked_json.hpp"
+#include "store/checked_json.hpp"
 
 namespace node {
 
@@ -33,7 +33,7 @@ std::optional<ledger::Checkpoint> parse_block(const Json& json) {
 }
 
 bool is_intact_pin(std::string_view text) {
-    const auto json = parse_checked_json(text);
+    const auto json = store::parse_checked_json(text);
     return json && parse_block(*json);
 }
 
@@ -51,7 +51,7 @@ bool PinnedBlock::repair() const {
 std::optional<ledger::Checkpoint> PinnedBlock::read() const {
     const auto text = dir_.read_file(kPinnedFile, kPinnedBytesMax);
     if (!text) return std::nullopt;
-    const auto json = parse_checked_json(*text);
+    const auto json = store::parse_checked_json(*text);
     const auto block = json ? parse_block(*json) : std::nullopt;
     if (!block)
         throw std::runtime_error{
@@ -63,12 +63,12 @@ std::optional<ledger::Checkpoint> PinnedBlock::read() const {
 }
 
 std::string PinnedBlock::text_of(const ledger::Checkpoint& block) const {
-    return write_checked_json(Json::object(
+    return store::write_checked_json(Json::object(
         {{"height", block.height.value}, {"id", block.id.hex()}, {"network", network_.hex()}}));
 }
 
 std::optional<ledger::Checkpoint> PinnedBlock::block_in(std::string_view text) const {
-    const auto json = parse_checked_json(text);
+    const auto json = store::parse_checked_json(text);
     const auto block = json ? parse_block(*json) : std::nullopt;
     return block && *json->find("network") == Json{network_.hex()} ? block : std::nullopt;
 }

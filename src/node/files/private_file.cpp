@@ -3,12 +3,13 @@
 
 #include <fstream>
 #include "node/options.hpp"
+#include "store/file_names.hpp"
 
 namespace node {
 
 std::optional<base::Time> read_backup_time(const std::string& home) {
     base::Time time;
-    std::ifstream file{home + '/' + kBackedUpFile};
+    std::ifstream file{home + '/' + store::kBackedUpFile};
     return file >> time.seconds ? std::optional{time} : std::nullopt;
 }
 

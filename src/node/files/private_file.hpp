@@ -10,9 +10,7 @@
 
 namespace node {
 
-/// This empty file says that a backup has `private.jwe`, which opens the deposits for this node.
-inline constexpr const char* kBackedUpFile = "private.backed_up";
-/// That file has the time at which the last backup has begun, unless a restore has written it.
+/// Returns when the last backup has begun.  Its mark lacks that time if a restore has written it.
 std::optional<base::Time> read_backup_time(const std::string& home);
 
 /// The file `private.log`, with one JWE for each private value, deposit and reader token.

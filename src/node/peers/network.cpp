@@ -9,6 +9,7 @@
 #include "node/peers/join_report.hpp"
 #include "node/peers/swarm_options.hpp"
 #include "node/tick.hpp"
+#include "store/file_names.hpp"
 
 namespace node {
 
@@ -31,7 +32,7 @@ void Network::download_genesis(const wire::Magnet& link, Heartbeat& heartbeat) {
     using std::chrono::steady_clock;
     for (const auto& peer : link.peers) torrents_.connect(peer);
     for (const auto& peer : options_.peers) torrents_.connect(peer);
-    files_.begin_fetch({link.id, kGenesisFile, options_.home, "", kGenesisBytesMax, {}});
+    files_.begin_fetch({link.id, store::kGenesisFile, options_.home, "", kGenesisBytesMax, {}});
     JoinReport report{torrents_, log_};
     auto next_line = steady_clock::now() + std::chrono::seconds{1};
     while (!queue_.is_stopped()) {
@@ -55,17 +56,17 @@ void Network::download_genesis(const wire::Magnet& link, Heartbeat& heartbeat) {
 
 void Network::join(const chain::ValidBlock& genesis, const std::string& genesis_text,
                    const wire::Magnet* link) {
-    links_.genesis_v1 = base::torrent_v1(kGenesisFile, genesis_text).id;
+    links_.genesis_v1 = base::torrent_v1(store::kGenesisFile, genesis_text).id;
     links_.magnet.name = chain::network_name(genesis);
     links_.magnet.network = genesis.id();
     is_closed_ = chain::is_closed(genesis);
     if (is_closed_)
         torrents_.encrypt_files(
-            {options_.home, kGenesisFile, options_.mirror, options_.disk_reserve << 20,
+            {options_.home, store::kGenesisFile, options_.mirror, options_.disk_reserve << 20,
              [&log = log_](const std::string& text) {
                  log.write("encrypted_file", text, base::Json::object(), logging::Level::warning);
              }});
-    files_.seed(kGenesisFile);
+    files_.seed(store::kGenesisFile);
     for (const auto& peer : known_peers_.load()) torrents_.connect(peer);
     for (const auto& peer : options_.peers) torrents_.connect(peer);
     if (link != nullptr) {
@@ -135,7 +136,7 @@ void Network::describe(api::NodeInfo& info, const engine::View* view,
     if (!is_closed_) return;
     auto seeded = torrents_.encrypted_torrents();
     for (const char* ending : {".torrent", ".v1.torrent"})
-        seeded.insert(*info.torrent_files->find(with_ending(kGenesisFile, ending)));
+        seeded.insert(*info.torrent_files->find(with_ending(store::kGenesisFile, ending)));
     info.torrent_files = std::make_shared<api::TorrentTexts>(std::move(seeded));
 }
 

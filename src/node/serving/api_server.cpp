@@ -6,6 +6,7 @@
 #include "chain/genesis.hpp"
 #include "node/peers/network.hpp"
 #include "node/vouching/voucher_service.hpp"
+#include "wallet/random.hpp"
 #include "webhooks/webhook_service.hpp"
 
 namespace node {
@@ -20,7 +21,7 @@ ApiServer::ApiServer(const Options& options, const store::DataDir& dir, EventQue
       log_{log},
       heartbeat_{heartbeat},
       port_{options.api_port},
-      key_{options.home},
+      key_{options.home, wallet::random_bytes(32)},
       certificate_{options, log} {}
 
 ApiServer::~ApiServer() = default;
@@ -59,8 +60,7 @@ void ApiServer::listen(int swarm_port, bool only_status) {
     http_ = std::make_unique<HttpApi>(
         HttpApiOptions{options_.api_address, port_, swarm_port, options_.api_rate,
                        options_.api_names, options_.home, key_.text(), options_.api_origins,
-                       certificate_.identity(), lists_.get(), only_status, options_.serve_table,
-                       files_.get()},
+                       certificate_.identity(), lists_.get(), only_status, files_.get()},
         queue_, view_, info_, metrics_, log_, heartbeat_);
     port_ = http_->port();
     if (std::exchange(url_, http_->local_url()) != http_->local_url())

@@ -4,12 +4,12 @@
 #include <string>
 #include <vector>
 
-#include "node/auth/api_key.hpp"
 #include "node/peers/invite_links.hpp"
 #include "node/serving/api_certificate.hpp"
 #include "node/serving/http_api.hpp"
 #include "node/serving/metrics.hpp"
 #include "node/tick.hpp"
+#include "store/api_key.hpp"
 #include "store/data_dir.hpp"
 
 namespace webhooks {
@@ -75,7 +75,7 @@ class ApiServer {
     std::string url_;  // that is in the file `api.url`
     bool was_announced_ = false;
     bool has_left_terminal_ = false;
-    ApiKey key_;
+    store::ApiKey key_;
     ApiCertificate certificate_;
     Metrics metrics_;
     base::Latest<engine::View> view_;

@@ -71,8 +71,7 @@ struct HttpApi::Impl {
         view, std::bind_front(&attachments::FileApi::is_copying, files));
     EventStreams events{view, [this] { return services.join_revision(); }};
     OwnOrigins origins{options.address, options.names, options.origins};
-    TableJobs tables{options.serve_table, view, std::bind_front(&Impl::dispatch_for_job, this),
-                     responses, log};
+    TableJobs tables{view, std::bind_front(&Impl::dispatch_for_job, this), responses, log};
     std::atomic<int> own_port = 0;  // the threads of `server` start before it can be asked
     std::atomic<int> local_port = 0;
     http::HttpServer server;

@@ -38,8 +38,7 @@ struct HttpApiOptions {
     const base::Latest<http::TlsIdentity>* identity = nullptr;  // null: no TLS
     read_model::ReadModel* lists = nullptr;                     // null: the node has no read model
     bool only_status = false;                                   // the node rebuilds its state
-    TableService serve_table = nullptr;
-    attachments::FileKeeper* files = nullptr;  // null only with `only_status`
+    attachments::FileKeeper* files = nullptr;                   // null only with `only_status`
 };
 
 /// Serves the HTTP API, the web page and the BitTorrent tracker.  Reads the latest view of the

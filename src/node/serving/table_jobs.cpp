@@ -11,11 +11,12 @@
 #include "api/records/old_blocks.hpp"
 #include "api/respond.hpp"
 #include "contract/contract.hpp"
+#include "design/service.hpp"
 #include "http/in_process.hpp"
 #include "ledger/functions.hpp"
 #include "node/serving/line_stream.hpp"
-#include "node/serving/table_call.hpp"
 #include "node/tick.hpp"
+#include "tables/table_call.hpp"
 #include "wallet/random.hpp"
 
 namespace node {
@@ -57,7 +58,7 @@ class TableJobs::Slot {
 
 class TableJobs::Job {
   public:
-    Job(TableJobs& jobs, std::shared_ptr<Slot> slot, api::Request request, TableCall call,
+    Job(TableJobs& jobs, std::shared_ptr<Slot> slot, api::Request request, tables::TableCall call,
         http::Respond respond)
         : jobs_{jobs},
           request_{std::move(request)},
@@ -83,7 +84,7 @@ class TableJobs::Job {
         const http::InProcessServer server{std::bind_front(&Job::answer, this)};
         call_.stream = std::bind_front(&LineStream::write, &stream_);
         try {
-            return jobs_.service_(call_);
+            return design::serve(call_);
         } catch (const http::ConnectionError&) {
             if (!is_signed_out_) throw;
             return api::unauthorized("The access token has ended during the check. Log in again.");
@@ -131,30 +132,23 @@ class TableJobs::Job {
 
     TableJobs& jobs_;
     api::Request request_;  // has the caller
-    TableCall call_;
+    tables::TableCall call_;
     LineStream stream_;
     std::shared_ptr<Slot> slot_;
     ledger::ValidationCache cache_;
     bool is_signed_out_ = false;
 };
 
-TableJobs::TableJobs(TableService service, const base::Latest<engine::View>& view,
-                     http::Handler dispatch, SharedResponses& responses, const logging::Logger& log)
-    : service_{service},
-      view_{view},
-      dispatch_{std::move(dispatch)},
-      responses_{responses},
-      log_{log} {}
+TableJobs::TableJobs(const base::Latest<engine::View>& view, http::Handler dispatch,
+                     SharedResponses& responses, const logging::Logger& log)
+    : view_{view}, dispatch_{std::move(dispatch)}, responses_{responses}, log_{log} {}
 
 http::UploadDecision TableJobs::accept(api::Request request, const api::TableRequest& what,
                                        std::uint64_t bytes) {
-    if (service_ == nullptr)
-        return std::unexpected{
-            api::problem(503, "Service Unavailable", "This node does not handle spreadsheets.")};
     if (what.action)
         if (auto refusal = refuse_action(request.caller, *what.action))
             return std::unexpected{std::move(*refusal)};
-    if (bytes > kUploadBytesMax)
+    if (bytes > tables::kUploadBytesMax)
         return std::unexpected{
             api::problem(413, "Payload Too Large", "The file is larger than 32 MiB. Split it.")};
     const auto caller = request.caller.wallet ? base::text(*request.caller.wallet) : "";
@@ -175,7 +169,7 @@ http::UploadDecision TableJobs::accept(api::Request request, const api::TableReq
         const std::scoped_lock lock{threads_mutex_};
         if (stop_.stop_requested())
             return respond(ask_uploader_to_wait(503, "The node is stopping or reopening."));
-        TableCall call{
+        tables::TableCall call{
             std::string{api::route_of(request)}, what.action, caller, std::move(body), {}};
         start(std::make_unique<Job>(*this, std::move(slot), std::move(request), std::move(call),
                                     std::move(respond)));

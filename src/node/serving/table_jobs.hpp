@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Runs `Options::serve_table` for the endpoints that read and write spreadsheets.
+// Runs `design::serve` for the endpoints that read and write spreadsheets.
 //
 // Such a job takes seconds and hundreds of megabytes, so each has a thread of its own, and their
 // number is limited.  A job takes its slot when its header arrives, before the node reads the body.
@@ -22,7 +22,7 @@
 #include "engine/view.hpp"
 #include "http/http_server.hpp"
 #include "ledger/apply.hpp"
-#include "node/options.hpp"
+#include "log/logger.hpp"
 #include "node/serving/shared_responses.hpp"
 
 namespace node {
@@ -33,7 +33,7 @@ class TableJobs {
     static constexpr std::size_t kSlots = 3;  // a caller can have one
 
     /// `dispatch` answers a request without charging its caller.
-    TableJobs(TableService service, const base::Latest<engine::View>& view, http::Handler dispatch,
+    TableJobs(const base::Latest<engine::View>& view, http::Handler dispatch,
               SharedResponses& responses, const logging::Logger& log);
 
     /// Reserves a slot, which the receiver holds and passes on to its job.  The receiver must not
@@ -50,7 +50,6 @@ class TableJobs {
     std::optional<api::Response> refuse_action(const api::Caller& caller, const std::string& name);
     void start(std::unique_ptr<Job> job);
 
-    const TableService service_;
     const base::Latest<engine::View>& view_;
     const http::Handler dispatch_;
     SharedResponses& responses_;

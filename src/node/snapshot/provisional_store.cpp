@@ -2,6 +2,7 @@
 #include "node/snapshot/provisional_store.hpp"
 
 #include "api/status/history_status.hpp"
+#include "store/file_names.hpp"
 
 namespace node {
 
@@ -23,7 +24,7 @@ void discard_damaged_snapshot(disk::Disk& disk) {
 void delete_obsolete_store(disk::Disk& disk) {
     if (!disk.exists(kObsoleteFile)) return;
     disk.sync_folder("");  // a killed process may not have synced the mark
-    disk.remove(kSnapshotFolder);
+    disk.remove(store::kSnapshotFolder);
     disk.sync_folder("");
     disk.remove(kObsoleteFile);
     disk.sync_folder("");

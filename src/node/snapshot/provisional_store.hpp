@@ -9,8 +9,6 @@
 
 namespace node {
 
-/// The provisional store in the data directory.  It gets this name when it is complete.
-inline constexpr const char* kSnapshotFolder = "snapshot";
 /// While this file exists, a node looks for a snapshot although it has blocks.
 inline constexpr const char* kSnapshotWantedFile = "snapshot.wanted";
 

@@ -12,6 +12,7 @@
 #include "node/snapshot/admission.hpp"
 #include "node/snapshot/snapshot_download.hpp"
 #include "node/snapshot/snapshot_peers.hpp"
+#include "store/file_names.hpp"
 
 namespace node {
 
@@ -150,7 +151,7 @@ class SnapshotSearch {
         chain_store::ChainStore::create_from_snapshot(
             disk, folder, {download_->path(), blocks.last, std::move(blocks.earlier)});
         pinned_.write(snapshot.pin());
-        disk.rename(folder, kSnapshotFolder);
+        disk.rename(folder, store::kSnapshotFolder);
         disk.sync_folder("");
         disk.sync_folder(kSnapshotDownloadFolder);
         const auto height = snapshot.file().height.value;
@@ -201,7 +202,7 @@ class SnapshotSearch {
 };
 
 bool lacks_state(const disk::Disk& home) {
-    if (home.exists(kSnapshotFolder)) return false;
+    if (home.exists(store::kSnapshotFolder)) return false;
     return home.exists(kSnapshotWantedFile) ||
            (!home.exists("blocks.log") && home.list("segments").empty());
 }

@@ -2,6 +2,7 @@
 #pragma once
 #include "node/peers/network.hpp"
 #include "node/snapshot/provisional_store.hpp"
+#include "store/file_names.hpp"
 
 namespace node {
 
@@ -26,8 +27,8 @@ struct NewcomerContext {
 };
 
 /// If the node has no blocks yet, waits until a closed network has admitted it, asks the peers for
-/// a snapshot, downloads it and creates kSnapshotFolder.  Returns without it if no peer has a
-/// usable one, or if the node is stopped. The process may end at any time: the next call then
+/// a snapshot, downloads it and creates store::kSnapshotFolder.  Returns without it if no peer has
+/// a usable one, or if the node is stopped. The process may end at any time: the next call then
 /// begins again.  Requires: there is no engine yet, and Network::join was called.
 void fetch_snapshot_if_new(const NewcomerContext& context);
 

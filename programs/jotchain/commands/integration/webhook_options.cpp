@@ -10,10 +10,10 @@
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/home_owner.hpp"
-#include "node/files/genesis_file.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "store/data_dir.hpp"
 #include "store/data_format.hpp"
+#include "store/file_names.hpp"
 
 namespace programs {
 
@@ -22,7 +22,7 @@ using namespace client;
 namespace {
 
 void require_network_in(const std::string& home) {
-    if (!std::filesystem::exists(home + '/' + node::kGenesisFile))
+    if (!std::filesystem::exists(home + '/' + store::kGenesisFile))
         throw UsageError{home + " is not the data directory of a node. Choose one with --home."};
     store::check_data_format(home);
 }

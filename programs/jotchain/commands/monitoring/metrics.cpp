@@ -4,9 +4,9 @@
 #include "client/errors.hpp"
 #include "client/node_reply.hpp"
 #include "client/sign_in.hpp"
-#include "node/auth/api_key.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "store/api_key.hpp"
 
 namespace programs {
 
@@ -21,7 +21,7 @@ struct MetricsOptions {
 
 std::string fetch_metrics(const CommonOptions& common) {
     const auto origin = login_origin(common);
-    const auto key = node::find_api_key(common.home, origin);
+    const auto key = store::find_api_key(common.home, origin);
     if (!key)
         throw RefusedError{"The node of " + common.home + " does not run at " + origin +
                            ", or is not ready yet. `jotchain status` says which."};

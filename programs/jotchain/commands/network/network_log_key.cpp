@@ -2,10 +2,10 @@
 #include <filesystem>
 
 #include "client/errors.hpp"
-#include "node/files/genesis_file.hpp"
 #include "node/vouching/log_key.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "store/file_names.hpp"
 
 namespace programs {
 
@@ -20,7 +20,7 @@ struct LogKeyOptions {
 
 void print_log_key(const LogKeyOptions& options) {
     const auto& home = options.common.home;
-    if (!std::filesystem::exists(home + '/' + node::kGenesisFile))
+    if (!std::filesystem::exists(home + '/' + store::kGenesisFile))
         throw UsageError{home + " has no network. Pass the node's data directory with --home."};
     const auto origin = options.origin.empty() ? node::kDefaultOrigin : options.origin;
     if (!vouchers::is_key_name(node::expand_origin(origin, {})))

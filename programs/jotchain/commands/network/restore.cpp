@@ -6,10 +6,10 @@
 #include "backup/restore.hpp"
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
-#include "node/files/genesis_file.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "store/config_location.hpp"
+#include "store/file_names.hpp"
 
 namespace programs {
 
@@ -55,7 +55,7 @@ void restore_backup(const RestoreOptions& options) {
         print("The old machine had a configuration file. Read it, and install it with: install -D "
               "-m 644 " +
               home + '/' + backup::kMachineConfigCopy + ' ' + store::kServiceConfigFile);
-    if (!manifest.contains(node::kGenesisFile))
+    if (!manifest.contains(store::kGenesisFile))
         return print("The backup has no network. Join one with `jotchain join`.");
     print("Start the node as usual, while the other nodes are reachable. It rebuilds its state, "
           "and gets the " +

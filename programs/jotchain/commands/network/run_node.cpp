@@ -16,7 +16,6 @@
 #include "client/user_files.hpp"
 #include "client/wallets/key_files.hpp"
 #include "client/wallets/wallet_files.hpp"
-#include "design/service.hpp"
 #include "log/log_text.hpp"
 #include "node/files/file_versions.hpp"
 #include "node/files/genesis_file.hpp"
@@ -24,6 +23,7 @@
 #include "programs/jotchain/cli/exit_code.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/network/background.hpp"
+#include "store/file_names.hpp"
 #include "wallet/random.hpp"
 
 namespace programs {
@@ -104,7 +104,7 @@ void check_tls_size(const std::string& path) {
 
 bool has_closed_network(const std::string& home) {
     std::string first_line;
-    std::getline(std::ifstream{home + '/' + node::kGenesisFile}, first_line);
+    std::getline(std::ifstream{home + '/' + store::kGenesisFile}, first_line);
     return node::begins_closed_network(first_line);
 }
 
@@ -390,7 +390,6 @@ void run_node(NodeOptions options, const wire::Magnet* link) {
     const auto& common = options.common;
     check_node_options(options);
     options.node.home = common.home;
-    options.node.serve_table = design::serve;
     if (common.json) options.node.log = logging::Logger::Style::json;
     if (options.node.log == logging::Logger::Style::text && !options.configuration.file.empty())
         print_error("Configuration file: " + options.configuration.file);

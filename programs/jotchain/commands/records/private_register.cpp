@@ -14,12 +14,12 @@
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
 #include "client/wallets/wallet_files.hpp"
-#include "node/files/genesis_file.hpp"
 #include "notary/batches.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "setup/new_network.hpp"
 #include "store/config_location.hpp"
 #include "store/data_dir.hpp"
+#include "store/file_names.hpp"
 #include "text/saved_text.hpp"
 #include "wallet/key_file.hpp"
 
@@ -113,7 +113,7 @@ bool create_private_register(const CommonOptions& common, const std::string& nam
     mark_as_register(home, name);
     const wallet::File mark{home + kRegisterMark, O_RDONLY};
     lock_register(mark);
-    if (fs::exists(home + '/' + node::kGenesisFile)) return false;
+    if (fs::exists(home + '/' + store::kGenesisFile)) return false;
     const auto signer = create_register_wallet(common);
     write_register_settings(home);
     setup::NewNetwork network;
@@ -133,7 +133,7 @@ NodeSession::NodeSession(CommonOptions common, bool ignores_other_nodes) {
         is_register && common.node_url.empty() && (variable == nullptr || *variable == '\0');
     if (is_register) common = with_register_passphrase(common);
     if (!has_own_node) url_ = node_url(common);  // without a node, do not ask for the passphrase
-    if (has_own_node && !fs::exists(common.home + '/' + node::kGenesisFile))
+    if (has_own_node && !fs::exists(common.home + '/' + store::kGenesisFile))
         throw UsageError{"The register in " + common.home +
                          " is not complete. Run the command with --new-register again."};
     key_ = unlock_key(common, find_wallet_file(common));

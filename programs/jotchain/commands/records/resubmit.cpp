@@ -18,10 +18,10 @@
 #include "client/transactions.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "ledger/tx.hpp"
-#include "node/auth/api_key.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
+#include "store/api_key.hpp"
 
 namespace programs {
 
@@ -74,7 +74,7 @@ Submission submit_again(const ResubmitOptions& options, jose::Signer& signer, co
     if (!own) throw RefusedError{"This transaction was signed with another key."};
     if (tx->id.hex() != id) throw RefusedError{"The node returned a different transaction."};
     // The node of somebody else could call an applied transaction lost, to get it signed again.
-    if (options.ids.empty() && !node::find_api_key(common.home, url))
+    if (options.ids.empty() && !store::find_api_key(common.home, url))
         throw RefusedError{
             "This is not your data directory's node. It says that these actions were lost: " +
             base::write_json(tx->actions) +

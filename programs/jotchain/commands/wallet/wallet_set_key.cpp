@@ -12,12 +12,12 @@
 #include "client/wallets/members.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "ledger/tx.hpp"
-#include "node/files/vote_store.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
 #include "programs/jotchain/commands/network/background.hpp"
 #include "programs/jotchain/commands/wallet/recovery_sheet.hpp"
+#include "store/vote_store.hpp"
 #include "wallet/key_file.hpp"
 #include "wallet/replace_files.hpp"
 
@@ -100,8 +100,8 @@ class KeySwitch {
               "node both keys, run:");
         print("  jotchain stop --home " + home_);
         print("  mv " + wallet_ + ' ' + home_ + '/' + kPreviousKeyFile);
-        print("  mv " + home_ + '/' + node::VoteStore::kFile + ' ' + home_ + '/' +
-              node::VoteStore::kPreviousFile);
+        print("  mv " + home_ + '/' + store::VoteStore::kFile + ' ' + home_ + '/' +
+              store::VoteStore::kPreviousFile);
         print("  mv " + new_file_ + ' ' + wallet_);
         if (const auto move = move_recovery_file(); !move.empty()) print("  " + move);
         print("Then start the node again as before.");
@@ -115,13 +115,13 @@ class KeySwitch {
         stop_node(home_);
         const store::DataDir dir{home_};
         if (keeps_old_) {
-            const auto votes = dir.read_file(node::VoteStore::kFile, kFileBytesMax);
+            const auto votes = dir.read_file(store::VoteStore::kFile, kFileBytesMax);
             dir.write_file(kPreviousKeyFile, read_bytes(wallet_, text::kKeyFileLimit), 0600);
-            if (votes) dir.write_file(node::VoteStore::kPreviousFile, *votes, 0600);
+            if (votes) dir.write_file(store::VoteStore::kPreviousFile, *votes, 0600);
         }
         wallet::replace_files(std::filesystem::path{wallet_}.parent_path(), files);
         // The new key has never voted, so it may vote at once.
-        if (keeps_old_) node::VoteStore{dir, network, new_key}.write({});
+        if (keeps_old_) store::VoteStore{dir, network, new_key}.write({});
         std::filesystem::remove(new_file_);
         if (const auto old = recovery_path(new_file_);
             std::filesystem::weakly_canonical(old) !=
@@ -150,7 +150,7 @@ class KeySwitch {
         print("`jotchain wallet list` shows whether the old key still votes. When it does not, "
               "delete " +
               home_ + '/' + kPreviousKeyFile + " and " + home_ + '/' +
-              node::VoteStore::kPreviousFile + '.');
+              store::VoteStore::kPreviousFile + '.');
     }
 
     std::string home_;

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the node gives to `Options::serve_table`.  The module `tables` uses `client`, which is above
-// `node`, so the program passes that function in.
+// What the node gives to `serve_table` and `design::serve`.
 #pragma once
 #include <cstddef>
 #include <functional>
@@ -8,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-namespace node {
+namespace tables {
 
 /// A file of 32 MiB, and 4 MiB for the choices of the user.
 inline constexpr std::size_t kUploadBytesMax = 36 << 20;
@@ -25,4 +24,4 @@ struct TableCall {
     std::function<void(std::string_view)> stream;
 };
 
-}  // namespace node
+}  // namespace tables

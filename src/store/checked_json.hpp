@@ -8,7 +8,7 @@
 #include "base/hash.hpp"
 #include "base/json.hpp"
 
-namespace node {
+namespace store {
 
 inline std::string write_checked_json(base::Json object) {
     object.set("checksum", base::hex(base::sha256(base::write_json(object))));
@@ -26,4 +26,4 @@ inline std::optional<base::Json> parse_checked_json(std::string_view text) {
     return object;
 }
 
-}  // namespace node
+}  // namespace store

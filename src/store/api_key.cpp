@@ -1,21 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/auth/api_key.hpp"
+#include "store/api_key.hpp"
 
 #include <cstdio>
 #include <fstream>
 
 #include "api/access/credentials.hpp"
+#include "base/hash.hpp"
 #include "store/data_dir.hpp"
-#include "wallet/random.hpp"
 
-namespace node {
+namespace store {
 
-ApiKey::ApiKey(const std::string& home)
-    : path_{home + "/api.key"}, text_{base::hex(wallet::random_bytes(32))} {
+ApiKey::ApiKey(const std::string& home, const std::string& random_bytes)
+    : path_{home + "/api.key"}, text_{base::hex(random_bytes)} {
     remove_file();
 }
 
-void ApiKey::write_file() const { store::write_file(path_, text_ + '\n', 0600); }
+void ApiKey::write_file() const { write_file(path_, text_ + '\n', 0600); }
 
 void ApiKey::remove_file() const { std::remove(path_.c_str()); }
 
@@ -27,8 +27,8 @@ std::optional<std::string> find_api_key(const std::string& home, const std::stri
     if (!std::getline(std::ifstream{home + "/api.key"}, key)) return std::nullopt;
     std::getline(std::ifstream{home + "/api.url"}, url);
     const auto own = api::parse_origin(url);
-    if (!own || own->text != origin || !store::find_lock_owner(home)) return std::nullopt;
+    if (!own || own->text != origin || !find_lock_owner(home)) return std::nullopt;
     return key;
 }
 
-}  // namespace node
+}  // namespace store

@@ -10,12 +10,12 @@
 #include <optional>
 #include <string>
 
-namespace node {
+namespace store {
 
 class ApiKey {
   public:
-    /// Creates a key, and removes the file of an earlier start.  Requires: `home` is locked.
-    explicit ApiKey(const std::string& home);
+    /// Removes the file of an earlier start.  Requires: `home` is locked.
+    ApiKey(const std::string& home, const std::string& random_bytes);
 
     [[nodiscard]] const std::string& text() const { return text_; }
     /// Requires: the node listens, and has written `api.url`.
@@ -30,4 +30,4 @@ class ApiKey {
 /// Returns the key if the node of this data directory is running and has exactly this origin.
 std::optional<std::string> find_api_key(const std::string& home, const std::string& origin);
 
-}  // namespace node
+}  // namespace store

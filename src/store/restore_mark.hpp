@@ -5,7 +5,7 @@
 #include "engine/consensus/voter.hpp"
 #include "store/data_dir.hpp"
 
-namespace node {
+namespace store {
 
 // `restored.json` says that the data directory comes from a backup, and that the operator has
 // confirmed that the old node is gone.  It has the highest vote of this wallet that the node has
@@ -14,7 +14,7 @@ namespace node {
 inline constexpr const char* kRestoreMarkFile = "restored.json";
 
 /// Returns nullopt if there is no file.  A damaged file counts as one without a vote.
-std::optional<engine::VoteMemory> read_restore_mark(const store::DataDir& dir);
-void write_restore_mark(const store::DataDir& dir, const engine::VoteMemory& found);
+std::optional<engine::VoteMemory> read_restore_mark(const DataDir& dir);
+void write_restore_mark(const DataDir& dir, const engine::VoteMemory& found);
 
-}  // namespace node
+}  // namespace store

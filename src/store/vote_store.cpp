@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/files/vote_store.hpp"
+#include "store/vote_store.hpp"
 
 #include <stdexcept>
 
-#include "node/files/checked_json.hpp"
+#include "store/checked_json.hpp"
 
-namespace node {
+namespace store {
 
 using base::Json;
 
@@ -43,4 +43,4 @@ std::string VoteStore::text(const engine::VoteMemory& last_vote) const {
                                             {"target", last_vote.target.value}}));
 }
 
-}  // namespace node
+}  // namespace store

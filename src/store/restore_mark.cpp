@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/files/restore_mark.hpp"
+#include "store/restore_mark.hpp"
 
-#include "node/files/checked_json.hpp"
+#include "store/checked_json.hpp"
 
-namespace node {
+namespace store {
 
-std::optional<engine::VoteMemory> read_restore_mark(const store::DataDir& dir) {
+std::optional<engine::VoteMemory> read_restore_mark(const DataDir& dir) {
     constexpr std::size_t kMarkBytesMax = 4'096;
     const auto text = dir.read_file(kRestoreMarkFile, kMarkBytesMax);
     if (!text) return std::nullopt;
@@ -17,10 +17,10 @@ std::optional<engine::VoteMemory> read_restore_mark(const store::DataDir& dir) {
     return engine::VoteMemory{{*source}, {*target}};
 }
 
-void write_restore_mark(const store::DataDir& dir, const engine::VoteMemory& found) {
+void write_restore_mark(const DataDir& dir, const engine::VoteMemory& found) {
     const auto json =
         base::Json::object({{"source", found.source.value}, {"target", found.target.value}});
     dir.write_file(kRestoreMarkFile, write_checked_json(json), 0600);
 }
 
-}  // namespace node
+}  // namespace store

@@ -8,7 +8,7 @@
 #include "engine/engine.hpp"
 #include "store/data_dir.hpp"
 
-namespace node {
+namespace store {
 
 /// `votes.json`: the last vote of this node's witness.  It is on the disk before the vote is sent,
 /// so that the witness does not contradict it after a crash.  While a witness replaces its key,
@@ -19,7 +19,7 @@ class VoteStore {
     static constexpr const char* kPreviousFile = "previous_votes.json";
 
     /// `key` is the key of the witness.  A file that belongs to another key or network is ignored.
-    VoteStore(const store::DataDir& dir, const base::NetworkId& network, const base::KeyId& key,
+    VoteStore(const DataDir& dir, const base::NetworkId& network, const base::KeyId& key,
               std::string file = kFile)
         : dir_{dir}, network_{network}, key_{key}, file_{std::move(file)} {}
 
@@ -31,10 +31,10 @@ class VoteStore {
     [[nodiscard]] std::string text(const engine::VoteMemory& last_vote) const;
 
   private:
-    const store::DataDir& dir_;
+    const DataDir& dir_;
     base::NetworkId network_;
     base::KeyId key_;
     std::string file_;
 };
 
-}  // namespace node
+}  // namespace store
