@@ -16,18 +16,19 @@ jot_module(chain_store PURE HOT USES base jose contract ledger chain disk
 jot_module(testnet   PURE TESTING USES base jose ledger chain)
 jot_module(vouchers  PURE     USES base jose chain disk              TESTS_USE ledger testnet LINKS OpenSSL::Crypto)
 jot_module(lang      PURE     USES base oisc contract)
-jot_module(workbench PURE     USES base contract lang)
+jot_module(registers PURE     USES base contract ledger lang)
+jot_module(workbench PURE     USES base contract registers lang)
 jot_module(private_data PURE  USES base jose contract ledger chain wire
                          TESTS_USE testnet lang)
 jot_module(engine    PURE HOT USES base contract ledger chain wire private_data
                          TESTS_USE testnet disk chain_store)
-jot_module(api       PURE     USES base vouchers contract ledger chain private_data engine lang templates
+jot_module(api       PURE     USES base vouchers contract registers ledger chain private_data engine lang templates
                          TESTS_USE testnet)
 jot_module(sim       PURE TESTING USES base jose ledger chain testnet wire disk chain_store engine)
 jot_module(store              USES base disk engine api)
-jot_module(read_model         USES base text contract ledger chain private_data engine api
+jot_module(read_model         USES base text contract registers ledger chain private_data engine api
                          TESTS_USE testnet lang disk chain_store LINKS PkgConfig::sqlite Threads::Threads)
-jot_module(postgres       HOT USES base contract ledger chain private_data engine api lang
+jot_module(postgres       HOT USES base contract registers ledger chain private_data engine api lang
                          LINKS PkgConfig::libpq Threads::Threads)
 jot_module(swarm              USES base wire                         LINKS PkgConfig::libtorrent OpenSSL::SSL Threads::Threads)
 jot_module(miner          HOT USES base                              LINKS Threads::Threads)
@@ -39,18 +40,19 @@ jot_module(attachments        USES base jose contract ledger chain wire private_
                          TESTS_USE testnet LINKS Threads::Threads)
 jot_module(webhooks           USES base jose chain api store wallet log http
                          LINKS OpenSSL::Crypto Threads::Threads)
-jot_module(client             USES base vouchers jose oisc wire text contract ledger chain lang workbench api store wallet log http
+jot_module(client             USES base vouchers jose oisc wire text contract registers ledger chain lang workbench api store wallet log http
                               templates)
-jot_module(tables             USES base jose text csv sheets contract ledger api store read_model wallet log http client
-                              lang templates)
+jot_module(tables             USES base jose text csv sheets contract registers ledger api store read_model wallet log http client
+                              templates
+                         TESTS_USE lang)
 jot_module(design             USES base text sheets contract ledger lang api http client tables
                          TESTS_USE workbench)
 jot_module(node               USES base vouchers jose ledger chain wire private_data engine api read_model store swarm miner wallet
                               contract disk chain_store log http attachments webhooks tables design
                          TESTS_USE testnet LINKS Threads::Threads PkgConfig::prometheus jot_allocator jot_built_in)
 jot_module(backup             USES base chain chain_store store wallet log attachments webhooks client)
-jot_module(certificates       USES base jose text contract ledger api store wallet log client
-                         TESTS_USE lang chain testnet LINKS jot_built_in PkgConfig::zlib)
+jot_module(certificates       USES base jose text contract registers lang ledger api store wallet log client
+                         TESTS_USE chain testnet LINKS jot_built_in PkgConfig::zlib)
 jot_module(setup              USES base jose ledger chain chain_store api store miner wallet http node client lang templates)
 jot_module(notary             USES base jose text chain api wallet client LINKS Threads::Threads)
 

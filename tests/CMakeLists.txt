@@ -23,9 +23,9 @@ jot_check(document_links ${python} -B ${root}/tests/modules/document_links.py)
 jot_test(torrent_libtorrent_test unit SOURCES modules/torrent_libtorrent_test.cpp USES base LINKS PkgConfig::libtorrent)
 jot_test(oisc_programs_test unit SOURCES oisc/programs_test.cpp USES lang oisc)
 jot_test(swarm_contract_test unit SOURCES modules/swarm_contract_test.cpp USES swarm wire)
-jot_test(register_versions_test unit SOURCES modules/register_versions_test.cpp USES api workbench LINKS fmt::fmt)
+jot_test(register_versions_test unit SOURCES modules/register_versions_test.cpp USES registers workbench LINKS fmt::fmt)
 jot_test(json_schema_suite_test unit SOURCES modules/json_schema_suite_test.cpp USES contract)
-jot_test(released_sources_test unit SOURCES modules/released_sources_test.cpp USES workbench)
+jot_test(released_sources_test unit SOURCES modules/released_sources_test.cpp modules/current_forms_test.cpp USES workbench)
 
 # Test vectors: the committed files are what the program computes, and a second client agrees with them.
 file(GLOB vector_sources CONFIGURE_DEPENDS vectors/generator/*.cpp)

@@ -55,11 +55,6 @@ struct Response {
 /// machine or data of other clients.
 Response problem(int status, std::string title, std::string detail = {});
 
-/// Fails with `bad_hex` unless each '%' is followed by two hex digits.
-base::Result<std::string> percent_decode(std::string_view text);
-/// Escapes all bytes except letters, digits and -._~, so that the result can be a segment of a path
-/// or a value in a query.
-std::string percent_encode(std::string_view text);
 /// The decoded segments of a path.  Fails with `bad_hex` if an escape is invalid, the path does not
 /// begin with a slash, or it has more than 8 segments.
 base::Result<std::vector<std::string>> split_path(std::string_view path);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/request.hpp"
+#include "base/percent.hpp"
 
 #include <gtest/gtest.h>
 
@@ -9,9 +10,9 @@ using base::Fault;
 
 TEST(Request, percent_decoding_reverses_encoding_and_rejects_invalid_escapes) {
     for (const std::string text : {"", "plain", "P001/abc", "Zoë 学生", "100%"})
-        EXPECT_EQ(percent_decode(percent_encode(text)).value(), text);
+        EXPECT_EQ(base::percent_decode(base::percent_encode(text)).value(), text);
     for (const char* bad : {"%", "%1", "%zz", "a%2"})
-        EXPECT_EQ(percent_decode(bad).fault(), Fault::bad_hex) << bad;
+        EXPECT_EQ(base::percent_decode(bad).fault(), Fault::bad_hex) << bad;
     EXPECT_EQ(split_path("/a/b%2Fc").value(), (std::vector<std::string>{"a", "b/c"}));
     EXPECT_EQ(query_value("a=1&b=%20&a=2", "b"), " ");
     EXPECT_EQ(query_value("a=1", "c"), std::nullopt);

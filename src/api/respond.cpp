@@ -12,6 +12,7 @@
 #include "api/problems.hpp"
 #include "api/records/documents.hpp"
 #include "base/assert.hpp"
+#include "base/percent.hpp"
 #include "chain/genesis.hpp"
 
 namespace api {
@@ -63,7 +64,7 @@ std::variant<Match, Response> find_endpoint(const Request& request) {
         allowed += endpoint.method == "GET" ? "GET, HEAD" : endpoint.method;
     }
     std::string name = request.method + ' ';
-    for (const auto& segment : *path) name += '/' + percent_encode(segment);
+    for (const auto& segment : *path) name += '/' + base::percent_encode(segment);
     if (allowed.empty())
         return problem(404, "Not Found",
                        "No such endpoint: " + name + ". /v1/openapi.json lists all endpoints.");

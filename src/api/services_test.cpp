@@ -4,11 +4,11 @@
 #include <gtest/gtest.h>
 
 #include "api/access/join_requests.hpp"
-#include "api/functions/examples.hpp"
 #include "api/functions/function_catalog.hpp"
 #include "api/status/attention.hpp"
 #include "chain/next_block.hpp"
 #include "chain/test_network.hpp"
+#include "registers/examples.hpp"
 
 namespace api {
 
@@ -37,7 +37,7 @@ struct JoinRequestsTest : testing::Test {
 };
 
 std::string examples_for(const std::string& schema) {
-    return base::write_json(choose_examples(*base::parse_json(schema), {}));
+    return base::write_json(registers::choose_examples(*base::parse_json(schema), {}));
 }
 
 }  // namespace

@@ -9,6 +9,7 @@
 #include "attachments/file_keeper.hpp"
 #include "attachments/file_problems.hpp"
 #include "attachments/file_streams.hpp"
+#include "base/percent.hpp"
 
 namespace attachments {
 
@@ -156,7 +157,7 @@ api::Response answer_file_status(FileKeeper& keeper, const base::Hash& root,
         const auto peer = request.host.substr(0, request.host.rfind(':')) + ':';
         const auto magnet = "magnet:?xt=urn:btmh:1220" + row.file.torrent().hex() +
                             "&dn=" + row.file.name() +
-                            "&tr=" + api::percent_encode(announce_url(request)) + "&x.pe=" + peer +
+                            "&tr=" + base::percent_encode(announce_url(request)) + "&x.pe=" + peer +
                             std::to_string(swarm_port);
         response = api::json_response(
             base::Json::object({{"copies", copies},

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "api/request.hpp"
+#include "base/percent.hpp"
 #include "client/clock.hpp"
 #include "client/private_values.hpp"
 #include "wallet/random.hpp"
@@ -133,7 +134,7 @@ void CertificateDraft::read_student(const Credential& reader) {
 
 void CertificateDraft::read_grades(const Credential& reader, const Json* courses) {
     const auto page =
-        reader.get("/v1/private/grades?limit=1000&where.student=" + api::percent_encode(student_));
+        reader.get("/v1/private/grades?limit=1000&where.student=" + base::percent_encode(student_));
     if (page.find("next") != nullptr)
         throw RefusedError{"The node has not listed all grades of the student."};
     for (const Json& row : list_of(page, "records")) {

@@ -4,10 +4,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "api/loose_json.hpp"
-#include "api/records/collection_description.hpp"
 #include "api/request.hpp"
 #include "base/hash.hpp"
+#include "base/loose_json.hpp"
+#include "base/percent.hpp"
 #include "client/client.hpp"
 #include "client/proofs.hpp"
 #include "contract/disclosure.hpp"
@@ -15,12 +15,13 @@
 #include "contract/formats.hpp"
 #include "lang/utc_offset.hpp"
 #include "ledger/contracts/ownership.hpp"
+#include "registers/collection_description.hpp"
 
 namespace certificates {
 
 using namespace client;
 using base::Json;
-namespace loose = api::loose;
+namespace loose = base::loose;
 
 namespace {
 
@@ -61,7 +62,10 @@ bool has_file_key(const Json& stored) {
 }
 
 DeclaredCertificate::DeclaredCertificate(Json contract, std::string collection)
-    : contract_{std::move(contract)}, collection_{std::move(collection)} {}
+    : contract_{std::move(contract)}, collection_{std::move(collection)} {
+    for (const auto& [name, described] : loose::members_or_none(contract_, "collections"))
+        descriptions_[name] = registers::CollectionDescription::parse(described);
+}
 
 std::vector<DeclaredCertificate> DeclaredCertificate::request_all(const std::string& url) {
     std::vector<DeclaredCertificate> all;
@@ -77,23 +81,20 @@ std::vector<DeclaredCertificate> DeclaredCertificate::request_all(const std::str
     return all;
 }
 
-const Json& DeclaredCertificate::entry(const std::string& collection) const {
-    return loose::part_or_null(contract_, {"collections", collection});
+const registers::CollectionDescription& DeclaredCertificate::describe(
+    const std::string& collection) const {
+    static const registers::CollectionDescription kUnknown;
+    const auto found = descriptions_.find(collection);
+    return found == descriptions_.end() ? kUnknown : found->second;
 }
 
 const Json& DeclaredCertificate::declared(std::string_view member) const {
-    return loose::part_or_null(entry(collection_), {"certificate", member});
+    return loose::part_or_null(contract_, {"collections", collection_, "certificate", member});
 }
 
 std::string DeclaredCertificate::title() const {
     return declared("title").string() ? *declared("title").string() : "";
 }
-
-std::string DeclaredCertificate::singular() const {
-    return loose::text_or_empty(entry(collection_), "singular");
-}
-
-bool DeclaredCertificate::is_owned() const { return entry(collection_).find("owned") != nullptr; }
 
 bool DeclaredCertificate::may_sign(const Json& wallet, const std::string& organisation) const {
     auto allowed = loose::list_texts(declared("roles"));
@@ -110,19 +111,11 @@ std::vector<RecordSelection::Condition> DeclaredCertificate::conditions(base::Ti
         const auto day = contract::write_date(today + loose::number_or(one, "days", 0));
         const auto value = one.find("value") ? *one.find("value") : Json{day.value_or("")};
         const auto op = loose::text_or_empty(one, "op");
-        conditions.push_back({op == "eq" ? "where" : api::percent_encode(op),
+        conditions.push_back({op == "eq" ? "where" : base::percent_encode(op),
                               loose::text_or_empty(one, "member"),
                               value.string() ? *value.string() : base::write_json(value)});
     }
     return conditions;
-}
-
-std::string DeclaredCertificate::current_name(const std::string& collection,
-                                              const std::string& member) const {
-    for (const auto& [name, former] :
-         loose::members_or_none(loose::member_or_null(entry(collection), "was")))
-        if (std::ranges::count(loose::items_or_none(former), Json{member}) > 0) return name;
-    return member;
 }
 
 ShownContent DeclaredCertificate::show(const Json& issued, const SourceRecords& records) const {
@@ -132,15 +125,13 @@ ShownContent DeclaredCertificate::show(const Json& issued, const SourceRecords& 
     for (const auto& path : texts_of(issued, "members")) {
         const auto dot = path.find('.');
         auto key = own;
-        auto member = current_name(collection_, path.substr(0, dot));
+        auto member = describe(collection_).current_name(path.substr(0, dot));
         if (dot != std::string::npos) {
-            const auto format = loose::text_or_empty(
-                loose::part_or_null(entry(collection_), {"schema", "properties", member}),
-                "format");
+            const auto& target = describe(collection_).type_of(member).target;
             const auto referred = loose::text_or_empty(records.at(own).stored, member);
-            if (!format.starts_with("ref:") || referred.empty()) continue;
-            key = {format.substr(4), referred};
-            member = current_name(key.collection, path.substr(dot + 1));
+            if (target.empty() || referred.empty()) continue;
+            key = {target, referred};
+            member = describe(key.collection).current_name(path.substr(dot + 1));
         }
         auto& digests = content.sources[key];
         if (!records.contains(key)) continue;
@@ -155,7 +146,7 @@ ShownContent DeclaredCertificate::show(const Json& issued, const SourceRecords& 
 }
 
 Json DeclaredCertificate::current_form(const std::string& collection, Json stored) const {
-    return api::CollectionDescription::parse(entry(collection)).current_form(std::move(stored));
+    return describe(collection).current_form(std::move(stored));
 }
 
 }  // namespace certificates

@@ -11,6 +11,7 @@
 #include "base/id.hpp"
 #include "client/records.hpp"
 #include "ledger/state.hpp"
+#include "registers/collection_description.hpp"
 
 namespace certificates {
 
@@ -42,8 +43,8 @@ class DeclaredCertificate {
     [[nodiscard]] const std::string& collection() const { return collection_; }
     [[nodiscard]] std::string issued_collection() const { return collection_ + "_certificates"; }
     [[nodiscard]] std::string title() const;
-    [[nodiscard]] std::string singular() const;
-    [[nodiscard]] bool is_owned() const;
+    [[nodiscard]] std::string singular() const { return describe(collection_).singular; }
+    [[nodiscard]] bool is_owned() const { return describe(collection_).is_owned; }
     /// `wallet` is an answer of /v1/wallets.  `organisation` is empty unless `is_owned`.
     [[nodiscard]] bool may_sign(const base::Json& wallet, const std::string& organisation) const;
     /// Returns the conditions of `while`.
@@ -53,13 +54,13 @@ class DeclaredCertificate {
     [[nodiscard]] base::Json current_form(const std::string& collection, base::Json stored) const;
 
   private:
-    [[nodiscard]] const base::Json& entry(const std::string& collection) const;
+    [[nodiscard]] const registers::CollectionDescription& describe(
+        const std::string& collection) const;
     [[nodiscard]] const base::Json& declared(std::string_view member) const;
-    [[nodiscard]] std::string current_name(const std::string& collection,
-                                           const std::string& member) const;
 
     base::Json contract_;
     std::string collection_;
+    std::map<std::string, registers::CollectionDescription> descriptions_;
 };
 
 }  // namespace certificates

@@ -5,7 +5,6 @@
 #include <gtest/gtest.h>
 #include <zlib.h>
 
-#include "api/contracts/certificate_difference.hpp"
 #include "base/base64url.hpp"
 #include "certificates/sites.hpp"
 #include "certificates/status_list.hpp"
@@ -13,6 +12,7 @@
 #include "client/errors.hpp"
 #include "contract/file_schema.hpp"
 #include "lang/compiler.hpp"
+#include "registers/differences/certificate_difference.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 namespace certificates {
@@ -108,8 +108,9 @@ TEST(DeclaredCertificate, reads_any_description) {
 
 TEST(DeclaredCertificate, can_be_added_and_changed_but_not_removed) {
     const auto compare = [](const std::string& before, const std::string& after) {
-        api::ContractDifference result;
-        api::describe_certificate_changes(describe_tools(before), describe_tools(after), result);
+        registers::ContractDifference result;
+        registers::describe_certificate_changes(describe_tools(before), describe_tools(after),
+                                                result);
         return result;
     };
     EXPECT_THAT(compare(kToolCertificate, kToolCertificate).sentences, IsEmpty());

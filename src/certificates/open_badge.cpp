@@ -3,12 +3,12 @@
 // bytes as clients/js/src/credential.js, which tests/browser/office_certificates_hsm.py checks.
 #include "certificates/open_badge.hpp"
 
-#include <fmt/chrono.h>
-
 #include <algorithm>
 
 #include "api/request.hpp"
 #include "base/hash.hpp"
+#include "base/percent.hpp"
+#include "base/time_text.hpp"
 
 namespace certificates {
 
@@ -25,7 +25,7 @@ std::string encode_uri_component(std::string_view text) {
     std::string encoded;
     for (const char c : text) {
         const std::string byte{c};
-        encoded += std::string_view{"!'()*"}.contains(c) ? byte : api::percent_encode(byte);
+        encoded += std::string_view{"!'()*"}.contains(c) ? byte : base::percent_encode(byte);
     }
     return encoded;
 }
@@ -97,7 +97,7 @@ Json write_badge_payload(const OpenBadge& badge) {
          {"nbf", badge.time.seconds},
          {"sub", badge.id + "#holder"},
          {"type", Json::Array{"VerifiableCredential", "OpenBadgeCredential"}},
-         {"validFrom", fmt::format("{:%Y-%m-%dT%H:%M:%S}Z", fmt::gmtime(badge.time.seconds))}});
+         {"validFrom", base::utc_text(badge.time)}});
 }
 
 }  // namespace

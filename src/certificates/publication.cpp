@@ -3,9 +3,9 @@
 
 #include <algorithm>
 
-#include "api/loose_json.hpp"
 #include "base/base64url.hpp"
 #include "base/hash.hpp"
+#include "base/loose_json.hpp"
 #include "certificates/check_page.hpp"
 #include "certificates/record_publisher.hpp"
 #include "certificates/transcript_publisher.hpp"
@@ -60,8 +60,8 @@ bool lacks_private_value(const Json& certificate) {
     const auto is_missing = [](const Json& value) {
         return value.find("...") && *value.find("...") != Json{"erased"};
     };
-    const auto& parts = api::loose::member_or_null(certificate, "credential");
-    return std::ranges::any_of(api::loose::items_or_none(parts), is_missing) ||
+    const auto& parts = base::loose::member_or_null(certificate, "credential");
+    return std::ranges::any_of(base::loose::items_or_none(parts), is_missing) ||
            std::ranges::any_of(members_of(certificate), is_missing, &base::JsonMember::value);
 }
 
@@ -81,9 +81,9 @@ Publication::Publication(CommonOptions common, jose::Signer* wallet, SiteDirecto
       directory_{directory},
       trusted_{network_} {
     const auto before = directory_.read_json("outdated.json");
-    for (auto& id : api::loose::list_texts(api::loose::member_or_null(before, "outdated")))
+    for (auto& id : base::loose::list_texts(before, "outdated"))
         outdated_before_.insert(std::move(id));
-    outdated_block_ = api::loose::number_or(before, "block", 0);
+    outdated_block_ = base::loose::number_or(before, "block", 0);
     if (request_height(url_) >= outdated_block_) return;
     outdated_ = outdated_before_;
     logging::write_note("warning: This node is behind the one that has written the directory. So "

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "api/loose_json.hpp"
+#include "base/loose_json.hpp"
 #include "certificates/status_list.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
@@ -104,8 +104,8 @@ class CredentialProver {
         const Json& value = found->second.first;
         const auto& members = found->second.second;
         const auto is_same = [&](const std::string& member) {
-            return api::loose::member_or_null(proven, member) ==
-                   api::loose::member_or_null(value, member);
+            return base::loose::member_or_null(proven, member) ==
+                   base::loose::member_or_null(value, member);
         };
         if (members.empty() ? declared_.current_form(key.collection, proven) != value
                             : !std::ranges::all_of(members, is_same))
@@ -128,7 +128,7 @@ std::string name_status_list(const Site& site) {
 }
 
 std::optional<std::int64_t> find_expiry(const Json& issued, const Json& declaring) {
-    const auto day = contract::parse_date(api::loose::text_or_empty(issued, "expires"));
+    const auto day = contract::parse_date(base::loose::text_or_empty(issued, "expires"));
     return day ? std::optional{lang::read_utc_offset(declaring).start_of(*day + 1).seconds}
                : std::nullopt;
 }
@@ -168,9 +168,9 @@ std::string sign_record_credential(const Publication& publication, const Site& s
 bool is_current_credential(const std::string& credential, const Site& site,
                            const std::set<std::string>& signers) {
     const auto claims = read_jwt_part(credential, 1);
-    return signers.contains(api::loose::text_or_empty(read_jwt_part(credential, 0), "kid")) &&
-           api::loose::text_or_empty(claims, "iss") == site.address() &&
-           api::loose::text_or_empty(claims, "issuer_name") == text_of(site.record, "name");
+    return signers.contains(base::loose::text_or_empty(read_jwt_part(credential, 0), "kid")) &&
+           base::loose::text_or_empty(claims, "iss") == site.address() &&
+           base::loose::text_or_empty(claims, "issuer_name") == text_of(site.record, "name");
 }
 
 }  // namespace certificates

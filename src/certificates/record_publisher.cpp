@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "api/loose_json.hpp"
+#include "base/loose_json.hpp"
 #include "certificates/record_credential.hpp"
 #include "certificates/status_list.hpp"
 #include "client/client.hpp"
@@ -48,8 +48,8 @@ std::set<std::string> write_signer_keys(const Publication& publication,
                                "publisher, or one that issues them."};
         keys[own] = *jwk;
         for (const Json& old :
-             api::loose::items_or_none(api::loose::part_or_null(before, {"jwks", "keys"}))) {
-            const auto kid = api::loose::text_or_empty(old, "kid");
+             base::loose::items_or_none(base::loose::part_or_null(before, {"jwks", "keys"}))) {
+            const auto kid = base::loose::text_or_empty(old, "kid");
             if (const auto kept = find_signer_key(publication.node(), kid, site)) keys[kid] = *kept;
         }
     }
@@ -121,8 +121,8 @@ void RecordPublisher::publish(const std::set<std::string>& signers) {
 }
 
 void RecordPublisher::require_own_node() const {
-    if (declared_.is_owned() && api::loose::text_or_empty(get(publication_.node(), "/v1/status"),
-                                                          "organisation") != site_.organisation)
+    if (declared_.is_owned() && base::loose::text_or_empty(get(publication_.node(), "/v1/status"),
+                                                           "organisation") != site_.organisation)
         throw RefusedError{
             "Only the withdrawals are published, because this node does not have the "
             "private values of " +
@@ -145,7 +145,7 @@ void RecordPublisher::read_sources(const std::vector<ListedRecord>& issued) {
     for (const auto& one : issued) selection.keys.push_back(text_of(one.stored, "record"));
     const auto add = [this](const ListedRecord& record) {
         if (!declared_.is_owned() ||
-            api::loose::text_or_empty(record.stored, "owner") == site_.organisation)
+            base::loose::text_or_empty(record.stored, "owner") == site_.organisation)
             certifiable_.insert(record.key);
     };
     if (!issued.empty())
@@ -173,7 +173,7 @@ void RecordPublisher::add_issued(const ListedRecord& issued, const std::set<std:
 
 bool RecordPublisher::write_credential(const ListedRecord& issued, const ShownContent& content,
                                        const std::set<std::string>& signers) {
-    const auto link = api::loose::text_or_empty(issued.value, "link");
+    const auto link = base::loose::text_or_empty(issued.value, "link");
     const auto dot = link.find('.');
     const auto file =
         CredentialFile::of_link(issued.key, link.substr(0, dot), link.substr(dot + 1));

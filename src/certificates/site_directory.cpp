@@ -50,8 +50,7 @@ void SiteDirectory::write(const std::string& name, std::string_view text) {
     if (read(name) == text) return;
     std::filesystem::create_directories((path_ / name).parent_path());
     const auto temporary = path_ / (".new-" + base::hex(wallet::random_bytes(8)));
-    store::write_file(temporary, text, 0644);
-    std::filesystem::rename(temporary, path_ / name);
+    store::write_file(path_ / name, text, 0644, temporary);
     ++written_;
 }
 

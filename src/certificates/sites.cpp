@@ -7,7 +7,7 @@
 #include <set>
 #include <utility>
 
-#include "api/loose_json.hpp"
+#include "base/loose_json.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/proofs.hpp"
@@ -24,7 +24,7 @@ std::optional<Site> find_site(const std::string& url, const ledger::RecordKey& k
     auto record = find(url, record_path("/v1/state", key));
     if (!record) return std::nullopt;
     const auto logo = find(url, record_path("/v1/state", {logos, key.key})).value_or(Json{});
-    return Site{key, std::move(*record), api::loose::text_or_empty(logo, "logo"),
+    return Site{key, std::move(*record), base::loose::text_or_empty(logo, "logo"),
                 std::move(record_action)};
 }
 
@@ -75,12 +75,12 @@ std::vector<Site> choose_sites(std::vector<Site> sites, std::string address,
     if (address.ends_with('/')) address.pop_back();
     if (address.empty())
         address =
-            addresses.size() == 1 ? *addresses.begin() : api::loose::text_or_empty(before, "url");
+            addresses.size() == 1 ? *addresses.begin() : base::loose::text_or_empty(before, "url");
     if (!addresses.contains(address))
         throw UsageError{fmt::format("Say with --address which site this is: {}.",
                                      fmt::join(addresses, " or "))};
     std::erase_if(sites, [&](const Site& site) { return site.address() != address; });
-    const auto owner = api::loose::text_or_empty(before, "organisation");
+    const auto owner = base::loose::text_or_empty(before, "organisation");
     if (!owner.empty() && std::ranges::count(sites, owner, &Site::organisation) == 0)
         throw UsageError{"The directory has the site of the organisation " +
                          base::quote_json(owner) +

@@ -7,8 +7,8 @@
 #include <stdexcept>
 #include <vector>
 
-#include "api/loose_json.hpp"
 #include "base/base64url.hpp"
+#include "base/loose_json.hpp"
 
 namespace certificates {
 
@@ -56,7 +56,7 @@ std::string sign_status_list(jose::Signer& signer, const std::string& issuer,
     constexpr std::int64_t kRenewSeconds = 86'400;
     constexpr std::int64_t kValidSeconds = 30 * kRenewSeconds;
     const auto iat = std::clamp<std::int64_t>(
-        api::loose::number_or(read_jwt_part(previous, 1), "iat", 0), 0, now.seconds);
+        base::loose::number_or(read_jwt_part(previous, 1), "iat", 0), 0, now.seconds);
     auto payload = Json::object({{"exp", iat + kValidSeconds},
                                  {"iat", iat},
                                  {"iss", issuer},

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "api/request.hpp"
+#include "base/percent.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/proofs.hpp"
@@ -119,7 +120,7 @@ void TranscriptPublisher::add_issued(const ListedRecord& record) {
 std::int64_t TranscriptPublisher::count_omitted_grades(const IssuedCredential& credential,
                                                        std::int64_t time) {
     const auto path =
-        "/v1/records/grades?limit=1000&where.student=" + api::percent_encode(credential.student);
+        "/v1/records/grades?limit=1000&where.student=" + base::percent_encode(credential.student);
     std::int64_t count = 0;
     for_each_page([&](const std::string& after) {
         auto page = get(url_, path + after);

@@ -3,13 +3,13 @@
 
 #include <algorithm>
 #include <cctype>
-#include <charconv>
 #include <chrono>
 #include <set>
 #include <span>
 
 #include "api/request.hpp"
 #include "base/nearest.hpp"
+#include "base/percent.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/files/file_arguments.hpp"
@@ -17,6 +17,8 @@
 #include "contract/contract.hpp"
 #include "contract/disclosure.hpp"
 #include "contract/file_schema.hpp"
+#include "registers/schema.hpp"
+#include "registers/types/value_type.hpp"
 #include "templates/catalog.hpp"
 
 namespace client {
@@ -27,17 +29,6 @@ using FormatKind = contract::Format::Kind;
 namespace {
 
 // All schemas in this file have passed `Schema::parse`.
-
-const Json::Object& schema_properties(const Json& schema) {
-    static const Json::Object kNone;
-    const Json* properties = schema.find("properties");
-    return properties ? *properties->members() : kNone;
-}
-
-bool schema_requires(const Json& schema, const std::string& member) {
-    const Json* required = schema.find("required");
-    return required && std::ranges::count(*required->array(), Json{member}) > 0;
-}
 
 /// Like `plain_schema`, whose result comes from a description that no node has checked.
 std::optional<Json> checked_plain_schema(const Json& schema) {
@@ -56,75 +47,6 @@ std::int64_t schema_limit(const Json& schema, const char* name, std::int64_t pre
     return schema.find(name) ? number_of(schema, name) : preset;
 }
 
-/// Returns, for example, " of 1 to 32 characters".
-std::string describe_size_limits(const Json& schema, const char* low_name, const char* high_name,
-                                 const std::string& unit) {
-    const auto low = schema_limit(schema, low_name, 0);
-    const auto high = schema_limit(schema, high_name, -1);
-    const auto count = [&unit](std::int64_t n) {
-        return std::to_string(n) + ' ' + unit + (n == 1 ? "" : "s");
-    };
-    if (high < 0) return low == 0 ? "" : " of at least " + count(low);
-    if (low == high) return " of " + count(high);
-    return (low == 0 ? " of at most " : " of " + std::to_string(low) + " to ") + count(high);
-}
-
-std::string describe_number_limits(const Json& schema) {
-    const auto low = schema_limit(schema, "minimum", -base::kJsonIntegerMax);
-    const auto high = schema_limit(schema, "maximum", base::kJsonIntegerMax);
-    const bool has_low = low > -base::kJsonIntegerMax;
-    if (high == base::kJsonIntegerMax) return has_low ? " of at least " + std::to_string(low) : "";
-    return (has_low ? " from " + std::to_string(low) + " to " : " of at most ") +
-           std::to_string(high);
-}
-
-std::string describe_text_schema(const Json& schema) {
-    auto text = "text" + describe_size_limits(schema, "minLength", "maxLength", "character");
-    const auto format = contract::Format::of_schema(schema);
-    if (!format) return text;
-    switch (format->kind) {
-        case FormatKind::text: return text + ", which may have several lines";
-        case FormatKind::date: return "a date as YYYY-MM-DD";
-        case FormatKind::decimal:
-            return "a number with at most " + std::to_string(format->decimals) +
-                   (format->decimals == 1 ? " digit" : " digits") + " after the point, and " +
-                   std::to_string(contract::kDecimalDigitsMax - format->decimals) + " before it";
-        case FormatKind::key: return text + " on one line";
-        case FormatKind::ref: return "the key of a record in " + format->collection;
-    }
-    std::unreachable();
-}
-
-std::string describe_file_limits(const contract::FileLimits& limits) {
-    auto text = " of at most " + contract::write_exact_size(limits.bytes_max);
-    for (const auto& type : limits.media_types)
-        text += (&type == limits.media_types.data() ? " and of the type " : " or ") + type;
-    return text + ", given as @PATH";
-}
-
-std::string describe_schema(const Json& schema) {
-    if (const auto file = contract::read_file_limits(schema))
-        return "a file" + describe_file_limits(*file);
-    if (const Json* items = schema.find("items"))
-        if (const auto file = contract::read_file_limits(*items))
-            return "a list" + describe_size_limits(schema, "minItems", "maxItems", "file") +
-                   ", each" + describe_file_limits(*file);
-    if (const Json* constant = schema.find("const")) return base::write_json(*constant);
-    if (const Json* allowed = schema.find("enum")) {
-        std::string text;
-        for (const Json& value : *allowed->array())
-            text += (text.empty() ? "one of " : ", ") + base::write_json(value);
-        return text;
-    }
-    const auto type = text_of(schema, "type");
-    if (type == "boolean") return "true or false";
-    if (type == "integer") return "a whole number" + describe_number_limits(schema);
-    if (type == "object") return "a JSON object";
-    if (type == "array")
-        return "a JSON list" + describe_size_limits(schema, "minItems", "maxItems", "item");
-    return describe_text_schema(schema);
-}
-
 std::string describe_unknown_field(const std::string& path, const std::vector<std::string>& known) {
     auto meant = base::closest_match(path, known);
     for (const auto& other : known)
@@ -139,7 +61,7 @@ std::optional<std::string> find_value_mistake(const Json& schema, const Json& va
 /// Reports unknown members first, because a member that is mistyped is also missing.
 std::optional<std::string> find_member_mistake(const Json& schema, const Json& object,
                                                const std::string& path) {
-    const auto& properties = schema_properties(schema);
+    const auto& properties = registers::list_member_schemas(schema);
     for (const auto& member : *object.members()) {
         if (std::ranges::count(properties, member.name, &base::JsonMember::name) > 0) continue;
         std::vector<std::string> known;
@@ -150,7 +72,7 @@ std::optional<std::string> find_member_mistake(const Json& schema, const Json& o
         const auto at = append_field_step(path, name);
         if (const Json* member = object.find(name)) {
             if (auto mistake = find_value_mistake(property, *member, at)) return mistake;
-        } else if (schema_requires(schema, name)) {
+        } else if (registers::requires_member(schema, name)) {
             return at + " is missing.";
         }
     }
@@ -179,34 +101,16 @@ std::optional<std::string> find_value_mistake(const Json& schema, const Json& va
         return std::nullopt;
     }
     const bool lacks_quotes = schema.find("format") && !value.string();
-    return path + " must be " + describe_schema(schema) + (lacks_quotes ? ", in quotes." : ".");
+    return path + " must be " + registers::describe_type(schema) +
+           (lacks_quotes ? ", in quotes." : ".");
 }
 
-/// Makes 1.500 of 1.5 and of 1.5000.  Returns a number that would need rounding as it is.
-std::string pad_decimal(const std::string& text, int decimals) {
-    const auto point = std::min(text.find('.'), text.size());
-    auto fraction = text.substr(std::min(point + 1, text.size()));
-    fraction.erase(fraction.find_last_not_of('0') + 1);
-    if (std::ssize(fraction) > decimals) return text;
-    const auto whole =
-        fraction.empty() && text.substr(0, point) == "-0" ? "0" : text.substr(0, point);
-    fraction.resize(static_cast<std::size_t>(decimals), '0');
-    const auto padded = whole + '.' + fraction;
-    return contract::parse_decimal(padded, decimals) ? padded : text;
-}
-
-Json pad_decimals(const Json& schema, Json value) {
-    if (const auto plain = checked_plain_schema(schema))
-        return pad_decimals(*plain, std::move(value));
-    if (const auto format = contract::Format::of_schema(schema);
-        format && format->kind == FormatKind::decimal && (value.string() || value.integer()))
-        return pad_decimal(value.string() ? *value.string() : base::write_json(value),
-                           format->decimals);
-    if (const Json* items = schema.find("items"); items && value.array())
-        for (Json& item : *value.array()) item = pad_decimals(*items, std::move(item));
-    for (const auto& [name, property] : schema_properties(schema))
-        if (const Json* member = value.find(name)) value.set(name, pad_decimals(property, *member));
-    return value;
+/// Inside a list or an object, JSON already has the types, but a decimal can lack its zeros.
+bool pad_decimal(const registers::SchemaPart& part, Json& value) {
+    if (const auto type = registers::read_member_type(part.schema);
+        type.is(registers::kDecimalType) && (value.string() || value.integer()))
+        value = type.kind->read(value.string() ? *value.string() : base::write_json(value), type);
+    return true;
 }
 
 /// Returns the text itself unless it names exactly one choice, by its label or in another case.
@@ -224,20 +128,6 @@ std::string_view find_meant_choice(const ArgumentField& field, std::string_view 
         if (field.about.is_generated && value.string() && is_meant(*value.string()))
             meant.insert(*value.string());
     return meant.size() == 1 ? *meant.begin() : text;
-}
-
-/// Returns the text itself if it is not a value of this type.
-Json convert_field_text(std::string_view text, const std::string& type) {
-    if (type == "boolean") {  // spreadsheets write capital letters
-        if (text == "true" || text == "TRUE" || text == "True" || text == "yes") return true;
-        if (text == "false" || text == "FALSE" || text == "False" || text == "no") return false;
-    }
-    if (type != "integer") return text;
-    std::int64_t number = 0;
-    const auto read = std::from_chars(text.data(), text.data() + text.size(), number);
-    const bool is_number = read.ec == std::errc{} && read.ptr == text.data() + text.size() &&
-                           number >= -base::kJsonIntegerMax && number <= base::kJsonIntegerMax;
-    return is_number ? Json{number} : Json{text};
 }
 
 bool has_date_form(std::string_view text) {
@@ -265,11 +155,11 @@ void set_field_value(Json& object, std::span<const std::string> steps, Json valu
 
 /// Adds the objects that must exist although the user has given none of their fields.
 void add_required_objects(const Json& schema, Json& object) {
-    for (const auto& [name, property] : schema_properties(schema)) {
+    for (const auto& [name, property] : registers::list_member_schemas(schema)) {
         const auto plain = checked_plain_schema(property).value_or(property);
         const Json* existing = object.find(name);
         if (text_of(plain, "type") != "object" || contract::read_file_limits(plain) ||
-            !(existing || schema_requires(schema, name)))
+            !(existing || registers::requires_member(schema, name)))
             continue;
         auto inner = existing ? *existing : Json::object();
         add_required_objects(plain, inner);
@@ -324,7 +214,7 @@ bool ArgumentField::is_date() const {
 }
 
 std::string ArgumentField::describe() const {
-    return is_date() ? "a date as YYYY-MM-DD" : describe_schema(schema);
+    return is_date() ? "a date as YYYY-MM-DD" : registers::describe_type(schema);
 }
 
 std::expected<Json, std::string> ArgumentField::parse(std::string_view text) const {
@@ -336,16 +226,16 @@ std::expected<Json, std::string> ArgumentField::parse(std::string_view text) con
     if (is_date() && !is_calendar_date(text))
         return std::unexpected{path +
                                " is a day that does not exist. Check the month and the day."};
-    const auto type = text_of(schema, "type");
-    auto value = convert_field_text(find_meant_choice(*this, text), type);
+    const auto type = registers::read_member_type(schema);
+    const std::string meant{find_meant_choice(*this, text)};
+    auto value = type.kind->read != nullptr ? type.kind->read(meant, type) : Json{meant};
     try {
-        if ((type == "array" && text.starts_with('[')) ||
-            (type == "object" && text.starts_with('{')))
-            value = parse_user_json(text, path);
+        if ((type.is(registers::kListType) && text.starts_with('[')) ||
+            (type.is(registers::kObjectType) && text.starts_with('{')))
+            value = registers::rewrite_value({schema}, parse_user_json(text, path), pad_decimal);
     } catch (const RefusedError& why) {
         return std::unexpected{std::string{why.what()} + '.'};
     }
-    value = pad_decimals(schema, std::move(value));
     if (auto mistake = find_value_mistake(schema, value, path))
         return std::unexpected{std::move(*mistake)};
     return value;
@@ -362,7 +252,7 @@ void ArgumentField::set_in(Json& action, Json value) const {
 }
 
 ArgumentFields::ArgumentFields(std::string action, const Json& params,
-                               api::ActionDescription description)
+                               registers::ActionDescription description)
     : action_{std::move(action)}, description_{std::move(description)} {
     auto schema = contract::Schema::parse(params);
     if (!schema) throw RefusedError{schema.error()};
@@ -382,12 +272,13 @@ ArgumentFields ArgumentFields::request(const std::string& url, const std::string
                           action + " was retired in block " + base::write_json(*retired)}};
     const auto function = get(url, path + '@' + std::to_string(number_of(*current, "version")));
     if (!current->find("contract")) return {action, member_of(function, "params")};
-    auto contract = get(url, "/v1/contracts/" + api::percent_encode(text_of(*current, "contract")));
+    auto contract =
+        get(url, "/v1/contracts/" + base::percent_encode(text_of(*current, "contract")));
     return {action, member_of(function, "params"), {std::move(contract), action}};
 }
 
 void ArgumentFields::add_fields(const ArgumentField& parent) {
-    for (const auto& [name, property] : schema_properties(parent.schema)) {
+    for (const auto& [name, property] : registers::list_member_schemas(parent.schema)) {
         if (parent.path.empty() && name == contract::kReadersArgument) continue;
         if (description_.verb() == "update" && name == contract::kRemoveFilesMember &&
             parent.steps.size() == 1)
@@ -396,7 +287,7 @@ void ArgumentFields::add_fields(const ArgumentField& parent) {
         const auto file = contract::read_file_limits(property);
         ArgumentField field{append_field_step(parent.path, name), parent.steps,
                             plain.value_or(property),
-                            parent.is_required && schema_requires(parent.schema, name),
+                            parent.is_required && registers::requires_member(parent.schema, name),
                             parent.is_private || plain.has_value() || (file && file->is_private)};
         field.steps.push_back(name);
         field.about = description_.describe_field(field.path);

@@ -9,9 +9,9 @@
 #include <utility>
 #include <vector>
 
-#include "api/functions/action_description.hpp"
 #include "contract/formats.hpp"
 #include "contract/schema.hpp"
+#include "registers/action_description.hpp"
 
 namespace client {
 
@@ -22,7 +22,7 @@ struct ArgumentField {
     base::Json schema;               // of the plain value
     bool is_required = false;
     bool is_private = false;
-    api::FieldDescription about = {};
+    registers::FieldDescription about = {};
 
     /// Returns the path without `record.`, if the action is generated.  Users can write both.
     [[nodiscard]] std::string short_path() const;
@@ -47,13 +47,13 @@ class ArgumentFields {
 
     /// Throws RefusedError if `params` is not a valid schema.
     ArgumentFields(std::string action, const base::Json& params,
-                   api::ActionDescription description = {});
+                   registers::ActionDescription description = {});
     /// Requests the current version.  Throws RefusedError if the function is unknown or retired.
     static ArgumentFields request(const std::string& url, const std::string& action);
 
     [[nodiscard]] const std::string& action() const { return action_; }
     [[nodiscard]] const contract::Schema& schema() const { return schema_; }
-    [[nodiscard]] const api::ActionDescription& description() const { return description_; }
+    [[nodiscard]] const registers::ActionDescription& description() const { return description_; }
     /// They have the order of the source, if the function belongs to a contract.
     [[nodiscard]] const std::vector<ArgumentField>& fields() const { return fields_; }
     /// Returns null if there is no field with this path or short path.
@@ -70,7 +70,7 @@ class ArgumentFields {
     void add_fields(const ArgumentField& parent);
 
     std::string action_;
-    api::ActionDescription description_;
+    registers::ActionDescription description_;
     contract::Schema schema_;
     std::vector<ArgumentField> fields_;
 };

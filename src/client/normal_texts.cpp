@@ -2,8 +2,8 @@
 #include "client/normal_texts.hpp"
 
 #include "client/client.hpp"
-#include "contract/disclosure.hpp"
 #include "contract/file_schema.hpp"
+#include "registers/schema.hpp"
 #include "text/normal_form.hpp"
 
 namespace client {
@@ -37,32 +37,20 @@ bool is_prose(const ArgumentField& field, std::string_view text, std::string_vie
     return text.contains('\n') || std::ssize(text) > kLineCharactersMax;
 }
 
-/// `field` has the schema of `value`.  An item of a list has the path of the list.
-Json visit_value_texts(ArgumentField field, Json value, const TextVisitor& visit) {
-    if (contract::read_file_limits(field.schema)) return value;
-    if (auto plain = contract::plain_schema(field.schema)) {
-        if (!contract::Schema::parse(*plain)) return value;
-        field.schema = std::move(*plain);
-        field.is_private = true;
-    }
-    if (const auto* text = value.string()) return takes_text(field) ? visit(field, *text) : value;
-    auto part = field;
-    if (const Json* items = field.schema.find("items"); items && value.array()) {
-        part.schema = *items;
-        for (Json& item : *value.array()) item = visit_value_texts(part, item, visit);
-    }
-    if (const Json* properties = field.schema.find("properties")) {
-        part.steps.emplace_back();
-        for (const auto& [name, schema] : *properties->members()) {
-            const Json* member = value.find(name);
-            if (member == nullptr) continue;
-            part.path = field.path + '.' + name;
-            part.steps.back() = name;
-            part.schema = schema;
-            value.set(name, visit_value_texts(part, *member, visit));
-        }
-    }
-    return value;
+/// An item of a list has the path of the list.
+Json visit_value_texts(const ArgumentField& field, Json value, const TextVisitor& visit) {
+    const auto visit_part = [&](const registers::SchemaPart& part, Json& given) {
+        if (contract::read_file_limits(part.schema) ||
+            (part.is_sealed && !contract::Schema::parse(part.schema)))
+            return false;
+        if (given.string() == nullptr) return true;
+        const ArgumentField inner{part.path(),       part.steps,      part.schema,
+                                  field.is_required, part.is_private, field.about};
+        if (takes_text(inner)) given = visit(inner, *given.string());
+        return false;
+    };
+    return registers::rewrite_value({field.schema, field.steps, true, field.is_private},
+                                    std::move(value), visit_part);
 }
 
 Json visit_field_texts(const ArgumentField& field, std::size_t step, Json value,

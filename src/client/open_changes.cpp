@@ -7,10 +7,10 @@
 #include <iterator>
 #include <utility>
 
-#include "api/contracts/contract_rights.hpp"
 #include "api/records/documents.hpp"
 #include "api/request.hpp"
 #include "api/status/change_warnings.hpp"
+#include "base/percent.hpp"
 #include "client/changes/rule_changes.hpp"
 #include "client/client.hpp"
 #include "client/clock.hpp"
@@ -19,6 +19,7 @@
 #include "client/wallets/members.hpp"
 #include "ledger/approvals.hpp"
 #include "ledger/protocol.hpp"
+#include "registers/role_guards.hpp"
 
 namespace client {
 
@@ -40,7 +41,7 @@ Change read_change(const std::string& id, const Json& record) {
 /// An approval names only the id of a change.  The node may belong to the proposer, so the actions
 /// that an admin reads must be those of the transaction with this id.
 void check_against_proposal(const std::string& url, const Change& change) {
-    const auto found = get(url, "/v1/transactions/" + api::percent_encode(change.id) +
+    const auto found = get(url, "/v1/transactions/" + base::percent_encode(change.id) +
                                     "?height=" + std::to_string(change.height.value));
     const auto tx = ledger::parse_tx(text_of(found, "token"));
     const auto proposal = Json::object({{"action", "propose_change"}, {"actions", change.actions}});
@@ -234,7 +235,7 @@ std::string OpenChanges::describe_organisation_action(const Json& action) const 
                            text_of(action, "id"), base::quote_json(text_of(action, "name")),
                            name_applicant(action), roles("roles"), explain("roles"));
     const auto id = text_of(action, "organisation");
-    if (const auto guarded = api::read_role_guard(action); !guarded.empty())
+    if (const auto guarded = registers::read_role_guard(action); !guarded.empty())
         return fmt::format(
             "Demand approval for giving the role {}. The organisation {} cannot give it.",
             join(guarded), id);

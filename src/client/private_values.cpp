@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "api/request.hpp"
+#include "base/percent.hpp"
 #include "client/client.hpp"
 #include "client/contract_source.hpp"
 #include "client/errors.hpp"
@@ -54,7 +55,7 @@ std::string try_private_request(const std::string& collection,
 PrivateValues PrivateValues::request(const CommonOptions& common, const std::string& collection,
                                      const std::string& key, std::optional<std::int64_t> height,
                                      jose::Signer* wallet) {
-    auto path = "/v1/private/" + api::percent_encode(collection) + '/' + api::percent_encode(key);
+    auto path = "/v1/private/" + base::percent_encode(collection) + '/' + base::percent_encode(key);
     if (height) path += "?at=" + std::to_string(*height);
     return from_answer(get_signed_in(common, path, wallet));
 }

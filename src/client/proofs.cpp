@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "api/request.hpp"
+#include "base/percent.hpp"
 #include "client/clock.hpp"
 #include "client/errors.hpp"
 #include "client/links/pasted_link.hpp"
@@ -60,8 +61,8 @@ chain::NetworkTrust get_trust(const std::string& url) {
 std::string record_name(const ledger::RecordKey& key) { return key.collection + '/' + key.key; }
 
 std::string record_path(const std::string& endpoint, const ledger::RecordKey& key) {
-    return endpoint + '/' + api::percent_encode(key.collection) + '/' +
-           api::percent_encode(key.key);
+    return endpoint + '/' + base::percent_encode(key.collection) + '/' +
+           base::percent_encode(key.key);
 }
 
 Json request_proof(const std::string& url, const ProofSubject& subject,
@@ -69,11 +70,11 @@ Json request_proof(const std::string& url, const ProofSubject& subject,
     const auto start = fmt::format("start={}", pin ? pin->height.value : 0);
     std::string path = "/v1/proofs";
     if (subject.transaction.empty()) {
-        path += '?' + start + "&at=" + api::percent_encode(subject.at);
+        path += '?' + start + "&at=" + base::percent_encode(subject.at);
         for (const auto& key : subject.records)
-            path += "&record=" + api::percent_encode(record_name(key));
+            path += "&record=" + base::percent_encode(record_name(key));
     } else {
-        path += '/' + api::percent_encode(subject.transaction) + '?' + start;
+        path += '/' + base::percent_encode(subject.transaction) + '?' + start;
     }
     if (path.size() > api::kHttpHeaderBytesMax - 1'024)
         throw UsageError{

@@ -4,6 +4,7 @@
 #include <fmt/core.h>
 
 #include "api/request.hpp"
+#include "base/percent.hpp"
 #include "client/errors.hpp"
 #include "client/proofs.hpp"
 #include "client/records.hpp"
@@ -19,7 +20,7 @@ namespace {
 std::string visible(const std::string& name) {
     std::string text;
     for (const char& c : name)
-        text += c > 0x20 && c < 0x7f && c != '%' ? std::string{c} : api::percent_encode({&c, 1});
+        text += c > 0x20 && c < 0x7f && c != '%' ? std::string{c} : base::percent_encode({&c, 1});
     return text;
 }
 

@@ -9,6 +9,7 @@
 #include "api/request.hpp"
 #include "base/hash.hpp"
 #include "base/nearest.hpp"
+#include "base/percent.hpp"
 #include "client/client.hpp"
 #include "client/clock.hpp"
 #include "client/errors.hpp"
@@ -21,7 +22,6 @@
 
 namespace client {
 
-using api::percent_encode;
 using base::Json;
 
 namespace {
@@ -33,16 +33,16 @@ constexpr std::size_t kKeyBytesPerRequest = 3'000;  // the node limits the size 
 std::string write_selection(const RecordSelection& selection) {
     std::string query;
     for (const auto& [member, value] : selection.where)
-        query += "&where." + percent_encode(member) + '=' + percent_encode(value);
+        query += "&where." + base::percent_encode(member) + '=' + base::percent_encode(value);
     for (const auto& [op, member, value] : selection.conditions)
-        query += '&' + op + '.' + percent_encode(member) + '=' + percent_encode(value);
-    if (!selection.view.empty()) query += "&view=" + percent_encode(selection.view);
+        query += '&' + op + '.' + base::percent_encode(member) + '=' + base::percent_encode(value);
+    if (!selection.view.empty()) query += "&view=" + base::percent_encode(selection.view);
     // Older nodes do not know this parameter.
     if (const auto today = find_utc_offset().day_of(now());
         !selection.view.empty() && today != lang::UtcOffset{}.day_of(now()))
         query += "&today=" + contract::write_date(today).value();
-    if (!selection.search.empty()) query += "&q=" + percent_encode(selection.search);
-    if (!selection.sort.empty()) query += "&sort=" + percent_encode(selection.sort);
+    if (!selection.search.empty()) query += "&q=" + base::percent_encode(selection.search);
+    if (!selection.sort.empty()) query += "&sort=" + base::percent_encode(selection.sort);
     if (selection.at) query += "&at=" + std::to_string(*selection.at);
     return query;
 }
@@ -56,7 +56,7 @@ std::vector<std::string> write_key_queries(const std::vector<std::string>& keys)
             queries.emplace_back();
             count = 0;
         }
-        queries.back() += "&key=" + percent_encode(key);
+        queries.back() += "&key=" + base::percent_encode(key);
         ++count;
     }
     return queries;
@@ -101,7 +101,7 @@ RecordSelection::Condition parse_where_option(const std::string& option) {
 }
 
 std::optional<Json> find_state_record(const std::string& url, const ledger::RecordKey& key) {
-    return find(url, "/v1/state/" + key.collection + '/' + percent_encode(key.key));
+    return find(url, "/v1/state/" + key.collection + '/' + base::percent_encode(key.key));
 }
 
 /// Notices that a node repeats itself, so that its list would never end.
@@ -185,7 +185,7 @@ Json request_collection_entry(const std::string& url, const std::string& name) {
     const auto owner = find_state_record(url, ledger::collection_owner_key(name));
     if (!owner || !owner->find("contract")) return {};
     const auto contract = find_state_record(url, ledger::contract_key(text_of(*owner, "contract")));
-    return api::find_collection_entry(contract.value_or(Json{}), name);
+    return registers::find_collection_entry(contract.value_or(Json{}), name);
 }
 
 ListedView request_view(const std::string& url, const std::string& collection,
@@ -202,8 +202,8 @@ void for_each_page(const std::function<Json(const std::string&)>& request) {
         const auto page = request(after);
         const Json* next = page.find("next");
         if (next == nullptr) return;
-        after =
-            "&after=" + percent_encode(next->string() ? *next->string() : base::write_json(*next));
+        after = "&after=" +
+                base::percent_encode(next->string() ? *next->string() : base::write_json(*next));
         progress.check(page, after);
     }
 }
@@ -221,7 +221,8 @@ bool RecordReader::can_read_private() {
     if (!has_access_) {
         // This request has no conditions, so that a mistake in them does not look like a refusal.
         note_ = try_private_request(collection_.name, [this] {
-            get_signed_in(common_, "/v1/private/" + percent_encode(collection_.name) + "?limit=0",
+            get_signed_in(common_,
+                          "/v1/private/" + base::percent_encode(collection_.name) + "?limit=0",
                           wallet_);
         });
         has_access_ = note_.empty();
@@ -292,7 +293,7 @@ bool RecordReader::read_pages(const std::string& query, std::int64_t limit,
     const auto size =
         std::to_string(keys.empty() ? std::min(limit, kRecordsPerRequest) : kRecordsPerRequest);
     for_each_page([&](const std::string& after) {
-        const auto rest = percent_encode(collection_.name) + "?limit=" + size + query + after;
+        const auto rest = base::percent_encode(collection_.name) + "?limit=" + size + query + after;
         auto page = request("/v1/private/" + rest, "/v1/records/" + rest);
         if (page.answer.find("total")) {
             heights.insert(number_of(page.answer, "height"));
@@ -314,7 +315,7 @@ bool RecordReader::read_pages(const std::string& query, std::int64_t limit,
 std::int64_t RecordReader::read_history(const std::string& key,
                                         const std::function<void(Json)>& visit) {
     std::int64_t begins_at = 0;
-    const auto record = percent_encode(collection_.name) + '/' + percent_encode(key);
+    const auto record = base::percent_encode(collection_.name) + '/' + base::percent_encode(key);
     for_each_page([&](const std::string& after) {
         const auto query = "?limit=50" + after;
         auto page =

@@ -62,8 +62,8 @@ inline constexpr const char* kWhereForms =
 std::vector<RecordSelection::Condition> parse_where_options(
     const std::vector<std::string>& options);
 
-/// Returns what the contract of a collection says about it, for api::CollectionDescription, or
-/// null.
+/// Returns what the contract of a collection says about it, for registers::CollectionDescription,
+/// or null.
 base::Json request_collection_entry(const std::string& url, const std::string& name);
 struct ListedView {
     std::string sort;

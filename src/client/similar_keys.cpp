@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "api/request.hpp"
+#include "base/percent.hpp"
 #include "client/client.hpp"
 #include "client/node_reply.hpp"
 #include "client/records.hpp"
@@ -65,7 +66,7 @@ bool is_key_in_state(const std::string& url, const std::string& collection,
     // A path cannot have the segments `.` and `..`.
     return may_be_key(key) && key != "." && key != ".." &&
            find(url,
-                "/v1/state/" + api::percent_encode(collection) + '/' + api::percent_encode(key));
+                "/v1/state/" + base::percent_encode(collection) + '/' + base::percent_encode(key));
 }
 
 /// Needs no read model, but a request for each text and collection.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A part of http_server.cpp.  No other source file includes it, because Boost compiles slowly.
 #pragma once
+#include "base/percent.hpp"
 #include "http/http_server.hpp"
 #include "http/http_transport_boost.hpp"
 
@@ -105,7 +106,7 @@ class HttpRequestReader {
         request.tls = stream_.is_encrypted();
         // Handlers get this header as the parameter that clients may send instead.
         if (const auto id = to_std_string(header["Last-Event-ID"]); !id.empty())
-            request.query += "&last_event_id=" + api::percent_encode(id);
+            request.query += "&last_event_id=" + base::percent_encode(id);
         return request;
     }
 

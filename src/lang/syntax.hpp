@@ -21,7 +21,8 @@ struct Field;
 /// A correction that changes generated code begins a new generation of the compiler.  The
 /// description of a contract has its generation, so a later program can reproduce the contract.
 ///
-/// 1: jotchain 0.3.0 and earlier.  2: corrects what registers/faults.hpp lists.
+/// 1: jotchain 0.3.0 and earlier.  2: corrects what registers/faults.hpp lists, and prefers the
+/// newest of two former names.
 inline constexpr int kGeneration = 2;
 
 /// Whose records a `ref` may name: `ref`, `ref(owner)` or `ref(any)`.

@@ -15,6 +15,7 @@
 
 #include "api/request.hpp"
 #include "base/json.hpp"
+#include "base/percent.hpp"
 #include "base/sha256_stream.hpp"
 #include "client/errors.hpp"
 #include "notary/notary_proof.hpp"
@@ -152,7 +153,7 @@ std::vector<base::Hash> hash_files(const std::vector<std::string>& files) {
 }
 
 std::string show_path(const std::string& path) {
-    return base::is_utf8(path) && !base::has_control(path) ? path : api::percent_encode(path);
+    return base::is_utf8(path) && !base::has_control(path) ? path : base::percent_encode(path);
 }
 
 }  // namespace notary

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "notary/notary_proof.hpp"
 
-#include <fmt/chrono.h>
 #include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 
+#include "base/time_text.hpp"
 #include "chain/merkle.hpp"
 #include "client/errors.hpp"
 #include "client/proven_records.hpp"
@@ -213,15 +214,13 @@ Notarisation check_notarisation(const NotaryProof& proof, const chain::CheckedPr
 }
 
 std::string describe_notarisation(const Notarisation& notarisation) {
-    const auto utc = [](base::Time time) {
-        return fmt::format("{:%Y-%m-%d %H:%M:%S} UTC", fmt::gmtime(time.seconds));
-    };
-    auto text = "on " + utc(notarisation.time) + " by " + base::quote_json(notarisation.name);
+    auto text = "on " + base::readable_time(notarisation.time) + " by " +
+                base::quote_json(notarisation.name);
     if (!notarisation.organisation.empty())
         text += " of " + base::quote_json(notarisation.organisation_name);
     // Admins can replace the contract, so only the time of a block is certain.
     if (notarisation.proven_time != notarisation.time)
-        text += ", as the ledger said on " + utc(notarisation.proven_time);
+        text += ", as the ledger said on " + base::readable_time(notarisation.proven_time);
     return text;
 }
 

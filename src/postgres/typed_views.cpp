@@ -8,7 +8,6 @@
 
 #include "api/functions/functions.hpp"
 #include "contract/file_schema.hpp"
-#include "contract/formats.hpp"
 #include "lang/parser.hpp"
 #include "lang/types.hpp"
 #include "postgres/quoting.hpp"
@@ -17,25 +16,19 @@ namespace postgres {
 
 namespace {
 
-using api::CollectionDescription;
-using api::ValueKind;
+using registers::CollectionDescription;
 using TypeKind = lang::Type::Kind;
 
-/// Matches only days that exist, because one failed cast would make the whole query fail.
-constexpr const char* kDatePattern =
-    "^(?!0000)([0-9]{4}-((0[1-9]|1[0-2])-(0[1-9]|1[0-9]|2[0-8])|(0[13-9]|1[0-2])-(29|30)|"
-    "(0[13578]|1[02])-31)|([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)"
-    "-02-29)$";
-
-api::MemberType describe_source_type(const lang::Type& type) {
+registers::MemberType describe_source_type(const lang::Type& type) {
     const bool is_private = type.is(TypeKind::sealed);
-    const std::map<TypeKind, ValueKind> kinds{{TypeKind::integer, ValueKind::integer},
-                                              {TypeKind::boolean, ValueKind::boolean},
-                                              {TypeKind::text, ValueKind::text},
-                                              {TypeKind::record, ValueKind::object},
-                                              {TypeKind::list, ValueKind::list}};
+    const std::map<TypeKind, const registers::ValueType*> kinds{
+        {TypeKind::integer, &registers::kIntegerType},
+        {TypeKind::boolean, &registers::kBooleanType},
+        {TypeKind::text, &registers::kTextType},
+        {TypeKind::record, &registers::kObjectType},
+        {TypeKind::list, &registers::kListType}};
     const auto found = kinds.find(is_private ? type.item->kind : type.kind);
-    return {.kind = found == kinds.end() ? ValueKind::other : found->second,
+    return {.kind = found == kinds.end() ? &registers::kAnyType : found->second,
             .is_private = is_private};
 }
 
@@ -85,34 +78,24 @@ CollectionTypes declared_types(const chain::ValidBlock& tip, const base::Json& f
 }
 
 /// Returns an expression for `json`, which is of the type jsonb, as a value of this type.
-std::string typed_sql(const std::string& json, api::MemberType type) {
+std::string typed_sql(const std::string& json, registers::MemberType type) {
     if (std::exchange(type.is_private, false))
         return fmt::format("(SELECT {} FROM jotchain_private.record_values AS p WHERE "
                            "p.collection = r.collection AND p.key = r.key AND "
                            "p.digest = {} -> 0 ->> '...')",
                            typed_sql("p.value::jsonb", type), json);
-    const auto if_type = [&](const char* name, const std::string& value) {
-        return fmt::format("CASE WHEN jsonb_typeof({}) = '{}' THEN {} END", json, name, value);
-    };
-    const auto if_match = [&](const std::string& pattern, const std::string& column_type) {
+    const auto& kind = *type.kind;
+    if (kind.json_type.empty()) return json;
+    const auto [name, pattern] =
+        kind.make_sql_type != nullptr ? kind.make_sql_type(type) : registers::SqlType{};
+    if (!pattern.empty())
         return fmt::format("(CASE WHEN {0} #>> '{{}}' ~ {1} THEN {0} #>> '{{}}' END)::{2}", json,
-                           quote_literal(pattern), column_type);
-    };
-    switch (type.kind) {
-        case ValueKind::integer: return if_type("number", '(' + json + ")::bigint");
-        case ValueKind::boolean: return if_type("boolean", '(' + json + ")::boolean");
-        case ValueKind::text: return if_type("string", json + " #>> '{}'");
-        case ValueKind::object: return if_type("object", json);
-        case ValueKind::list: return if_type("array", json);
-        case ValueKind::date: return if_match(kDatePattern, "date");
-        case ValueKind::decimal:
-            return if_match(
-                fmt::format("^-?[0-9]{{1,{}}}[.][0-9]{{{}}}$",
-                            contract::kDecimalDigitsMax - type.decimals, type.decimals),
-                fmt::format("numeric({}, {})", contract::kDecimalDigitsMax, type.decimals));
-        case ValueKind::other: break;
-    }
-    return json;
+                           quote_literal(pattern), name);
+    const auto value = name == "jsonb"  ? json
+                       : name == "text" ? json + " #>> '{}'"
+                                        : fmt::format("({})::{}", json, name);
+    return fmt::format("CASE WHEN jsonb_typeof({}) = '{}' THEN {} END", json,
+                       kind.json_type == "integer" ? "number" : kind.json_type, value);
 }
 
 /// Returns an expression for a member of the record in its current form.
@@ -133,7 +116,7 @@ std::string column_sql(const CollectionDescription& description, const std::stri
     const auto json = member_sql(description, member);
     auto sql = typed_sql(json, description.type_of(member));
     const auto& secret = description.type_of(member + '.' + contract::kFileSecretMember);
-    if (kind != ViewKind::with_private || description.type_of(member).kind != ValueKind::object ||
+    if (kind != ViewKind::with_private || !description.type_of(member).is(registers::kObjectType) ||
         !description.types.contains(member + '.' + contract::kFileRootMember) || !secret.is_private)
         return sql;
     return fmt::format("{} || jsonb_build_object('secret', {})", sql,
@@ -190,7 +173,7 @@ void keep_column_order(Connection& database, const std::string& view,
 CollectionTypes find_collection_types(const chain::ValidBlock& tip) {
     const auto functions = registered_functions(tip.state);
     CollectionTypes types;
-    for (const auto& [name, entry] : api::list_collection_entries(tip.state))
+    for (const auto& [name, entry] : registers::list_collection_entries(tip.state))
         if (auto described = CollectionDescription::parse(entry);
             described.is_hidden || !described.members.empty())
             types.emplace(name, std::move(described));

@@ -4,11 +4,13 @@
 #include <set>
 #include <string>
 
+#include "base/loose_json.hpp"
 #include "ledger/functions.hpp"
 #include "ledger/organisations/record_lists.hpp"
 
 namespace private_data {
 
+namespace loose = base::loose;
 base::RuleResult<void> check_submission(const ledger::Transaction& tx,
                                         std::span<const contract::Disclosure> disclosures,
                                         const ledger::DigestIndex& written,
@@ -40,7 +42,7 @@ base::RuleResult<void> check_receiver(const base::Json& action, const contract::
                                       const ledger::State& state) {
     const auto readers = ledger::organisations_of_values(action, function, sender, state);
     if (readers.empty()) return {};
-    for (const auto& id : ledger::strings_in(action.find(contract::kReadersArgument)))
+    for (const auto& id : loose::list_texts(action, contract::kReadersArgument))
         if (!readers.contains(id)) return base::Refusal{base::Fault::no_such_organisation, id};
     if (node == nullptr || !readers.contains(std::string{node->organisation()}))
         return base::Fault::wrong_organisation;

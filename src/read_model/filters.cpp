@@ -10,7 +10,6 @@
 namespace read_model {
 
 using api::FilterOperator;
-using api::ValueKind;
 
 namespace {
 
@@ -47,7 +46,7 @@ SortKeyRanges compare_with(SortKeyRanges equal, FilterOperator op) {
 }
 
 SortKeyRanges find_ranges(Database& database, const api::RecordQuery::Filter& filter,
-                          ValueKind kind) {
+                          const registers::ValueType* kind) {
     SortKeyRanges equal;
     for (const auto& value : api::list_filter_values(filter).value_or(std::vector<std::string>{})) {
         const bool is_exact =
@@ -68,8 +67,9 @@ SortKeyRanges find_ranges(Database& database, const api::RecordQuery::Filter& fi
         case FilterOperator::gt:
         case FilterOperator::ge: break;
     }
-    if (kind == ValueKind::text) equal = {equal.front()};
-    if (kind == ValueKind::integer || kind == ValueKind::boolean) equal = {equal.back()};
+    if (kind == &registers::kTextType) equal = {equal.front()};
+    if (kind == &registers::kIntegerType || kind == &registers::kBooleanType)
+        equal = {equal.back()};
     return compare_with(std::move(equal), filter.op);
 }
 
@@ -81,25 +81,26 @@ bool Filter::accepts(std::string_view sort_key) const {
     });
 }
 
-bool Filter::passes(const base::Json& record, const api::CollectionDescription& description) const {
+bool Filter::passes(const base::Json& record,
+                    const registers::CollectionDescription& description) const {
     return std::ranges::any_of(sort_keys_of(index, {}, record, description),
                                [this](const std::string& sort_key) { return accepts(sort_key); });
 }
 
 std::vector<Filter> make_filters(Database& database, const api::RecordQuery& query,
-                                 const api::CollectionDescription& description) {
+                                 const registers::CollectionDescription& description) {
     std::vector<Filter> filters;
     for (const auto& wanted : query.filters) {
         Filter filter{wanted.member, wanted.member, {{"", kAfterSortKeys}}};
-        auto kind = description.type_of(wanted.member).kind;
+        const auto* kind = description.type_of(wanted.member).kind;
         if (wanted.op == FilterOperator::refers && description.types.contains(wanted.member))
             filter.member = wanted.member.substr(0, wanted.member.find('.'));
         // A member that is one text needs no second index.
         const bool has_items = wanted.op == FilterOperator::refers &&
-                               (kind != ValueKind::text || filter.member != wanted.member);
+                               (kind != &registers::kTextType || filter.member != wanted.member);
         if (has_items) {
             filter.index = std::string{kItemsPrefix} + wanted.member;
-            kind = ValueKind::other;
+            kind = &registers::kAnyType;
         }
         auto same = std::ranges::find(filters, filter.index, &Filter::index);
         if (has_items || same == filters.end()) same = filters.insert(filters.end(), filter);

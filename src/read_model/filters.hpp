@@ -19,12 +19,12 @@ struct Filter {
     [[nodiscard]] bool accepts(std::string_view sort_key) const;
     /// Requires: the record is in its current form.
     [[nodiscard]] bool passes(const base::Json& record,
-                              const api::CollectionDescription& description) const;
+                              const registers::CollectionDescription& description) const;
 };
 
 /// Joins the filters of one member, such as the two ends of a range.  A filter accepts all forms of
 /// a text, unless they are the keys of different records.
 std::vector<Filter> make_filters(Database& database, const api::RecordQuery& query,
-                                 const api::CollectionDescription& description);
+                                 const registers::CollectionDescription& description);
 
 }  // namespace read_model

@@ -189,7 +189,7 @@ class PageReader {
 };
 
 bool passes_filters(std::string_view text, const std::vector<Filter>& filters,
-                    const api::CollectionDescription& description) {
+                    const registers::CollectionDescription& description) {
     if (filters.empty()) return true;
     const auto record = parse_members(text, description);
     return std::ranges::all_of(

@@ -22,7 +22,7 @@ struct PrivateLoader {
     PrivateCollection& records;
     std::string organisation;  // of this node
     Members members = read_members(database, collection);
-    api::CollectionDescription description = read_description(database, collection);
+    registers::CollectionDescription description = read_description(database, collection);
     std::int64_t first = collection * kRecordsPerCollection;
 
     void load_new_records() {

@@ -19,17 +19,16 @@ bool may_be_indexed(const std::string& member) {
 }
 
 /// Without these parts, a description changes neither the words nor the sort keys of a record.
-bool shapes_terms(const api::CollectionDescription& description) {
+bool shapes_terms(const registers::CollectionDescription& description) {
     return description.is_declared || !description.former_names.empty() ||
            !description.removed.empty() || !description.defaults.empty() ||
            std::ranges::any_of(description.types, [](const auto& member) {
-               const auto kind = member.second.kind;
-               return kind == api::ValueKind::date || kind == api::ValueKind::decimal;
+               return member.second.kind->make_sort_key != nullptr;
            });
 }
 
 std::string find_record_words(const std::string& key, base::Json record,
-                              const api::CollectionDescription& description) {
+                              const registers::CollectionDescription& description) {
     if (description.is_declared) record.erase("revision");  // or a search for 1 would find all
     std::string words;
     append_words(key, words);
@@ -56,12 +55,12 @@ bool is_full(const Members& members) {
     return members.size() - static_cast<std::size_t>(items) >= kMembersMax;
 }
 
-api::CollectionDescription read_description(Database& database, std::int64_t collection) {
+registers::CollectionDescription read_description(Database& database, std::int64_t collection) {
     auto row = database.query("SELECT description FROM collections WHERE id = ?", {collection});
     if (!row.next()) return {};
     const auto entry = base::parse_json(row.view(0));
     if (!entry) throw DamagedFile{"a description is not JSON"};
-    return api::CollectionDescription::parse(*entry);
+    return registers::CollectionDescription::parse(*entry);
 }
 
 void RecordIndex::update(std::int64_t record, const std::string& key,
@@ -137,7 +136,7 @@ void RecordIndex::describe(std::int64_t id, const base::Json& entry) {
     auto& collection = find_collection(id);
     const auto& after = collection.description;
     const auto before =
-        std::exchange(collection.description, api::CollectionDescription::parse(entry));
+        std::exchange(collection.description, registers::CollectionDescription::parse(entry));
     database_.run("UPDATE collections SET description = ? WHERE id = ?",
                   {base::write_json(entry), id});
     if (before == after || (!shapes_terms(before) && !shapes_terms(after))) return;

@@ -20,7 +20,7 @@ using Members = std::map<std::string, Member>;
 Members read_members(Database& database, std::int64_t collection);
 /// Whether further members of records get no row.
 bool is_full(const Members& members);
-api::CollectionDescription read_description(Database& database, std::int64_t collection);
+registers::CollectionDescription read_description(Database& database, std::int64_t collection);
 
 /// Writes what follows from the current records: counts, members, sort keys and words.
 class RecordIndex {
@@ -51,7 +51,7 @@ class RecordIndex {
     struct Collection {
         std::int64_t id = 0;
         Members members;
-        api::CollectionDescription description;
+        registers::CollectionDescription description;
     };
     void write_update(std::int64_t record, const Update& update);
     void write_words(std::int64_t record, const std::string& before, const std::string& after);

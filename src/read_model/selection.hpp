@@ -27,7 +27,7 @@ struct Collection {
     bool reads_own = false;
     std::function<bool(const ledger::ValueId&)> may_read = {};
     Members members = read_members(database, id);
-    api::CollectionDescription description = read_description(database, id);
+    registers::CollectionDescription description = read_description(database, id);
 
     /// Returns the terms as the caller may see them.  If the caller may not read one of its values,
     /// the record behaves like one without any.

@@ -28,11 +28,12 @@ std::int64_t count_keys_below(Database& database, std::int64_t member, const std
 
 }  // namespace
 
-bool has_record_keys(const api::CollectionDescription& description, const std::string& member) {
-    const auto kind = is_key(member) || is_items(member) ? api::ValueKind::other
-                                                         : description.type_of(member).kind;
-    return kind == api::ValueKind::date || kind == api::ValueKind::decimal ||
-           (kind == api::ValueKind::integer && description.is_declared);
+bool has_record_keys(const registers::CollectionDescription& description,
+                     const std::string& member) {
+    if (is_key(member) || is_items(member)) return false;
+    const auto& type = description.type_of(member);
+    return type.kind->make_sort_key != nullptr ||
+           (type.is(registers::kIntegerType) && description.is_declared);
 }
 
 void SortKeyWriter::add(std::int64_t member, std::string sort_key, std::int64_t record,

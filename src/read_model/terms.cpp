@@ -6,7 +6,6 @@
 #include "base/base64url.hpp"
 #include "base/hash.hpp"
 #include "contract/disclosure.hpp"
-#include "contract/formats.hpp"
 #include "read_model/schema.hpp"
 #include "read_model/sqlite.hpp"
 #include "text/collation.hpp"
@@ -59,17 +58,10 @@ std::string sort_key_of_text(const std::string& text) {
            identify_text(normal) + (text == normal ? "" : identify_text(text));
 }
 
-/// A whole part has at most 17 digits, so all sums have the same length.
-std::string sort_key_of_number(const api::DecimalValue& number) {
-    return '1' + std::to_string(number.floor + 500'000'000'000'000'000) + number.fraction;
-}
-
-/// Returns nullopt unless the text is a valid date or decimal, as its type says.
-std::optional<std::string> sort_key_of_formatted(const std::string& text, api::ValueKind kind) {
-    if (kind == api::ValueKind::date && contract::parse_date(text)) return '5' + text;
-    if (kind == api::ValueKind::decimal)
-        if (const auto number = api::parse_decimal_value(text)) return sort_key_of_number(*number);
-    return std::nullopt;
+/// Returns nullopt unless the type has an order of its own, and the text is one of its values.
+std::optional<std::string> sort_key_of_formatted(const std::string& text,
+                                                 const registers::ValueType* kind) {
+    return kind->make_sort_key != nullptr ? kind->make_sort_key(text) : std::nullopt;
 }
 
 /// Adds the keys of the texts and numbers at the path.  Lists do not show in a path.
@@ -90,7 +82,7 @@ SortKeyRange range_of_one_key(const std::string& sort_key) { return {sort_key, s
 }  // namespace
 
 std::string terms_version() {
-    // Raise the number when this file, or a result of the module `text`, changes.
+    // Raise the number when this file, a sort key of a type, or a result of `text` changes.
     return "2, " + text::describe_icu_version();
 }
 
@@ -104,9 +96,9 @@ void append_words(const Json& value, std::string& words) {
         for (const auto& member : *members) append_words(member.value, words);
 }
 
-std::string sort_key_of(const Json* value, api::ValueKind kind) {
+std::string sort_key_of(const Json* value, const registers::ValueType* kind) {
     if (value == nullptr || value->is_null()) return "9";
-    if (const auto* number = value->integer()) return sort_key_of_number({*number, {}});
+    if (const auto* number = value->integer()) return registers::make_number_sort_key(*number);
     if (const auto* text = value->string()) {
         auto formatted = sort_key_of_formatted(*text, kind);
         return formatted ? std::move(*formatted) : sort_key_of_text(*text);
@@ -121,7 +113,7 @@ bool is_items(std::string_view member) { return member.starts_with(kItemsPrefix)
 
 std::vector<std::string> sort_keys_of(const std::string& member, const std::string& key,
                                       const Json& record,
-                                      const api::CollectionDescription& description) {
+                                      const registers::CollectionDescription& description) {
     if (is_key(member)) return {member.empty() ? key : sort_key_of_text(key)};
     if (!is_items(member))
         return {sort_key_of(record.find(member), description.type_of(member).kind)};
@@ -132,7 +124,8 @@ std::vector<std::string> sort_keys_of(const std::string& member, const std::stri
     return keys;
 }
 
-SortKeyRanges sort_keys_of_filter(const std::string& value, api::ValueKind kind, bool is_exact) {
+SortKeyRanges sort_keys_of_filter(const std::string& value, const registers::ValueType* kind,
+                                  bool is_exact) {
     if (const auto key = sort_key_of_formatted(value, kind)) return {range_of_one_key(*key)};
     const auto first = sort_key_of_text(is_exact ? value : text::clean(value));
     SortKeyRanges ranges{is_exact ? range_of_one_key(first) : SortKeyRange{first, first + '\xff'}};
@@ -149,7 +142,7 @@ SortKeyRange sort_keys_like(const std::string& sort_key) {
     return {sort_key.substr(0, 1), std::string(1, static_cast<char>(sort_key.front() + 1))};
 }
 
-Json parse_members(std::string_view text, const api::CollectionDescription& description) {
+Json parse_members(std::string_view text, const registers::CollectionDescription& description) {
     auto value = base::parse_json(text);
     if (!value) throw DamagedFile{"a record is not JSON"};
     return value->members() ? description.current_form(std::move(*value))

@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
-#include "api/records/collection_description.hpp"
 #include "base/json.hpp"
+#include "registers/collection_description.hpp"
 
 namespace read_model {
 
@@ -20,7 +20,8 @@ void append_words(const base::Json& value, std::string& words);
 /// The bytes of the keys have this order: numbers and decimals, texts in the order of the
 /// collation, other values, dates, an empty list, and last a missing value, which is a null
 /// pointer.  Different numbers, texts and Booleans have different keys.
-std::string sort_key_of(const base::Json* value, api::ValueKind kind = api::ValueKind::other);
+std::string sort_key_of(const base::Json* value,
+                        const registers::ValueType* kind = &registers::kAnyType);
 inline constexpr const char* kAfterSortKeys = "\xff";
 
 /// Whether this row of the table `members` represents the key of a record.
@@ -32,7 +33,7 @@ inline constexpr std::string_view kItemsPrefix = "(items)";
 /// is exactly one.
 std::vector<std::string> sort_keys_of(const std::string& member, const std::string& key,
                                       const base::Json& record,
-                                      const api::CollectionDescription& description);
+                                      const registers::CollectionDescription& description);
 
 struct SortKeyRange {
     std::string first;
@@ -41,7 +42,8 @@ struct SortKeyRange {
 using SortKeyRanges = std::vector<SortKeyRange>;
 /// The sort keys of the values that equal that of a filter: for `5`, first the text and then the
 /// number.  Unless it is exact, it accepts all texts that have the same normal form.
-SortKeyRanges sort_keys_of_filter(const std::string& value, api::ValueKind kind, bool is_exact);
+SortKeyRanges sort_keys_of_filter(const std::string& value, const registers::ValueType* kind,
+                                  bool is_exact);
 /// Those of a missing value, null, an empty text and an empty list.
 SortKeyRanges sort_keys_of_empty();
 /// Those of all values of the same type.
@@ -49,6 +51,7 @@ SortKeyRange sort_keys_like(const std::string& sort_key);
 
 /// Parses a record from the file, and returns its current form.  One that is not an object becomes
 /// `{"value":RECORD}`.  Throws DamagedFile.
-base::Json parse_members(std::string_view text, const api::CollectionDescription& description = {});
+base::Json parse_members(std::string_view text,
+                         const registers::CollectionDescription& description = {});
 
 }  // namespace read_model

@@ -81,9 +81,9 @@ base::Height Writer::advance(const chain::ValidBlock& tip) {
 }
 
 void Writer::follow_contracts(const ledger::State& state) {
-    const auto texts = api::list_contract_texts(state);
+    const auto texts = registers::list_contract_texts(state);
     if (contracts_ && std::ranges::equal(*contracts_, texts)) return;
-    auto entries = api::list_collection_entries(state);
+    auto entries = registers::list_collection_entries(state);
     for (auto row = database_.query("SELECT name FROM collections WHERE description != 'null'");
          row.next();)
         entries.try_emplace(row.text(0));
@@ -91,7 +91,7 @@ void Writer::follow_contracts(const ledger::State& state) {
     for (const auto& [name, entry] : entries) {
         const auto id = find_or_add_collection(name).id;
         const bool was_hidden = read_description(database_, id).is_hidden;
-        const bool is_hidden = api::CollectionDescription::parse(entry).is_hidden;
+        const bool is_hidden = registers::CollectionDescription::parse(entry).is_hidden;
         if (is_hidden ? database_.find_integer("SELECT 1 FROM records WHERE collection = ?", {id})
                             .has_value()
                       : was_hidden && has_records(state, name))

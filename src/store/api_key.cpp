@@ -15,7 +15,7 @@ ApiKey::ApiKey(const std::string& home, const std::string& random_bytes)
     remove_file();
 }
 
-void ApiKey::write_file() const { write_file(path_, text_ + '\n', 0600); }
+void ApiKey::write_file() const { store::write_file(path_, text_ + '\n', 0600); }
 
 void ApiKey::remove_file() const { std::remove(path_.c_str()); }
 

@@ -53,12 +53,15 @@ bool is_entry_name(std::string_view text) {
            text.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") == text.npos;
 }
 
-void write_file(const std::string& path, std::string_view text, unsigned mode) {
-    write_file(path, [&] { return std::string{std::exchange(text, std::string_view{})}; }, mode);
+void write_file(const std::string& path, std::string_view text, unsigned mode,
+                const std::string& temporary) {
+    const auto next_part = [&] { return std::string{std::exchange(text, std::string_view{})}; };
+    write_file(path, next_part, mode, temporary);
 }
 
-void write_file(const std::string& path, const NextPart& next_part, unsigned mode) {
-    const std::string temporary = path + ".new";
+void write_file(const std::string& path, const NextPart& next_part, unsigned mode,
+                std::string temporary) {
+    if (temporary.empty()) temporary = path + ".new";
     try {
         File file{
             ::open(temporary.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC, mode)};

@@ -62,8 +62,10 @@ std::optional<std::string> read_file(const std::string& path, std::size_t bytes_
 inline constexpr std::string_view kLostAndFound = "lost+found";
 /// Returns true if the path does not exist, or is a folder without content.
 bool is_missing_or_empty(const std::string& path);
-/// Like DataDir::write_file, for any path.
-void write_file(const std::string& path, std::string_view text, unsigned mode);
-void write_file(const std::string& path, const NextPart& next_part, unsigned mode);
+/// Like DataDir::write_file, for any path.  It overwrites `temporary`, by default PATH.new.
+void write_file(const std::string& path, std::string_view text, unsigned mode,
+                const std::string& temporary = {});
+void write_file(const std::string& path, const NextPart& next_part, unsigned mode,
+                std::string temporary = {});
 
 }  // namespace store

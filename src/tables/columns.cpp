@@ -7,8 +7,8 @@
 #include <set>
 #include <span>
 
-#include "api/loose_json.hpp"
 #include "client/files/file_arguments.hpp"
+#include "registers/types/value_type.hpp"
 #include "text/normal_form.hpp"
 #include "text/spellings.hpp"
 
@@ -76,7 +76,7 @@ std::vector<std::size_t> ImportColumns::columns_of(const std::string& path) cons
 
 bool ImportColumns::is_export() const {
     return fields_.description().takes_record() &&
-           std::ranges::count(header_, std::string{api::kRevisionArgument}) > 0;
+           std::ranges::count(header_, std::string{registers::kRevisionArgument}) > 0;
 }
 
 std::optional<std::size_t> ImportColumns::find_column(const std::string& name) const {
@@ -142,14 +142,12 @@ ColumnNames::Meaning ImportColumns::find_meaning(std::size_t column) const {
     auto meaning = names_.find(name);
     if (!is_export()) return meaning;
     // A member can have the label `Revision`, and then its own column comes first.
-    if (name == api::kRevisionArgument) meaning.rank = std::min(meaning.rank, 1);
+    if (name == registers::kRevisionArgument) meaning.rank = std::min(meaning.rank, 1);
     // `Tool (Maker)` has the titles for the references in `Tool`, and is not the member `maker`.
     const auto has_titles_for = [&](const std::string& other) {
         if (!name.starts_with(other + " (")) return false;
         return std::ranges::any_of(names_.find(other).paths, [this](const auto& path) {
-            const Json& schema = fields_.find(path)->schema;
-            const Json& item = schema.find("items") ? *schema.find("items") : schema;
-            return api::loose::text_or_empty(item, "format").starts_with("ref:");
+            return !registers::read_member_type(fields_.find(path)->schema).target.empty();
         });
     };
     const auto has_label = [&](const auto& path) {

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tables/dry_runner.hpp"
 
-#include "api/functions/action_description.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/node_reply.hpp"
 #include "client/private_values.hpp"
 #include "ledger/limits.hpp"
+#include "registers/action_description.hpp"
 #include "store/api_key.hpp"
 
 namespace tables {
@@ -83,9 +83,9 @@ DryRunner::DryRunner(CommonOptions common, std::string wallet, jose::Signer* sig
       wallet_{std::move(wallet)},
       schema_{std::move(schema)} {}
 
-const api::CollectionDescription& DryRunner::describe(const std::string& collection) {
+const registers::CollectionDescription& DryRunner::describe(const std::string& collection) {
     if (!descriptions_.contains(collection))
-        descriptions_[collection] = api::CollectionDescription::parse(
+        descriptions_[collection] = registers::CollectionDescription::parse(
             request_collection_entry(node_url(common_), collection));
     return descriptions_.at(collection);
 }
@@ -142,7 +142,7 @@ std::vector<ActionEffect> DryRunner::run_batch(const ActionBatch& batch) {
                 *record = contract::reveal(*record, open);
                 if (!record->members() || !describe(change.collection).is_declared) continue;
                 *record = describe(change.collection).current_form(*record);
-                record->erase(api::kRevisionArgument);
+                record->erase(registers::kRevisionArgument);
             }
     }
     return effects;

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "api/records/collection_description.hpp"
 #include "client/records.hpp"
+#include "registers/collection_description.hpp"
 #include "tables/batch.hpp"
 
 namespace tables {
@@ -39,7 +39,7 @@ class DryRunner {
     /// Returns the effect of the last action of each group, which sees the others of its group.
     std::vector<ActionEffect> run_groups(const std::vector<base::Json::Array>& groups);
     client::RecordReader& reader(const std::string& collection);
-    const api::CollectionDescription& describe(const std::string& collection);
+    const registers::CollectionDescription& describe(const std::string& collection);
 
   private:
     using PlainValues = std::map<std::string, base::Json>;  // by digest
@@ -52,7 +52,7 @@ class DryRunner {
     jose::Signer* signer_;
     std::string wallet_;
     contract::Schema schema_;
-    std::map<std::string, api::CollectionDescription> descriptions_;
+    std::map<std::string, registers::CollectionDescription> descriptions_;
     std::map<std::string, client::RecordReader> readers_;
 };
 

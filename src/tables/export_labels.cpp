@@ -11,18 +11,18 @@
 #include <utility>
 #include <vector>
 
-#include "api/functions/action_description.hpp"
-#include "api/loose_json.hpp"
-#include "api/request.hpp"
+#include "base/loose_json.hpp"
 #include "client/client.hpp"
 #include "contract/formats.hpp"
+#include "registers/action_description.hpp"
+#include "registers/labels.hpp"
 #include "tables/column_names.hpp"
 #include "tables/record_comparison.hpp"
 #include "text/spellings.hpp"
 
 namespace tables {
 
-namespace loose = api::loose;
+namespace loose = base::loose;
 using base::Json;
 
 namespace {
@@ -65,17 +65,17 @@ class LabelledCollection {
             if (entry == nullptr || (contract.find("retired") && !entry_.is_null())) continue;
             entry_ = *entry;
             labels_.clear();
-            for (const auto& code : {std::string{}, language})
-                for (const auto& [key, label] : loose::members_or_none(
-                         loose::part_or_null(contract, {"description", "labels", code})))
-                    if (key.starts_with(name + '.') && label.string() && !label.string()->empty())
-                        labels_[api::percent_decode(key.substr(name.size() + 1)).value_or("")] =
-                            *label.string();
+            // The labels for all languages come first.
+            for (auto& [code, subject, text] : registers::list_labels(contract, name + '.'))
+                if ((code.empty() || code == language) && !text.empty())
+                    labels_[subject.substr(name.size() + 1)] = std::move(text);
         }
-        description_ = api::CollectionDescription::parse(entry_);
+        description_ = registers::CollectionDescription::parse(entry_);
     }
 
-    [[nodiscard]] const api::CollectionDescription& description() const { return description_; }
+    [[nodiscard]] const registers::CollectionDescription& description() const {
+        return description_;
+    }
 
     /// A member without a label has its name in words.
     [[nodiscard]] std::string label(std::string path) const {
@@ -89,7 +89,7 @@ class LabelledCollection {
     [[nodiscard]] TextMap label_members() const {
         TextMap labels;
         for (const auto& path : description_.types | std::views::keys)
-            if (path != api::kRevisionArgument) labels[path] = label(path);
+            if (path != registers::kRevisionArgument) labels[path] = label(path);
         return select_distinct_labels(std::move(labels));
     }
 
@@ -100,16 +100,6 @@ class LabelledCollection {
             labels[choice] = found == labels_.end() ? choice : found->second;
         }
         return select_distinct_labels(std::move(labels));
-    }
-
-    /// Returns the collection to which a member or its items refer, or an empty text.
-    [[nodiscard]] std::string find_target(const std::string& path) const {
-        const Json* schema = &loose::member_or_null(entry_, "schema");
-        for (const auto step : path | std::views::split('.'))
-            schema = &loose::part_or_null(*schema, {"properties", std::string_view{step}});
-        if (const Json* items = schema->find("items")) schema = items;
-        const auto format = loose::text_or_empty(*schema, "format");
-        return format.starts_with("ref:") ? format.substr(format.find(':') + 1) : "";
     }
 
     /// Returns the title, such as `{maker} {serial}`, and the one for those who cannot read it.
@@ -127,7 +117,7 @@ class LabelledCollection {
 
   private:
     Json entry_;
-    api::CollectionDescription description_;
+    registers::CollectionDescription description_;
     TextMap labels_;  // by the path of a member, and by PATH=CHOICE
 };
 
@@ -173,7 +163,7 @@ class TitleReader {
         std::map<std::string, TextMap> values;  // by key
         for (const auto& member : described.list_members_in(patterns[0] + patterns[1])) {
             auto words = described.label_choices(member);
-            if (const auto target = described.find_target(member);
+            if (const auto target = described.description().type_of(member).target;
                 !target.empty() && depth < kTitleDepthMax) {
                 std::set<std::string> inner;
                 for (const auto& record : records)
@@ -285,10 +275,10 @@ bool add_labels(ExportSheet& sheet, const client::CommonOptions& common,
             if (Json& cell = (*row.array())[column]; cell.string() && !choices.empty())
                 cell = find_or_keep(choices, *cell.string());
         // A column that is repeated in a request gets its titles only once.
-        if (const auto target = collection.find_target(path);
+        if (const auto target = description.type_of(path).target;
             !target.empty() && std::ranges::find(paths, path) == paths.begin() + offset)
             insert_title_column(sheet, column, target,
-                                description.type_of(path).kind == api::ValueKind::list, reader);
+                                description.type_of(path).is(registers::kListType), reader);
     }
     return reader.has_private_values();
 }

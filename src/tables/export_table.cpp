@@ -25,14 +25,6 @@ int rank_export_column(const std::string& name) {
     return name == "by" || name.ends_with("_by") ? 3 : 2;
 }
 
-/// Programs disagree about the days before 1900-03-01, because Excel has a 29 February in 1900.
-std::optional<std::string> write_serial_date(const std::string& text) {
-    constexpr std::int64_t kSerialOf1970 = 25'569;
-    const auto days = contract::parse_date(text);
-    if (!days || text < "1900-03-01") return std::nullopt;
-    return std::to_string(*days + kSerialOf1970);
-}
-
 /// Returns the name of a file, or the marker of its secret, or null if it was erased.
 Json find_file_cell(const Json& file) {
     const Json* details = contract::find_file_details(file);
@@ -67,17 +59,10 @@ std::vector<std::string> write_export_cells(const Json& row) {
 
 }  // namespace
 
-sheets::NumberColumn make_number_column(const api::MemberType& type) {
-    constexpr int kExactDigits = 15;
-    if (type.kind == api::ValueKind::date) return {"yyyy\\-mm\\-dd", write_serial_date};
-    if (type.kind != api::ValueKind::decimal) return {};
-    return {"0." + std::string(static_cast<std::size_t>(type.decimals), '0'),
-            [decimals = type.decimals](const std::string& text) -> std::optional<std::string> {
-                const auto units = contract::parse_decimal(text, decimals);
-                if (!units || std::abs(*units) >= contract::power_of_ten(kExactDigits))
-                    return std::nullopt;
-                return text;
-            }};
+sheets::NumberColumn make_number_column(const registers::MemberType& type) {
+    if (type.kind->make_cell_format == nullptr) return {};
+    auto format = type.kind->make_cell_format(type);
+    return {std::move(format.code), std::move(format.write_number)};
 }
 
 std::vector<std::string> ExportSheet::header() const { return write_export_cells(rows.front()); }

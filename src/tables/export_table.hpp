@@ -5,15 +5,15 @@
 #include <string_view>
 #include <vector>
 
-#include "api/records/collection_description.hpp"
 #include "client/records.hpp"
 #include "csv/table.hpp"
+#include "registers/collection_description.hpp"
 #include "sheets/xlsx_writer.hpp"
 
 namespace tables {
 
 /// Dates and decimals become cells of these types where a spreadsheet program has them exactly.
-sheets::NumberColumn make_number_column(const api::MemberType& type);
+sheets::NumberColumn make_number_column(const registers::MemberType& type);
 
 /// The cells of an export, from the command or from the web application.
 struct ExportSheet {
@@ -34,7 +34,7 @@ struct ExportSheet {
 class ExportTable {
   public:
     explicit ExportTable(client::ListedCollection collection,
-                         api::CollectionDescription description = {})
+                         registers::CollectionDescription description = {})
         : collection_{std::move(collection)}, description_{std::move(description)} {}
     void add(const client::ListedRecord& record);
     /// `order` is COLUMN, or -COLUMN for the reverse order.  Throws as `choose_columns` does.
@@ -53,7 +53,7 @@ class ExportTable {
     void add_cells(const std::string& column, const base::Json& value);
 
     client::ListedCollection collection_;
-    api::CollectionDescription description_;
+    registers::CollectionDescription description_;
     std::vector<base::Json> rows_;  // objects whose members are the columns
     std::set<std::string> columns_;
     std::set<std::string> unreadable_columns_;

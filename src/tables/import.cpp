@@ -69,7 +69,7 @@ ArgumentFields request_import_fields(const std::string& url, const std::string& 
     const auto answer = get(url, "/v1/contracts");
     for (const Json& contract : list_of(answer, "contracts")) {
         if (contract.find("retired") || !member_of(contract, "collections").find(name)) continue;
-        const auto create = api::ActionDescription{contract, {}}.find_action(name, "create");
+        const auto create = registers::ActionDescription{contract, {}}.find_action(name, "create");
         if (!create.empty()) return ArgumentFields::request(url, create);
         throw RefusedError{"The collection " + name +
                            " has no generated `create`. Pass --action with one of the actions "

@@ -10,6 +10,7 @@
 
 #include "client/files/file_arguments.hpp"
 #include "contract/disclosure.hpp"
+#include "registers/schema.hpp"
 #include "tables/sheet_choice.hpp"
 #include "text/normal_form.hpp"
 
@@ -22,17 +23,12 @@ namespace {
 
 /// A row can lack private values, and it never has a file.
 Json make_private_fields_optional(Json schema) {
-    if (!schema.find("properties") || !schema.find("required")) return schema;
-    auto properties = Json::object();
-    auto required = *schema.find("required")->array();
-    for (const auto& [name, property] : *schema.find("properties")->members()) {
-        if (contract::plain_schema(property) || client::takes_files({{}, {}, property}))
-            std::erase(required, Json{name});
-        properties.set(name, make_private_fields_optional(property));
-    }
-    schema.set("properties", std::move(properties));
-    schema.set("required", std::move(required));
-    return schema;
+    return registers::change_members(
+        std::move(schema), [](const auto&, Json& member, bool& is_required) {
+            if (contract::plain_schema(member) || client::takes_files({{}, {}, member}))
+                is_required = false;
+            member = make_private_fields_optional(std::move(member));
+        });
 }
 
 /// Returns the enumerator that has the position of the value in `names`.
@@ -195,7 +191,7 @@ std::vector<ImportRow> ImportFile::read_rows(client::NormalTexts& texts) const {
                     texts.note(source.reader.field(),
                                write_exact_text(join_cells(row, source, joined)));
     const auto revision_column = static_cast<std::size_t>(
-        std::ranges::find(header(), std::string{api::kRevisionArgument}) - header().begin());
+        std::ranges::find(header(), std::string{registers::kRevisionArgument}) - header().begin());
     std::vector<ImportRow> rows(size());
     for (std::size_t i = 0; i < rows.size(); ++i) {
         const auto source_row = sheet_.rows[layout_.body()[i]];

@@ -252,7 +252,7 @@ bool is_birth_name(std::string_view name) {
                                 "nacimiento", "nascimento", "nascita", "urodzen",  "narozen",
                                 "narodeni",   "rozdeni",    "fodsel",  "fodelse",  "syntyma",
                                 "szulet",     "dogum",      "nasterii"};
-    return templates::find_word(name).is_birth_date || name == "dob" || name == "born" ||
+    return templates::find_word(name).is_birth_date || name == "dob" ||
            std::ranges::any_of(kStems, [name](const char* stem) { return name.contains(stem); });
 }
 

@@ -18,11 +18,10 @@ void write_private_file(const std::string& path, std::string_view text) {
         throw UsageError{path + " exists and is not a regular file. Choose another name."};
     const auto temporary = path + '.' + base::hex(wallet::random_bytes(8));
     try {
-        store::write_file(temporary, text, 0600);
+        store::write_file(path, text, 0600, temporary);
     } catch (const std::system_error& error) {
         throw std::system_error{error.code(), path + " cannot be written"};
     }
-    std::filesystem::rename(temporary, path);
 }
 
 }  // namespace tables

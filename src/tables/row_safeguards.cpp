@@ -92,7 +92,7 @@ void refuse_reverting_row(DryRunner& runner, const ArgumentFields& fields, Impor
         const bool was_current = std::exchange(is_current, false);
         if (is_certain || !stored) return;
         const auto record = description.current_form(*stored);
-        const Json* revision = record.find(api::kRevisionArgument);
+        const Json* revision = record.find(registers::kRevisionArgument);
         const bool is_exported =
             revision != nullptr && base::write_json(*revision) == row.exported_revision;
         if (was_current) {

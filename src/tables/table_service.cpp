@@ -108,8 +108,8 @@ api::Response write_workbook(std::string body) {
     ExportSheet sheet{*json->find("name")->string(), {}};
     if (const Json* formats = json->find("formats"); formats && formats->array())
         for (const Json& format : *formats->array() | std::views::take(kWorkbookColumnsMax))
-            sheet.numbers.push_back(make_number_column(
-                api::read_member_type(Json::object({{"format", format}, {"type", "string"}}))));
+            sheet.numbers.push_back(make_number_column(registers::read_member_type(
+                Json::object({{"format", format}, {"type", "string"}}))));
     const auto* rows = json->find("rows")->array();
     if (const Json* language = json->find("labels")) {
         if (!language->string() || !is_rectangular(*rows))

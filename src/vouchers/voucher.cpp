@@ -4,11 +4,13 @@
 #include <algorithm>
 
 #include "base/base64url.hpp"
+#include "base/loose_json.hpp"
 #include "vouchers/consistency.hpp"
 #include "vouchers/time_stamp.hpp"
 
 namespace vouchers {
 
+namespace loose = base::loose;
 using base::Json;
 
 namespace {
@@ -16,13 +18,8 @@ namespace {
 constexpr const char* kDamagedVoucher = "A voucher is damaged.";
 constexpr const char* kOtherHistory = "A voucher is about a history without this block.";
 
-std::string text_in(const Json& object, std::string_view name) {
-    const auto* member = object.find(name);
-    return member != nullptr && member->string() != nullptr ? *member->string() : "";
-}
-
 std::string stamp_in(const Json& object) {
-    return base::base64url_decode(text_in(object, "stamp")).value_or("");
+    return base::base64url_decode(loose::text_or_empty(object, "stamp")).value_or("");
 }
 
 bool is_in_tree(const ledger::Checkpoint& block, const Json& path, const TreeHead& tree) {
@@ -40,7 +37,7 @@ Checked<TimeStamp> check_stamp_item(const Json& item, const ledger::Checkpoint& 
                                     const Outsiders& trusted) {
     if (base::has_members(item, {"stamp"}))
         return check_stamp(stamp_in(item), block.id.hash, trusted.authorities);
-    const auto later = chain::parse_block_token(text_in(item, "block"));
+    const auto later = chain::parse_block_token(loose::text_or_empty(item, "block"));
     if (!base::has_members(item, {"block", "path", "stamp"}) || !later)
         return std::unexpected{kDamagedVoucher};
     if (!is_in_tree(block, *item.find("path"),
@@ -71,7 +68,7 @@ Checked<TimesByName> find_cosignatures(const Note& note, const WitnessPolicy& po
 
 Checked<TimesByName> check_checkpoint_item(const Json& item, const ledger::Checkpoint& block,
                                            const Outsiders& trusted) {
-    const auto note = Note::parse(text_in(item, "checkpoint"));
+    const auto note = Note::parse(loose::text_or_empty(item, "checkpoint"));
     if (!base::has_members(item, {"checkpoint", "path"}) || !note)
         return std::unexpected{kDamagedVoucher};
     if (!is_in_tree(block, *item.find("path"), {note->size, note->root}))
@@ -102,9 +99,10 @@ Checked<Voucher> check_voucher(const Json& content, const chain::ValidBlock& tip
         return Voucher{block,   base::hex(stamp->certificates), stamp->authority, stamp->time,
                        content, base::hex(stamp->issuer)};
     }
-    const auto note = Note::parse(text_in(content, "checkpoint"));
-    const auto log = NoteKey::parse(text_in(content, "log"), NoteKey::Kind::log);
-    const auto witness = NoteKey::parse(text_in(content, "witness"), NoteKey::Kind::witness);
+    const auto note = Note::parse(loose::text_or_empty(content, "checkpoint"));
+    const auto log = NoteKey::parse(loose::text_or_empty(content, "log"), NoteKey::Kind::log);
+    const auto witness =
+        NoteKey::parse(loose::text_or_empty(content, "witness"), NoteKey::Kind::witness);
     if (!note || !log || !witness) return std::unexpected{kDamagedVoucher};
     if (const auto tree = tree_up_to(tip, height);
         note->size != tree.size || note->root != tree.root)

@@ -1,19 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "vouchers/voucher_exchange.hpp"
+#include "base/loose_json.hpp"
 
 namespace vouchers {
 
+namespace loose = base::loose;
 using base::Json;
 
 namespace {
 
 constexpr std::size_t kListedIdsMax = 256;
-
-/// Returns -1 if there is no such number.
-std::int64_t number_in(const Json& message, std::string_view name) {
-    const auto* member = message.find(name);
-    return member != nullptr && member->integer() != nullptr ? *member->integer() : -1;
-}
 
 Json list_ids(const VoucherFile& file, std::int64_t first) {
     Json::Array ids;
@@ -45,12 +41,12 @@ std::optional<Json> VoucherExchange::receive(std::string_view text, const chain:
         return index >= 0 && static_cast<std::size_t>(index) < file_.count();
     };
     if (has_forged_) return std::nullopt;
-    if (number_in(message, "count") > next_) return Json::object({{"list", next_}});
-    if (const auto first = number_in(message, "list"); is_held(first))
+    if (loose::number_or(message, "count", -1) > next_) return Json::object({{"list", next_}});
+    if (const auto first = loose::number_or(message, "list", -1); is_held(first))
         return list_ids(file_, first);
-    if (const auto index = number_in(message, "get"); is_held(index))
+    if (const auto index = loose::number_or(message, "get", -1); is_held(index))
         return supply_voucher(file_, index);
-    if (number_in(message, "index") != next_) return std::nullopt;
+    if (loose::number_or(message, "index", -1) != next_) return std::nullopt;
     const auto* ids = message.find("ids");
     return ids != nullptr ? take_ids(*ids) : take_voucher(message, tip);
 }
@@ -67,7 +63,7 @@ std::optional<Json> VoucherExchange::take_ids(const Json& ids) {
 
 std::optional<Json> VoucherExchange::take_voucher(const Json& message,
                                                   const chain::ValidBlock& tip) {
-    const base::Height height{number_in(message, "height")};
+    const base::Height height{loose::number_or(message, "height", -1)};
     if (base::has_members(message, {"content", "height", "id", "index"}) && height.value >= 0) {
         if (height > tip.finality.final || height < tip.first_height()) return std::nullopt;
         if (*message.find("id") == Json{tip.id_at(height).hex()}) {

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <ctime>
 
-#include "api/status/time_text.hpp"
+#include "base/time_text.hpp"
 #include "wallet/random.hpp"
 #include "webhooks/signature.hpp"
 
@@ -22,7 +22,7 @@ base::Time time_of_attempt() { return {static_cast<std::int64_t>(std::time(nullp
 
 std::string event_body(const char* type, base::Time time, const Json& data) {
     return base::write_json(
-        Json::object({{"data", data}, {"timestamp", api::utc_text(time)}, {"type", type}}));
+        Json::object({{"data", data}, {"timestamp", base::utc_text(time)}, {"type", type}}));
 }
 
 }  // namespace

@@ -7,12 +7,14 @@
 #include <filesystem>
 #include <system_error>
 
+#include "base/loose_json.hpp"
 #include "store/data_dir.hpp"
 #include "wallet/random.hpp"
 #include "webhooks/signature.hpp"
 
 namespace webhooks {
 
+namespace loose = base::loose;
 using base::Json;
 
 namespace {
@@ -30,12 +32,6 @@ Json read_webhook_json(const std::string& path) {
         if (error.code() != std::errc::file_too_large) throw;
         return {};
     }
-}
-
-/// Returns an empty text if there is no such string.
-std::string string_in(const Json& json, std::string_view member) {
-    const auto* value = json.find(member);
-    return value != nullptr && value->string() != nullptr ? *value->string() : "";
 }
 
 std::optional<std::set<std::string>> strings_in(const Json& json, std::string_view member) {
@@ -72,16 +68,16 @@ std::vector<std::string> WebhookFiles::names() const {
 
 std::optional<Webhook> WebhookFiles::read(const std::string& name) const {
     const auto json = read_webhook_json(home_ + '/' + name + kWebhookEnding);
-    const auto after = api::ChangePosition::parse(string_in(json, "after"));
+    const auto after = api::ChangePosition::parse(loose::text_or_empty(json, "after"));
     const auto collections = strings_in(json, "collections");
     const auto actions = strings_in(json, "actions");
     if (!after || !collections || !actions) return std::nullopt;
     Webhook webhook{.name = name,
-                    .url = string_in(json, "url"),
-                    .secret = string_in(json, "secret"),
+                    .url = loose::text_or_empty(json, "url"),
+                    .secret = loose::text_or_empty(json, "secret"),
                     .filter = {*collections, *actions},
                     .after = *after,
-                    .revision = string_in(json, "revision")};
+                    .revision = loose::text_or_empty(json, "revision")};
     if (webhook.url.empty() || webhook.revision.empty() || !is_secret(webhook.secret) ||
         api::find_mistake(webhook.filter))
         return std::nullopt;
@@ -111,18 +107,20 @@ Progress WebhookFiles::read_progress(const Webhook& webhook) const {
     const auto file = webhook.name + kProgressEnding;
     const bool exists = std::filesystem::exists(home_ + '/' + file);
     const auto json = read_webhook_json(home_ + '/' + file);
-    const auto position = api::ChangePosition::parse(string_in(json, "position"));
+    const auto position = api::ChangePosition::parse(loose::text_or_empty(json, "position"));
     if (!position && exists)
         return {webhook.after, "The file " + file + " is damaged, so changes are sent again."};
-    if (!position || string_in(json, "revision") != webhook.revision) return {webhook.after};
+    if (!position || loose::text_or_empty(json, "revision") != webhook.revision)
+        return {webhook.after};
     const auto* stopped = json.find("stopped");
-    return {*position, string_in(json, "problem"), stopped != nullptr && *stopped == Json{true}};
+    return {*position, loose::text_or_empty(json, "problem"),
+            stopped != nullptr && *stopped == Json{true}};
 }
 
 std::optional<api::ChangePosition> WebhookFiles::find_position(const std::string& name) const {
     if (const auto webhook = read(name)) return read_progress(*webhook).position;
     return api::ChangePosition::parse(
-        string_in(read_webhook_json(home_ + '/' + name + kProgressEnding), "position"));
+        loose::text_or_empty(read_webhook_json(home_ + '/' + name + kProgressEnding), "position"));
 }
 
 void WebhookFiles::write_progress(const Webhook& webhook, const Progress& progress) const {

@@ -4,29 +4,10 @@
 #include <algorithm>
 
 #include "contract/formats.hpp"
-#include "lang/registers/declarations.hpp"
 #include "lang/types.hpp"
+#include "registers/collection_description.hpp"
 
 namespace workbench {
-
-namespace {
-
-/// Does what the generated reader of the collection does.
-void update_form(base::Json& record, const lang::Collection& collection, const lang::File& file) {
-    const auto& declared = collection.declared.value();
-    for (const auto& member : declared.members)
-        for (const auto& former : member.former_names)
-            if (const auto* value = record.find(former)) {
-                record.set(member.name, *value);
-                record.erase(former);
-            }
-    for (const auto& removed : declared.removed) record.erase(removed.text);
-    const auto defaults = lang::list_defaults(collection, file);
-    for (const auto& [name, value] : *defaults.members())
-        if (record.find(name) == nullptr) record.set(name, value);
-}
-
-}  // namespace
 
 Functions make_functions(const lang::Contract& contract) {
     Functions functions;
@@ -60,8 +41,8 @@ std::optional<Value> Session::read(const contract::RecordKey& key) const {
     const auto* collection = find_collection(key.collection);
     if (!text || collection == nullptr) return std::nullopt;
     auto record = base::parse_json(*text).value();
-    if (collection->declared && record.members() != nullptr)
-        update_form(record, *collection, contract_->file);
+    if (const auto* entry = contract_->collections.find(key.collection))
+        record = registers::CollectionDescription::parse(*entry).current_form(std::move(record));
     return Value::of_json(values.reveal(record), collection->type);
 }
 

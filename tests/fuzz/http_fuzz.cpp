@@ -14,6 +14,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/percent.hpp"
 #include "fuzz.hpp"
 #include "http/http_server.hpp"
 
@@ -35,7 +36,7 @@ struct TestServer {
         CHECK(request.loopback && request.client == "127.0.0.1");
         if (const auto segments = api::split_path(request.path)) CHECK(segments->size() <= 8);
         if (const auto value = api::query_value(request.query, "info_hash"))
-            CHECK(api::percent_decode(api::percent_encode(*value)).value() == *value);
+            CHECK(base::percent_decode(base::percent_encode(*value)).value() == *value);
         const std::scoped_lock lock{mutex};
         requests.push_back(request);
         respond(api::Response{200, "text/plain", std::to_string(request.body.size()), {}});

@@ -9,8 +9,8 @@
 #include <algorithm>
 #include <map>
 
-#include "api/contracts/offline_registry.hpp"
-#include "api/records/collection_description.hpp"
+#include "registers/collection_description.hpp"
+#include "registers/differences/offline_registry.hpp"
 #include "workbench/calls.hpp"
 
 namespace register_versions {
@@ -65,7 +65,7 @@ class Series {
     int check_records() {
         const Json& entry = *contract_.collections.find("items");
         const auto schema = contract::Schema::parse(*entry.find("schema")).value();
-        const auto description = api::CollectionDescription::parse(entry);
+        const auto description = registers::CollectionDescription::parse(entry);
         int old = 0;
         for (const auto& [key, record] : model_) {
             const auto stored = base::parse_json(records_.get({"items", key}).value()).value();
@@ -97,8 +97,9 @@ class Series {
 
   private:
     std::vector<std::string> find_hazards(const Register& declared) {
-        return api::compare_contract(api::make_contract_draft(compile_register(declared), ""),
-                                     network_.records(), network_.functions())
+        return registers::compare_contract(
+                   registers::make_contract_draft(compile_register(declared), ""),
+                   network_.records(), network_.functions())
             .obstacles;
     }
 
@@ -174,7 +175,7 @@ class Series {
 
     Dice dice_;
     Register register_;
-    api::OfflineRegistry network_;
+    registers::OfflineRegistry network_;
     lang::Contract contract_;
     std::map<std::string, contract::Function> functions_;
     workbench::Records records_;

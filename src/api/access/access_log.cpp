@@ -3,6 +3,7 @@
 
 #include "api/respond.hpp"
 #include "api/status/history_status.hpp"
+#include "base/percent.hpp"
 
 namespace api {
 
@@ -14,7 +15,7 @@ std::string path_for_log(const Request& request) {
     const auto segments = split_path(request.path);
     std::string path;
     for (const auto& segment : *segments)
-        path += '/' + percent_encode(segment.substr(0, kSegmentBytesMax));
+        path += '/' + base::percent_encode(segment.substr(0, kSegmentBytesMax));
     return path;
 }
 

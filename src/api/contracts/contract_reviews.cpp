@@ -8,18 +8,19 @@
 
 #include "api/contracts/contract_rights.hpp"
 #include "api/functions/functions.hpp"
-#include "api/loose_json.hpp"
 #include "api/records/documents.hpp"
 #include "api/status/change_warnings.hpp"
+#include "base/loose_json.hpp"
 #include "lang/compiler.hpp"
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/contracts/registration.hpp"
 #include "ledger/organisations/record_lists.hpp"
+#include "registers/role_guards.hpp"
 
 namespace api {
 
+namespace loose = base::loose;
 using base::Json;
-using ledger::strings_in;
 using ledger::strings_to_json;
 
 namespace {
@@ -28,7 +29,7 @@ Json describe_retirement(const std::string& name, const ledger::State& state) {
     const auto record = ledger::find_contract(state, name).value_or(Json{});
     const auto sentence =
         fmt::format("Retire the contract {} with its actions {}. Its records stay.", name,
-                    fmt::join(strings_in(record.find("functions")), ", "));
+                    fmt::join(loose::list_texts(record, "functions"), ", "));
     return Json::object({{"name", name}, {"sentences", strings_to_json({sentence})}});
 }
 
@@ -46,7 +47,8 @@ Json warn_of_source(const std::string& name, const std::string& problem) {
 
 }  // namespace
 
-std::string find_contract_mismatch(const ContractDraft& draft, const std::string& source) {
+std::string find_contract_mismatch(const registers::ContractDraft& draft,
+                                   const std::string& source) {
     const int generation = lang::read_generation(draft.payload);
     if (generation > lang::kGeneration) return "a newer version of jotchain has compiled it";
     const auto compiled = lang::compile(source, generation);
@@ -70,14 +72,14 @@ std::string find_contract_mismatch(const ContractDraft& draft, const std::string
     return {};
 }
 
-FunctionSources read_function_sources(const chain::ValidBlock& tip) {
+registers::FunctionSources read_function_sources(const chain::ValidBlock& tip) {
     return [&tip](const std::string& name, std::int64_t version) {
         return loose::text_or_empty(function_document(tip, name, version).value_or(Json{}),
                                     "source");
     };
 }
 
-void ContractReviews::begin(const ledger::State& state, FunctionSources sources) {
+void ContractReviews::begin(const ledger::State& state, registers::FunctionSources sources) {
     sources_ = std::move(sources);
     state_ = state;
     functions_hash_.clear();
@@ -138,13 +140,13 @@ const ContractReviews::Review& ContractReviews::find_review(const std::string& t
     review.basis.clear();
     review.warnings.clear();
     review.roles.clear();
-    review.item =
-        Json::object({{"name", name},
-                      {"sentences", strings_to_json({announce_contract(payload, state_)})},
-                      {"source_id", source},
-                      {"source_key", prefix + source},
-                      {"verified", false},
-                      {"version", *payload.find("version")}});
+    review.item = Json::object(
+        {{"name", name},
+         {"sentences", strings_to_json({registers::announce_contract(payload, state_)})},
+         {"source_id", source},
+         {"source_key", prefix + source},
+         {"verified", false},
+         {"version", *payload.find("version")}});
     if (reviews_left_ == 0) {
         review.warnings.push_back(make_warning(
             "contract_unverified",
@@ -165,8 +167,8 @@ void ContractReviews::complete(Review& review, const Json& payload,
         return *base::parse_json(
             state_.get({ledger::kContractsCollection, uploads + id}).value_or("null"));
     };
-    ContractDraft draft{payload, {}};
-    for (const auto& id : strings_in(payload.find("functions")))
+    registers::ContractDraft draft{payload, {}};
+    for (const auto& id : loose::list_texts(payload, "functions"))
         draft.functions.push_back(read(id));
     const auto source = read(*payload.find("source")->string());
     const auto is_function = [](const Json& upload) { return upload.find("token") != nullptr; };
@@ -180,8 +182,8 @@ void ContractReviews::complete(Review& review, const Json& payload,
     if (!review.mismatch)
         review.mismatch = find_contract_mismatch(draft, *source.find("source")->string());
     review.item.set("verified", review.mismatch->empty());
-    const auto difference = compare_contract(draft, state_, functions_, sources_);
-    auto sentences = strings_in(review.item.find("sentences"));
+    const auto difference = registers::compare_contract(draft, state_, functions_, sources_);
+    auto sentences = base::loose::list_texts(review.item, "sentences");
     for (const auto* more : {&difference.sentences, &difference.obstacles})
         sentences.insert(sentences.end(), more->begin(), more->end());
     if (review.mismatch->empty())
@@ -192,7 +194,7 @@ void ContractReviews::complete(Review& review, const Json& payload,
     if (auto faults = describe_rights_faults(payload, *source.find("source")->string());
         !faults.empty())
         review.warnings.push_back(make_warning("contract_faults", faults));
-    review.roles = list_roles_for_any_owner(draft);
+    review.roles = registers::list_roles_for_any_owner(draft);
     if (!difference.hazards.empty())
         review.warnings.push_back(make_warning(
             "contract_breaks_records",

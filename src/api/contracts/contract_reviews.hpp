@@ -6,18 +6,19 @@
 #include <string>
 #include <vector>
 
-#include "api/contracts/contract_difference.hpp"
 #include "chain/valid_block.hpp"
 #include "ledger/state.hpp"
+#include "registers/differences/contract_difference.hpp"
 
 namespace api {
 
 /// Compiles the source of a contract.  Returns why it does not give exactly these functions and
 /// this description, or an empty text if it does.
-std::string find_contract_mismatch(const ContractDraft& draft, const std::string& source);
+std::string find_contract_mismatch(const registers::ContractDraft& draft,
+                                   const std::string& source);
 
 /// Reads the sources of single functions from the blocks.  `tip` must outlive the calls.
-FunctionSources read_function_sources(const chain::ValidBlock& tip);
+registers::FunctionSources read_function_sources(const chain::ValidBlock& tip);
 
 /// Tells admins what the contracts in open changes would do, and whether their sources are genuine.
 /// Not thread-safe.
@@ -29,7 +30,7 @@ class ContractReviews {
     static constexpr int kReviewsPerRequestMax = 4;
 
     /// Begins a request.  Forgets the reviews that the previous one has not used.
-    void begin(const ledger::State& state, FunctionSources sources = {});
+    void begin(const ledger::State& state, registers::FunctionSources sources = {});
     /// Returns the member `contracts` of an open change, and adds to its warnings.
     base::Json::Array review(const base::Json::Array& actions, base::Json::Array& warnings);
 
@@ -47,7 +48,7 @@ class ContractReviews {
     void read_functions();
 
     ledger::State state_;
-    FunctionSources sources_;
+    registers::FunctionSources sources_;
     std::vector<std::string> functions_;  // their names
     std::string functions_hash_;          // of their records; empty until they are needed
     int reviews_left_ = 0;

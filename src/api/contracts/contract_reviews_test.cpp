@@ -6,12 +6,12 @@
 #include <algorithm>
 #include <tuple>
 
-#include "api/contracts/offline_registry.hpp"
 #include "chain/test_network.hpp"
 #include "lang/compiler.hpp"
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/contracts/registration.hpp"
 #include "ledger/functions.hpp"
+#include "registers/differences/offline_registry.hpp"
 
 namespace api {
 
@@ -25,8 +25,8 @@ constexpr const char* kLabSource = R"(contract lab version 1;
     collection items owned, shared: Item;
     action put(item: Item) by clerk { items[item.id] = item; })";
 
-ContractDraft compile_draft(const std::string& source) {
-    return make_contract_draft(lang::compile(source).value(), source);
+registers::ContractDraft compile_draft(const std::string& source) {
+    return registers::make_contract_draft(lang::compile(source).value(), source);
 }
 
 std::string edit_lab(std::initializer_list<std::pair<std::string_view, std::string_view>> edits) {
@@ -53,8 +53,8 @@ struct ContractReviewsTest : testing::Test {
         EXPECT_TRUE(ledger::put_function(function, {1}, records).has_value());
         functions.push_back(*function.find("name")->string());
     }
-    [[nodiscard]] ContractDifference compare(const std::string& source) const {
-        return compare_contract(compile_draft(source), records, functions);
+    [[nodiscard]] registers::ContractDifference compare(const std::string& source) const {
+        return registers::compare_contract(compile_draft(source), records, functions);
     }
 };
 

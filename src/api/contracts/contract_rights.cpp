@@ -7,8 +7,8 @@
 #include <algorithm>
 
 #include "api/contracts/contracts.hpp"
-#include "api/loose_json.hpp"
 #include "api/status/change_warnings.hpp"
+#include "base/loose_json.hpp"
 #include "lang/compiler.hpp"
 #include "lang/registers/faults.hpp"
 #include "ledger/actions.hpp"
@@ -16,29 +16,18 @@
 #include "ledger/members.hpp"
 #include "ledger/organisations/organisation.hpp"
 #include "ledger/organisations/record_lists.hpp"
+#include "registers/collection_description.hpp"
+#include "registers/role_guards.hpp"
 
 namespace api {
 
+namespace loose = base::loose;
 using base::Json;
 
 namespace {
 
 constexpr std::size_t kNamedHoldersMax = 20;
 constexpr std::size_t kNamedFaultsMax = 10;
-
-bool is_for_any_owner(const Json& contract, const std::string& action) {
-    const auto& actions =
-        loose::member_or_null(loose::member_or_null(contract, "description"), "actions");
-    return loose::member_or_null(actions, action).find("any_owner") != nullptr;
-}
-
-std::vector<std::string> keep_unguarded(const std::set<std::string>& roles,
-                                        const contract::RecordView& state) {
-    std::vector<std::string> unguarded;
-    for (const auto& role : roles)
-        if (!ledger::is_powerful_role(role, state)) unguarded.push_back(role);
-    return unguarded;
-}
 
 /// A revoked wallet counts too, because it can be reinstated.
 std::string name_holders(const std::string& role, const ledger::State& state) {
@@ -48,7 +37,7 @@ std::string name_holders(const std::string& role, const ledger::State& state) {
         if (collection != "wallets") return false;
         if (!text.contains(quoted)) return true;
         const auto wallet = base::parse_json(text).value();
-        if (std::ranges::count(ledger::strings_in(wallet.find("roles")), role) == 0) return true;
+        if (std::ranges::count(loose::list_texts(wallet, "roles"), role) == 0) return true;
         names.push_back(names.size() == kNamedHoldersMax
                             ? "and more"
                             : fmt::format("{} ({})", loose::text_or_empty(wallet, "name"), id));
@@ -72,56 +61,11 @@ std::string name_granting_organisations(const std::string& role, const ledger::S
 
 }  // namespace
 
-std::set<std::string> list_roles_for_any_owner(const ContractDraft& draft) {
-    std::set<std::string> roles;
-    for (const Json& function : draft.functions)
-        if (is_for_any_owner(draft.payload, loose::text_or_empty(function, "name")))
-            for (auto& role : ledger::strings_in(function.find("roles")))
-                roles.insert(std::move(role));
-    return roles;
-}
-
-std::vector<std::string> list_unguarded_roles(const ledger::State& state) {
-    std::set<std::string> roles;
-    for (const Json& contract : read_contract_records(state))
-        for (const auto& name : ledger::strings_in(contract.find("functions"))) {
-            if (contract.find("retired") || !is_for_any_owner(contract, name)) continue;
-            const auto function = loose::record_or_null(
-                state, {"functions", fmt::format("{}@{}", name, loose::version_in(contract))});
-            for (auto& role : ledger::strings_in(function.find("roles")))
-                roles.insert(std::move(role));
-        }
-    return keep_unguarded(roles, state);
-}
-
-Json make_role_guard(const std::string& organisation, const std::vector<std::string>& roles) {
-    return Json::object({{"action", "organisation.grant"},
-                         {"give", ledger::strings_to_json(roles)},
-                         {"organisation", organisation},
-                         {"take", ledger::strings_to_json(roles)}});
-}
-
-std::vector<std::string> read_role_guard(const Json& action) {
-    auto roles = ledger::strings_in(action.find("give"));
-    if (loose::text_or_empty(action, "action") != "organisation.grant" ||
-        roles != ledger::strings_in(action.find("take")))
-        return {};
-    return roles;
-}
-
-Json::Array make_role_guards(const ContractDraft& draft, const contract::RecordView& state) {
-    const auto roles = keep_unguarded(list_roles_for_any_owner(draft), state);
-    if (roles.empty()) return {};
-    const auto organisations = ledger::organisation_ids(state);
-    if (organisations.empty()) return {};
-    return Json::Array(1, make_role_guard(organisations.front(), roles));
-}
-
 Json::Array warn_of_role_holders(std::set<std::string> roles, const Json::Array& actions,
                                  const ledger::State& state) {
     std::set<std::string> guarded;
     for (const Json& action : actions)
-        for (auto& role : read_role_guard(action)) guarded.insert(std::move(role));
+        for (auto& role : registers::read_role_guard(action)) guarded.insert(std::move(role));
     roles.insert(guarded.begin(), guarded.end());
     Json::Array warnings;
     for (const auto& role : roles) {
@@ -147,12 +91,13 @@ std::string describe_rights_faults(const Json& contract, const std::string& sour
     }
     if (text.empty()) return {};
     return fmt::format("Version {} of the contract {} has known faults.{}",
-                       loose::version_in(contract), loose::text_or_empty(contract, "name"), text);
+                       registers::read_version(contract), loose::text_or_empty(contract, "name"),
+                       text);
 }
 
 std::vector<std::string> list_rights_notices(const ledger::State& state) {
     std::vector<std::string> notices;
-    for (const Json& contract : read_contract_records(state)) {
+    for (const Json& contract : registers::read_contract_records(state)) {
         if (contract.find("retired")) continue;
         const auto source =
             ledger::find_contract_source(state, loose::text_or_empty(contract, "source"));
@@ -161,7 +106,8 @@ std::vector<std::string> list_rights_notices(const ledger::State& state) {
                                        "\"Correcting rights\" in UPGRADING.md.");
     }
     const auto organisations = ledger::organisation_ids(state);
-    if (const auto roles = list_unguarded_roles(state); !roles.empty() && !organisations.empty())
+    if (const auto roles = registers::list_unguarded_roles(state);
+        !roles.empty() && !organisations.empty())
         notices.push_back(fmt::format(
             "One admin alone can give the role {0}, which changes the records of all "
             "organisations. To demand approval for it, an admin runs `jotchain organisation grant "

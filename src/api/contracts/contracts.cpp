@@ -4,6 +4,7 @@
 #include "api/handler_checks.hpp"
 #include "api/json_response.hpp"
 #include "ledger/contracts/registration.hpp"
+#include "registers/collection_description.hpp"
 
 namespace api {
 
@@ -20,19 +21,8 @@ Json summarise_contract(Json record) {
 
 }  // namespace
 
-Json::Array read_contract_records(const ledger::State& state) {
-    const auto first = ledger::contract_key("");
-    Json::Array records;
-    state.for_each_from(first, [&](auto collection, auto key, auto text) {
-        if (collection != first.collection || !key.starts_with(first.key)) return false;
-        records.push_back(*base::parse_json(text));
-        return true;
-    });
-    return records;
-}
-
 Response list_contracts(const ChainRequest& request) {
-    auto contracts = read_contract_records(request.tip.state);
+    auto contracts = registers::read_contract_records(request.tip.state);
     for (Json& contract : contracts) contract = summarise_contract(std::move(contract));
     return json_response(Json::object({{"contracts", std::move(contracts)}}));
 }

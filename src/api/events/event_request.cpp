@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "api/request.hpp"
+#include "base/percent.hpp"
 
 namespace api {
 
@@ -51,7 +52,8 @@ std::optional<std::string> read_parameters(std::string_view query, const AddPara
         query.remove_prefix(std::min(pair.size() + 1, query.size()));
         if (pair.empty()) continue;
         const std::string name{pair.substr(0, pair.find('='))};
-        const auto value = percent_decode(pair.substr(std::min(name.size() + 1, pair.size())));
+        const auto value =
+            base::percent_decode(pair.substr(std::min(name.size() + 1, pair.size())));
         if (!value) return "The percent-encoding of `" + name + "` is not valid.";
         if (auto mistake = add(name, *value)) return mistake;
     }

@@ -6,7 +6,6 @@
 
 #include "api/functions/functions.hpp"
 #include "api/json_response.hpp"
-#include "api/records/collection_description.hpp"
 #include "api/records/documents.hpp"
 #include "api/respond.hpp"
 #include "chain/next_block.hpp"
@@ -17,6 +16,7 @@
 #include "ledger/unsigned_tx.hpp"
 #include "private_data/snapshot.hpp"
 #include "private_data/submission.hpp"
+#include "registers/collection_description.hpp"
 
 namespace api {
 
@@ -137,7 +137,7 @@ class DryRun {
     bool is_hidden(const std::string& collection) {
         const auto [known, is_new] = hidden_.try_emplace(collection);
         if (is_new && collection.ends_with("_index"))
-            known->second = describe_collection(tip_.state, collection).is_hidden;
+            known->second = registers::describe_collection(tip_.state, collection).is_hidden;
         return known->second;
     }
 

@@ -3,11 +3,11 @@
 
 #include <algorithm>
 
-#include "api/functions/examples.hpp"
 #include "api/functions/functions.hpp"
 #include "api/functions/opened_arguments.hpp"
 #include "api/json_response.hpp"
 #include "lang/documentation.hpp"
+#include "registers/examples.hpp"
 
 namespace api {
 
@@ -30,7 +30,7 @@ void add_documentation(Json& function) {
         function.set("description", found.action);
     else if (const Json* description = params.find("description"))
         function.set("description", *description);
-    function.set("examples", choose_examples(params, found.calls));
+    function.set("examples", registers::choose_examples(params, found.calls));
 }
 
 Json::Array read_earlier_versions(const ledger::State& state, const std::string& name,

@@ -3,22 +3,24 @@
 
 #include <algorithm>
 
-#include "api/contracts/schema_members.hpp"
-#include "api/loose_json.hpp"
+#include "base/loose_json.hpp"
 #include "contract/disclosure.hpp"
+#include "registers/collection_description.hpp"
+#include "registers/differences/schema_members.hpp"
 
 namespace api {
 
+namespace loose = base::loose;
 using base::Json;
 
 namespace {
 
 /// A restricted argument that is gone counts if a new one could be the same under another name.
 Json::Array compare_readers(const Json& earlier, const Json& params) {
-    const auto before = list_schema_members(&earlier);
-    const auto after = list_schema_members(&params);
+    const auto before = registers::list_schema_members(&earlier);
+    const auto after = registers::list_schema_members(&params);
     const bool was_restricted = contract::has_readers_argument(earlier);
-    const auto is_open = [&](const SchemaMember& member) {
+    const auto is_open = [&](const registers::SchemaMember& member) {
         return !member.is_private || (was_restricted && !contract::has_readers_argument(params));
     };
     const bool may_be_renamed = was_restricted && std::ranges::any_of(after, [&](const auto& item) {
@@ -45,7 +47,7 @@ std::optional<Json> find_opened_arguments(const Json& params,
         const bool was_restricted = contract::has_readers_argument(earlier_params);
         found = Json::object({{"arguments", std::move(arguments)},
                               {"restricted", was_restricted},
-                              {"version", loose::version_in(earlier)}});
+                              {"version", registers::read_version(earlier)}});
         if (was_restricted) break;
     }
     return found;

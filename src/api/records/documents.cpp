@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/records/documents.hpp"
 
-#include "api/contracts/contract_rights.hpp"
-
 #include <algorithm>
 #include <set>
 #include <utility>
@@ -14,6 +12,7 @@
 #include "api/request.hpp"
 #include "chain/follow_up.hpp"
 #include "chain/genesis.hpp"
+#include "registers/role_guards.hpp"
 
 namespace api {
 
@@ -244,7 +243,7 @@ Json network_document(const engine::View& view, const NodeInfo& info) {
     for (const auto& record : view.tip->state.collection("functions"))
         if (!record.key.key.contains('@') && !base::parse_json(record.text)->find("retired"))
             functions.emplace_back(record.key.key);
-    const auto unguarded = list_unguarded_roles(view.tip->state);
+    const auto unguarded = registers::list_unguarded_roles(view.tip->state);
     return Json::object({{"contract_notices", list_contract_notices(view.tip->state)},
                          {"unguarded_roles", Json::Array(unguarded.begin(), unguarded.end())},
                          {"difficulty", view.tip->header().difficulty},

@@ -5,6 +5,7 @@
 #include <charconv>
 
 #include "base/json.hpp"
+#include "base/percent.hpp"
 
 namespace api {
 
@@ -12,7 +13,7 @@ ListParameters::ListParameters(std::string_view query) {
     constexpr std::size_t kValueBytesMax = 1'024;
     const auto decode = [this](std::string text) {
         std::ranges::replace(text, '+', ' ');
-        auto decoded = percent_decode(text);
+        auto decoded = base::percent_decode(text);
         if (decoded && base::is_utf8(*decoded) && !decoded->contains('\0') &&
             decoded->size() <= kValueBytesMax)
             return std::move(*decoded);
@@ -87,7 +88,7 @@ void ListParameters::report(std::string mistake) {
 
 std::optional<Response> ListParameters::refuse() {
     if (!rest_.empty())
-        report("There is no parameter `" + percent_encode(rest_.front().first) +
+        report("There is no parameter `" + base::percent_encode(rest_.front().first) +
                "`. This endpoint has:" + known_.substr(1) + '.');
     if (mistake_.empty()) return std::nullopt;
     return problem(400, "Bad Request", mistake_);

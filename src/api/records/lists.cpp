@@ -59,7 +59,8 @@ Outcome query_collection(
     const NodeRequest& request, ListParameters& parameters, bool is_private,
     std::function<Response(Queries&, const engine::View&, PrivateReader*)> read) {
     const auto& name = request.path.at("collection");
-    if (!is_in_read_model(name) || describe_collection(request.view.tip->state, name).is_hidden)
+    if (!is_in_read_model(name) ||
+        registers::describe_collection(request.view.tip->state, name).is_hidden)
         return problem(404, "Not Found",
                        "This collection has no list. Read /v1/state/" + name +
                            (contract::is_protocol_collection(name) ? "." : "/KEY."));
@@ -108,7 +109,8 @@ std::expected<void, std::string> apply_view(RecordRequest& request, const ledger
                                             const engine::View& node) {
     auto& query = request.query;
     Json::Array contracts;
-    for (const auto text : list_contract_texts(state)) contracts.push_back(*base::parse_json(text));
+    for (const auto text : registers::list_contract_texts(state))
+        contracts.push_back(*base::parse_json(text));
     const auto view = ContractView::find(contracts, query.collection, request.view.value());
     if (!view) return std::unexpected{view.error()};
     std::optional<ledger::Wallet> caller;
@@ -133,7 +135,7 @@ Response answer_records(RecordRequest request, Queries& queries, const engine::V
     const auto sort = request.sort.value_or("");
     query.descending = sort.starts_with('-');
     query.sort = sort.substr(query.descending ? 1 : 0);
-    const auto description = describe_collection(state, query.collection);
+    const auto description = registers::describe_collection(state, query.collection);
     if (auto mistake = find_query_mistake(query, description)) return bad_request(*mistake);
     query.reads_private = reader != nullptr && reader->reads_common();
     query.reads_own = reader != nullptr && reader->reads_own();
@@ -261,8 +263,8 @@ Response answer_collections(Queries& queries, const engine::View& view) {
     for (const auto& name : known_collections(queries.block().state)) collections[name] = {name};
     for (const auto& found : queries.list_collections())
         if (found.count > 0 || collections.contains(found.name)) collections[found.name] = found;
-    for (const auto& [name, entry] : list_collection_entries(queries.block().state))
-        if (CollectionDescription::parse(entry).is_hidden) collections.erase(name);
+    for (const auto& [name, entry] : registers::list_collection_entries(queries.block().state))
+        if (registers::CollectionDescription::parse(entry).is_hidden) collections.erase(name);
     Json::Array items;
     for (const auto& [name, collection] : collections) {
         Json::Array members;

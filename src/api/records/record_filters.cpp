@@ -7,12 +7,13 @@
 #include <array>
 #include <utility>
 
-#include "api/loose_json.hpp"
+#include "base/loose_json.hpp"
 #include "base/nearest.hpp"
 #include "contract/formats.hpp"
 
 namespace api {
 
+namespace loose = base::loose;
 using base::Json;
 
 namespace {
@@ -58,40 +59,19 @@ std::optional<std::string> find_form_mistake(const QueryFilter& filter) {
     return "`in." + filter.member + R"(` must be a list in JSON, such as ["a","b"] or [1,2].)";
 }
 
-std::optional<std::string> find_value_mistake(const std::string& member, const MemberType& type,
+std::optional<std::string> find_value_mistake(const std::string& member,
+                                              const registers::MemberType& type,
                                               const std::string& value) {
-    const auto refuse = [&](const char* what, const std::string& advice) {
-        return fmt::format("`{}` is {}, so it cannot be compared with `{}`. {}", member, what,
-                           value, advice);
-    };
-    const auto json = base::parse_json(value).value_or(Json{});
-    switch (type.kind) {
-        case ValueKind::integer:
-            if (json.integer() != nullptr) break;
-            return refuse("a whole number", "Write only digits, such as 42 or -7.");
-        case ValueKind::boolean:
-            if (json.boolean() != nullptr) break;
-            return refuse("a Boolean", "Write true or false.");
-        case ValueKind::date:
-            if (contract::parse_date(value)) break;
-            return refuse("a date", "Write a day that exists as YYYY-MM-DD, such as 2027-01-25.");
-        case ValueKind::decimal:
-            if (parse_decimal_value(value)) break;
-            return refuse("a decimal", "Write at most 18 digits with a point, such as 1.5 or -20.");
-        case ValueKind::list: return refuse("a list", "Ask what it refers to, or if it is empty.");
-        case ValueKind::object: return refuse("an object", "You can only ask if it is empty.");
-        case ValueKind::text:
-        case ValueKind::other: break;
-    }
-    return std::nullopt;
+    const auto& kind = *type.kind;
+    if (kind.is_comparable == nullptr || kind.is_comparable(value)) return std::nullopt;
+    return fmt::format("`{}` is {}, so it cannot be compared with `{}`. {}", member, kind.noun,
+                       value, kind.advice);
 }
 
 std::string describe_unknown_member(const std::string& collection, const std::string& member,
-                                    const CollectionDescription& description) {
-    for (const auto& [name, former] : description.former_names)
-        if (std::ranges::count(former, member) > 0)
-            return fmt::format("The member `{}` of {} is now called `{}`.", member, collection,
-                               name);
+                                    const registers::CollectionDescription& description) {
+    if (const auto name = description.current_name(member); name != member)
+        return fmt::format("The member `{}` of {} is now called `{}`.", member, collection, name);
     if (description.types.contains(member))
         return fmt::format("`{}` is nested. Lists can only ask what a public nested member refers "
                            "to.",
@@ -100,9 +80,9 @@ std::string describe_unknown_member(const std::string& collection, const std::st
                        suggest_one_of(member, description.members));
 }
 
-std::optional<std::string> find_filter_mistake(const std::string& collection,
-                                               const QueryFilter& filter,
-                                               const CollectionDescription& description) {
+std::optional<std::string> find_filter_mistake(
+    const std::string& collection, const QueryFilter& filter,
+    const registers::CollectionDescription& description) {
     using enum FilterOperator;
     const auto& [member, text, op] = filter;
     const auto& type = description.type_of(member);
@@ -161,7 +141,7 @@ std::optional<std::vector<std::string>> list_filter_values(const QueryFilter& fi
 }
 
 std::optional<std::string> find_query_mistake(const RecordQuery& query,
-                                              const CollectionDescription& description) {
+                                              const registers::CollectionDescription& description) {
     if (description.members.empty()) return std::nullopt;
     for (const auto& filter : query.filters)
         if (description.is_declared || filter.op != FilterOperator::eq)

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "api/records/collection_description.hpp"
 #include "api/records/list_parameters.hpp"
 #include "api/records/queries.hpp"
+#include "registers/collection_description.hpp"
 
 namespace api {
 
@@ -20,7 +20,7 @@ std::optional<std::vector<std::string>> list_filter_values(const RecordQuery::Fi
 /// Says why a filter or the order does not fit the collection.  `where` and `sort` are checked only
 /// for a declared collection, because the records of others can have any member and type.
 std::optional<std::string> find_query_mistake(const RecordQuery& query,
-                                              const CollectionDescription& description);
+                                              const registers::CollectionDescription& description);
 
 /// A `view` in the description of a contract.
 class ContractView {

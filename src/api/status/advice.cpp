@@ -17,9 +17,9 @@
 #include "api/status/recovery_advice.hpp"
 #include "api/status/second_copy_status.hpp"
 #include "api/status/storage_status.hpp"
-#include "api/status/time_text.hpp"
 #include "api/status/webhook_status.hpp"
 #include "api/vouchers/voucher_info.hpp"
+#include "base/time_text.hpp"
 #include "chain/finality.hpp"
 #include "chain/genesis.hpp"
 #include "engine/transactions/unfinal_memory.hpp"
@@ -175,8 +175,8 @@ std::vector<SilentVoter> silent_voters(const engine::View& view) {
 /// Returns a text such as "block 8 at 2031-05-04T03:02:01Z, 12 min ago".
 std::string describe_block_time(const engine::View& view, base::Height height) {
     const auto time = view.tip->summary_at(height).header().iat;
-    return "block " + std::to_string(height.value) + " at " + utc_text(time) + ", " +
-           duration_text(std::max<std::int64_t>(view.now.seconds - time.seconds, 0)) + " ago";
+    return "block " + std::to_string(height.value) + " at " + base::utc_text(time) + ", " +
+           base::duration_text(std::max<std::int64_t>(view.now.seconds - time.seconds, 0)) + " ago";
 }
 
 /// Says which witnesses do not vote.  `own` is the key of this node.
@@ -278,7 +278,7 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
     if (info.stalled_seconds > 0)
         sentences.insert(sentences.begin(),
                          "This node hangs: its loop has not finished a step for " +
-                             duration_text(info.stalled_seconds) +
+                             base::duration_text(info.stalled_seconds) +
                              ", and the rest of this status is as old. Check that its disk "
                              "answers, and that the reader of its log has not stopped. If it "
                              "still hangs, restart it.");

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "api/status/time_text.hpp"
+#include "base/time_text.hpp"
 #include "ledger/members.hpp"
 #include "ledger/protocol_version.hpp"
 
@@ -71,7 +71,7 @@ Json warn_of_absence(const ledger::Change& change, const ledger::State& state) {
         fmt::format("No other admin has sent a transaction since the proposal. If that remains so, "
                     "{} can apply it alone from {} on. To prevent this, run `jotchain changes "
                     "--acknowledge`.",
-                    ledger::find_wallet(state, change.proposer)->name, utc_text(from)));
+                    ledger::find_wallet(state, change.proposer)->name, base::utc_text(from)));
     warning.set("from", from.seconds);
     warning.set("wallet", base::text(change.proposer));
     return warning;

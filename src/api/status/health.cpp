@@ -5,7 +5,7 @@
 #include <ranges>
 #include <string>
 
-#include "api/status/time_text.hpp"
+#include "base/time_text.hpp"
 #include "chain/genesis.hpp"
 #include "engine/consensus/clock_check.hpp"
 #include "ledger/protocol_version.hpp"
@@ -30,10 +30,10 @@ Response check_fails(const std::string& reason) {
 std::string describe_stall(const NodeInfo& info) {
     if (info.stalled_seconds > 0)
         return "The loop of the node has not finished a step for " +
-               duration_text(info.stalled_seconds) + '.';
+               base::duration_text(info.stalled_seconds) + '.';
     if (info.storage.saver_stalled_seconds > 0)
         return "The thread that saves the state has made no progress for " +
-               duration_text(info.storage.saver_stalled_seconds) + '.';
+               base::duration_text(info.storage.saver_stalled_seconds) + '.';
     return {};
 }
 
@@ -105,7 +105,7 @@ Response health_response(const NodeInfo& info) {
         return check_passes("The node rebuilds its state, and has done about " +
                             std::to_string(*info.storage.rebuilt_percent) + " %.");
     return check_passes("The loop of the node has finished a step in the last " +
-                        duration_text(kLoopStepSecondsMax) + '.');
+                        base::duration_text(kLoopStepSecondsMax) + '.');
 }
 
 Response readiness_response(const engine::View& view, const NodeInfo& info) {

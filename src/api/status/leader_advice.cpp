@@ -6,7 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "api/status/time_text.hpp"
+#include "base/time_text.hpp"
 #include "engine/consensus/miner_policy.hpp"
 #include "ledger/members.hpp"
 
@@ -38,7 +38,7 @@ std::string late_leader_advice(const engine::View& view) {
         "Make sure that its node or that of another miner runs with --mine and is connected to "
         "this one, and run `jotchain status` there. An admin can add a miner with `jotchain roles "
         "WALLET --give miner`.",
-        leader->name, duration_text(seconds));
+        leader->name, base::duration_text(seconds));
 }
 
 std::vector<std::string> failed_leader_advice(const engine::View& view) {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "api/status/advice.hpp"
-#include "api/status/time_text.hpp"
+#include "base/time_text.hpp"
 #include "engine/consensus/clock_check.hpp"
 #include "engine/consensus/miner_policy.hpp"
 #include "engine/transactions/pool.hpp"
@@ -60,7 +60,7 @@ MinerState state_of_miner(const engine::View& view, const NodeInfo& info,
     if (!chain::may_mine_next(*view.tip, miner.key.id(), next, cache))
         return {"has mined a recent block, so miner_spacing makes it wait for another miner, or "
                 "until " +
-                utc_text({last.seconds + chain::kSpacingSeconds + 1})};
+                base::utc_text({last.seconds + chain::kSpacingSeconds + 1})};
     if (is_own) return state_of_own_miner(view, info);
     if (is_connected_member(view, miner.id))
         return {"is connected but sends no block, so run `jotchain status` there", true};
@@ -77,10 +77,10 @@ std::string refused_blocks_advice(const engine::View& view) {
     if (seconds <= kPeersStuckSecondsMax || view.best_peer_height.value == 0 ||
         view.tip->summary_at(first).miner() != *view.miner)
         return {};
-    return "For " + duration_text(seconds) + ", no peer has accepted block " +
+    return "For " + base::duration_text(seconds) + ", no peer has accepted block " +
            std::to_string(first.value) +
            ", which this node has mined. The clock of this machine may be ahead: it shows " +
-           utc_text(view.now) + ". If that is right, run `jotchain status` on the peers.";
+           base::utc_text(view.now) + ". If that is right, run `jotchain status` on the peers.";
 }
 
 }  // namespace
@@ -99,7 +99,7 @@ std::string pending_advice(const engine::View& view, const NodeInfo& info) {
         return is_own(id) || is_connected_member(view, id);
     });
     ledger::ValidationCache cache;
-    std::string text = "Transactions have waited " + duration_text(seconds) + " for a block.";
+    std::string text = "Transactions have waited " + base::duration_text(seconds) + " for a block.";
     for (const auto& id : miners | std::views::take(kMinersShownMax)) {
         const auto miner = ledger::find_wallet(tip.state, id);
         const auto state = state_of_miner(view, info, *miner, is_own(id), cache);
@@ -123,7 +123,7 @@ std::string clock_advice(const engine::View& view) {
         "machine was ahead when the node got it, or the clock is behind now. The node keeps its "
         "blocks, and neither mines nor votes. Check the clock with `timedatectl`. If it is right, "
         "wait until that time, or see \"Blocks from the future\" in OPERATIONS.md.",
-        utc_text(last), duration_text(last.seconds - view.now.seconds));
+        base::utc_text(last), base::duration_text(last.seconds - view.now.seconds));
 }
 
 std::string slow_miner_advice(const engine::View& view) {
@@ -134,7 +134,7 @@ std::string slow_miner_advice(const engine::View& view) {
         "Transactions wait, and new blocks are {} old when they arrive. So the clock of the miner "
         "{} may be behind, or that of this machine ahead. A miner takes no transaction that was "
         "signed in its future. Check both clocks with `timedatectl`.",
-        duration_text(view.block_age),
+        base::duration_text(view.block_age),
         ledger::find_wallet(view.tip->state, view.tip->miner_wallet).value().name);
 }
 

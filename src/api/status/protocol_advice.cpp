@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 
 #include "api/status/protocol_switch.hpp"
-#include "api/status/time_text.hpp"
+#include "base/time_text.hpp"
 #include "ledger/protocol_version.hpp"
 
 namespace api {
@@ -23,7 +23,8 @@ std::string protocol_advice(const chain::ValidBlock& tip) {
     return fmt::format(
         "Install a newer version of jotchain before {}. The network uses protocol version {} {}, "
         "and this program supports only versions up to {}. Otherwise the node stops there.",
-        plan->not_before ? utc_text(*plan->not_before) : fmt::format("block {}", plan->from.value),
+        plan->not_before ? base::utc_text(*plan->not_before)
+                         : fmt::format("block {}", plan->from.value),
         plan->rules.version, describe_start(plan->from, plan->not_before), highest);
 }
 

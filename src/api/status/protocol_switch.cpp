@@ -10,7 +10,7 @@
 
 #include "api/status/advice.hpp"
 #include "api/status/change_warnings.hpp"
-#include "api/status/time_text.hpp"
+#include "base/time_text.hpp"
 #include "ledger/members.hpp"
 #include "ledger/protocol_version.hpp"
 
@@ -144,7 +144,8 @@ std::string older_programs_advice(const engine::View& view, const NodeInfo& info
 
 std::string describe_start(base::Height from, std::optional<base::Time> not_before) {
     if (!not_before) return fmt::format("from block {} on", from.value);
-    return fmt::format("from {} on, but not before block {}", utc_text(*not_before), from.value);
+    return fmt::format("from {} on, but not before block {}", base::utc_text(*not_before),
+                       from.value);
 }
 
 }  // namespace api

@@ -7,7 +7,7 @@
 #include <ranges>
 #include <set>
 
-#include "api/status/time_text.hpp"
+#include "base/time_text.hpp"
 #include "ledger/members.hpp"
 #include "private_data/snapshot.hpp"
 
@@ -38,8 +38,9 @@ std::string block_text(base::Height height, const base::BlockId& id) {
 std::string clock_jump_advice(const engine::View& view) {
     // Newer blocks are likely to confirm the time.
     if (view.clock_jump == 0 || view.is_catching_up || view.is_downloading) return {};
-    return "The clock of this machine shows " + utc_text({view.now.seconds + view.clock_jump}) +
-           ", which is " + duration_text(view.clock_jump) +
+    return "The clock of this machine shows " +
+           base::utc_text({view.now.seconds + view.clock_jump}) + ", which is " +
+           base::duration_text(view.clock_jump) +
            " later than this node has expected. Either the clock has jumped, or the node was off "
            "for a long time. It does not mine, vote or accept transactions until another member "
            "confirms the time. If the time is wrong, set the clock, and the node continues by "

@@ -7,7 +7,7 @@
 #include "api/status/disk_forecast.hpp"
 #include "api/status/health.hpp"
 #include "api/status/status.hpp"
-#include "api/status/time_text.hpp"
+#include "base/time_text.hpp"
 #include "chain/test_network.hpp"
 #include "tests/keys/test_keys.hpp"
 
@@ -167,7 +167,7 @@ TEST(Advice, names_the_witnesses_that_do_not_vote) {
     const auto sentences = advice(node.view, node.info);
     ASSERT_EQ(sentences.size(), 1U);
     EXPECT_NE(sentences[0].find("do not vote: founder (since block 8 at " +
-                                utc_text(node.view.tip->ancestor({8})->header().iat) + ", "),
+                                base::utc_text(node.view.tip->ancestor({8})->header().iat) + ", "),
               std::string::npos)
         << sentences[0];
     EXPECT_NE(sentences[0].find("jotchain finality recover"), std::string::npos);
@@ -282,10 +282,10 @@ TEST(DiskForecast, follows_steady_use_but_not_a_single_large_file) {
 }
 
 TEST(TimeText, agrees_with_the_calendar) {
-    EXPECT_EQ(utc_text({0}), "1970-01-01T00:00:00Z");
-    EXPECT_EQ(utc_text({951'868'799}), "2000-02-29T23:59:59Z");
-    EXPECT_EQ(utc_text({1'798'761'599}), "2026-12-31T23:59:59Z");
-    EXPECT_EQ(utc_text({4'107'542'400}), "2100-03-01T00:00:00Z");
+    EXPECT_EQ(base::utc_text({0}), "1970-01-01T00:00:00Z");
+    EXPECT_EQ(base::utc_text({951'868'799}), "2000-02-29T23:59:59Z");
+    EXPECT_EQ(base::utc_text({1'798'761'599}), "2026-12-31T23:59:59Z");
+    EXPECT_EQ(base::utc_text({4'107'542'400}), "2100-03-01T00:00:00Z");
 }
 
 TEST(Status, shows_lost_transactions_until_they_are_sent_again) {

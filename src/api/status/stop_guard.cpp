@@ -9,17 +9,19 @@
 #include <vector>
 
 #include "api/functions/dry_run.hpp"
-#include "api/loose_json.hpp"
 #include "api/status/mining_advice.hpp"
+#include "base/loose_json.hpp"
 #include "chain/next_block.hpp"
 #include "ledger/actions.hpp"
 #include "ledger/approvals.hpp"
 #include "ledger/members.hpp"
 #include "ledger/organisations/record_lists.hpp"
 #include "ledger/witnesses.hpp"
+#include "registers/collection_description.hpp"
 
 namespace api {
 
+namespace loose = base::loose;
 using base::Json;
 
 namespace {
@@ -68,7 +70,7 @@ class Removals {
     void add_action(const std::string& name, const Json& action) {
         const auto wallet = loose::text_or_empty(action, "wallet");
         const auto lists_miner = [&](const char* list) {
-            return std::ranges::count(ledger::strings_in(action.find(list)), "miner") > 0;
+            return std::ranges::count(loose::list_texts(action, list), "miner") > 0;
         };
         if (name == "revoke_wallet" || name == "staff.revoke") revoked_.insert(wallet);
         if (name == "organisation.suspend")
@@ -98,7 +100,7 @@ std::string find_finality_stop(const Removals& removals, const chain::ValidBlock
         std::size_t left = 0;
         for (const auto& key : *keys) {
             const auto id = base::id_from_text<base::WalletId>(loose::text_or_empty(
-                loose::record_or_null(tip.state, {"keys", base::text(key)}), "wallet"));
+                registers::read_record(tip.state, {"keys", base::text(key)}), "wallet"));
             const auto wallet = ledger::find_wallet(tip.state, id.value()).value();
             if (removals.revokes(wallet))
                 names.push_back(wallet.name);

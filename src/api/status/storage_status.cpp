@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "api/status/time_text.hpp"
+#include "base/time_text.hpp"
 
 namespace api {
 
@@ -67,7 +67,7 @@ std::vector<std::string> storage_advice(const NodeInfo& info) {
     if (storage.saver_stalled_seconds > 0)
         sentences.push_back(
             "This node hangs: the thread that saves its state has made no progress for " +
-            duration_text(storage.saver_stalled_seconds) +
+            base::duration_text(storage.saver_stalled_seconds) +
             ". The node takes no more blocks once too many are unsaved. Check that its disk "
             "answers. If it still hangs, restart it. Its blocks are safe in blocks.log.");
     if (auto text = disk_advice(info)) sentences.push_back(std::move(*text));

@@ -5,11 +5,12 @@
 
 #include <algorithm>
 
-#include "api/contracts/collection_history.hpp"
-#include "api/contracts/offline_registry.hpp"
-#include "api/contracts/schema_members.hpp"
+#include "base/percent.hpp"
 #include "client/changes/node_records.hpp"
 #include "ledger/contracts/registration.hpp"
+#include "registers/differences/collection_history.hpp"
+#include "registers/differences/offline_registry.hpp"
+#include "registers/differences/schema_members.hpp"
 
 namespace client {
 
@@ -17,7 +18,7 @@ namespace {
 
 /// Also finds the formats of private values.
 bool uses_formats(const base::Json* schema) {
-    return std::ranges::any_of(api::list_schema_members(schema), [](const auto& member) {
+    return std::ranges::any_of(registers::list_schema_members(schema), [](const auto& member) {
         return member.second.type.find(member.first + " format") != nullptr;
     });
 }
@@ -28,20 +29,20 @@ std::vector<std::string> load_function_names(NodeRecords& records) {
     return names;
 }
 
-api::FunctionSources request_function_sources(const std::string& url) {
+registers::FunctionSources request_function_sources(const std::string& url) {
     return [url](const std::string& name, std::int64_t version) {
         const auto function =
-            find(url, "/v1/functions/" + api::percent_encode(fmt::format("{}@{}", name, version)));
+            find(url, "/v1/functions/" + base::percent_encode(fmt::format("{}@{}", name, version)));
         return function && function->find("source") ? text_of(*function, "source") : "";
     };
 }
 
 void compare_with_state(ComparedContract& contract, const contract::RecordView& state,
                         const std::vector<std::string>& functions,
-                        const api::FunctionSources& sources) {
+                        const registers::FunctionSources& sources) {
     const auto& payload = contract.draft.payload;
-    contract.difference = api::compare_contract(contract.draft, state, functions, sources);
-    contract.heading = api::announce_contract(payload, state);
+    contract.difference = registers::compare_contract(contract.draft, state, functions, sources);
+    contract.heading = registers::announce_contract(payload, state);
     const auto registered = ledger::find_contract(state, text_of(payload, "name"));
     contract.is_registered = registered && !registered->find("retired") &&
                              (contract.difference.sentences.empty() ||
@@ -52,14 +53,14 @@ void compare_with_state(ComparedContract& contract, const contract::RecordView& 
 }  // namespace
 
 ComparedContract::ComparedContract(const std::string& url, const Source& source)
-    : draft{api::make_contract_draft(source.contract, source.text)} {
+    : draft{registers::make_contract_draft(source.contract, source.text)} {
     NodeRecords records{url};
     compare_with_state(*this, records, load_function_names(records), request_function_sources(url));
 }
 
 ComparedContract::ComparedContract(const Source& earlier, const Source& source)
-    : draft{api::make_contract_draft(source.contract, source.text)} {
-    api::OfflineRegistry network;
+    : draft{registers::make_contract_draft(source.contract, source.text)} {
+    registers::OfflineRegistry network;
     network.add(earlier.contract, earlier.text);
     compare_with_state(*this, network.records(), network.functions(), network.sources());
 }
@@ -67,8 +68,8 @@ ComparedContract::ComparedContract(const Source& earlier, const Source& source)
 std::vector<std::string> find_single_function_hazards(const std::string& url,
                                                       const Source& source) {
     NodeRecords records{url};
-    return api::CollectionHistory{records, load_function_names(records),
-                                  request_function_sources(url)}
+    return registers::CollectionHistory{records, load_function_names(records),
+                                        request_function_sources(url)}
         .find_single_hazards(source.text);
 }
 

@@ -3,8 +3,8 @@
 #include <string>
 #include <vector>
 
-#include "api/contracts/contract_difference.hpp"
 #include "client/contract_source.hpp"
+#include "registers/differences/contract_difference.hpp"
 
 namespace client {
 
@@ -14,8 +14,8 @@ struct ComparedContract {
     /// Compares it with a network that has registered only `earlier`.
     ComparedContract(const Source& earlier, const Source& source);
 
-    api::ContractDraft draft;
-    api::ContractDifference difference;
+    registers::ContractDraft draft;
+    registers::ContractDifference difference;
     std::string heading;         // a sentence
     bool is_registered = false;  // from exactly this source
 };

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "api/request.hpp"
+#include "base/percent.hpp"
 #include "client/client.hpp"
 #include "contract/contract.hpp"
 
@@ -36,8 +37,8 @@ class NodeRecords final : public contract::RecordView {
 
   private:
     [[nodiscard]] std::optional<std::string> fetch(const contract::RecordKey& key) const {
-        const auto record = find(url_, "/v1/state/" + api::percent_encode(key.collection) + '/' +
-                                           api::percent_encode(key.key));
+        const auto record = find(url_, "/v1/state/" + base::percent_encode(key.collection) + '/' +
+                                           base::percent_encode(key.key));
         return record ? std::optional{base::write_json(*record)} : std::nullopt;
     }
 

@@ -49,13 +49,6 @@ Json without_file_keys(Json actions) {
     return actions;
 }
 
-void sync_attempts_folder(const std::string& folder) {
-    const int descriptor = ::open(folder.c_str(), O_RDONLY | O_CLOEXEC);
-    const int error = descriptor >= 0 && ::fsync(descriptor) == 0 ? 0 : errno;
-    if (descriptor >= 0) ::close(descriptor);
-    if (error != 0) throw std::system_error{error, std::generic_category(), folder};
-}
-
 }  // namespace
 
 AttemptLog::AttemptLog(const std::string& network, const std::string& wallet,
@@ -102,7 +95,7 @@ bool AttemptLog::add(const SignedAttempt& attempt) {
     ::unlink(draft.c_str());
     if (error == EEXIST) return false;
     if (error != 0) throw std::system_error{error, std::generic_category(), next_path()};
-    sync_attempts_folder(folder_);
+    store::sync_directory(folder_);
     attempts_.push_back(attempt);
     return true;
 }

@@ -8,26 +8,24 @@
 #include "client/client.hpp"
 #include "client/files/file_transfer.hpp"
 #include "client/user_files.hpp"
+#include "registers/schema.hpp"
 
 namespace client {
 
 using base::Json;
 
 Json FileArguments::add_files(const Json& schema, Json value, const std::string& field) {
-    if (const auto limits = contract::read_file_limits(schema)) {
-        if (value.string() == nullptr || !value.string()->starts_with('@')) return value;
-        const auto root = fmt::format("{:064}", files_.size());
-        const auto& file = files_[root] =
-            LocalFile::inspect(value.string()->substr(1), *limits, field);
-        return file.make_placeholder(root, needs_hashes_ ? file.compute_sha256() : root);
-    }
-    if (const Json* items = schema.find("items"); items != nullptr && value.array() != nullptr)
-        for (Json& item : *value.array()) item = add_files(*items, item, field);
-    if (const Json* properties = schema.find("properties"))
-        for (const auto& [name, property] : members_of(*properties))
-            if (const Json* member = value.find(name))
-                value.set(name, add_files(property, *member, field));
-    return value;
+    const auto add_file = [&](const registers::SchemaPart& part, Json& given) {
+        const auto limits = contract::read_file_limits(part.schema);
+        if (limits && given.string() != nullptr && given.string()->starts_with('@')) {
+            const auto root = fmt::format("{:064}", files_.size());
+            const auto& file = files_[root] =
+                LocalFile::inspect(given.string()->substr(1), *limits, field);
+            given = file.make_placeholder(root, needs_hashes_ ? file.compute_sha256() : root);
+        }
+        return !limits;
+    };
+    return registers::rewrite_value({schema}, std::move(value), add_file);
 }
 
 ArgumentFields::Texts FileArguments::replace_paths(const ArgumentFields& fields,

@@ -14,6 +14,7 @@
 #include <thread>
 
 #include "api/request.hpp"
+#include "base/percent.hpp"
 #include "base/sha256_stream.hpp"
 #include "client/client.hpp"
 #include "client/node_reply.hpp"
@@ -175,7 +176,7 @@ void download_file(const CommonOptions& common, const Json& value, const std::st
     }};
     if (details.find("key") != nullptr)
         request.headers.emplace_back("File-Key", text_of(details, "key"));
-    const auto root = api::percent_encode(text_of(value, contract::kFileRootMember));
+    const auto root = base::percent_encode(text_of(value, contract::kFileRootMember));
     try {
         request_file(common, fmt::format("/v1/files/{}?size={}", root, size), std::move(request));
     } catch (const http::ConnectionError& error) {

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "client/organisations/staff.hpp"
 
-#include "api/contracts/contract_rights.hpp"
-
 #include <algorithm>
 #include <utility>
 
 #include "api/access/join_code.hpp"
+#include "base/loose_json.hpp"
 #include "base/nearest.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
@@ -14,6 +13,7 @@
 #include "client/wallets/wallet_files.hpp"
 #include "contract/contract.hpp"
 #include "ledger/organisations/record_lists.hpp"
+#include "registers/role_guards.hpp"
 
 namespace client {
 
@@ -121,9 +121,9 @@ Json::Array create_organisation_actions(const std::string& url, const std::strin
                                          {"name", name},
                                          {"roles", ledger::strings_to_json(roles)},
                                          {"token", token}}));
-    auto unguarded = ledger::strings_in(get(url, "/v1/network").find("unguarded_roles"));
+    auto unguarded = base::loose::list_texts(get(url, "/v1/network"), "unguarded_roles");
     std::erase_if(unguarded, [&](const auto& role) { return std::ranges::count(roles, role) > 0; });
-    if (!unguarded.empty()) actions.push_back(api::make_role_guard(id, unguarded));
+    if (!unguarded.empty()) actions.push_back(registers::make_role_guard(id, unguarded));
     return actions;
 }
 

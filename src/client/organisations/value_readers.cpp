@@ -8,6 +8,7 @@
 #include <set>
 
 #include "api/functions/opened_arguments.hpp"
+#include "base/loose_json.hpp"
 #include "client/argument_fields.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
@@ -18,13 +19,14 @@
 
 namespace client {
 
+namespace loose = base::loose;
 using base::Json;
 using contract::kReadersArgument;
 
 namespace {
 
 std::set<std::string> list_call_readers(const Json& wallet, const Json& action) {
-    const auto named = ledger::strings_in(action.find(kReadersArgument));
+    const auto named = loose::list_texts(action, kReadersArgument);
     std::set<std::string> readers{named.begin(), named.end()};
     readers.insert(organisation_of(wallet));
     return readers;

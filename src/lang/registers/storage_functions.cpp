@@ -93,7 +93,10 @@ class StorageWriter {
         collection_.reader = open("__read_", "(record: value): value");
         for (const auto& member : collection_.declared->members) {
             out_.set_origin(member.position);
-            for (const auto& former : member.former_names)
+            auto names = member.former_names;
+            // The newest name must come last, so that its value counts.
+            if (file_.generation >= 2) std::ranges::reverse(names);
+            for (const auto& former : names)
                 out_.add(fmt::format(
                     "if (exists(record.{0})) {{ record.{1} = record.{0}; delete record.{0}; }}",
                     former, member.name));

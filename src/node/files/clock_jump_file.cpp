@@ -5,7 +5,7 @@
 #include <fstream>
 #include <utility>
 
-#include "api/status/time_text.hpp"
+#include "base/time_text.hpp"
 #include "node/no_space.hpp"
 #include "store/data_dir.hpp"
 
@@ -34,8 +34,8 @@ bool ClockJumpFile::update(const engine::ClockGuard& guard, base::Time now) {
     is_written_ = write_if_space([&] { store::write_file(path_, text, 0600); });
     if (!is_written_) return false;
     const auto cause = guard.is_starting()
-                           ? "The last block is " + api::duration_text(guard.jump()) + " old."
-                           : "The clock has jumped to " + api::utc_text(clock) + '.';
+                           ? "The last block is " + base::duration_text(guard.jump()) + " old."
+                           : "The clock has jumped to " + base::utc_text(clock) + '.';
     log_.write("clock_jump",
                cause + " The node neither mines nor votes until a newer block, another member or "
                        "`jotchain resume` confirms the time, or the clock is set back.",

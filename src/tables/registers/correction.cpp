@@ -9,32 +9,29 @@
 #include "client/private_values.hpp"
 #include "contract/disclosure.hpp"
 #include "contract/formats.hpp"
+#include "registers/schema.hpp"
 #include "tables/record_comparison.hpp"
 
 namespace tables {
 
 using namespace client;
-using api::kRecordArgument;
-using api::kRevisionArgument;
 using base::Json;
+using registers::kRecordArgument;
+using registers::kRevisionArgument;
 
 namespace {
 
-Json require_only(Json schema, const std::vector<std::string>& names) {
-    if (schema.find("properties") == nullptr) return schema;
-    auto properties = Json::object();
-    Json::Array required;
-    for (const auto& [name, property] : members_of(member_of(schema, "properties"))) {
-        properties.set(name, require_only(property, {}));
-        if (std::ranges::count(names, name) > 0) required.emplace_back(name);
-    }
-    schema.set("properties", std::move(properties));
-    schema.set("required", std::move(required));
-    return schema;
+/// Of all members and those inside them, it requires only those with these paths.
+Json require_only(Json schema, const std::set<std::string>& paths, const std::string& prefix = {}) {
+    const auto change = [&](const std::string& name, Json& member, bool& is_required) {
+        is_required = paths.contains(prefix + name);
+        member = require_only(std::move(member), paths, prefix + name + '.');
+    };
+    return registers::change_members(std::move(schema), change);
 }
 
 const Json& find_record_schema(const ArgumentFields& fields) {
-    return member_of(member_of(fields.schema().document(), "properties"), kRecordArgument);
+    return registers::find_member_schema(fields.schema().document(), kRecordArgument);
 }
 
 /// An update keeps such a member if its action lacks it.
@@ -68,10 +65,8 @@ const Json* find_given_value(const ArgumentField& field, const Json& given) {
 Json copy_stored_members(const ArgumentFields& update, const Json& current, const Json& given,
                          const std::set<std::string>& blank) {
     const Json& schema = find_record_schema(update);
-    const auto required =
-        schema.find("required") != nullptr ? list_of(schema, "required") : Json::Array{};
     auto record = Json::object();
-    for (const auto& member : members_of(member_of(schema, "properties"))) {
+    for (const auto& member : registers::list_member_schemas(schema)) {
         const Json* stored = current.find(member.name);
         if (stored == nullptr) continue;
         const bool is_given = std::ranges::any_of(update.fields(), [&](const auto& field) {
@@ -81,15 +76,14 @@ Json copy_stored_members(const ArgumentFields& update, const Json& current, cons
         });
         if (!holds_private_values(member.value) ||
             (is_given ? !is_unknown_or_erased(*stored)
-                      : std::ranges::count(required, Json{member.name}) > 0))
+                      : registers::requires_member(schema, member.name)))
             record.set(member.name, *stored);
     }
     return record;
 }
 
 Json predict_record(const ArgumentFields& update, Json current, const Json& record) {
-    for (const auto& [name, schema] :
-         members_of(member_of(find_record_schema(update), "properties"))) {
+    for (const auto& [name, schema] : registers::list_member_schemas(find_record_schema(update))) {
         if (const Json* value = record.find(name))
             current.set(name, *value);
         else if (!holds_private_values(schema))
@@ -118,11 +112,9 @@ void remove_blank_files(const ArgumentField& field, Json& action) {
 ArgumentFields require_only_key(const ArgumentFields& fields) {
     const auto& description = fields.description();
     if (description.verb() != "update") return fields;
-    auto schema = require_only(fields.schema().document(), {kRecordArgument});
-    auto properties = member_of(schema, "properties");
-    properties.set(kRecordArgument, require_only(find_record_schema(fields), description.key()));
-    schema.set("properties", std::move(properties));
-    return {fields.action(), schema, description};
+    std::set<std::string> paths{kRecordArgument};
+    for (const auto& name : description.key()) paths.insert(kRecordArgument + ('.' + name));
+    return {fields.action(), require_only(fields.schema().document(), paths), description};
 }
 
 std::string find_record_key(const ArgumentFields& fields, const Json& action) {

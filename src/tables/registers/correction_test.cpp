@@ -5,9 +5,9 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "api/functions/examples.hpp"
 #include "client/files/local_file.hpp"
 #include "lang/compiler.hpp"
+#include "registers/examples.hpp"
 #include "tables/import_file.hpp"
 
 namespace tables {
@@ -133,7 +133,7 @@ TEST(RegisterFields, survive_any_description) {
 TEST(RegisterFields, get_an_example_with_valid_dates_and_decimals) {
     const auto contract =
         lang::compile("contract c; action a(d: date, n: decimal(2), t: text) {}").value();
-    EXPECT_EQ(base::write_json(api::choose_examples(contract.actions.at(0).params, {})),
+    EXPECT_EQ(base::write_json(registers::choose_examples(contract.actions.at(0).params, {})),
               R"([{"d":"2027-03-01","n":"1.00","t":"text"}])");
 }
 

@@ -9,6 +9,7 @@
 
 #include "client/client.hpp"
 #include "client/normal_texts.hpp"
+#include "registers/types/value_type.hpp"
 #include "tables/registers/correction.hpp"
 
 namespace tables {
@@ -19,10 +20,9 @@ namespace {
 
 std::vector<std::string> list_own_references(const client::ArgumentFields& fields,
                                              const Json& action) {
-    const Json format{"ref:" + fields.description().collection()};
     std::vector<std::string> keys;
     client::visit_texts(fields, action, [&](const auto& field, const std::string& text) {
-        if (const Json* found = field.schema.find("format"); found != nullptr && *found == format)
+        if (registers::read_member_type(field.schema).target == fields.description().collection())
             keys.push_back(text);
         return text;
     });
@@ -62,20 +62,20 @@ void order_by_references(const client::ArgumentFields& fields, RowList& rows) {
 }
 
 Json remove_own_references(const client::ArgumentFields& fields, Json action) {
-    auto record = client::member_of(action, api::kRecordArgument);
+    auto record = client::member_of(action, registers::kRecordArgument);
     for (const auto& [name, value] :
-         client::members_of(client::member_of(action, api::kRecordArgument))) {
+         client::members_of(client::member_of(action, registers::kRecordArgument))) {
         auto alone = Json::object();
         auto member = Json::object();
         member.set(name, value);
-        alone.set(api::kRecordArgument, std::move(member));
+        alone.set(registers::kRecordArgument, std::move(member));
         if (list_own_references(fields, alone).empty()) continue;
         if (value.array() != nullptr)
             record.set(name, Json::Array{});
         else
             record.erase(name);
     }
-    action.set(api::kRecordArgument, std::move(record));
+    action.set(registers::kRecordArgument, std::move(record));
     return action;
 }
 

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-#include <fmt/chrono.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <set>
 
 #include "api/records/documents.hpp"
 #include "api/request.hpp"
+#include "base/percent.hpp"
+#include "base/time_text.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/open_changes.hpp"
@@ -30,10 +32,6 @@ struct ChangesOptions {
     bool acknowledge = false;
 };
 
-std::string format_date(std::int64_t time) {
-    return fmt::format("{:%Y-%m-%d %H:%M} UTC", fmt::gmtime(time));
-}
-
 Json change_document(const OpenChanges& changes, const Change& change) {
     const auto count = changes.count_approvals(change);
     return Json::object(
@@ -56,10 +54,11 @@ void print_change(const OpenChanges& changes, const Change& change) {
     for (const auto& wallet : change.approvals)
         approved += (approved.empty() ? "" : ", ") + changes.name_of(wallet);
     print(fmt::format("  Proposed by {} on {}. Approved by: {}.", changes.name_of(change.proposer),
-                      format_date(change.proposed.seconds),
+                      base::readable_minute({change.proposed.seconds}),
                       approved.empty() ? "nobody" : approved));
     print("  " + changes.describe_approvals(change));
-    print("  It expires on " + format_date(change.proposed.seconds + ledger::kChangeSeconds) + '.');
+    print("  It expires on " +
+          base::readable_minute({change.proposed.seconds + ledger::kChangeSeconds}) + '.');
     for (const auto& admin : changes.active_admins(change))
         if (std::ranges::count(change.approvals, admin) == 0)
             print("  " + changes.name_of(admin) +
@@ -89,7 +88,7 @@ void print_contract_sources(const std::string& url, const OpenChanges& changes,
     for (const Json& review : changes.list_contracts(change)) {
         if (!review.find("source_key")) continue;
         const auto upload =
-            find(url, "/v1/state/epochs/" + api::percent_encode(text_of(review, "source_key")));
+            find(url, "/v1/state/epochs/" + base::percent_encode(text_of(review, "source_key")));
         if (!upload) continue;  // a warning says so
         const auto source = text_of(*upload, "source");
         const auto names_source = [id = Json{base::hex(base::sha256(source))}](const Json& action) {

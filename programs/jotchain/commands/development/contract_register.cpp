@@ -57,7 +57,7 @@ std::string find_contract_proposal(const std::string& url, const ComparedContrac
 }
 
 void check_registration(const ContractRegisterOptions& options,
-                        const api::ContractDifference& difference) {
+                        const registers::ContractDifference& difference) {
     if (!difference.obstacles.empty())
         throw RefusedError{"Nothing was registered.\n  " + join(difference.obstacles, "\n  ")};
     if (!options.adopt && !difference.takeovers.empty())

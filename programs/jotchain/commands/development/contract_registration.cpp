@@ -8,6 +8,7 @@
 #include <ranges>
 
 #include "api/request.hpp"
+#include "base/percent.hpp"
 #include "client/client.hpp"
 #include "client/clock.hpp"
 #include "client/errors.hpp"
@@ -40,7 +41,7 @@ std::map<std::string, Json> request_lasting_uploads(const std::string& url,
         const auto id = text_of(item, "id");
         if (number_of(item, "iat") < now().seconds - kAgeMax) continue;
         const auto key = fmt::format("upload.{}.{}", wallet, id);
-        if (auto record = find(url, "/v1/state/epochs/" + api::percent_encode(key)))
+        if (auto record = find(url, "/v1/state/epochs/" + base::percent_encode(key)))
             uploads.emplace(id, std::move(*record));
     }
     return uploads;

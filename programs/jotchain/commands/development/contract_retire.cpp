@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/request.hpp"
+#include "base/percent.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
@@ -20,7 +21,7 @@ struct ContractRetireOptions {
 void submit_retirement(const ContractRetireOptions& options) {
     const auto& name = options.name;
     const auto record =
-        find(node_url(options.common), "/v1/state/epochs/contract." + api::percent_encode(name));
+        find(node_url(options.common), "/v1/state/epochs/contract." + base::percent_encode(name));
     if (!record)
         throw UsageError{"There is no contract " + name + ". `jotchain contract list` shows all."};
     if (record->find("retired"))

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <filesystem>
 
-#include "api/contracts/library_types.hpp"
 #include "api/request.hpp"
+#include "base/percent.hpp"
 #include "client/client.hpp"
 #include "client/contract_source.hpp"
 #include "client/errors.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "registers/library_types.hpp"
 
 namespace programs {
 
@@ -23,7 +24,7 @@ struct ContractTypesOptions {
     bool python = false;
 };
 
-std::string write_types_of_file(const std::string& file, api::TypeLanguage language) {
+std::string write_types_of_file(const std::string& file, registers::TypeLanguage language) {
     const auto source = compile_file(file);
     if (source.contract.collections.is_null())
         print_error(
@@ -31,13 +32,13 @@ std::string write_types_of_file(const std::string& file, api::TypeLanguage langu
             "types.");
     std::map<std::string, Json> actions;
     for (const auto& action : source.contract.actions) actions[action.name] = action.params;
-    return api::write_library_types(language, source.contract.collections, actions);
+    return registers::write_library_types(language, source.contract.collections, actions);
 }
 
 std::string write_registered_types(const ContractTypesOptions& options,
-                                   api::TypeLanguage language) {
+                                   registers::TypeLanguage language) {
     const auto url = node_url(options.common);
-    const auto contract = find(url, "/v1/contracts/" + api::percent_encode(options.contract));
+    const auto contract = find(url, "/v1/contracts/" + base::percent_encode(options.contract));
     if (!contract)
         throw RefusedError{"There is no file and no contract called " + options.contract +
                            ". `jotchain contract list` shows the contracts."};
@@ -45,16 +46,16 @@ std::string write_registered_types(const ContractTypesOptions& options,
     for (const auto& name : texts_of(*contract, "functions")) {
         const auto key = name + '@' + std::to_string(number_of(*contract, "version"));
         actions[name] =
-            member_of(get(url, "/v1/state/functions/" + api::percent_encode(key)), "params");
+            member_of(get(url, "/v1/state/functions/" + base::percent_encode(key)), "params");
     }
-    return api::write_library_types(language, member_of(*contract, "collections"), actions);
+    return registers::write_library_types(language, member_of(*contract, "collections"), actions);
 }
 
 void print_contract_types(const ContractTypesOptions& options) {
     if (options.typescript == options.python)
         throw UsageError{"Use either --typescript or --python."};
     const auto language =
-        options.python ? api::TypeLanguage::python : api::TypeLanguage::typescript;
+        options.python ? registers::TypeLanguage::python : registers::TypeLanguage::typescript;
     std::error_code ignored;
     const bool is_file = !contract::is_name(options.contract) ||
                          std::filesystem::is_regular_file(options.contract, ignored);

@@ -3,6 +3,7 @@
 
 #include "api/contracts/contract_reviews.hpp"
 #include "api/request.hpp"
+#include "base/percent.hpp"
 #include "client/client.hpp"
 #include "client/contract_source.hpp"
 #include "client/errors.hpp"
@@ -22,13 +23,14 @@ struct ContractVerifyOptions {
 
 void verify_contract(const ContractVerifyOptions& options) {
     const auto url = node_url(options.common);
-    const auto contract = get(url, "/v1/contracts/" + api::percent_encode(options.name));
+    const auto contract = get(url, "/v1/contracts/" + base::percent_encode(options.name));
     const auto version = number_of(contract, "version");
-    api::ContractDraft draft{contract, {}};
+    registers::ContractDraft draft{contract, {}};
     draft.payload.set("source", text_of(contract, "source_id"));
     for (const auto& name : texts_of(contract, "functions"))
-        draft.functions.push_back(get(url, "/v1/state/functions/" + api::percent_encode(fmt::format(
-                                                                        "{}@{}", name, version))));
+        draft.functions.push_back(
+            get(url, "/v1/state/functions/" +
+                         base::percent_encode(fmt::format("{}@{}", name, version))));
     if (const auto mismatch = api::find_contract_mismatch(draft, text_of(contract, "source"));
         !mismatch.empty())
         throw RefusedError{fmt::format("The contract {} version {} does not match its source: {}.",
@@ -41,7 +43,7 @@ void verify_contract(const ContractVerifyOptions& options) {
 
 void verify_function(const ContractVerifyOptions& options) {
     const auto function =
-        get(node_url(options.common), "/v1/functions/" + api::percent_encode(options.name));
+        get(node_url(options.common), "/v1/functions/" + base::percent_encode(options.name));
     const auto name = text_of(function, "name");
     const auto version = number_of(function, "version");
     if (!function.find("token") && !function.find("source"))
@@ -70,7 +72,7 @@ void add_contract_verify(CommandLine& line) {
         .required();
     add_common_options(command, options.common, {.node = true});
     command.set_action([&options] {
-        const auto record = "/v1/state/epochs/contract." + api::percent_encode(options.name);
+        const auto record = "/v1/state/epochs/contract." + base::percent_encode(options.name);
         find(node_url(options.common), record) ? verify_contract(options)
                                                : verify_function(options);
     });

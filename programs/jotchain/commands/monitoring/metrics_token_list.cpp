@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <array>
-#include <ctime>
 #include <filesystem>
 
+#include "base/time_text.hpp"
 #include "client/errors.hpp"
 #include "node/auth/metrics_tokens.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
@@ -15,13 +15,8 @@ using namespace client;
 namespace {
 
 std::string describe_token_creation(const std::optional<base::Time>& created) {
-    const std::time_t unix_time = created ? created->seconds : 0;
-    std::tm parts{};
-    if (!created || ::gmtime_r(&unix_time, &parts) == nullptr)
-        return "Its file is damaged. Revoke it, and create a new one.";
-    std::array<char, 64> text{};
-    std::strftime(text.data(), text.size(), "created %Y-%m-%d %H:%M UTC", &parts);
-    return text.data();
+    return created ? "created " + base::readable_minute(*created)
+                   : "Its file is damaged. Revoke it, and create a new one.";
 }
 
 void list_metrics_tokens(const CommonOptions& common) {

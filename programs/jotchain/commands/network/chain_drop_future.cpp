@@ -5,7 +5,7 @@
 #include <fstream>
 #include <map>
 
-#include "api/status/time_text.hpp"
+#include "base/time_text.hpp"
 #include "chain/block.hpp"
 #include "client/clock.hpp"
 #include "client/errors.hpp"
@@ -58,12 +58,12 @@ void drop_future_blocks(const ChainDropOptions& options) {
     if (first.empty()) throw RefusedError{"The node has no blocks from the future."};
     const auto& from = blocks.at(*first.begin());
     const auto what = fmt::format("{} blocks, from block {} with the time {} on", blocks.size(),
-                                  from.height.value, api::utc_text(from.iat));
+                                  from.height.value, base::utc_text(from.iat));
     if (!options.yes)
         throw UsageError{fmt::format(
             "The clock shows {}. If that is right, this gives up {}, with their records, even "
             "final ones. Make a backup, and then add --yes.",
-            api::utc_text(now()), what)};
+            base::utc_text(now()), what)};
     // The ids come last, so that the command can be repeated after a crash.
     std::filesystem::remove_all(home + "/state");
     std::filesystem::remove(home + "/votes.json");

@@ -7,7 +7,7 @@
 #include <string>
 #include <thread>
 
-#include "api/status/time_text.hpp"
+#include "base/time_text.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "node/files/clock_jump_file.hpp"
@@ -56,7 +56,7 @@ void confirm_clock(const CommonOptions& common, const base::Json& jump) {
                        [&] { std::filesystem::remove(common.home + '/' + node::kClockJumpFile); });
     if (!common.json)
         print("The node in " + common.home + " accepts that the time is " +
-              api::utc_text({number_of(jump, "clock")}) + ", and may mine and vote again.");
+              base::utc_text({number_of(jump, "clock")}) + ", and may mine and vote again.");
 }
 
 void resume_node(const ResumeOptions& options) {

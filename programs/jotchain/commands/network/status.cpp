@@ -9,7 +9,7 @@
 #include <ranges>
 #include <utility>
 
-#include "api/status/time_text.hpp"
+#include "base/time_text.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "http/http_client.hpp"
@@ -35,7 +35,7 @@ std::string describe_head(const Json& status) {
     const auto age = number_of(status, "head_age");
     return fmt::format(
         "block {}  {}  {}", number_of(status, "height"), text_of(status, "head").substr(0, 16),
-        age < 0 ? api::duration_text(-age) + " in the future" : api::duration_text(age) + " old");
+        age < 0 ? base::duration_text(-age) + " in the future" : base::duration_text(age) + " old");
 }
 
 std::string describe_finality(const Json& status) {
@@ -181,7 +181,7 @@ std::string describe_difficulty(const Json& status) {
 
 std::string describe_clock(const Json& status) {
     if (const Json* jump = status.find("clock_jump"))
-        return api::duration_text(number_of(*jump, "seconds")) + " ahead of the expected time";
+        return base::duration_text(number_of(*jump, "seconds")) + " ahead of the expected time";
     const auto error = number_of(status, "clock_error");
     if (error == 0) return "no difference from the other miners is known";
     return fmt::format("{} s {} the other miners", std::abs(error),
@@ -192,7 +192,7 @@ std::string describe_refusal(const Json& status) {
     const Json* last = status.find("last_refusal");
     if (last == nullptr) return "nothing since the node started";
     return fmt::format("{}: rule {} {}, {} ago", text_of(*last, "what"), text_of(*last, "rule"),
-                       text_of(*last, "name"), api::duration_text(number_of(*last, "age")));
+                       text_of(*last, "name"), base::duration_text(number_of(*last, "age")));
 }
 
 /// A line for the number of lost transactions, and one for each of the newest.
@@ -239,7 +239,7 @@ std::vector<std::string> describe_private_values(const Json& status) {
             lines.push_back(fmt::format("{} {}", number, text));
     if (const Json* backup = held->find("backup"))
         lines.push_back(fmt::format("last backup at {}; newer values without another copy: {}",
-                                    api::utc_text({number_of(*backup, "time")}),
+                                    base::utc_text({number_of(*backup, "time")}),
                                     number_of(*backup, "values_since")));
     lines.push_back(fmt::format("this node has deleted the values that were cleared up to block {}",
                                 number_of(*held, "deleted_up_to")));

@@ -5,12 +5,14 @@
 #include <map>
 
 #include "api/request.hpp"
+#include "base/percent.hpp"
 #include "client/argument_fields.hpp"
 #include "client/client.hpp"
 #include "client/files/file_arguments.hpp"
 #include "contract/disclosure.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "registers/schema.hpp"
 #include "tables/registers/correction.hpp"
 
 namespace programs {
@@ -39,7 +41,7 @@ void list_actions(const std::string& url, bool json) {
         const Json* about = function.find("contract");
         const auto owner = about && about->find("name") ? text_of(*about, "name") : "";
         if (!owner.empty() && !contracts.contains(owner))
-            contracts[owner] = get(url, "/v1/contracts/" + api::percent_encode(owner));
+            contracts[owner] = get(url, "/v1/contracts/" + base::percent_encode(owner));
         const auto name = text_of(function, "name");
         const auto fields = tables::require_only_key(
             {name, member_of(function, "params"), {contracts[owner], name}});
@@ -56,7 +58,8 @@ void list_actions(const std::string& url, bool json) {
 /// Returns the fields of the items, if the field is a list of records.
 std::vector<ArgumentField> list_item_fields(const ArgumentField& list) {
     const Json* items = list.schema.find("items");
-    if (items == nullptr || items->find("properties") == nullptr || takes_files(list)) return {};
+    if (items == nullptr || registers::list_member_schemas(*items).empty() || takes_files(list))
+        return {};
     return ArgumentFields{{}, *items}.fields();
 }
 

@@ -5,7 +5,7 @@
 
 #include <filesystem>
 
-#include "api/status/time_text.hpp"
+#include "base/time_text.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
@@ -29,7 +29,7 @@ struct AuditOptions {
 std::string describe_landmark(const Landmark& block) {
     return fmt::format(
         "{} of {}", block.id,
-        api::utc_text({std::clamp<std::int64_t>(block.time.seconds, 0, vouchers::kSecondsMax)}));
+        base::utc_text({std::clamp<std::int64_t>(block.time.seconds, 0, vouchers::kSecondsMax)}));
 }
 
 std::string describe_rewriting(const AuditResult& result, std::int64_t saved_size) {

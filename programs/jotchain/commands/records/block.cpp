@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/request.hpp"
+#include "base/percent.hpp"
 #include "client/client.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
@@ -19,7 +20,7 @@ void show_block(const BlockOptions& options) {
     const auto url = node_url(options.common);
     auto block = options.block;
     if (block.empty()) block = std::to_string(number_of(get(url, "/v1/status"), "height"));
-    print_json(get(url, "/v1/blocks/" + api::percent_encode(block)));
+    print_json(get(url, "/v1/blocks/" + base::percent_encode(block)));
 }
 
 }  // namespace

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "programs/jotchain/commands/records/database_check.hpp"
 
-#include <fmt/chrono.h>
 #include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <optional>
 
+#include "base/time_text.hpp"
 #include "chain/unsigned_proof.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
@@ -124,8 +125,8 @@ void check_database(const std::string& database_url, const CheckTrust& trust,
                                         {"verified", true}}));
     print("VERIFIED");
     print(fmt::format("The {} rows of jotchain.records are exactly the records of the final block "
-                      "{}, from {:%Y-%m-%d %H:%M:%S} UTC.",
-                      roots.count(), height.value, fmt::gmtime(block.header.iat.seconds)));
+                      "{}, from {}.",
+                      roots.count(), height.value, base::readable_time(block.header.iat)));
     if (last_final > height.value)
         print(
             fmt::format("The database is behind: the node's last final block is {}.", last_final));

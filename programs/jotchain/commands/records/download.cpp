@@ -3,8 +3,8 @@
 
 #include <map>
 
-#include "api/records/collection_description.hpp"
 #include "api/request.hpp"
+#include "base/percent.hpp"
 #include "client/client.hpp"
 #include "client/files/file_arguments.hpp"
 #include "client/files/file_transfer.hpp"
@@ -13,6 +13,7 @@
 #include "client/similar_keys.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "registers/collection_description.hpp"
 
 namespace programs {
 
@@ -51,9 +52,9 @@ Json request_record_file(const DownloadOptions& options) {
     const auto collection = options.record.substr(0, slash);
     const auto key = resolve_key(url, collection, options.record.substr(slash + 1));
     const auto stored =
-        get(url, "/v1/state/" + api::percent_encode(collection) + '/' + api::percent_encode(key));
+        get(url, "/v1/state/" + base::percent_encode(collection) + '/' + base::percent_encode(key));
     const auto description =
-        api::CollectionDescription::parse(request_collection_entry(url, collection));
+        registers::CollectionDescription::parse(request_collection_entry(url, collection));
     auto file = choose_record_file(description.current_form(stored), options);
     if (has_digests(file))
         file = PrivateValues::request(options.common, collection, key).reveal(file);

@@ -114,7 +114,7 @@ tables::ExportTable read_export_table(const TableExportOptions& options, std::in
     RecordReader reader{options.common, request_collection(url, options.collection)};
     tables::ExportTable table{
         reader.collection(),
-        api::CollectionDescription::parse(request_collection_entry(url, options.collection))};
+        registers::CollectionDescription::parse(request_collection_entry(url, options.collection))};
     RecordSelection selection{
         .at = height, .conditions = parse_where_options(options.where), .view = options.view};
     if (!options.in.empty()) {

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include <fmt/chrono.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 
+#include "base/time_text.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/records.hpp"
@@ -45,8 +46,8 @@ void print_record_version(const Json& version, const Json& older) {
     const auto what = version.find("from_snapshot") ? "as in the snapshot"
                                                     : fmt::format("{} by {}", change.verb(),
                                                                   describe_version_author(version));
-    print(fmt::format("{:%Y-%m-%d %H:%M:%S} UTC, block {}: {}", fmt::gmtime(time),
-                      number_of(version, "height"), what));
+    print(fmt::format("{}, block {}: {}", base::readable_time({time}), number_of(version, "height"),
+                      what));
     change.print_members();
 }
 

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "api/request.hpp"
+#include "base/percent.hpp"
 #include "client/client.hpp"
 #include "client/clock.hpp"
 #include "client/errors.hpp"
@@ -39,7 +40,7 @@ struct ResubmitOptions {
 std::vector<contract::Disclosure> request_disclosures(const CommonOptions& common,
                                                       jose::Signer& signer, const std::string& id) {
     const auto answer =
-        get_signed_in(common, "/v1/disclosures/" + api::percent_encode(id), &signer);
+        get_signed_in(common, "/v1/disclosures/" + base::percent_encode(id), &signer);
     std::vector<contract::Disclosure> disclosures;
     for (const auto& text : texts_of(answer, "disclosures")) {
         auto disclosure = contract::parse_disclosure(text);
@@ -58,7 +59,7 @@ Submission submit_again(const ResubmitOptions& options, jose::Signer& signer, co
     // A peer may have the token, and submit it when its number comes up.  In this order, that
     // cannot look as if another transaction had used the number.
     const auto wallet = get(url, "/v1/wallets/" + base::text(signer.key().id()));
-    const auto found = get(url, "/v1/transactions/" + api::percent_encode(id));
+    const auto found = get(url, "/v1/transactions/" + base::percent_encode(id));
     if (text_of(found, "status") != "lost") {
         if (options.ids.empty()) return {found, id};
         throw RefusedError{"This transaction is not lost."};

@@ -3,8 +3,9 @@
 
 #include <algorithm>
 
-#include "api/loose_json.hpp"
 #include "api/request.hpp"
+#include "base/loose_json.hpp"
+#include "base/percent.hpp"
 #include "certificates/publication.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
@@ -77,7 +78,7 @@ std::string explain_missing_role(const std::string& url, jose::Signer& wallet,
     const auto member = get(url, "/v1/wallets/" + base::text(wallet.key().id()));
     const auto roles = texts_of(member, "roles");
     const auto allowed =
-        texts_of(get(url, "/v1/functions/" + api::percent_encode(action)), "roles");
+        texts_of(get(url, "/v1/functions/" + base::percent_encode(action)), "roles");
     if (std::ranges::find_first_of(allowed, roles) != allowed.end()) return {};
     const bool is_known = std::ranges::count(allowed, "publisher") > 0;
     return fmt::format("\nAn admin must {}give the role publisher to the wallet {}, under Members "
@@ -104,7 +105,7 @@ void record_publication(const std::string& url, jose::Signer& wallet, const std:
 std::string find_organisation(const std::string& url, const jose::Signer* wallet) {
     const auto member =
         wallet ? find(url, "/v1/wallets/" + base::text(wallet->key().id())) : std::nullopt;
-    return api::loose::text_or_empty(member.value_or(base::Json{}), "organisation");
+    return base::loose::text_or_empty(member.value_or(base::Json{}), "organisation");
 }
 
 void publish_site(const SiteOptions& options) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/records/collection_description.hpp"
 #include "api/request.hpp"
+#include "base/percent.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/private_values.hpp"
@@ -9,6 +9,7 @@
 #include "contract/contract.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "registers/collection_description.hpp"
 
 namespace programs {
 
@@ -52,10 +53,11 @@ void show_one_record(const std::string& url, const StateOptions& options) {
     const auto& collection = options.collection;
     const auto key = resolve_key(url, collection, options.key);
     const auto stored =
-        get(url, "/v1/state/" + api::percent_encode(collection) + '/' + api::percent_encode(key));
+        get(url, "/v1/state/" + base::percent_encode(collection) + '/' + base::percent_encode(key));
     if (options.digests || contract::is_protocol_collection(collection)) return print_json(stored);
-    const auto record = api::CollectionDescription::parse(request_collection_entry(url, collection))
-                            .current_form(stored);
+    const auto record =
+        registers::CollectionDescription::parse(request_collection_entry(url, collection))
+            .current_form(stored);
     PrivateValues values;
     auto note = try_private_request(collection, [&] {
         if (has_digests(record)) values = PrivateValues::request(options.common, collection, key);

@@ -89,7 +89,7 @@ Json read_named_action(const SubmitOptions& options, std::optional<PartialUpdate
 /// Adds the other members and the revision of the record.
 Json complete_update(const SubmitOptions& options, jose::Signer& signer,
                      const PartialUpdate& update, const Json& given) {
-    if (!options.keys.empty() && given.find(api::kRevisionArgument) == nullptr)
+    if (!options.keys.empty() && given.find(registers::kRevisionArgument) == nullptr)
         throw UsageError{"With --idempotency-key, pass revision=NUMBER too. Otherwise a second "
                          "attempt would be another action."};
     const auto& collection = update.fields.description().collection();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ledger/tx.hpp"
 #include "api/request.hpp"
+#include "base/percent.hpp"
 #include "client/client.hpp"
 #include "client/links/pasted_link.hpp"
 #include "programs/jotchain/cli/common_options.hpp"
@@ -31,7 +32,7 @@ void add_tx(CommandLine& line) {
     add_common_options(command, options.common, {.node = true});
     command.set_action([&options] {
         auto found = get(node_url(options.common),
-                         "/v1/transactions/" + api::percent_encode(unwrap_hex_id(options.id)));
+                         "/v1/transactions/" + base::percent_encode(unwrap_hex_id(options.id)));
         if (text_of(found, "status") == "lost")
             if (const auto tx = ledger::parse_tx(text_of(found, "token")))
                 found.set("actions", base::Json{tx->actions});

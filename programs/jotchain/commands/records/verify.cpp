@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include <fmt/chrono.h>
 #include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <iterator>
 
 #include "base/base64url.hpp"
+#include "base/time_text.hpp"
 #include "chain/block.hpp"
 #include "chain/verify.hpp"
 #include "client/blocks_input.hpp"
@@ -48,10 +49,6 @@ struct VerifyOptions {
     std::string node;     // address; empty: do not ask a node
     VoucherOptions vouchers;
 };
-
-std::string utc(base::Time time) {
-    return fmt::format("{:%Y-%m-%d %H:%M:%S} UTC", fmt::gmtime(time.seconds));
-}
 
 /// Prints the verdict NOT VERIFIED and ends the command with exit code 1.
 [[noreturn]] void reject(const VerifyOptions& options, const std::string& reason,
@@ -96,8 +93,8 @@ void print_facts(const chain::CheckedProof& proof, const DisclosedValues& disclo
     const auto show = [&disclosed](const std::string& fact) {
         return base::write_json(mark_digests(disclosed.reveal(fact), "not disclosed"));
     };
-    const auto block =
-        fmt::format("block {} ({})", proof.block.header.height.value, utc(proof.block.header.iat));
+    const auto block = fmt::format("block {} ({})", proof.block.header.height.value,
+                                   base::readable_time(proof.block.header.iat));
     if (const auto* receipt = std::get_if<chain::ReceiptProof>(&proof.proof.facts))
         return print(
             fmt::format("In {}, a transaction had this result: {}", block, show(receipt->line)));
@@ -208,7 +205,8 @@ void verify_proof(const VerifyOptions& options, std::string_view text) {
         print_facts(proof, disclosed);
         if (result.find("network")) print_row("network", proof.proof.network.hex());
         print_row("rests on", describe_basis(proof));
-        print_row("proof signed by", base::text(proof.iss) + " on " + utc(proof.iat));
+        print_row("proof signed by",
+                  base::text(proof.iss) + " on " + base::readable_time(proof.iat));
         for (const auto& statement : vouchers.vouched) print("recorded " + statement);
         for (const auto& note : vouchers.notes) print("note: " + note);
     }

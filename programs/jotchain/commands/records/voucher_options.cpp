@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "programs/jotchain/commands/records/voucher_options.hpp"
 
-#include <fmt/chrono.h>
 #include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 
+#include "base/time_text.hpp"
 #include "client/errors.hpp"
 #include "client/outsiders/outsider_files.hpp"
 #include "client/outsiders/vouched_proofs.hpp"
@@ -55,8 +56,7 @@ void describe_vouchers(const Vouched& vouched, const vouchers::Outsiders& truste
     for (const auto& [time, by, is_trusted] : statements)
         if (is_trusted)
             verdict.vouched.push_back(
-                fmt::format("no later than {:%Y-%m-%d %H:%M:%S} UTC, according to {}",
-                            fmt::gmtime(time.seconds), by));
+                fmt::format("no later than {}, according to {}", base::readable_time(time), by));
         else
             verdict.notes.push_back(fmt::format(
                 "A time stamp that claims to be from {} does not count. If you trust that "

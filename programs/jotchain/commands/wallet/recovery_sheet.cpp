@@ -5,9 +5,9 @@
 
 #include <array>
 #include <cstdio>
-#include <ctime>
 
 #include "base/invisible.hpp"
+#include "base/time_text.hpp"
 #include "client/clock.hpp"
 #include "client/errors.hpp"
 #include "client/wallets/key_files.hpp"
@@ -25,13 +25,9 @@ namespace fs = std::filesystem;
 namespace {
 
 std::string describe_time_and_host() {
-    const std::time_t seconds = now().seconds;
-    std::tm parts{};
-    std::array<char, 32> date{};
-    std::strftime(date.data(), date.size(), "%Y-%m-%d %H:%M UTC", gmtime_r(&seconds, &parts));
+    const auto date = base::readable_minute(now());
     std::array<char, 256> host{};
-    if (gethostname(host.data(), host.size() - 1) != 0) return date.data();
-    return std::string{date.data()} + " on " + host.data();
+    return gethostname(host.data(), host.size() - 1) != 0 ? date : date + " on " + host.data();
 }
 
 }  // namespace

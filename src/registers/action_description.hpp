@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+// What a contract says about one of its actions.  The consensus rules do not check a description,
+// so any JSON is accepted, and wrong parts are ignored.
+#pragma once
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "base/json.hpp"
+
+namespace registers {
+
+/// The arguments of a generated `create` and `update`.
+inline constexpr const char* kRecordArgument = "record";
+inline constexpr const char* kRevisionArgument = "revision";
+
+/// Describes an argument, or a member of one.
+struct FieldDescription {
+    bool is_generated = false;
+    bool is_key = false;
+    bool is_always_stored = false;  // each record has this member
+    std::size_t position = SIZE_MAX;
+    std::string hint = {};
+    base::Json default_value = {};               // null unless it is a literal
+    std::vector<std::string> labels = {};        // in all languages
+    std::vector<std::string> former_names = {};  // the newest first
+    std::vector<std::pair<std::string, std::string>> choice_labels = {};  // label and value
+};
+
+class ActionDescription {
+  public:
+    /// Describes a single function: it knows nothing.
+    ActionDescription() = default;
+    /// `contract` is an item of `GET /v1/contracts`.
+    ActionDescription(base::Json contract, std::string action);
+
+    /// Returns create, update, delete or erase, or an empty text if the action is written by hand.
+    [[nodiscard]] const std::string& verb() const { return verb_; }
+    /// These three are empty if the action is written by hand.
+    [[nodiscard]] const std::string& collection() const { return collection_; }
+    [[nodiscard]] std::vector<std::string> key() const;
+    /// Returns the name for one record, and then its labels.
+    [[nodiscard]] std::vector<std::string> singulars() const;
+    /// Returns true if the action creates or updates the record in kRecordArgument.
+    [[nodiscard]] bool takes_record() const { return verb_ == "create" || verb_ == "update"; }
+
+    [[nodiscard]] FieldDescription describe_field(const std::string& path) const;
+
+    /// Returns the name of a generated action of the contract, or an empty text.
+    [[nodiscard]] std::string find_action(const std::string& collection,
+                                          const std::string& verb) const;
+
+  private:
+    [[nodiscard]] const base::Json& entry(const std::string& collection) const;
+    void add_labels(const std::string& subject, FieldDescription& field) const;
+
+    std::shared_ptr<const base::Json> contract_ = std::make_shared<const base::Json>();
+    std::string action_;
+    std::string verb_;
+    std::string collection_;
+};
+
+}  // namespace registers

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "registers/differences/collection_history.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+
+#include "base/loose_json.hpp"
+#include "lang/compiler.hpp"
+#include "lang/description.hpp"
+#include "ledger/contracts/ownership.hpp"
+#include "ledger/contracts/registration.hpp"
+#include "ledger/organisations/record_lists.hpp"
+#include "registers/collection_description.hpp"
+
+namespace registers {
+
+namespace loose = base::loose;
+using base::Json;
+
+namespace {
+
+void add_assigned_collections(const std::vector<lang::Statement>& body,
+                              std::set<std::string>& names) {
+    for (const auto& statement : body) {
+        add_assigned_collections(statement.body, names);
+        add_assigned_collections(statement.else_body, names);
+        if (statement.kind == lang::Statement::Kind::assign && statement.parts.front().collection)
+            names.insert(statement.parts.front().parts.front().text);
+    }
+}
+
+/// A source that only reads a collection, or changes some members, may declare fewer than the
+/// records have.  `only_written` leaves such collections out.
+Json describe_source_collections(const std::string& source, bool only_written) {
+    // The first generation refuses the fewest of the sources that networks have.
+    const auto contract = lang::compile(source, 1);
+    if (!contract) return {};
+    std::vector<lang::Diagnostic> ignored;
+    const lang::TypeTable types{contract->file, ignored};
+    auto entries = contract->file.name.empty()
+                       ? lang::describe_collections(contract->file, source, types, ignored)
+                       : contract->collections;
+    std::set<std::string> written;
+    for (const auto& function : contract->file.functions)
+        add_assigned_collections(function.body, written);
+    for (const auto& collection : contract->file.collections)
+        if (only_written && !written.contains(collection.name)) entries.erase(collection.name);
+    return entries;
+}
+
+}  // namespace
+
+std::vector<std::string> CollectionHistory::find_hazards(const std::string& contract,
+                                                         const LaterCollection& later) {
+    const auto owner = loose::text_or_empty(
+        read_record(state_, ledger::collection_owner_key(later.name)), "contract");
+    if (owner.empty()) return compare_with_functions(later);
+    const auto record = read_record(state_, ledger::contract_key(owner));
+    if (owner != contract && !record.find("retired")) return {};  // the network refuses this
+    const auto origin = fmt::format("version {}{}", read_version(record),
+                                    owner == contract ? "" : " of the contract " + owner);
+    const Json* entry = loose::member_or_null(record, "collections").find(later.name);
+    const bool is_index = CollectionDescription::parse(later.entry).is_hidden;
+    const bool was_index = entry != nullptr && CollectionDescription::parse(*entry).is_hidden;
+    // Its keys contain the names of members, which are never used again.
+    if (is_index && owner == contract && (entry == nullptr || was_index)) return {};
+    if (entry == nullptr)
+        return {
+            fmt::format("The collection {} was dropped in {} or earlier. Its records remain, and "
+                        "their type is no longer known. Give the collection a new name.",
+                        later.name, origin)};
+    if (is_index || was_index)
+        return {fmt::format(
+            "The collection {} has other records in {}, and the index behind `unique` and "
+            "`ref` needs a collection of its own. Choose another name.",
+            later.name, origin)};
+    return find_record_hazards({*entry, origin, owner != contract}, later);
+}
+
+std::vector<std::string> CollectionHistory::find_single_hazards(const std::string& source) {
+    std::vector<std::string> hazards;
+    const auto entries = describe_source_collections(source, false);
+    for (const auto& [name, entry] : loose::members_or_none(entries))
+        for (auto& hazard : compare_with_functions({name, entry, Expectation::shape}))
+            hazards.push_back(std::move(hazard));
+    return hazards;
+}
+
+// Nothing has checked that the versions of single functions agree.  If the earlier ones counted
+// too, no source might fit all of them.  For the same reason, retired functions count only if no
+// other one writes the collection.
+std::vector<std::string> CollectionHistory::compare_with_functions(const LaterCollection& later) {
+    std::vector<std::string> hazards;
+    std::vector<Json> compared;
+    for (const bool is_retired : {false, true}) {
+        for (const auto& name : functions_) {
+            const auto current = read_record(state_, {"functions", name});
+            if (current.find("contract") || is_retired != (current.find("retired") != nullptr))
+                continue;
+            const auto version = read_version(current);
+            const auto function =
+                read_record(state_, {"functions", fmt::format("{}@{}", name, version)});
+            if (std::ranges::count(loose::list_texts(function, "collections"), later.name) == 0)
+                continue;
+            const Json* entry = find_written_collections(name, version).find(later.name);
+            if (entry == nullptr || std::ranges::count(compared, *entry) > 0) continue;
+            compared.push_back(*entry);
+            const auto origin = fmt::format("version {} of the function {}", version, name);
+            for (auto& hazard : find_record_hazards({*entry, origin}, later))
+                hazards.push_back(std::move(hazard));
+        }
+        if (!compared.empty()) break;
+    }
+    return hazards;
+}
+
+const Json& CollectionHistory::find_written_collections(const std::string& name,
+                                                        std::int64_t version) {
+    const auto [found, is_new] = written_.try_emplace(sources_ ? sources_(name, version) : "");
+    if (is_new) found->second = describe_source_collections(found->first, true);
+    return found->second;
+}
+
+}  // namespace registers

@@ -1,0 +1,276 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "registers/differences/description_difference.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "base/loose_json.hpp"
+#include "contract/disclosure.hpp"
+#include "lang/utc_offset.hpp"
+#include "ledger/organisations/record_lists.hpp"
+#include "registers/collection_description.hpp"
+#include "registers/differences/schema_members.hpp"
+#include "registers/schema.hpp"
+
+namespace registers {
+
+namespace loose = base::loose;
+using base::Json;
+using loose::member_or_null;
+
+namespace {
+
+/// Who can read a value.  A later enumerator includes the readers of the earlier ones.
+enum class Audience : std::uint8_t { owner, role, everyone };
+
+const char* name_audience(Audience audience) {
+    switch (audience) {
+        case Audience::owner: return "private, for its owner and the organisations that it names";
+        case Audience::role: return "private, for all readers of its collection";
+        case Audience::everyone: return "public";
+    }
+    std::unreachable();
+}
+
+/// The members of a collection, or the arguments of an action.
+struct MemberSet {
+    SchemaMembers members;
+    bool is_for_owner = false;  // its private values are restricted to organisations
+
+    static MemberSet of_collection(const Json& entry) {
+        const auto description = CollectionDescription::parse(entry);
+        MemberSet set{list_schema_members(entry.find("schema")), description.is_for_owner};
+        if (description.is_declared) set.members.erase("revision");
+        return set;
+    }
+    static MemberSet of_action(const Json& function) {
+        const auto& params = member_or_null(function, "params");
+        return {list_schema_members(&params), contract::has_readers_argument(params)};
+    }
+    [[nodiscard]] Audience audience(const SchemaMember& member) const {
+        if (!member.is_private) return Audience::everyone;
+        return is_for_owner ? Audience::owner : Audience::role;
+    }
+};
+
+std::string name_member(const char* kind, const std::string& owner, const std::string& path) {
+    return path.empty() ? "Each value of " + owner
+                        : fmt::format("The {} {} of {}", kind, path, owner);
+}
+
+void compare_member_sets(const char* kind, const std::string& owner, const MemberSet& before,
+                         const MemberSet& after, ContractDifference& result) {
+    auto& sentences = result.sentences;
+    auto narrowest_removed = Audience::everyone;
+    for (const auto& [path, member] : before.members) {
+        if (after.members.contains(path)) continue;
+        sentences.push_back(name_member(kind, owner, path) + " is removed.");
+        if (member.is_private && kind == std::string_view{"member"})
+            sentences.back() += " Records keep its private values until their next change, and "
+                                "no action can erase them alone. Erase them first.";
+        narrowest_removed = std::min(narrowest_removed, before.audience(member));
+    }
+    for (const auto& [path, member] : after.members) {
+        const auto subject = name_member(kind, owner, path);
+        const auto audience = after.audience(member);
+        const auto old = before.members.find(path);
+        // A new member may be a removed one under another name.
+        auto earlier = narrowest_removed;
+        if (old == before.members.end()) {
+            sentences.push_back(
+                fmt::format("{} is new, and {}.", subject, name_audience(audience)));
+        } else {
+            if (old->second.type != member.type)
+                sentences.push_back(subject + " changes its type or its limits.");
+            if (old->second.is_required != member.is_required)
+                sentences.push_back(
+                    subject + (member.is_required ? " becomes required." : " becomes optional."));
+            earlier = before.audience(old->second);
+            if (earlier != audience)
+                sentences.push_back(fmt::format("{} becomes {}. It was {}.", subject,
+                                                name_audience(audience), name_audience(earlier)));
+        }
+        if (audience > earlier) result.new_readers.push_back(sentences.back());
+    }
+}
+
+/// Says which members get a new name, and returns the earlier entry with these names.
+Json describe_renames(const std::string& collection, Json before, const Json& after,
+                      ContractDifference& result) {
+    const auto move_member = [](Json& parent, const char* part, const std::string& from,
+                                const std::string& to) {
+        auto object = member_or_null(parent, part);
+        if (!object.find(from)) return;
+        object.set(to, *object.find(from));
+        object.erase(from);
+        parent.set(part, std::move(object));
+    };
+    const auto rename_item = [](Json& parent, const char* part, const std::string& from,
+                                const std::string& to) {
+        auto names = loose::list_texts(parent, part);
+        std::ranges::replace(names, from, to);
+        if (!names.empty()) parent.set(part, ledger::strings_to_json(names));
+    };
+    for (const auto& [name, former] : loose::members_or_none(after, "was"))
+        for (const auto& old : loose::list_texts(former)) {
+            auto schema = member_or_null(before, "schema");
+            const auto& members = member_or_null(schema, "properties");
+            if (members.find(name) || !members.find(old)) continue;
+            result.sentences.push_back(name_member("member", collection, old) + " is renamed to " +
+                                       name + '.');
+            move_member(schema, "properties", old, name);
+            rename_item(schema, "required", old, name);
+            before.set("schema", std::move(schema));
+            move_member(before, "defaults", old, name);
+            for (const char* list : {"initial", "unique"}) rename_item(before, list, old, name);
+        }
+    return before;
+}
+
+void describe_member_rules(const std::string& collection, const Json& before, const Json& after,
+                           ContractDifference& result) {
+    for (const auto& member : list_member_schemas(member_or_null(after, "schema"))) {
+        const auto& name = member.name;
+        if (name == "revision") continue;
+        const auto say = [&](const std::string& text) {
+            result.sentences.push_back(name_member("member", collection, name) + ' ' + text);
+        };
+        const auto& old = member_or_null(member_or_null(before, "defaults"), name);
+        const auto& value = member_or_null(member_or_null(after, "defaults"), name);
+        if (old != value)
+            say(value.is_null()
+                    ? "no longer has the default " + base::write_json(old) + '.'
+                    : fmt::format("has the default {}{}, also in stored records that lack it.",
+                                  base::write_json(value),
+                                  old.is_null() ? "" : " instead of " + base::write_json(old)));
+        const auto compare_list = [&](const char* list, const char* if_in, const char* if_out) {
+            const auto has = [&](const Json& entry) {
+                return std::ranges::count(loose::list_texts(entry, list), name) > 0;
+            };
+            if (has(before) != has(after)) say(has(after) ? if_in : if_out);
+        };
+        compare_list("unique", "is unique.", "is no longer unique.");
+        compare_list("initial", "is not set by callers of create and update.",
+                     "can now be set by callers of create and update.");
+    }
+}
+
+void describe_checks(const std::string& collection, const Json& before, const Json& after,
+                     ContractDifference& result) {
+    const auto old = loose::list_texts(before, "checks");
+    const auto checks = loose::list_texts(after, "checks");
+    for (const auto& check : old)
+        if (std::ranges::count(checks, check) == 0)
+            result.sentences.push_back(
+                fmt::format("The collection {} no longer checks `{}`.", collection, check));
+    for (const auto& check : checks)
+        if (std::ranges::count(old, check) == 0)
+            result.sentences.push_back(
+                fmt::format("The collection {} now checks `{}`. A stored record that fails this "
+                            "must be corrected with its next change.",
+                            collection, check));
+}
+
+std::map<std::string, Json> list_views_by_name(const Json& description) {
+    std::map<std::string, Json> views;
+    if (const auto* list = member_or_null(description, "views").array())
+        for (const Json& view : *list) views.emplace(loose::text_or_empty(view, "name"), view);
+    return views;
+}
+
+}  // namespace
+
+void describe_collection_change(const std::string& name, const Json* before, const Json& after,
+                                ContractDifference& result) {
+    auto& sentences = result.sentences;
+    const auto members = MemberSet::of_collection(after);
+    const auto said = sentences.size();
+    if (before == nullptr) sentences.push_back("The contract gets the collection " + name + '.');
+    const auto compare_flag = [&](const char* flag, const char* if_on, const char* if_off) {
+        const bool is_on = after.find(flag) != nullptr;
+        if (is_on != (before != nullptr && before->find(flag) != nullptr))
+            sentences.push_back(
+                fmt::format("The collection {} is {}.", name, is_on ? if_on : if_off));
+    };
+    compare_flag("owned", "owned: each record belongs to an organisation",
+                 "no longer owned: its records are not protected from other organisations");
+    compare_flag("shared", "shared: other contracts can read it", "no longer shared");
+    if (before == nullptr) {
+        for (const auto& [path, member] : members.members)
+            if (member.is_private)
+                sentences.push_back(fmt::format("{} is {}.", name_member("member", name, path),
+                                                name_audience(members.audience(member))));
+        return;
+    }
+    const auto renamed = describe_renames(name, *before, after, result);
+    compare_member_sets("member", name, MemberSet::of_collection(renamed), members, result);
+    describe_member_rules(name, renamed, after, result);
+    describe_checks(name, renamed, after, result);
+    if (!before->find("key") && after.find("key"))
+        sentences.push_back(fmt::format(
+            "The collection {} has the key ({}). Generated actions find only the records that are "
+            "stored under it.",
+            name, fmt::join(loose::list_texts(after, "key"), ", ")));
+    if (said == sentences.size() && after != *before)
+        sentences.push_back("The description of the collection " + name + " changes.");
+}
+
+void describe_argument_changes(const std::string& action, const Json& before, const Json& after,
+                               ContractDifference& result) {
+    compare_member_sets("argument", action, MemberSet::of_action(before),
+                        MemberSet::of_action(after), result);
+}
+
+void describe_conditions(const std::string& action, const Json& before, const Json& after,
+                         ContractDifference& result) {
+    const auto say = [&](const std::string& text) {
+        result.sentences.push_back("The action " + action + ' ' + text);
+    };
+    const auto old = loose::text_or_empty(before, "condition");
+    const auto condition = loose::text_or_empty(after, "condition");
+    if (condition.empty() && !old.empty())
+        say("no longer has the condition `" + old + "`.");
+    else if (condition != old)
+        say("has the condition `" + condition +
+            (old.empty() ? "`." : "` instead of `" + old + "`."));
+    if (const bool is_for_any = after.find("any_owner") != nullptr;
+        is_for_any != (before.find("any_owner") != nullptr))
+        say(is_for_any ? "can change the records of all organisations."
+                       : "can no longer change the records of other organisations.");
+}
+
+void describe_views_and_labels(const Json& before, const Json& after, ContractDifference& result) {
+    const auto say = [&](const std::string& view, const char* text) {
+        result.sentences.push_back("The view " + base::quote_json(view) + text);
+    };
+    const auto said = result.sentences.size();
+    const auto old = list_views_by_name(before);
+    const auto views = list_views_by_name(after);
+    for (const auto& view : old)
+        if (!views.contains(view.first)) say(view.first, " is removed.");
+    for (const auto& [name, view] : views) {
+        if (!old.contains(name))
+            say(name, " is new.");
+        else if (old.at(name) != view)
+            say(name, " changes.");
+    }
+    const auto differs = [&](const char* part) {
+        return member_or_null(before, part) != member_or_null(after, part);
+    };
+    if (said == result.sentences.size() && differs("views"))
+        result.sentences.emplace_back("The order of the views changes.");
+    if (!before.is_null() && differs("labels")) result.sentences.emplace_back("The labels change.");
+    if (!before.is_null() && differs("utc_offset")) {
+        const auto name_offset = [](const Json& description) {
+            return lang::read_utc_offset(Json::object({{"description", description}})).write();
+        };
+        result.sentences.push_back(
+            fmt::format("The day of the contract follows UTC{} instead of UTC{}.",
+                        name_offset(after), name_offset(before)));
+    }
+}
+
+}  // namespace registers

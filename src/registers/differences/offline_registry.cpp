@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "registers/differences/offline_registry.hpp"
+
+#include "base/assert.hpp"
+#include "base/loose_json.hpp"
+#include "ledger/contracts/ownership.hpp"
+#include "ledger/contracts/registration.hpp"
+#include "ledger/functions.hpp"
+#include "ledger/organisations/record_lists.hpp"
+
+namespace registers {
+
+namespace loose = base::loose;
+using base::Json;
+
+ContractDraft make_contract_draft(const lang::Contract& contract, const std::string& source) {
+    ContractDraft draft{lang::contract_payload(contract, source, {}), {}};
+    for (const auto& action : contract.actions)
+        draft.functions.push_back(lang::payload(action, {}));
+    return draft;
+}
+
+void OfflineRegistry::add(const lang::Contract& contract, const std::string& source) {
+    const auto& name = contract.file.name;
+    if (!name.empty()) {
+        records_.put(ledger::contract_key(name), lang::contract_payload(contract, source, {}));
+        for (const auto& [collection, entry] : loose::members_or_none(contract.collections))
+            ledger::put_collection_owner(
+                records_, collection,
+                {name, entry.find("shared") != nullptr, entry.find("owned") != nullptr});
+    }
+    for (const auto& action : contract.actions) {
+        auto function = lang::payload(action, {});
+        if (!name.empty()) function.set("contract", Json::object({{"name", name}}));
+        const auto put = ledger::put_function(std::move(function), {1}, records_);
+        JOT_ASSERT(put.has_value());
+        ledger::insert_sorted(functions_, action.name);
+        sources_[action.name] = source;
+    }
+}
+
+FunctionSources OfflineRegistry::sources() const {
+    return [this](const std::string& name, std::int64_t /*version*/) { return sources_.at(name); };
+}
+
+}  // namespace registers
