@@ -94,6 +94,24 @@ std::vector<sheets::Row> survey_layout(const sheets::Sheet& sheet, int header_ro
     return body;
 }
 
+/// An index has a column with the names of other sheets, and notes are one column of sentences.
+bool is_about_workbook(const SheetSurvey& survey, const std::vector<sheets::SheetChoice>& all) {
+    const auto names_sheet = [&](const std::string& text) {
+        return std::ranges::count(all, text, &sheets::SheetChoice::name) > 0;
+    };
+    const auto is_sentence = [](const std::string& text) {
+        return std::ranges::count(text, ' ') >= 3 && std::string_view{".!?"}.contains(text.back());
+    };
+    return std::ranges::any_of(survey.columns, [&](const ColumnSurvey& column) {
+        const auto& examples = column.examples;
+        const bool is_index = survey.rows <= all.size() && examples.size() > 1 &&
+                              std::ranges::all_of(examples, names_sheet);
+        return is_index ||
+               (survey.columns.size() == 1 &&
+                std::ranges::count_if(examples, is_sentence) * 2 > std::ssize(examples));
+    });
+}
+
 class FileSurveyor {
   public:
     FileSurveyor(std::string_view bytes, const Choices& choices, const std::function<void()>& tick)
@@ -115,7 +133,7 @@ class FileSurveyor {
             if (all.size() == 1 || choices_.of(sheet.name).is_left_out.has_value())
                 survey_sheet(survey);
             else
-                survey.why_left_out = survey_if_table(survey);
+                survey.why_left_out = survey_if_table(survey, all);
             if (survey.why_left_out) --included;
         }
         for (auto& survey : surveys) {
@@ -135,7 +153,8 @@ class FileSurveyor {
 
   private:
     /// Returns why the sheet is no table.
-    std::optional<tables::Remark> survey_if_table(SheetSurvey& survey) {
+    std::optional<tables::Remark> survey_if_table(SheetSurvey& survey,
+                                                  const std::vector<sheets::SheetChoice>& all) {
         try {
             survey_sheet(survey);
         } catch (const tables::ImportError& error) {
@@ -146,6 +165,8 @@ class FileSurveyor {
         if (survey.rows == 0 && (survey.first_fault || survey.columns.size() < 2))
             return tables::Remark{"no_table",
                                   "It has no rows below a row with the names of columns."};
+        if (chosen.columns.empty() && is_about_workbook(survey, all))
+            return tables::Remark{"no_table", "It looks like an index or like notes."};
         if (chosen.columns.empty() && find_key(survey, chosen).empty())
             return tables::Remark{"no_key", "No columns tell its rows apart."};
         return std::nullopt;

@@ -39,7 +39,7 @@ std::string escape_for_xml(const std::string& text) {
 
 /// A cell `=12.5` is a number.  `=12.5 €` has the format with that name.
 std::string write_test_cell(const std::string& cell) {
-    constexpr std::array kFormats{"", "€", "$", "kg", "g", "whole"};
+    constexpr std::array kFormats{"", "€", "$", "kg", "g", "whole", "%", "code"};
     if (!cell.starts_with('='))
         return "<c t='inlineStr'><is><t>" + escape_for_xml(cell) + "</t></is></c>";
     const auto space = cell.find(' ');
@@ -57,8 +57,10 @@ std::string make_workbook(const NamedTables& named) {
         <numFmt numFmtId='164' formatCode='#,##0.00 "€"'/>
         <numFmt numFmtId='165' formatCode='"$"#,##0.00'/>
         <numFmt numFmtId='166' formatCode='0 "kg"'/><numFmt numFmtId='167' formatCode='0 "g"'/>
+        <numFmt numFmtId='168' formatCode='"INV-"0000'/>
         </numFmts><cellXfs><xf numFmtId='0'/><xf numFmtId='164'/><xf numFmtId='165'/>
-        <xf numFmtId='166'/><xf numFmtId='167'/><xf numFmtId='1'/></cellXfs></styleSheet>)");
+        <xf numFmtId='166'/><xf numFmtId='167'/><xf numFmtId='1'/>
+        <xf numFmtId='9'/><xf numFmtId='168'/></cellXfs></styleSheet>)");
     std::string links = "<Relationship Id='s' Type='x/styles' Target='styles.xml'/>";
     std::string list;
     for (const auto& [name, table] : named) {
@@ -222,6 +224,7 @@ TEST(Proposal, keeps_a_column_as_text_if_a_second_reading_is_plausible) {
     for (const auto& cells : Table{{"S41.05.09", "H09.11.04"},
                                    {"1.1", "1.10", "1.2"},
                                    {"1", "3", "2,2", "4"},
+                                   {"101,102", "105", "201,202,203"},
                                    {"1.2.10", "7.14.10"},
                                    {"NO", "SI", "NO"},
                                    {"2027-03-01 13:45", "2027-03-02 08:00"}})
@@ -230,6 +233,10 @@ TEST(Proposal, keeps_a_column_as_text_if_a_second_reading_is_plausible) {
     EXPECT_THAT(convert("A", {"=40 €", "=40 $"})->values, ElementsAre("40.00 €", "$40.00"));
     EXPECT_THAT(convert("A", {"=1234.56 whole", "=0.4 whole", "none yet"})->values,
                 ElementsAre("1234.56", "0.4", "none yet"));
+    EXPECT_THAT(convert("A", {"=0.05 %", "=5"})->values, ElementsAre("5%", "5"));
+    EXPECT_THAT(convert("A", {"=1 code", "=12 code"})->values, ElementsAre("INV-0001", "INV-0012"));
+    EXPECT_THAT(convert("A", {"1402/02/15"})->warnings, ElementsAre("unlikely_date"));
+    EXPECT_THAT(convert("A", {"https://example.org/a?id=1"})->warnings, IsEmpty());
     EXPECT_THAT(convert("Date de naissance", {"13/05/45", "25/01/98"})->values,
                 ElementsAre("1945-05-13", "1998-01-25"));
     const auto doubt = propose_for("Id;A\nT1;1.10\nT2;1.1\n").sheets[0].columns[1].doubt.value();
@@ -326,6 +333,12 @@ TEST(Proposal, leaves_out_a_sheet_that_is_no_table_and_says_why) {
     EXPECT_EQ(surveys[0].why_left_out.value().code, "no_key");
     EXPECT_EQ(surveys[2].why_left_out.value().code, "no_table");
     EXPECT_THAT(propose_for(file).order, ElementsAre(1));
+    const Table listed{{"Sheet", "About"}, {"Tools", "All tools"}, {"Hints", "Read first"}};
+    const Table hints{{"Hints"}, {"Call the office if one breaks."}, {"Lock the shed at night."}};
+    EXPECT_THAT(propose_for(make_workbook(
+                                {{"Index", listed}, {"Tools", {{"Id"}, {"T1"}}}, {"Hints", hints}}))
+                    .order,
+                ElementsAre(1));
     // Without any table, the user must see what each sheet lacks.
     const auto alone = survey_file(make_workbook({{"A", index}, {"B", index}}), {}, [] {});
     EXPECT_FALSE(alone[0].is_left_out || alone[1].is_left_out);

@@ -12,10 +12,14 @@ std::pair<const char*, const char*> name_doubt(Doubt doubt) {
         case Doubt::other_unit:
             return {"other_unit",
                     "has another unit or currency than the rows above, and a number keeps none."};
+        case Doubt::percent:
+            return {"percent", "is a percentage, and a number keeps 12.5% as 0.125."};
+        case Doubt::shown_code:
+            return {"shown_code", "is shown with leading zeros, which a number does not keep."};
         case Doubt::last_zero:
             return {"last_zero", "lacks a last zero that other cells have. As numbers, 1.1 and "
                                  "1.10 are the same."};
-        case Doubt::list: return {"may_be_list", "may be a list of two numbers, and no decimal."};
+        case Doubt::list: return {"may_be_list", "may be a list of numbers, and not one number."};
         case Doubt::short_year:
             return {"guessed_century",
                     "has a year of two digits, and its century is a guess. Write four."};

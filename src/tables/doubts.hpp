@@ -13,8 +13,10 @@ namespace tables {
 
 enum class Doubt : std::uint8_t {
     other_unit,   // 5 g below 5 kg
+    percent,      // 12.5%, which is 0.125
+    shown_code,   // INV-0001, which is 1
     last_zero,    // 1.1 beside 1.10
-    list,         // 2,2 among whole numbers
+    list,         // 2,2 or 101,102 among whole numbers
     short_year,   // 13/05/45, or the version 1.2.10
     time_of_day,  // which a date lacks
     truth_word,   // the countries NO and SI

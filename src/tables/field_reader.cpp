@@ -89,7 +89,9 @@ void FieldReader::survey(const sheets::Cell& cell) {
     if (kind_ == Kind::date && cell.type != CellType::date) dates_.add(clean);
     if (kind_ == Kind::number || kind_ == Kind::decimal) {
         numbers_.add(cell, clean);
-        if (cell.type == CellType::text && !field_.parse(clean)) has_exported_decimals_ = false;
+        // An export has all decimals, and no further ones.
+        if (cell.type == CellType::text && field_.parse(clean).value_or(Json{}) != Json{clean})
+            has_exported_decimals_ = false;
     }
     if (kind_ != Kind::text) return;
     date_lead_ += cell.type == CellType::date || cell.type == CellType::time ? 1 : -1;
@@ -175,11 +177,12 @@ std::expected<std::string, Remark> FieldReader::read_date(const sheets::Cell& ce
 void FieldReader::check_date(const LocalDate& date, std::vector<Remark>& warnings) const {
     const auto age = this_year_ - date.year;
     // Spreadsheet programs add this year to a date without one, and show 0 as a day around 1900.
+    // The years of the Persian and the Islamic calendar are around 1400.
     if (is_birth_ && (age <= 0 || age > kAgeMax))
         warnings.push_back(make_remark("unlikely_birth", date.iso > today_
                                                              ? "is in the future. Check the year."
                                                              : "is unlikely. Check the year."));
-    else if (date.year < 1000 || age < -200 ||
+    else if (date.year < 1600 || age < -200 ||
              (date.iso >= "1899-12-30" && date.iso <= "1900-01-01"))
         warnings.push_back(make_remark("unlikely_date", "is unlikely. Check the year."));
     else if (date.has_short_year && (is_birth_ ? age + 100 <= kAgeMax : age > 50 || age < -1))
@@ -224,7 +227,7 @@ void FieldReader::check_text(const sheets::Cell& cell, const std::string& clean,
     const auto warn = [&](const char* code, const std::string& rest) {
         warnings.push_back(make_remark(code, rest));
     };
-    if (text::may_have_lost_letter(clean, is_prose_))
+    if (!clean.contains("://") && text::may_have_lost_letter(clean, is_prose_))
         warn("lost_letter", "may have lost a letter. Import the original workbook, or save it as "
                             "CSV UTF-8.");
     else if (text::looks_garbled(clean))

@@ -57,7 +57,8 @@ constexpr std::int64_t kSeparateWarningsMax = 3;
 /// only the first row keeps it, with the number of the others.
 void merge_frequent_warnings(std::vector<ImportRow>& rows) {
     constexpr std::array kColumnCodes{"became_date", "decimal_id",  "guessed_century", "last_zero",
-                                      "lost_zeros",  "placeholder", "time_of_day",     "time_zone"};
+                                      "lost_zeros",  "placeholder", "time_of_day",     "time_zone",
+                                      "percent",     "shown_code",  "unlikely_date"};
     std::map<std::pair<std::string, std::optional<std::size_t>>, std::int64_t> counts;
     for (const auto& row : rows)
         for (const auto& warning : row.warnings)

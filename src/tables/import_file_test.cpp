@@ -378,8 +378,8 @@ TEST(FieldReader, takes_values_of_a_workbook_for_dates_and_numbers_and_what_it_s
     }
     EXPECT_THAT(
         describe({ChosenSheet{std::move(sheet)}, pupil_fields(), {}}, {"id", "born", "seats"}),
-        ElementsAre("007|2004-04-03|1200 ~swapped_date ~became_date", "008|2004-04-13 ~hidden_row",
-                    "!formula"));
+        ElementsAre("007|2004-04-03|1200 ~time_of_day ~swapped_date ~became_date",
+                    "008|2004-04-13 ~hidden_row", "!formula"));
 }
 
 }  // namespace

@@ -91,6 +91,15 @@ std::string find_unit(std::string_view shown) {
     return unit;
 }
 
+/// Returns true for `105`, `101,102` and `101 102 103`, whose parts could each be a number.
+bool has_full_groups(std::string_view cell) {
+    for (std::size_t at = 0; at < cell.size(); at += 4)
+        if (!has_only_digits(cell.substr(at, 3)) || cell[at] == '0' ||
+            (at > 0 && cell[at - 1] != ',' && cell[at - 1] != ' '))
+            return false;
+    return cell.size() % 4 == 3;
+}
+
 bool is_greater(std::string_view digits, std::string_view other) {
     return std::pair{digits.size(), digits} > std::pair{other.size(), other};
 }
@@ -113,6 +122,10 @@ void NumberColumn::add_text(std::string_view cell) {
     const auto with_point = read_local_number(cell, DecimalMark::point);
     const auto with_comma = read_local_number(cell, DecimalMark::comma);
     ++texts_;
+    if (has_full_groups(cell))
+        has_three_digits_ = has_three_digits_ || cell.size() == 3;
+    else if (with_point && cell.find_first_of(", ") != cell.npos)
+        has_thousands_ = true;
     if (has_only_digits(cell)) {
         ++whole_texts_;
         if (is_greater(cell, greatest_whole_)) greatest_whole_ = cell;
@@ -155,8 +168,16 @@ std::optional<std::string> NumberColumn::read(std::string_view cell) const {
 std::optional<Doubt> NumberColumn::find_doubt(const sheets::Cell& cell,
                                               std::string_view clean) const {
     const bool is_text = cell.type == sheets::CellType::text;
-    if (const auto unit = is_text ? "" : find_unit(clean); !unit.empty() && unit != unit_)
-        return Doubt::other_unit;
+    const auto unit = is_text ? "" : find_unit(clean);
+    if (unit.contains('%')) return Doubt::percent;
+    if (!unit.empty() && unit != unit_) return Doubt::other_unit;
+    if (const auto first = clean.find_first_of(kNumberDigits);
+        cell.type == sheets::CellType::number && first != clean.npos && clean[first] == '0' &&
+        clean.find_first_of(kNumberDigits, first + 1) == first + 1)
+        return Doubt::shown_code;
+    if (is_text && has_three_digits_ && !has_thousands_ && clean.size() > 3 &&
+        has_full_groups(clean))
+        return Doubt::list;
     const auto number = is_text ? read(clean).value_or("") : std::string{cell.value};
     if (!number.contains('.')) return std::nullopt;
     const auto others =
@@ -184,6 +205,8 @@ std::string write_exact_text(const sheets::Cell& cell) {
     if (cell.type != number ||
         keep_digits(cell.shown).contains(keep_significant_digits(cell.value)))
         return std::string{cell.shown};
+    if (keep_digits(cell.shown).empty() && !text::clean(cell.shown).empty() && cell.value == "1")
+        return std::string{cell.shown};  // a format such as "Yes";;"No"
     // A format can also scale the number, as in `12%` or `1.2 k`.  Its unit would then be wrong.
     const auto unit = find_unit(cell.shown);
     const auto whole = std::string{cell.value.substr(0, cell.value.find('.'))};

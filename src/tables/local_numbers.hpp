@@ -45,6 +45,8 @@ class NumberColumn {
     /// For each number of a workbook that is not whole: the most decimals that a cell shows of it.
     std::map<std::string, std::size_t, std::less<>> shown_decimals_;
     std::array<std::size_t, 2> padded_decimals_{};  // by mark: the most of a text such as 1.10
+    bool has_three_digits_ = false;                 // a text such as 105
+    bool has_thousands_ = false;                    // one such as 1,200, which is hardly a list
     std::size_t texts_ = 0;
     std::size_t whole_texts_ = 0;
     std::string greatest_whole_;  // its digits

@@ -73,13 +73,27 @@ void refuse_conflict(const Json& exported, const std::vector<ValueChange>& chang
                               {"record", row.record}})});
 }
 
+/// A new row of an export has no history if it comes from another network, or has a new key.
+void refuse_deleted_record(RecordReader& reader, const std::string& key, ImportRow& row) {
+    bool has_existed = false;
+    reader.read_history(key, [&](const Json&) { has_existed = true; });
+    if (has_existed)
+        row.refuse({"was_deleted",
+                    fmt::format("Somebody has deleted {} since your file was exported. To bring it "
+                                "back, pass --allow-revert.",
+                                row.record),
+                    Json::object({{"record", row.record}})});
+}
+
 }  // namespace
 
 void refuse_reverting_row(DryRunner& runner, const ArgumentFields& fields, ImportRow& row) {
     const auto changes = select_changed_fields(fields, row);
-    if (changes.empty()) return;
+    const bool is_exported_once = row.status == RowStatus::added && !row.exported_revision.empty();
+    if (changes.empty() && !is_exported_once) return;
     const auto slash = row.record.find('/');
     auto& reader = runner.reader(row.record.substr(0, slash));
+    if (is_exported_once) return refuse_deleted_record(reader, row.record.substr(slash + 1), row);
     const auto& description = runner.describe(row.record.substr(0, slash));
     bool is_current = true;
     bool is_certain = false;

@@ -8,7 +8,8 @@
 namespace tables {
 
 /// Makes the row faulty if an earlier version of its record has all values that the row changes.
-/// A private value that cannot be read counts as equal.
+/// A private value that cannot be read counts as equal.  A row of an export also becomes faulty if
+/// somebody has since changed the same member, or has deleted its record.
 void refuse_reverting_row(DryRunner& runner, const client::ArgumentFields& fields, ImportRow& row);
 
 /// Warns of each new record of the collection whose key looks like another, of the node at `url` or

@@ -265,7 +265,7 @@ void SheetLayout::skip(sheets::Row row, const char* code, const char* what) {
 std::optional<Remark> SheetLayout::find_fault(sheets::Row row) const {
     if (other_header_row_ != 0 && row.number() >= other_header_row_)
         return Remark{"other_header",
-                      fmt::format("Row {} names the columns in another order. Import the rows from "
+                      fmt::format("Row {} names the columns differently. Import the rows from "
                                   "there on as a file of their own.",
                                   other_header_row_),
                       Json::object({{"row", other_header_row_}})};

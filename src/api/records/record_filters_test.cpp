@@ -67,7 +67,7 @@ TEST(RecordFilters, name_the_mistake_and_its_correction) {
     EXPECT_THAT(find_mistake_in("lt.rank=x", entry), HasSubstr("a whole number"));
 }
 
-TEST(ContractView, has_the_day_of_the_node_and_needs_its_caller) {
+TEST(ContractView, has_the_given_day_and_needs_its_caller) {
     const Json::Array contracts{base::parse_json(R"({"description":{"views":[
         {"name":"Due soon","collection":"fees","sort":"-day","where":[
             {"member":"day","op":"le","variable":"today","days":30},
@@ -76,7 +76,7 @@ TEST(ContractView, has_the_day_of_the_node_and_needs_its_caller) {
         {"name":"Odd","collection":"fees","where":[{"op":"like"},7]}]}})")
                                     .value()};
     const auto filters_of = [&](const char* name) {
-        return ContractView::find(contracts, "fees", name).value().filters({86'399}, std::nullopt);
+        return ContractView::find(contracts, "fees", name).value().filters(0, std::nullopt);
     };
     const auto filters = filters_of("Due soon").value();
     ASSERT_EQ(filters.size(), 2U);

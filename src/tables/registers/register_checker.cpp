@@ -76,6 +76,7 @@ void RegisterChecker::compare(ImportRow& row, const Json& current) const {
     const auto& paths = columns_.paths();
     auto correction = make_correction(update_, current, row.action, {paths.begin(), paths.end()});
     if (!correction) return refuse(row, correction.error());
+    warn_of_emptied_cells(row, current);
     auto difference = compare_records(current, correction->after, correction->after);
     if (difference.changes.empty()) return row.set_status(RowStatus::unchanged, {});
     if (update_.description().verb() != "update")
@@ -87,6 +88,22 @@ void RegisterChecker::compare(ImportRow& row, const Json& current) const {
     row.changes = std::move(difference.changes);
     row.only_assigns = difference.is_certain;
     row.restores_erased = restores_erased_value(current, correction->after);
+}
+
+/// An export of this revision had the value, so the user has emptied its cell.
+void RegisterChecker::warn_of_emptied_cells(ImportRow& row, const Json& current) const {
+    const Json* revision = current.find(api::kRevisionArgument);
+    if (revision == nullptr || base::write_json(*revision) != row.exported_revision) return;
+    for (const auto& field : columns_.fields().fields()) {
+        const auto columns = columns_.columns_of(field.path);
+        const Json* stored = current.find(field.short_path());
+        if (field.is_private && !columns.empty() && field.find_in(row.action) == nullptr &&
+            stored != nullptr && !stored->array() && !stored->members() && *stored != Json{""})
+            row.warnings.push_back({"keeps_private",
+                                    field.path + " is private, so an empty cell keeps its value. "
+                                                 "To remove the value, erase it.",
+                                    Json::object({{"field", field.path}}), columns.front()});
+    }
 }
 
 void RegisterChecker::refuse(ImportRow& row, const std::string& why) const {

@@ -22,6 +22,7 @@ class RegisterChecker {
     void check_new(ImportRow& row) const;
     void compare(ImportRow& row, const base::Json& current) const;
     /// Finds the cell that the text is about.
+    void warn_of_emptied_cells(ImportRow& row, const base::Json& current) const;
     void refuse(ImportRow& row, const std::string& why) const;
 
     DryRunner& runner_;

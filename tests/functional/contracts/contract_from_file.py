@@ -26,7 +26,8 @@ def propose(*options: str, answer: str = "", code: int = 0, file: pathlib.Path =
 
 assert "--date-order dmy: 03/04/2027 = 2027-04-03" in propose("--yes", code=2)
 ANSWERS = ("--date-order", "dmy", *SHEETS)
-for given, message in [(ANSWERS[:2], "it has no key. The column note is not the key, because row 3 repeats row 2."),
+for given, message in [((*ANSWERS, "--sheet", "Read me"),
+                        "it has no key. The column note is not the key, because row 3 repeats row 2."),
                        ((*ANSWERS, "--type", "fee=decimal(1)"), "fee needs 2 to 9 decimals."),
                        ((*ANSWERS, "--sheet", "Other"), "has no sheet Other"),
                        ((*ANSWERS, "--public", "colour"), "has no column colour"),
@@ -35,6 +36,7 @@ for given, message in [(ANSWERS[:2], "it has no key. The column note is not the 
                        ((*ANSWERS, "--key", "id", "--private", "id"), "id cannot be private"),
                        (ANSWERS, "In a script, pass --yes.")]:
     assert message in propose(*given, code=2), given
+assert "The sheet Read me is left out. No columns tell" in propose(*ANSWERS[:2], answer="n\n", code=1)
 assert "PUBLIC  tool: ref tools;" in propose(*ANSWERS, answer="n\n", code=1) and not SOURCE.exists()
 printed = propose(*ANSWERS, "--public", "tools.maker", answer="y\n")
 assert "already exists" in propose(*ANSWERS, "--yes", code=1)

@@ -57,6 +57,15 @@ instruments.expect("--allow-revert", unchanged=11, corrected=1)
 assert [row["id"] for row in parse(jotchain("export", "instruments", "--where", "customer=New Ltd", "--home", HOME))
         ] == ["N1"]
 
+# A fresh export whose private cell was emptied, and then one whose record was deleted.
+fresh = jotchain("export", "instruments", "--where", "id=N1", "--home", HOME)
+instruments.write(fresh.replace("New Ltd", "")).expect(unchanged=1)
+assert "an empty cell keeps its value" in instruments.warnings[2]
+instruments.write(fresh.replace("N1", "N7").replace(",1,", ",7,", 1)).expect(new=1)
+exported = jotchain("export", "instruments", "--where", "id=N7", "--home", HOME)
+submit("delete_instrument", "id=N7")
+assert "has deleted instruments/N7" in instruments.write(exported).expect(faulty=1)[2]
+
 READINGS = '"[{""nominal"":1,""measured"":""1.01""}]"'
 faults = calibrations.write("id;Messgerät;Gültig bis;unit;readings", f"K1;N1;31.12.2099;g;{READINGS}",
                             f"K2;N9;31.12.2099;g;{READINGS}",

@@ -7,6 +7,11 @@ import type {ComponentChildren as Children, JSX} from "preact";
 import {nameMember, showOrganisation, sortedMembers} from "../members/common";
 import {isManager, me, members, organisations, status} from "../state/network";
 import {t} from "../texts";
+import {formatList} from "../texts/format";
+import {Note} from "../ui/basics";
+
+/** Of one wallet, by the consensus rules. */
+const ROLES_MAX = 16;
 
 /** A list is empty if the register needs no such role. */
 export type Roles = {write: string[]; read: string[]};
@@ -41,11 +46,14 @@ function gets(party: Party, right: Right, roles: Roles, ticks: Ticks): boolean {
     : party.id === status.value.wallet || gets(party, "write", roles, ticks)));
 }
 
+const listNewRoles = (party: Party, roles: Roles, ticks: Ticks): string[] =>
+  listRights(roles).filter((right) => gets(party, right, roles, ticks))
+    .flatMap((right) => roles[right]).filter((role) => !party.roles.includes(role)).toSorted();
+
 /** Returns the actions that belong into the same change as the contract. */
 export function listGrants(roles: Roles, ticks: Ticks): Action[] {
   return listParties().flatMap((party): Action[] => {
-    const give = listRights(roles).filter((right) => gets(party, right, roles, ticks))
-      .flatMap((right) => roles[right]).filter((role) => !party.roles.includes(role)).toSorted();
+    const give = listNewRoles(party, roles, ticks);
     if (give.length === 0) return [];
     return [party.isOrganisation
       ? {action: "organisation.grant", organisation: party.id, give, take: []}
@@ -71,6 +79,8 @@ type Props = {roles: Roles; ticks: Ticks; onChange: (ticks: Ticks) => void; chil
 
 export function Access({roles, ticks, onChange, children}: Props): JSX.Element {
   const rights = listRights(roles);
+  const crowded = listParties().filter((party) => !party.isOrganisation &&
+    party.roles.length + listNewRoles(party, roles, ticks).length > ROLES_MAX).map(({name}) => name);
   return <section>
     <h2>{t.designer.access}</h2>
     <p class="under">{t.designer.everyoneReads}</p>
@@ -89,6 +99,8 @@ export function Access({roles, ticks, onChange, children}: Props): JSX.Element {
         </td>)}
       </tr>)}</tbody>
     </table>
+    {crowded.length > 0 &&
+      <Note kind="bad" title={t.designer.tooManyRoles(formatList(crowded), ROLES_MAX)}/>}
     {organisations.value.size > 0 && <p class="under after">{t.designer.managersGive}</p>}
   </section>;
 }

@@ -18,7 +18,7 @@ import type {Source} from "./source";
 const TYPING_PAUSE_MS = 500;
 const RISKS = new Map<string | undefined, Risk>(
   [["restores_erased", "restore"], ["reverts", "revert"], ["may_revert", "revert"],
-    ["conflict", "revert"]]);
+    ["conflict", "revert"], ["was_deleted", "revert"]]);
 
 /** In the phase "waiting", the wallet has pending transactions, which dry runs would not see. */
 type Phase = "checking" | "waiting" | "checked" | "sending" | "saved" | "final";
@@ -180,7 +180,8 @@ export class Job {
   #decide(rows: Row[]) {
     for (const row of rows) {
       const {status, fault, warnings, earlierReceipt} = row.finding;
-      const remarks = fault ? [fault] : isChange(row.finding) && warnings;
+      const remarks = fault ? [fault] : (isChange(row.finding) ||
+        warnings?.some(({code}) => code === "keeps_private")) && warnings;
       const isSaved = !!earlierReceipt && !isDuplicate(row.finding);
       row.status = status;
       row.remark = remarks ? describeRow(remarks, row.finding, this.source) : undefined;

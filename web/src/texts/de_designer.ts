@@ -57,6 +57,9 @@ const texts: DesignerTexts = {
     you: "Sie",
     thisNode: "dieser Knoten",
     organisation: "Organisation",
+    tooManyRoles: (names, max) => `Ein Mitglied kann ${max} Rollen haben, und bei ${names} ` +
+      "wären es mehr. Jede Liste mit privaten Spalten braucht eine zum Lesen. Lassen Sie Listen " +
+      "weg, oder entziehen Sie zuerst Rollen unter „Netzwerkmitglieder“.",
     managersGive: "In einer Organisation gibt die Leitung diese Rollen unter „Organisationen“ an " +
       "ihr Personal und ihren Knoten weiter. Wenn Sie Ihre leiten, erhalten Sie und dieser " +
       "Knoten sie sofort.",

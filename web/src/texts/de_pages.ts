@@ -16,16 +16,23 @@ const texts: PageTexts = {
     drop: "Legen Sie hier eine CSV-Datei oder Arbeitsmappe ab",
     dropAdvice: "Arbeitsmappen enden auf .xlsx oder .ods. Eine Zeile sollte die Spalten benennen.",
     sentToNode: "Ihr Knoten liest die ganze Datei, auch weggelassene Spalten, und behält nichts davon.",
-    unreadable: (code, message) => `${({
+    unreadable: (code, message) => (({
       too_large: "Die Datei ist zu groß. Teilen Sie sie auf.",
       too_many_rows: "Die Datei hat zu viele Zeilen. Teilen Sie sie auf.",
+      too_many_cells: "Die Datei hat zu viele Zellen. Teilen Sie sie auf.",
+      too_many_sheets: "Ein Register kann 15 Blätter haben. Lassen Sie einige weg.",
       empty: "Die Datei ist leer.",
       damaged: "Die Datei ist beschädigt. Speichern Sie sie erneut.",
       encrypted: "Die Datei hat ein Passwort. Speichern Sie eine Kopie ohne Passwort.",
       other_format: "Speichern Sie die Tabelle als .xlsx, .ods oder CSV.",
-      quotes: "Ein Anführungszeichen steht an der falschen Stelle.",
+      quotes: "Ein Anführungszeichen steht an der falschen Stelle" +
+        `${/row \d+/i.exec(message)?.[0].replace(/row/i, ", in Zeile") ?? ""}.`,
       bad_choice: "Diese Auswahl passt nicht zur Datei.",
-    })[code] ?? "Die Datei lässt sich nicht lesen."} (${message})`,
+      bad_default: "Der Wert für vorhandene Einträge passt nicht zum Typ der Spalte.",
+      bad_role: "Der Name einer Rolle hat nur Kleinbuchstaben, Ziffern und Unterstriche.",
+      no_choices: "Geben Sie mindestens einen Wert zur Auswahl an.",
+      no_label: "Eine Spalte braucht einen Namen.",
+    })[code] ?? `Der Knoten lehnt das ab. Er meldet auf Englisch: ${message}`),
     refusedSize: "Der Knoten oder ein Proxy davor lehnt eine so große Datei ab. Teilen Sie sie auf.",
     sheet: "Tabellenblatt",
     headerRow: "Kopfzeile",
@@ -104,7 +111,7 @@ const texts: PageTexts = {
         "Eine Zelle hat einen Zeilenumbruch und könnte private Werte anderer Zeilen enthalten.",
       summary_row: () => "Die Zeile sieht wie eine Summe aus.",
       other_header: ({row}) =>
-        `Zeile ${row} ordnet die Spalten anders. Importieren Sie die Zeilen ab dort gesondert.`,
+        `Zeile ${row} benennt die Spalten anders. Importieren Sie die Zeilen ab dort gesondert.`,
       formula: ({label}) =>
         `„${label}“ ist eine Formel ohne Ergebnis. Öffnen Sie die Datei und speichern Sie sie neu.`,
       too_long: () => "Die Zeile ist zu lang. Kürzen Sie ihre Werte.",
@@ -130,6 +137,11 @@ const texts: PageTexts = {
       may_be_list: ({label}) => `„${label}“ ist vielleicht eine Liste aus zwei Zahlen.`,
       truth_word: ({label}) => `„${label}“ ist vielleicht ein Kürzel und nicht Ja oder Nein.`,
       time_of_day: ({label}) => `„${label}“ hat eine Uhrzeit, die ein Datum nicht behält.`,
+      percent: ({label}) => `„${label}“ ist ein Prozentwert. Eine Zahl speichert 12,5 % als 0,125.`,
+      shown_code: ({label}) => `„${label}“ hat führende Nullen, die eine Zahl nicht behält.`,
+      was_deleted: () => "Jemand hat diesen Eintrag gelöscht, seit Ihre Datei exportiert wurde.",
+      keeps_private: ({label}) => `„${label}“ ist privat, daher behält eine leere Zelle den ` +
+        "Wert. Löschen Sie ihn auf der Seite des Eintrags.",
       exponent: ({label}) => `„${label}“ hat einen Exponenten. Schreiben Sie alle Ziffern aus.`,
       joined_rows: ({label}) => `„${label}“ enthält etwas, das wie eine weitere Zeile aussieht. ` +
         "Prüfen Sie die Anführungszeichen.",

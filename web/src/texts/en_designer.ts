@@ -58,6 +58,10 @@ const texts = {
     you: "you",
     thisNode: "this node",
     organisation: "organisation",
+    tooManyRoles: (names: string, max: number): string =>
+      `A member can have ${max} roles, and ${names} would get more. Each list with private ` +
+      "columns needs one for reading. Leave out lists, or first take roles away under " +
+      "“Network members”.",
     managersGive:
       "In an organisation, a manager passes these roles on to its staff and its node, " +
       "under Organisations. If you manage yours, you and this node get them at once.",

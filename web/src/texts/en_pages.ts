@@ -100,7 +100,7 @@ const texts = {
         "A cell has a line break, so it may hold private values of other rows. Look for stray quotes.",
       summary_row: () => "The row looks like a total.",
       other_header: ({row}: Values) =>
-        `Row ${row} names the columns in another order. Import the rows from there on separately.`,
+        `Row ${row} names the columns differently. Import the rows from there on separately.`,
       formula: ({label}: Values) =>
         `${label} is a formula without its result. Open the file in a spreadsheet program and save it.`,
       too_long: () => "The row is too long. Shorten its values.",
@@ -121,9 +121,14 @@ const texts = {
         `${label} has another unit or currency than the rows above, and a number keeps none.`,
       last_zero: ({label}: Values) =>
         `${label} lacks a last zero that other cells have. As numbers, 1.1 and 1.10 are the same.`,
-      may_be_list: ({label}: Values) => `${label} may be a list of two numbers.`,
+      may_be_list: ({label}: Values) => `${label} may be a list of numbers.`,
       truth_word: ({label}: Values) => `${label} may be a code, and not the word for yes or no.`,
       time_of_day: ({label}: Values) => `${label} has a time of day, which a date does not keep.`,
+      percent: ({label}: Values) => `${label} is a percentage, and a number keeps 12.5% as 0.125.`,
+      shown_code: ({label}: Values) => `${label} has leading zeros, which a number does not keep.`,
+      was_deleted: () => "Somebody has deleted this record since your file was exported.",
+      keeps_private: ({label}: Values) =>
+        `${label} is private, so an empty cell keeps its value. Erase it on the page of the record.`,
       exponent: ({label}: Values) => `${label} has an exponent. Write all its digits.`,
       joined_rows: ({label}: Values) =>
         `${label} has a line that looks like a row. Check for stray quotes.`,

@@ -211,7 +211,8 @@ class ProposalCommand {
         if (sheet.key.empty())
             throw UsageError{fmt::format(
                 "No columns tell the rows of {} apart, so it has no key.{} Add a column that gives "
-                "each row its own number, or choose columns with --key. If the sheet is no table, "
+                "each row its own number, or name each column of a longer key with --key. If the "
+                "sheet is no table, "
                 "choose the others with --sheet.",
                 sheet.label, write_key_fault(sheet))};
     }

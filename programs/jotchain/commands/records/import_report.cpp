@@ -51,8 +51,9 @@ void print_value_changes(const tables::ImportRow& row) {
 }
 
 bool shows_warning(const tables::ImportRow& row) {
-    return !row.warnings.empty() &&
-           (row.status == tables::RowStatus::added || row.status == tables::RowStatus::corrected);
+    if (row.status == tables::RowStatus::unchanged)
+        return std::ranges::count(row.warnings, "keeps_private", &tables::Remark::code) > 0;
+    return !row.warnings.empty() && row.status != tables::RowStatus::faulty;
 }
 
 std::string join_warnings(const tables::ImportRow& row) {
