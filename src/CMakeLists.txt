@@ -34,11 +34,12 @@ jot_module(swarm              USES base wire                         LINKS PkgCo
 jot_module(miner          HOT USES base                              LINKS Threads::Threads)
 jot_module(wallet             USES base jose text                    LINKS OpenSSL::Crypto)
 jot_module(log                USES base)
+jot_module(worker                                                    LINKS Threads::Threads)
 jot_module(http               USES base jose api store log           LINKS OpenSSL::SSL Threads::Threads PkgConfig::libcurl)
 jot_module(attachments        USES base jose contract ledger chain wire private_data engine api read_model store swarm wallet
-                              log http
+                              log worker http
                          TESTS_USE testnet LINKS Threads::Threads)
-jot_module(webhooks           USES base jose chain api store wallet log http
+jot_module(webhooks           USES base jose chain api store wallet log worker http
                          LINKS OpenSSL::Crypto Threads::Threads)
 jot_module(client             USES base vouchers jose oisc wire text contract registers ledger chain lang workbench api store wallet log http
                               templates)
@@ -48,7 +49,7 @@ jot_module(tables             USES base jose text csv sheets contract registers 
 jot_module(design             USES base text sheets contract ledger lang api http client tables
                          TESTS_USE workbench)
 jot_module(node               USES base vouchers jose ledger chain wire private_data engine api read_model store swarm miner wallet
-                              contract disk chain_store log http attachments webhooks tables design
+                              contract disk chain_store log worker http attachments webhooks tables design
                          TESTS_USE testnet LINKS Threads::Threads PkgConfig::prometheus jot_allocator jot_built_in)
 jot_module(backup             USES base chain chain_store store wallet log attachments webhooks client)
 jot_module(certificates       USES base jose text contract registers lang ledger api store wallet log client

@@ -88,6 +88,7 @@ struct Endpoint {
     Access access;
     std::string_view summary;         // one sentence
     std::string_view body_type = {};  // of a POST: the Content-Type that the request must have
+    bool takes_upload = false;        // its body can exceed the limit of an ordinary request
 };
 
 /// All endpoints of the HTTP API.

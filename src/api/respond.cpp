@@ -153,6 +153,12 @@ std::string_view route_of(const Request& request) {
     return match == nullptr ? "" : match->endpoint->path;
 }
 
+bool takes_upload(const Request& request) {
+    const auto found = find_endpoint(request);
+    const auto* match = std::get_if<Match>(&found);
+    return match != nullptr && match->endpoint->takes_upload;
+}
+
 Response refused(const base::Refusal& why) {
     const auto& rule = base::rule(why.fault);
     return problem(problem_type_of(rule), sentence(why),

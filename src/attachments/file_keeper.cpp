@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "attachments/file_keeper.hpp"
 
-#include <pthread.h>
-
 #include <filesystem>
 #include <utility>
 
@@ -48,11 +46,11 @@ FileKeeper::FileKeeper(FileOptions options, swarm::ServiceChannel& channel,
     }
     channel_.open(kFileService, [this] { wake(); });
     torrents_.open([this] { wake(); });
-    thread_ = std::jthread{[this](const std::stop_token& stop) { run(stop); }};
+    worker_.start({"files", [this](const std::stop_token&) { return run_round(); }});
 }
 
 FileKeeper::~FileKeeper() {
-    thread_ = {};
+    worker_.stop();
     channel_.close(kFileService);
     torrents_.close();
 }
@@ -75,11 +73,7 @@ void FileKeeper::run_job(std::function<std::function<void(Inventory&)>()> job) {
     });
 }
 
-void FileKeeper::wake() {
-    const std::scoped_lock lock{wake_mutex_};
-    is_woken_ = true;
-    has_work_.notify_one();
-}
+void FileKeeper::wake() { worker_.wake(); }
 
 bool FileKeeper::use_parts(const std::function<void(const Parts&)>& use, bool may_wait) {
     const auto lock =
@@ -97,17 +91,11 @@ bool FileKeeper::use_parts(const std::function<void(const Parts&)>& use, bool ma
     return false;
 }
 
-void FileKeeper::run(const std::stop_token& stop) {
-    pthread_setname_np(pthread_self(), "files");
-    while (!stop.stop_requested()) {
-        const bool is_busy = try_step();
-        if (const auto listener = listener_.get()) (*listener)();
-        const bool may_wake = !is_busy && problem_.empty();
-        std::unique_lock lock{wake_mutex_};
-        has_work_.wait_for(lock, stop, is_busy ? kBusyPause : kTickInterval,
-                           [&] { return may_wake && is_woken_; });
-        is_woken_ = false;
-    }
+worker::Worker::Pause FileKeeper::run_round() {
+    const bool is_busy = try_step();
+    if (const auto listener = listener_.get()) (*listener)();
+    if (is_busy) return {kBusyPause};
+    return {problem_.empty() ? milliseconds{0} : kTickInterval, kTickInterval};
 }
 
 bool FileKeeper::try_step() {

@@ -6,16 +6,15 @@
 // files that are being transferred, so it does not grow with their number.
 #pragma once
 #include <chrono>
-#include <condition_variable>
 #include <functional>
 #include <memory>
 #include <mutex>
-#include <thread>
 
 #include "api/status/node_info.hpp"
 #include "attachments/copies.hpp"
 #include "base/latest.hpp"
 #include "engine/view.hpp"
+#include "worker/worker.hpp"
 
 namespace attachments {
 
@@ -59,7 +58,7 @@ class FileKeeper {
   private:
     using Clock = std::chrono::steady_clock;
 
-    void run(const std::stop_token& stop);
+    worker::Worker::Pause run_round();
     bool try_step();
     bool step(const engine::View& view);
     void open_index(base::Time now);
@@ -79,9 +78,7 @@ class FileKeeper {
     base::Latest<api::AttachmentInfo> info_;
     base::Latest<std::function<void()>> listener_;
 
-    std::mutex wake_mutex_;
-    std::condition_variable_any has_work_;
-    bool is_woken_ = false;
+    worker::Worker worker_;  // the destructor stops it first
 
     // Only the thread uses these.
     ChainScanner scanner_{std::nullopt};
@@ -103,8 +100,6 @@ class FileKeeper {
     Seeds seeds_{inventory_, members_, torrents_};
     Fetches fetches_{index_, inventory_, members_, workers_, torrents_};
     Copies copies_{index_, inventory_, members_, seeds_, fetches_};
-
-    std::jthread thread_;
 };
 
 }  // namespace attachments

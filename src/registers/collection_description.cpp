@@ -92,13 +92,12 @@ Json CollectionDescription::current_form(Json record) const {
 }
 
 Json find_collection_entry(const Json& contract, const std::string& collection) {
-    const Json* entries = contract.find("collections");
-    if (const Json* entry = entries != nullptr ? entries->find(collection) : nullptr) return *entry;
+    auto entry = loose::part_or_null(contract, {"collections", collection});
+    const bool is_index = collection == loose::text_or_empty(contract, "name") + "_index";
     // The counts behind `unique` and `ref` stay hidden if a later version needs none.
-    const Json* name = contract.find("name");
-    if (name != nullptr && name->string() != nullptr && collection == *name->string() + "_index")
-        return Json::object({{"hidden", true}});
-    return {};
+    if (is_index && entry.is_null()) return Json::object({{"hidden", true}});
+    if (!is_index && entry.find("hidden") != nullptr) entry.erase("hidden");
+    return entry;
 }
 
 CollectionDescription describe_collection(const ledger::State& state, const std::string& name) {

@@ -45,6 +45,7 @@ struct CollectionDescription {
 };
 
 /// Returns the entry of a collection in the record of the contract that owns it, or null.
+/// Only the index of the contract can be hidden.
 base::Json find_collection_entry(const base::Json& contract, const std::string& collection);
 CollectionDescription describe_collection(const ledger::State& state, const std::string& name);
 /// Returns the entries of all collections that have one.

@@ -4,16 +4,20 @@
 #include <algorithm>
 #include <system_error>
 
-#include "http/pause.hpp"
-
 namespace webhooks {
 
 WebhookService::WebhookService(const std::string& home, chain::ValidBlockPtr tip,
                                const logging::Logger& log)
-    : files_{home},
-      chain_{std::move(tip)},
-      log_{log},
-      thread_{[this](const std::stop_token& stop) { run(stop); }} {}
+    : files_{home}, chain_{std::move(tip)}, log_{log} {
+    // If the directory cannot be read, the deliveries continue, and the next round tries again.
+    worker_.start({"webhooks", [this](const std::stop_token&) { return read_files(); }});
+}
+
+WebhookService::~WebhookService() {
+    worker_.stop();
+    for (const auto& [name, entry] : entries_)
+        if (entry.delivery) entry.delivery->request_stop();
+}
 
 std::vector<api::WebhookInfo> WebhookService::info() const {
     const std::scoped_lock lock{mutex_};
@@ -25,24 +29,16 @@ std::vector<api::WebhookInfo> WebhookService::info() const {
     return all;
 }
 
-void WebhookService::run(const std::stop_token& stop) {
-    pthread_setname_np(pthread_self(), "webhooks");
-    do {
-        try {
-            auto names = files_.names();
-            for (auto next = entries_.begin(); next != entries_.end();) {
-                const auto name = (next++)->first;
-                if (std::ranges::binary_search(names, name)) continue;
-                replace(name, std::nullopt);
-                files_.remove_progress(name);  // the delivery may have saved it once more
-            }
-            for (const auto& name : names) update(name);
-        } catch (const std::system_error&) {
-            // The deliveries continue, and the next round reads the directory again.
-        }
-    } while (http::sleep_unless_stopped(stop, std::chrono::seconds{1}));
-    for (const auto& [name, entry] : entries_)
-        if (entry.delivery) entry.delivery->request_stop();
+worker::Worker::Pause WebhookService::read_files() {
+    const auto names = files_.names();
+    for (auto next = entries_.begin(); next != entries_.end();) {
+        const auto name = (next++)->first;
+        if (std::ranges::binary_search(names, name)) continue;
+        replace(name, std::nullopt);
+        files_.remove_progress(name);  // the delivery may have saved it once more
+    }
+    for (const auto& name : names) update(name);
+    return {std::chrono::seconds{1}};
 }
 
 void WebhookService::update(const std::string& name) {

@@ -3,6 +3,7 @@
 #include <map>
 
 #include "webhooks/delivery.hpp"
+#include "worker/worker.hpp"
 
 namespace webhooks {
 
@@ -11,6 +12,7 @@ namespace webhooks {
 class WebhookService {
   public:
     WebhookService(const std::string& home, chain::ValidBlockPtr tip, const logging::Logger& log);
+    ~WebhookService();
 
     // These functions wait neither for the disk nor for a receiver.
     void follow(chain::ValidBlockPtr tip) { chain_.set(std::move(tip)); }
@@ -23,7 +25,7 @@ class WebhookService {
         std::string problem = {};
     };
 
-    void run(const std::stop_token& stop);
+    worker::Worker::Pause read_files();
     void update(const std::string& name);
     void replace(const std::string& name, std::optional<Entry> entry);
 
@@ -32,7 +34,7 @@ class WebhookService {
     const logging::Logger& log_;
     mutable std::mutex mutex_;  // only the thread changes `entries_`, and reads it without a lock
     std::map<std::string, Entry> entries_;
-    std::jthread thread_;
+    worker::Worker worker_;
 };
 
 }  // namespace webhooks

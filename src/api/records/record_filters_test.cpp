@@ -88,7 +88,7 @@ TEST(ContractView, has_the_given_day_and_needs_its_caller) {
     EXPECT_FALSE(ContractView::find(contracts, "books", "Mine"));
 }
 
-TEST(registers::CollectionDescription, ignores_parts_that_have_another_type) {
+TEST(CollectionDescription, ignores_parts_that_have_another_type) {
     for (const char* text :
          {"null", "7", R"("x")", "[[]]", R"({"a":[1],"properties":3,"items":[]})"}) {
         const auto odd = base::parse_json(text).value();

@@ -2,12 +2,9 @@
 #include "node/serving/api_server.hpp"
 
 #include "api/records/transaction_wait.hpp"
-#include "attachments/file_keeper.hpp"
 #include "chain/genesis.hpp"
 #include "node/peers/network.hpp"
-#include "node/vouching/voucher_service.hpp"
 #include "wallet/random.hpp"
-#include "webhooks/webhook_service.hpp"
 
 namespace node {
 
@@ -24,28 +21,8 @@ ApiServer::ApiServer(const Options& options, const store::DataDir& dir, EventQue
       key_{options.home, wallet::random_bytes(32)},
       certificate_{options, log} {}
 
-ApiServer::~ApiServer() = default;
-
 void ApiServer::open(Network& network, std::optional<base::KeyId> key) {
-    // Files must not use the space with which the node warns, or pauses.
-    files_ = std::make_unique<attachments::FileKeeper>(
-        attachments::FileOptions{options_.home, key, options_.keeps_all_files,
-                                 options_.file_quota << 20, 2 * (options_.disk_reserve << 20),
-                                 options_.file_expiry},
-        network.services(), network.torrents().attachments(), view_.get(), log_);
-    vouchers_ = std::make_unique<VoucherService>(
-        options_.vouchers != nullptr ? *options_.vouchers : VoucherSettings{}, options_.home,
-        [this] { return view_.get()->tip; }, network.services(), log_);
-    webhooks_ = std::make_unique<webhooks::WebhookService>(options_.home, view_.get()->tip, log_);
-    if (options_.read_model)
-        lists_ = std::make_unique<read_model::ReadModel>(
-            options_.home + "/read_model.db", view_.get(), [this](const std::string& text) {
-                log_.write("read_model", text, Json::object(), logging::Level::warning);
-            });
-    if (options_.make_view_observer) {
-        observer_ = options_.make_view_observer(log_);
-        replication_ = observer_(view_.get());
-    }
+    services_.emplace(options_, network, key, view_, log_);
     listen(network.torrents().port(), false);
 }
 
@@ -60,7 +37,8 @@ void ApiServer::listen(int swarm_port, bool only_status) {
     http_ = std::make_unique<HttpApi>(
         HttpApiOptions{options_.api_address, port_, swarm_port, options_.api_rate,
                        options_.api_names, options_.home, key_.text(), options_.api_origins,
-                       certificate_.identity(), lists_.get(), only_status, files_.get()},
+                       certificate_.identity(), services_ ? services_->lists() : nullptr,
+                       only_status, services_ ? services_->files() : nullptr},
         queue_, view_, info_, metrics_, log_, heartbeat_);
     port_ = http_->port();
     if (std::exchange(url_, http_->local_url()) != http_->local_url())
@@ -94,19 +72,12 @@ void ApiServer::log_addresses(const char* event, const InviteLinks& links) const
 
 void ApiServer::close() {
     http_.reset();
-    lists_.reset();
-    files_.reset();
-    vouchers_.reset();
-    webhooks_.reset();
-    observer_ = nullptr;
+    services_.reset();
     view_.set(nullptr);
 }
 
 void ApiServer::publish(std::shared_ptr<const engine::View> view) {
-    if (lists_ != nullptr) lists_->follow(view);
-    if (files_ != nullptr) files_->follow(view);
-    if (webhooks_ != nullptr) webhooks_->follow(view->tip);
-    if (observer_) replication_ = observer_(view);
+    if (services_) services_->follow(view);
     if (is_open()) metrics_.record_tip(*view_.get()->tip, *view->tip);
     const bool may_end_waits = is_open() && api::may_end_waits(*view_.get(), *view);
     view_.set(std::move(view));
@@ -118,11 +89,7 @@ void ApiServer::publish(api::NodeInfo info) {
     info.started = started_;
     info.api_port = port_;
     info.tls = certificate_.info();
-    info.replication = replication_;
-    if (lists_ != nullptr) info.read_model = lists_->info();
-    if (files_ != nullptr) info.attachments = files_->info();
-    if (vouchers_ != nullptr) info.vouchers = vouchers_->info();
-    if (webhooks_ != nullptr) info.webhooks = webhooks_->info();
+    if (services_) services_->describe(info);
     info_.set(std::make_shared<api::NodeInfo>(std::move(info)));
 }
 

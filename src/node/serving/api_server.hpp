@@ -8,28 +8,21 @@
 #include "node/serving/api_certificate.hpp"
 #include "node/serving/http_api.hpp"
 #include "node/serving/metrics.hpp"
+#include "node/serving/services.hpp"
 #include "node/tick.hpp"
 #include "store/api_key.hpp"
 #include "store/data_dir.hpp"
 
-namespace webhooks {
-class WebhookService;
-}
-
 namespace node {
 
-class Network;
-class VoucherService;
-
-/// Opens and closes the HTTP API, the read model, the keepers of files and vouchers, and the
-/// webhooks, and gives them the views of the engine.  The port, the certificate, the metrics and
-/// `api.key` stay when the API is opened again.  Only the loop thread may use this class.
+/// Opens and closes the HTTP API together with the services, and gives them the views of the
+/// engine.  The port, the certificate, the metrics and `api.key` stay when the API is opened again.
+/// Only the loop thread may use this class.
 class ApiServer {
   public:
     /// Throws StartupError if the certificate cannot be used.
     ApiServer(const Options& options, const store::DataDir& dir, EventQueue& queue,
               logging::Logger& log, const Heartbeat& heartbeat);
-    ~ApiServer();
 
     /// `key` is that of the node's wallet.  Requires: a view and information about the node were
     /// published, and the network exists until `close`.
@@ -80,12 +73,7 @@ class ApiServer {
     Metrics metrics_;
     base::Latest<engine::View> view_;
     base::Latest<api::NodeInfo> info_;
-    std::unique_ptr<read_model::ReadModel> lists_;
-    std::unique_ptr<attachments::FileKeeper> files_;
-    std::unique_ptr<VoucherService> vouchers_;
-    std::unique_ptr<webhooks::WebhookService> webhooks_;
-    ViewObserver observer_;
-    std::optional<api::ReplicationInfo> replication_;  // the last result of `observer_`
+    std::optional<Services> services_;
     std::unique_ptr<HttpApi> http_;
 };
 

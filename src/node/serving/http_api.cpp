@@ -178,9 +178,7 @@ struct HttpApi::Impl {
 
     /// Checks the header as `handle` does, so only a member can make the node keep a large body.
     http::UploadDecision accept_upload(api::Request request, std::uint64_t bytes) {
-        const auto route = api::route_of(request);
-        if (route != "/v1/import/{action}" && route != "/v1/workbook" &&
-            route != "/v1/design/proposal" && (route != "/v1/files" || request.method != "POST"))
+        if (!api::takes_upload(request))
             return std::unexpected{api::problem(413, "Payload Too Large")};
         http::UploadDecision decision;
         auto error = api::catch_unreadable([&] {

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "http/pause.hpp"
 #include "node/tick.hpp"
 
 namespace node {
@@ -40,19 +39,22 @@ VoucherService::VoucherService(const VoucherSettings& settings, const std::strin
         outsiders_.push_back({one.kind, one.host + (count > 1 ? fmt::format(" ({})", count) : "")});
     }
     for (std::size_t i = 0; i < all.size(); ++i)
-        threads_.emplace_back(
-            [this, i, one = all[i]](const std::stop_token& stop) { follow(one, i, stop); });
-    threads_.emplace_back([this](const std::stop_token& stop) { run_exchange(stop); });
-    channel_.open(kVoucherService, [this] {
-        const std::scoped_lock lock{mutex_};
-        has_messages_ = true;
-        wake_.notify_one();
-    });
+        askers_.emplace_back().start(
+            {"outsider", [this, asked = Asked{all[i], i}](const std::stop_token& stop) mutable {
+                 return ask(asked, stop);
+             }});
+    const auto warn = [this](const std::string& problem) {
+        log_.write("vouchers_not_shared", "The node cannot exchange vouchers: " + problem,
+                   base::Json::object(), logging::Level::warning);
+    };
+    exchange_.start(
+        {"vouchers", [this](const std::stop_token&) { return talk_to_members(); }, warn});
+    channel_.open(kVoucherService, [this] { exchange_.wake(); });
 }
 
 VoucherService::~VoucherService() {
     channel_.close(kVoucherService);
-    for (auto& thread : threads_) thread.request_stop();
+    for (auto& asker : askers_) asker.request_stop();
 }
 
 std::shared_ptr<const api::VoucherInfo> VoucherService::info() const {
@@ -65,30 +67,27 @@ std::shared_ptr<const api::VoucherInfo> VoucherService::info() const {
         api::VoucherInfo{outsiders_, interval_seconds_, find});
 }
 
-void VoucherService::follow(const Outsider& outsider, std::size_t index,
-                            const std::stop_token& stop) {
-    std::optional<Voucher> last;
-    std::int64_t pause_seconds = 0;  // doubles with each failure
-    while (http::sleep_unless_stopped(stop, std::chrono::seconds{pause_seconds})) {
-        try {
-            if (!last) {
-                const std::scoped_lock lock{stored_->mutex};
-                last = stored_->file.last_from({true, outsider.name});
-            }
-            if (is_due(last)) last = obtain(outsider, last, stop);
-            report(index, last, "");
-            pause_seconds = 1;
-        } catch (const std::system_error& error) {
-            report(index, last, "The node cannot save its answer: " + error.code().message() + '.');
-            pause_seconds = interval_seconds_;
-        } catch (const std::exception& error) {
-            if (!stop.stop_requested()) report(index, last, error.what());
-            pause_seconds =
-                std::min((2 * pause_seconds) + 1, std::max(interval_seconds_, kRetrySeconds));
-            if (const auto* refusal = dynamic_cast<const OutsiderRefusal*>(&error))
-                pause_seconds = std::max<std::int64_t>(pause_seconds, refusal->retry_after_seconds);
+worker::Worker::Pause VoucherService::ask(Asked& asked, const std::stop_token& stop) {
+    auto& [outsider, index, last, pause_seconds] = asked;
+    try {
+        if (!last) {
+            const std::scoped_lock lock{stored_->mutex};
+            last = stored_->file.last_from({true, outsider.name});
         }
+        if (is_due(last)) last = obtain(outsider, last, stop);
+        report(index, last, "");
+        pause_seconds = 1;
+    } catch (const std::system_error& error) {
+        report(index, last, "The node cannot save its answer: " + error.code().message() + '.');
+        pause_seconds = interval_seconds_;
+    } catch (const std::exception& error) {
+        if (!stop.stop_requested()) report(index, last, error.what());
+        pause_seconds =
+            std::min((2 * pause_seconds) + 1, std::max(interval_seconds_, kRetrySeconds));
+        if (const auto* refusal = dynamic_cast<const OutsiderRefusal*>(&error))
+            pause_seconds = std::max<std::int64_t>(pause_seconds, refusal->retry_after_seconds);
     }
+    return {std::chrono::seconds{pause_seconds}};
 }
 
 bool VoucherService::is_due(const std::optional<Voucher>& last) const {
@@ -130,34 +129,18 @@ void VoucherService::report(std::size_t index, const std::optional<Voucher>& las
     log_.write("outsider_fails", text, base::Json::object(), logging::Level::warning);
 }
 
-void VoucherService::run_exchange(const std::stop_token& stop) {
-    std::map<wire::PeerId, Connection> connections;
-    while (http::sleep_unless_stopped(stop, kVoucherRoundPause)) {
-        try {
-            talk_to_members(connections);
-        } catch (const std::exception& error) {
-            log_.write("vouchers_not_shared",
-                       std::string{"The node cannot exchange vouchers: "} + error.what(),
-                       base::Json::object(), logging::Level::warning);
-        }
-        std::unique_lock lock{mutex_};
-        wake_.wait_for(lock, stop, std::chrono::seconds{1}, [this] { return has_messages_; });
-        has_messages_ = false;
-    }
-}
-
-void VoucherService::talk_to_members(std::map<wire::PeerId, Connection>& connections) {
+worker::Worker::Pause VoucherService::talk_to_members() {
     const auto messages = channel_.take(kVoucherService);
     const auto members = channel_.members();
     const auto now = std::chrono::steady_clock::now();
     const std::scoped_lock lock{stored_->mutex};
     auto& file = stored_->file;
-    std::erase_if(connections, [&](const auto& one) {
+    std::erase_if(connections_, [&](const auto& one) {
         return std::ranges::count(members, one.first, &swarm::ServiceChannel::Member::peer) == 0;
     });
     for (const auto& [peer, wallet] : members) {
         auto& connection =
-            connections.try_emplace(peer, Connection{{file, base::text(wallet)}}).first->second;
+            connections_.try_emplace(peer, Connection{{file, base::text(wallet)}}).first->second;
         if (file.count() == 0 ||
             (connection.offered == file.count() && now < connection.next_offer))
             continue;
@@ -166,9 +149,10 @@ void VoucherService::talk_to_members(std::map<wire::PeerId, Connection>& connect
         channel_.send(peer, kVoucherService, vouchers::VoucherExchange::offer(file));
     }
     for (const auto& [from, body] : messages)
-        if (const auto found = connections.find(from.peer); found != connections.end())
+        if (const auto found = connections_.find(from.peer); found != connections_.end())
             if (const auto answer = found->second.exchange.receive(body, *tip_()))
                 channel_.send(from.peer, kVoucherService, base::write_json(*answer));
+    return {kVoucherRoundPause, std::chrono::seconds{1}};
 }
 
 }  // namespace node

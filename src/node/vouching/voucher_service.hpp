@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
-#include <condition_variable>
+#include <deque>
 #include <mutex>
-#include <thread>
 
 #include "api/vouchers/voucher_info.hpp"
 #include "log/logger.hpp"
@@ -11,6 +10,7 @@
 #include "store/system_disk.hpp"
 #include "swarm/service_channel.hpp"
 #include "vouchers/voucher_exchange.hpp"
+#include "worker/worker.hpp"
 
 namespace node {
 
@@ -39,25 +39,32 @@ class VoucherService {
         std::chrono::steady_clock::time_point next_offer = {};
     };
 
-    void follow(const Outsider& outsider, std::size_t index, const std::stop_token& stop);
+    /// Only the thread of this outsider uses it.
+    struct Asked {
+        Outsider outsider;
+        std::size_t index = 0;
+        std::optional<vouchers::Voucher> last = {};
+        std::int64_t pause_seconds = 0;  // doubles with each failure
+    };
+
+    worker::Worker::Pause ask(Asked& asked, const std::stop_token& stop);
     vouchers::Voucher obtain(const Outsider& outsider, const std::optional<vouchers::Voucher>& last,
                              const std::stop_token& stop);
     [[nodiscard]] bool is_due(const std::optional<vouchers::Voucher>& last) const;
     void report(std::size_t index, const std::optional<vouchers::Voucher>& last,
                 const std::string& problem);
-    void talk_to_members(std::map<wire::PeerId, Connection>& connections);
-    void run_exchange(const std::stop_token& stop);
+    worker::Worker::Pause talk_to_members();
 
     const std::int64_t interval_seconds_;
     const CurrentTip tip_;
     swarm::ServiceChannel& channel_;
     const logging::Logger& log_;
     const std::shared_ptr<LockedFile> stored_;
-    mutable std::mutex mutex_;  // for the next two members
+    mutable std::mutex mutex_;  // for the next member
     std::vector<api::OutsiderInfo> outsiders_;
-    bool has_messages_ = false;
-    std::condition_variable_any wake_;
-    std::vector<std::jthread> threads_;
+    std::map<wire::PeerId, Connection> connections_;  // only the thread of `exchange_` uses them
+    worker::Worker exchange_;
+    std::deque<worker::Worker> askers_;
 };
 
 }  // namespace node

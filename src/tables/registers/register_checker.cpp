@@ -92,7 +92,7 @@ void RegisterChecker::compare(ImportRow& row, const Json& current) const {
 
 /// An export of this revision had the value, so the user has emptied its cell.
 void RegisterChecker::warn_of_emptied_cells(ImportRow& row, const Json& current) const {
-    const Json* revision = current.find(api::kRevisionArgument);
+    const Json* revision = current.find(registers::kRevisionArgument);
     if (revision == nullptr || base::write_json(*revision) != row.exported_revision) return;
     for (const auto& field : columns_.fields().fields()) {
         const auto columns = columns_.columns_of(field.path);

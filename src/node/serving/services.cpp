@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "node/serving/services.hpp"
+
+#include "attachments/file_keeper.hpp"
+#include "node/peers/network.hpp"
+#include "node/vouching/voucher_service.hpp"
+#include "read_model/read_model.hpp"
+#include "webhooks/webhook_service.hpp"
+
+namespace node {
+
+Services::Services(const Options& options, Network& network, std::optional<base::KeyId> key,
+                   const base::Latest<engine::View>& view, const logging::Logger& log) {
+    // Files must not use the space with which the node warns, or pauses.
+    const auto files = std::make_shared<attachments::FileKeeper>(
+        attachments::FileOptions{options.home, key, options.keeps_all_files,
+                                 options.file_quota << 20, 2 * (options.disk_reserve << 20),
+                                 options.file_expiry},
+        network.services(), network.torrents().attachments(), view.get(), log);
+    files_ = files.get();
+    services_.push_back({[files](const auto& next) { files->follow(next); },
+                         [files](auto& info) { info.attachments = files->info(); }});
+
+    const auto vouchers = std::make_shared<VoucherService>(
+        options.vouchers != nullptr ? *options.vouchers : VoucherSettings{}, options.home,
+        [&view] { return view.get()->tip; }, network.services(), log);
+    services_.push_back(
+        {[](const auto&) {}, [vouchers](auto& info) { info.vouchers = vouchers->info(); }});
+
+    const auto hooks =
+        std::make_shared<webhooks::WebhookService>(options.home, view.get()->tip, log);
+    services_.push_back({[hooks](const auto& next) { hooks->follow(next->tip); },
+                         [hooks](auto& info) { info.webhooks = hooks->info(); }});
+
+    if (options.read_model) {
+        const auto lists = std::make_shared<read_model::ReadModel>(
+            options.home + "/read_model.db", view.get(), [&log](const std::string& text) {
+                log.write("read_model", text, base::Json::object(), logging::Level::warning);
+            });
+        lists_ = lists.get();
+        services_.push_back({[lists](const auto& next) { lists->follow(next); },
+                             [lists](auto& info) { info.read_model = lists->info(); }});
+    }
+
+    if (options.make_view_observer) {
+        const auto observer = options.make_view_observer(log);
+        const auto last = std::make_shared<api::ReplicationInfo>(observer(view.get()));
+        services_.push_back({[observer, last](const auto& next) { *last = observer(next); },
+                             [last](auto& info) { info.replication = *last; }});
+    }
+}
+
+void Services::follow(const std::shared_ptr<const engine::View>& view) {
+    for (const auto& service : services_) service.follow(view);
+}
+
+void Services::describe(api::NodeInfo& info) const {
+    for (const auto& service : services_) service.describe(info);
+}
+
+}  // namespace node

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <functional>
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "api/status/node_info.hpp"
+#include "base/latest.hpp"
+#include "engine/view.hpp"
+#include "node/options.hpp"
+
+namespace attachments {
+class FileKeeper;
+}
+namespace read_model {
+class ReadModel;
+}
+
+namespace node {
+
+class Network;
+
+/// All that follows the chain beside the loop.  The engine knows nothing of it, and the loop never
+/// waits for it.  A new service needs one entry in the constructor.  Only the loop thread may use
+/// this class.
+class Services {
+  public:
+    /// `key` is that of the node's wallet.  The other arguments must outlive this object.
+    Services(const Options& options, Network& network, std::optional<base::KeyId> key,
+             const base::Latest<engine::View>& view, const logging::Logger& log);
+
+    void follow(const std::shared_ptr<const engine::View>& view);
+    /// Adds what the status shows about each service.
+    void describe(api::NodeInfo& info) const;
+
+    [[nodiscard]] attachments::FileKeeper* files() const { return files_; }
+    /// Returns null if the node has no read model.
+    [[nodiscard]] read_model::ReadModel* lists() const { return lists_; }
+
+  private:
+    /// The two functions own the service.  Neither may block.
+    struct Service {
+        std::function<void(const std::shared_ptr<const engine::View>&)> follow;
+        std::function<void(api::NodeInfo&)> describe;
+    };
+
+    std::vector<Service> services_;
+    attachments::FileKeeper* files_ = nullptr;
+    read_model::ReadModel* lists_ = nullptr;
+};
+
+}  // namespace node

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "registers/types/value_type.hpp"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "contract/schema.hpp"
+#include "registers/schema.hpp"
+
+namespace registers {
+
+using base::Json;
+
+TEST(ValueType, reads_describes_and_compares_its_own_example) {
+    struct Case {
+        const char* schema;
+        const char* source;
+        const char* typed;
+        const char* value;
+    };
+    for (const auto& [text, source, typed, value] : std::vector<Case>{
+             {R"({"type":"boolean"})", "bool", "TRUE", "true"},
+             {R"({"type":"integer","minimum":3,"maximum":5})", "int(3..5)", "4", "4"},
+             {R"({"type":"string","format":"date"})", "date", "2027-03-01", R"("2027-03-01")"},
+             {R"({"type":"string","format":"decimal:2"})", "decimal(2)", "-1.5", R"("-1.50")"},
+             {R"({"type":"string","format":"ref:tools"})", "ref tools", "T1", R"("T1")"},
+             {R"({"type":"string","minLength":6,"maxLength":9})", "string(6..9)", "123456",
+              R"("123456")"}}) {
+        const auto schema = base::parse_json(text).value();
+        const auto type = read_member_type(schema);
+        const auto& kind = *type.kind;
+        EXPECT_EQ(write_type_source(schema), source);
+        EXPECT_NE(describe_type(schema), "");
+        EXPECT_EQ(base::write_json(kind.read != nullptr ? kind.read(typed, type) : Json{typed}),
+                  value);
+        const auto example = kind.make_example(schema);
+        EXPECT_TRUE(contract::Schema::parse(schema).value().check(example)) << text;
+        if (kind.is_comparable == nullptr) continue;
+        EXPECT_TRUE(kind.is_comparable(example.string() != nullptr ? *example.string()
+                                                                   : base::write_json(example)));
+        EXPECT_FALSE(kind.is_comparable("many"));
+    }
+}
+
+TEST(ValueType, orders_decimals_among_whole_numbers) {
+    const auto key = [](const char* text) { return kDecimalType.make_sort_key(text).value(); };
+    EXPECT_LT(key("-1.25"), key("-1.2"));
+    EXPECT_LT(key("9.99"), make_number_sort_key(10));
+    EXPECT_EQ(key("2.000"), make_number_sort_key(2));
+}
+
+TEST(Schema, is_walked_through_lists_and_can_change_the_parts_of_a_value) {
+    const auto schema = base::parse_json(R"({"required":["lines"],"properties":{"lines":{"items":
+        {"required":["count"],"properties":{"count":{"type":"integer"},"note":7}}}}})")
+                            .value();
+    std::vector<std::string> parts;
+    walk_schema({schema}, [&](const SchemaPart& part) {
+        parts.push_back(part.path() + (part.is_required ? "" : "?"));
+        return true;
+    });
+    EXPECT_THAT(parts, testing::ElementsAre("", "lines", "lines", "lines.count", "lines.note?"));
+    const auto doubled = rewrite_value(
+        {schema}, base::parse_json(R"({"lines":[{"count":1},{"count":2}],"other":3})").value(),
+        [](const SchemaPart&, Json& value) {
+            if (const auto* number = value.integer()) value = *number * 2;
+            return true;
+        });
+    EXPECT_EQ(base::write_json(doubled), R"({"lines":[{"count":2},{"count":4}],"other":3})");
+}
+
+}  // namespace registers

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "worker/worker.hpp"
+
+#include <pthread.h>
+
+#include <exception>
+#include <utility>
+
+namespace worker {
+
+void Worker::start(Task task) {
+    thread_ = std::jthread{
+        [this, task = std::move(task)](const std::stop_token& stop) { run(task, stop); }};
+}
+
+void Worker::wake() {
+    const std::scoped_lock lock{mutex_};
+    is_woken_ = true;
+    changed_.notify_one();
+}
+
+void Worker::run(const Task& task, const std::stop_token& stop) {
+    pthread_setname_np(pthread_self(), task.name);
+    for (std::string problem; !stop.stop_requested();) {
+        Pause pause{task.retry_time};
+        try {
+            pause = task.round(stop);
+            problem.clear();
+        } catch (const std::exception& error) {
+            if (std::exchange(problem, error.what()) != error.what() && task.report)
+                task.report(problem);
+        }
+        std::unique_lock lock{mutex_};
+        if (pause.least.count() > 0)
+            changed_.wait_for(lock, stop, pause.least, [] { return false; });
+        changed_.wait_for(lock, stop, pause.most - pause.least, [this] { return is_woken_; });
+        is_woken_ = false;
+    }
+}
+
+}  // namespace worker

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <chrono>
+#include <condition_variable>
+#include <functional>
+#include <mutex>
+#include <string>
+#include <thread>
+
+namespace worker {
+
+/// A thread that does one round of work after another, and sleeps between them.
+class Worker {
+  public:
+    /// The next round begins after `most`, or after `least` if somebody has called `wake`.
+    struct Pause {
+        std::chrono::milliseconds least{};
+        std::chrono::milliseconds most = least;
+    };
+    struct Task {
+        const char* name;  // of the thread
+        std::function<Pause(const std::stop_token&)> round;
+        /// Gets the text of an exception of `round`, unless the round before has had the same.
+        std::function<void(const std::string&)> report = {};
+        std::chrono::milliseconds retry_time = std::chrono::seconds{1};
+    };
+
+    /// The first round begins at once.
+    void start(Task task);
+    /// Any thread may call it, also before `start` and after `stop`.
+    void wake();
+    void request_stop() { thread_.request_stop(); }
+    /// Waits for the end of the round.  The destructor does so too.
+    void stop() { thread_ = {}; }
+
+  private:
+    void run(const Task& task, const std::stop_token& stop);
+
+    std::mutex mutex_;
+    std::condition_variable_any changed_;
+    bool is_woken_ = false;
+    std::jthread thread_;
+};
+
+}  // namespace worker

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "worker/worker.hpp"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <semaphore>
+#include <stdexcept>
+#include <vector>
+
+namespace worker {
+
+using std::chrono::hours;
+
+TEST(Worker, ends_its_pause_when_it_is_woken_or_stopped) {
+    std::counting_semaphore<> rounds{0};
+    Worker worker;
+    worker.start({"test", [&](const std::stop_token&) {
+                      rounds.release();
+                      return Worker::Pause{{}, hours{24}};
+                  }});
+    rounds.acquire();
+    worker.wake();
+    rounds.acquire();
+    worker.stop();
+    EXPECT_FALSE(rounds.try_acquire());
+}
+
+TEST(Worker, tries_again_and_reports_a_lasting_problem_once) {
+    const std::vector<std::string> outcomes{"full", "full", "gone", "", "gone"};
+    std::vector<std::string> reported;
+    std::binary_semaphore done{0};
+    const auto round = [&, next = std::size_t{0}](const std::stop_token&) mutable -> Worker::Pause {
+        if (next == outcomes.size()) {
+            done.release();
+            return {hours{24}};
+        }
+        if (const auto& text = outcomes[next++]; !text.empty()) throw std::runtime_error{text};
+        return {};
+    };
+    Worker worker;
+    worker.start({"test", round, [&](const std::string& text) { reported.push_back(text); }, {}});
+    done.acquire();
+    EXPECT_THAT(reported, testing::ElementsAre("full", "gone", "gone"));
+}
+
+}  // namespace worker
