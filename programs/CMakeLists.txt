@@ -17,14 +17,11 @@ set_source_files_properties(${generated}/commit.cpp PROPERTIES SKIP_PRECOMPILE_H
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS jotchain/*.cpp)
 add_library(jot_commands OBJECT ${sources})  # it does not wait for the contracts; only the linker does
 target_include_directories(jot_commands PRIVATE ${PROJECT_SOURCE_DIR} jotc)
-target_link_libraries(jot_commands PRIVATE client tables design backup certificates setup notary postgres fmt::fmt
-    PkgConfig::toml Threads::Threads)
+target_link_libraries(jot_commands PRIVATE client tables design backup certificates setup notary postgres cli launch devnet
+    fmt::fmt Threads::Threads)
 target_compile_definitions(jot_commands PRIVATE JOT_VERSION="${PROJECT_VERSION}")
 add_executable(jotchain ${generated}/commit.cpp)
 target_link_libraries(jotchain PRIVATE jot_commands jot_contracts)
-# The assembler includes the hand-written part of the man page.
-set_source_files_properties(jotchain/cli/man_page.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${PROJECT_SOURCE_DIR}/packaging"
-    OBJECT_DEPENDS ${PROJECT_SOURCE_DIR}/packaging/jotchain.1.in SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
 
 # The simulator contains the keys of the tests, so that it needs no files.
 set(sim_keys "")

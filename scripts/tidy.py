@@ -27,13 +27,13 @@ FOREIGN = {"libtorrent/": "swarm", "boost/": "http", "jemalloc/": "node/storage/
            "sqlite3.h": "read_model/sqlite read_model/page_checksums",
            "openssl/": "base jose wallet http/http_tls swarm/tls swarm/encrypted/file_cipher"
                        " vouchers/signed_note vouchers/time_stamp webhooks/signature",
-           "CLI/": "programs/jotchain/cli/command_line", "p11-kit/": "wallet/pkcs11",
-           "toml++/": "programs/jotchain/cli/config_file", "prometheus/": "node/serving/metrics_text",
+           "CLI/": "cli/command_line", "p11-kit/": "wallet/pkcs11",
+           "toml++/": "cli/config_file", "prometheus/": "node/serving/metrics_text",
            "unicode/": "text", "libpq-fe.h": "postgres/connection", "curl/": "http/outside_request http/http_client",
            "zip.h": "sheets/zip_file", "expat.h": "sheets/xml_reader", "zlib.h": "certificates/status_list"}
 # Inside these folders, a part may include only the parts before it.  Files that are not listed are free.
 LAYERS = {"src/node": "files auth peers storage vouching serving snapshot loop node",
-          "programs/jotchain": "cli dev demo commands"}
+          "programs/jotchain": "cli commands"}
 # A folder of web/src may import only from those before it.  This includes types and dynamic imports.
 WEB_LAYERS = ("texts ui state widgets files registers forms records certificates members account import designer "
               "notary network guide home university shell verify").split()
@@ -45,7 +45,7 @@ COLUMNS = 100
 STATE = re.compile(r"^\s*(thread_local|static(?!_assert)(?!\s+(const|constexpr|consteval|"
                    r"constinit const|inline const)\b)(?![^=;{]*\())")
 # Only these folders and files may name the collections, members and actions of a template (contracts/README.md).
-TEMPLATE_FOLDERS = ("src/certificates/", "src/sim/", "programs/sim/", "programs/jotchain/demo/",
+TEMPLATE_FOLDERS = ("src/certificates/", "src/sim/", "programs/sim/", "src/devnet/demo/",
                     "programs/jotchain/commands/records/site.", "programs/jotchain/commands/access/browser_login.",
                     "src/notary/")
 # Names in templates that also have a general meaning.
@@ -238,13 +238,13 @@ def self_test():
         "src/rules/j.cpp": ['#include "j.hpp"', "write the module"],
         "src/rules/k.cpp": ['#include "tests/keys.hpp"', "only tests may include"],
         "src/node/k.cpp": ["#include <CLI/CLI.hpp>",
-                           "only programs/jotchain/cli/command_line may include"],
+                           "only cli/command_line may include"],
         "src/node/m.cpp": ["#include <openssl/ssl.h>", "only base jose"],
         "src/rules/l.cpp": ['#include "node/f.hpp"', "does not declare that it uses node"],
         "src/node/n.cpp": ['std::cerr << "hello";', "cannot print"],
         "src/node/o.cpp": ['#include "programs/jotchain/cli/io.hpp"', "does not declare that it uses programs"],
         "src/node/files/p.cpp": ['#include "node/loop.hpp"', "files is below loop"],
-        "programs/jotchain/cli/q.cpp": ['#include "programs/jotchain/demo/demo.hpp"', "cli is below demo"],
+        "programs/jotchain/cli/q.cpp": ['#include "programs/jotchain/commands/a.hpp"', "cli is below commands"],
         "src/node/r.cpp": ['if (member == "isbn") return;', "only a template may know isbn"],
         "web/src/ui/s.tsx": ['import type {Query} from "../state/query";', "ui is below state"],
         "web/src/state/deep/t.ts": ['await import("../../home/page");', "state is below home"],

@@ -41,8 +41,9 @@ jot_module(attachments        USES base jose contract ledger chain wire private_
                          TESTS_USE testnet LINKS Threads::Threads)
 jot_module(webhooks           USES base jose chain api store wallet log worker http
                          LINKS OpenSSL::Crypto Threads::Threads)
-jot_module(client             USES base vouchers jose oisc wire text contract registers ledger chain lang workbench api store wallet log http
-                              templates)
+jot_module(client             USES base jose oisc wire text templates contract ledger chain vouchers lang registers
+                              workbench api store wallet log http
+                         TESTS_USE testnet)
 jot_module(tables             USES base jose text csv sheets contract registers ledger api store read_model wallet log http client
                               templates
                          TESTS_USE lang)
@@ -54,8 +55,14 @@ jot_module(node               USES base vouchers jose ledger chain wire private_
 jot_module(backup             USES base chain chain_store store wallet log attachments webhooks client)
 jot_module(certificates       USES base jose text contract registers lang ledger api store wallet log client
                          TESTS_USE chain testnet LINKS jot_built_in PkgConfig::zlib)
-jot_module(setup              USES base jose ledger chain chain_store api store miner wallet http node client lang templates)
-jot_module(notary             USES base jose text chain api wallet client LINKS Threads::Threads)
+jot_module(setup              USES base jose templates ledger chain chain_store lang api store miner wallet http client
+                              node)
+jot_module(notary             USES base jose text chain api wallet log client LINKS Threads::Threads)
+jot_module(cli                USES base wire text store client LINKS PkgConfig::toml)
+jot_module(launch             USES base wire text ledger chain api store wallet log http client node backup setup notary
+                              cli LINKS Threads::Threads)
+jot_module(devnet             USES base jose text templates contract ledger chain lang workbench store wallet log http
+                              client tables setup cli launch)
 
 # The mining kernels need unrolled loops and variables in registers, so every build type optimises them.
 set_source_files_properties(miner/kernels.cpp PROPERTIES COMPILE_OPTIONS "-O3;-fno-sanitize=all" SKIP_PRECOMPILE_HEADERS ON)
@@ -94,6 +101,10 @@ file(CONFIGURE OUTPUT ${template_list} CONTENT "${template_lines}")
 set_source_files_properties(templates/files.cpp PROPERTIES
     COMPILE_OPTIONS "-Wa,-I${PROJECT_SOURCE_DIR};-Wa,-I${CMAKE_CURRENT_BINARY_DIR}"
     OBJECT_DEPENDS "${template_files};${template_list}" SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
+# The assembler includes the hand-written part of the man page.
+set_source_files_properties(cli/man_page.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${PROJECT_SOURCE_DIR}/packaging"
+    COMPILE_DEFINITIONS JOT_VERSION="${PROJECT_VERSION}"
+    OBJECT_DEPENDS ${PROJECT_SOURCE_DIR}/packaging/jotchain.1.in SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
 if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=")
     # Boost frees the frames of its coroutines with the operator delete that belongs to their new.  With
     # a sanitizer's calls between them, g++ 12 no longer sees the pair.

@@ -2,10 +2,11 @@
 #include <unistd.h>
 #include <csignal>
 #include <cstdlib>
+#include <iostream>
 
+#include "cli/command_line.hpp"
 #include "client/errors.hpp"
 #include "log/notes.hpp"
-#include "programs/jotchain/cli/command_line.hpp"
 #include "programs/jotchain/cli/exit_code.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/version.hpp"
@@ -20,7 +21,7 @@ using namespace client;
 
 #define SECTION(heading)
 #define GROUP(name, summary, example)
-#define COMMAND(name) void add_##name(CommandLine& line);
+#define COMMAND(name) void add_##name(cli::CommandLine& line);
 #include "programs/jotchain/commands.def"
 #undef SECTION
 #undef GROUP
@@ -28,7 +29,7 @@ using namespace client;
 
 namespace {
 
-void add_commands(CommandLine& line) {
+void add_commands(cli::CommandLine& line) {
 #define SECTION(heading) line.begin_section(heading);
 #define GROUP(name, summary, example) line.add_group({name, summary, {}, example});
 #define COMMAND(name) add_##name(line);
@@ -68,7 +69,7 @@ int fail(const std::exception& error, int exit_code) {
 }
 
 /// Refuses a data directory of format 0 before the command can touch it.
-void check_home(const Command& command) {
+void check_home(const cli::Command& command) {
     for (const auto& option : command.option_infos()) {
         if (option.name != "--home") continue;
         const auto given = command.given_values(option);
@@ -84,13 +85,13 @@ int run_command_line(int argc, char** argv) {
         return 2;
     }
     try {
-        CommandLine line{
+        cli::CommandLine line{
             "jotchain",
             "jotchain is a peer-to-peer ledger of signed records. It creates and joins "
             "networks, runs a node, and submits and verifies transactions.",
             describe_version()};
         add_commands(line);
-        const auto* command = line.parse(argc, argv);
+        const auto* command = line.parse(argc, argv, std::cout);
         if (command == nullptr) return 0;
         if (command != &line.get("verify")) check_home(*command);  // it seldom needs the directory
         command->run();

@@ -5,8 +5,8 @@
 
 #include "base/base64url.hpp"
 #include "client/client.hpp"
-#include "client/disclosed_values.hpp"
 #include "client/errors.hpp"
+#include "client/proving/disclosed_values.hpp"
 
 namespace certificates {
 

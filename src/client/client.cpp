@@ -239,4 +239,8 @@ base::NetworkId parse_network_id(const std::string& text) {
     return *id;
 }
 
+base::NetworkId request_network_id(const std::string& url) {
+    return parse_network_id(text_of(get(url, "/v1/network"), "id"));
+}
+
 }  // namespace client

@@ -43,5 +43,7 @@ std::string place_of(const base::Json& failure);
 
 /// Throws UsageError if the text is not the id of a network.
 base::NetworkId parse_network_id(const std::string& text);
+/// Returns the id of the node's network.
+base::NetworkId request_network_id(const std::string& url);
 
 }  // namespace client

@@ -48,8 +48,7 @@ std::string pin_text(const ledger::Checkpoint& pin) {
 }
 
 chain::NetworkTrust get_trust(const std::string& url) {
-    chain::NetworkTrust trust{parse_network_id(text_of(get(url, "/v1/network"), "id")),
-                              std::nullopt};
+    chain::NetworkTrust trust{request_network_id(url), std::nullopt};
     const auto chain = get(url, "/v1/chain");
     const Json& final = member_of(chain, "final");
     if (number_of(final, "height") > 0)

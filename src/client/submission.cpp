@@ -166,7 +166,7 @@ class Submitter {
     std::string url_;
     std::vector<Json> actions_;
     std::vector<contract::Disclosure> disclosures_;
-    base::NetworkId network_ = parse_network_id(text_of(get(url_, "/v1/network"), "id"));
+    base::NetworkId network_ = request_network_id(url_);
     std::string wallet_;
     bool is_proposal_ = false;
     bool force_ = false;
@@ -190,7 +190,7 @@ std::string sign_unique(jose::Signer& signer, const base::NetworkId& network, st
 std::string sign_transaction(jose::Signer& signer, const std::string& url,
                              std::vector<Json> actions,
                              std::vector<contract::Disclosure> disclosures) {
-    const auto network = parse_network_id(text_of(get(url, "/v1/network"), "id"));
+    const auto network = request_network_id(url);
     const auto wallet = get(url, "/v1/wallets/" + base::text(signer.key().id()));
     seal_actions(url, actions, disclosures);
     if (!disclosures.empty()) check_receiving_node(url, wallet, actions);

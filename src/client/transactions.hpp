@@ -12,6 +12,9 @@
 
 namespace client {
 
+/// How long a command waits for the block of a transaction, unless the user chooses a time.
+inline constexpr int kBlockWaitSeconds = 60;
+
 /// Signs actions that are sealed already.  Each call returns another token, so that two programs
 /// that do the same in the same second get two transactions.  The payload has no member for a
 /// nonce, so random whitespace follows it.

@@ -9,7 +9,7 @@
 #include "base/time_text.hpp"
 #include "chain/merkle.hpp"
 #include "client/errors.hpp"
-#include "client/proven_records.hpp"
+#include "client/proving/proven_records.hpp"
 #include "wallet/random.hpp"
 
 namespace notary {

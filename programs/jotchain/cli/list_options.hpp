@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
+#include "cli/command_line.hpp"
 #include "client/organisations/value_readers.hpp"
-#include "programs/jotchain/cli/command_line.hpp"
 
 namespace programs {
 
@@ -13,7 +13,7 @@ namespace programs {
 inline std::vector<std::string> split_lists(const std::vector<std::string>& lists) {
     std::set<std::string> items;
     for (const auto& list : lists)
-        for (const auto& item : split_list(list)) items.insert(item);
+        for (const auto& item : cli::split_list(list)) items.insert(item);
     return {items.begin(), items.end()};
 }
 
@@ -22,7 +22,7 @@ struct ReaderOptions {
     std::vector<std::string> readers;
     bool accept_new_readers = false;
 
-    void add_to(Command& command) {
+    void add_to(cli::Command& command) {
         command.add_list("--readers IDS", readers,
                          "organisations besides yours that may read the `private(owner)` values, "
                          "separated by commas");

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include "cli/command_line.hpp"
 #include "ledger/organisations/organisation.hpp"
-#include "programs/jotchain/cli/command_line.hpp"
 
 namespace programs {
 
 /// Adds `--as`, which completes the option `--organisation` of a request to join.
-inline void add_post_option(Command& command, ledger::Post& post, Option organisation) {
+inline void add_post_option(cli::Command& command, ledger::Post& post, cli::Option organisation) {
     using enum ledger::Post;
     command
         .add_choice("--as POST", post,

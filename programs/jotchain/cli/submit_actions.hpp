@@ -6,6 +6,7 @@
 
 #include "base/json.hpp"
 #include "client/common_options.hpp"
+#include "client/transactions.hpp"
 #include "jose/jws.hpp"
 
 namespace programs {
@@ -16,8 +17,8 @@ inline constexpr const char* kForceHelp =
 /// How long a command waits after it has submitted a transaction.
 struct WaitOptions {
     bool no_wait = false;
-    int block_seconds = 60;  // until it is in a block
-    bool final = false;      // wait for finality even if it is late
+    int block_seconds = client::kBlockWaitSeconds;  // until it is in a block
+    bool final = false;                             // wait for finality even if it is late
     int final_seconds = 600;
     base::Json::Array shown_warnings = {};  // which the report of a proposal does not repeat
 };

@@ -12,14 +12,13 @@
 #include "api/access/browser_sessions.hpp"
 #include "certificates/certificate_draft.hpp"
 #include "client/client.hpp"
-#include "client/clock.hpp"
 #include "client/organisations/value_readers.hpp"
 #include "client/sign_in.hpp"
 #include "client/transactions.hpp"
+#include "client/wallets/page_connection.hpp"
+#include "launch/redirect_file.hpp"
 #include "ledger/actions.hpp"
-#include "ledger/login_token.hpp"
 #include "programs/jotchain/cli/io.hpp"
-#include "programs/jotchain/commands/access/redirect_file.hpp"
 
 namespace programs {
 
@@ -69,56 +68,6 @@ class AnswerReader {
 
     static inline volatile std::sig_atomic_t is_closed_ = 0;
     std::string line_;
-};
-
-/// The command's side of a browser session.  Its functions throw SignedOutError when it has ended.
-class PageConnection {
-  public:
-    PageConnection(jose::Signer& signer, std::string origin)
-        : signer_{signer},
-          origin_{std::move(origin)},
-          credential_{request_token()},
-          session_{credential_.post("/v1/browser/open", Json::object())} {}
-    PageConnection(const PageConnection&) = delete;
-    PageConnection& operator=(const PageConnection&) = delete;
-    ~PageConnection() {
-        try {
-            credential_.post("/v1/logout", Json::object());
-        } catch (const std::exception&) {
-            // The session has already ended, or the node ends it after a minute of silence.
-        }
-    }
-
-    [[nodiscard]] std::string link() const {
-        const auto code = text_of(session_, "code");
-        // The code becomes part of a local HTML file, so the node must not be able to add markup.
-        if (!base::hash_from_hex(code)) throw RefusedError{"The node has sent an invalid code."};
-        return origin_ + "/#login/" + code;
-    }
-
-    [[nodiscard]] const Credential& credential() const { return credential_; }
-
-    /// Returns `has_page`, `number`, and `actions` or `certificate` if the page waits for an
-    /// answer.
-    Json poll(Json answer = Json::object()) {
-        if (now().seconds - logged_in_.seconds >= ledger::kLoginSecondsMax / 2) {
-            credential_ = request_token();
-            logged_in_ = now();
-        }
-        answer.set("id", text_of(session_, "id"));
-        return credential_.post("/v1/browser/poll", answer);
-    }
-
-  private:
-    Credential request_token() {
-        return {origin_, text_of(log_in(signer_, origin_, {"browser", "private"}), "access_token")};
-    }
-
-    jose::Signer& signer_;
-    std::string origin_;
-    base::Time logged_in_ = now();
-    Credential credential_;
-    Json session_;
 };
 
 /// Prints the actions and the question.  Throws RefusedError if the user could not tell from the
@@ -220,7 +169,7 @@ void run_browser_login(jose::Signer& signer, const std::string& origin, const st
     PageConnection connection{signer, origin};
     print("This link signs in one page within the next 5 minutes:\n  " + connection.link() +
           "\nKeep this command running. Press Control-C to sign out.");
-    std::optional<RedirectFile> redirect;
+    std::optional<launch::RedirectFile> redirect;
     if (opens_browser)
         redirect.emplace(home + "/login-" + std::to_string(::getpid()) + ".html", connection.link())
             .open();

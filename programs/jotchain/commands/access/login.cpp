@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/sign_in.hpp"
 #include "client/wallets/wallet_files.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/access/browser_login.hpp"
 
@@ -25,7 +25,7 @@ void run_login(const LoginOptions& options) {
     if (options.browser && common.json)
         throw UsageError{
             "--browser asks questions in the terminal, so it cannot be used with --json."};
-    const auto scopes = split_list(options.scopes);
+    const auto scopes = cli::split_list(options.scopes);
     for (const auto& scope : scopes)
         if (scope != "private" && scope != "sessions")
             throw UsageError{"--scope: " + scope + " is not one of private, sessions."};
@@ -49,7 +49,7 @@ void run_login(const LoginOptions& options) {
 
 }  // namespace
 
-void add_login(CommandLine& line) {
+void add_login(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "login",
          .summary = "Log in to a node with the wallet, or sign in to its web page.",

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/sign_in.hpp"
 #include "client/wallets/members.hpp"
 #include "client/wallets/wallet_files.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
@@ -46,7 +46,7 @@ void run_logout(const LogoutOptions& options) {
 
 }  // namespace
 
-void add_logout(CommandLine& line) {
+void add_logout(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "logout",
          .summary = "Revoke access tokens of a node.",

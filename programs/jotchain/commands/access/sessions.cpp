@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/sign_in.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
@@ -22,7 +22,7 @@ void print_sessions(const CommonOptions& common) {
 
 }  // namespace
 
-void add_sessions(CommandLine& line) {
+void add_sessions(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "sessions",
          .summary = "List the access tokens that a node has issued.",

@@ -1,19 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
-#include <algorithm>
-
 #include "api/access/join_code.hpp"
+#include "cli/command_line.hpp"
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/organisations/join_tokens.hpp"
 #include "client/organisations/staff.hpp"
+#include "client/organisations/staff_admission.hpp"
 #include "client/sign_in.hpp"
-#include "client/transactions.hpp"
 #include "client/wallets/members.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "ledger/organisations/organisation.hpp"
-#include "ledger/organisations/record_lists.hpp"
 #include "ledger/tx.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/list_options.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
@@ -76,35 +74,13 @@ void send_declined_codes(const AdmitOptions& options) {
     print("Declined " + std::to_string(count) + (count == 1 ? " request." : " requests."));
 }
 
-/// A registered wallet loses its roles when it becomes staff.  Returns those that it can get back.
-std::vector<std::string> find_kept_roles(const Json& wallet, const Json& organisation) {
-    std::vector<std::string> kept;
-    std::ranges::set_intersection(texts_of(wallet, "roles"), texts_of(organisation, "roles"),
-                                  std::back_inserter(kept));
-    return kept;
-}
-
 void admit_staff(const AdmitOptions& options, const JoinToken& request, const Json& organisation) {
     const auto url = node_url(options.common);
-    const auto key = base::text(request.applicant.key);
-    const auto registered = find(url, "/v1/wallets/" + key);
-    const auto roles = registered && options.roles.empty()
-                           ? find_kept_roles(*registered, organisation)
-                           : split_lists(options.roles);
-    if (std::ranges::any_of(roles, ledger::is_network_role))
-        throw UsageError{
-            "A manager cannot give admin, miner or witness. Admit the wallet without them. "
-            "The admins then give them with `jotchain roles`."};
+    const auto roles =
+        options.roles.empty() ? std::nullopt : std::optional{split_lists(options.roles)};
+    auto actions = plan_staff_admission(url, request, organisation, roles, options.manager);
     const auto signer = open_wallet(options.common);
     require_manager(url, *signer, request.applicant.organisation);
-    Json::Array actions(1, Json::object({{"action", "staff.add"},
-                                         {"roles", ledger::strings_to_json(roles)},
-                                         {"token", request.token}}));
-    if (options.manager)
-        actions.push_back(
-            Json::object({{"action", "staff.set_manager"},
-                          {"manager", true},
-                          {"wallet", registered ? text_of(*registered, "id") : key}}));
     submit_actions(options.common, *signer, std::move(actions));
 }
 
@@ -159,7 +135,7 @@ void admit(const AdmitOptions& options) {
 
 }  // namespace
 
-void add_admit(CommandLine& line) {
+void add_admit(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "admit",
          .summary = "Register a wallet, or list the requests to join.",

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "cli/command_line.hpp"
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/open_changes.hpp"
 #include "client/transactions.hpp"
 #include "client/wallets/wallet_files.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
-#include "programs/jotchain/cli/confirm_switch.hpp"
+#include "programs/jotchain/cli/confirm.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
 
@@ -43,13 +44,13 @@ void approve(const ApproveOptions& options) {
     const auto signer = open_wallet(common);
     const auto action = base::Json::object({{"action", "approve_change"}, {"change", change.id}});
     const auto accepted = submit_or_propose(*signer, url, {action}, {}, {}, common.force);
-    wait_until_saved(url, accepted.id, WaitOptions{}.block_seconds);
+    wait_until_saved(url, accepted.id, kBlockWaitSeconds);
     report_change(url, change.id, "Approved.", common.json);
 }
 
 }  // namespace
 
-void add_approve(CommandLine& line) {
+void add_approve(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "approve",
          .summary = "Approve a change that another admin has proposed.",

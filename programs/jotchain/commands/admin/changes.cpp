@@ -8,13 +8,13 @@
 #include "api/request.hpp"
 #include "base/percent.hpp"
 #include "base/time_text.hpp"
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/open_changes.hpp"
 #include "client/transactions.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "ledger/approvals.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
 
@@ -135,7 +135,7 @@ void show_changes(const ChangesOptions& options) {
 
 }  // namespace
 
-void add_changes(CommandLine& line) {
+void add_changes(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "changes",
          .summary = "List the changes that admins have proposed and that are not approved yet.",

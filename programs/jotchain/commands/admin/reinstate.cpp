@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/organisations/staff.hpp"
 #include "client/transactions.hpp"
 #include "client/wallets/members.hpp"
 #include "client/wallets/wallet_files.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
 
 namespace programs {
@@ -29,7 +29,7 @@ void reinstate(const ReinstateOptions& options) {
 
 }  // namespace
 
-void add_reinstate(CommandLine& line) {
+void add_reinstate(cli::CommandLine& line) {
     auto& command = line.add({.name = "reinstate",
                               .summary = "Reinstate a wallet that was revoked.",
                               .details = "Admins do this, and for staff only a manager of their "

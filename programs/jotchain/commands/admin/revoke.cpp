@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/organisations/staff.hpp"
 #include "client/transactions.hpp"
 #include "client/wallets/members.hpp"
 #include "client/wallets/wallet_files.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
 
 namespace programs {
@@ -30,7 +30,7 @@ void revoke(const RevokeOptions& options) {
 
 }  // namespace
 
-void add_revoke(CommandLine& line) {
+void add_revoke(cli::CommandLine& line) {
     auto& command =
         line.add({.name = "revoke",
                   .summary = "Revoke a wallet.",

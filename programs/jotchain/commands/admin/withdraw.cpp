@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/open_changes.hpp"
 #include "client/transactions.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
 
@@ -27,7 +27,7 @@ void withdraw(const WithdrawOptions& options) {
 
 }  // namespace
 
-void add_withdraw(CommandLine& line) {
+void add_withdraw(cli::CommandLine& line) {
     auto& command = line.add({.name = "withdraw",
                               .summary = "Withdraw a change that you have proposed.",
                               .details = "Afterwards nobody can approve it any more.",

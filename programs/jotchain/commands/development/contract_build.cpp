@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/core.h>
 
+#include "cli/command_line.hpp"
 #include "client/contract_source.hpp"
-#include "programs/jotchain/cli/command_line.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
@@ -36,7 +36,7 @@ void build_contract(const ContractBuildOptions& options) {
 
 }  // namespace
 
-void add_contract_build(CommandLine& line) {
+void add_contract_build(cli::CommandLine& line) {
     auto& command = line.add({.name = "contract build",
                               .summary = "Compile a contract, and show the program of each action.",
                               .example = "jotchain contract build library.jot"});

@@ -7,6 +7,7 @@
 #include <ctime>
 #include <filesystem>
 
+#include "cli/common_options.hpp"
 #include "client/changes/node_records.hpp"
 #include "client/client.hpp"
 #include "client/clock.hpp"
@@ -14,7 +15,6 @@
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
 #include "contract/formats.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "workbench/given.hpp"
 
@@ -86,7 +86,7 @@ workbench::Trace trace_action(const CallOptions& options, const Source& source,
 
 }  // namespace
 
-void add_call_options(Command& command, CallOptions& options) {
+void add_call_options(cli::Command& command, CallOptions& options) {
     command.add_text("file", options.file, "source of the contract").required();
     command.add_text("action", options.action, "action to call").required();
     command.add_text("arguments", options.arguments,

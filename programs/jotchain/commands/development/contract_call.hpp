@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "programs/jotchain/cli/common_options.hpp"
+#include "cli/common_options.hpp"
 #include "workbench/trace.hpp"
 
 namespace programs {
@@ -22,7 +22,7 @@ struct CallOptions {
     std::string records;  // file; empty: the records of the node
 };
 
-void add_call_options(Command& command, CallOptions& options);
+void add_call_options(cli::Command& command, CallOptions& options);
 
 /// Calls an action of a contract on the records of a file or a node, and prints the result. Submits
 /// nothing.  `detail` says which steps to print.

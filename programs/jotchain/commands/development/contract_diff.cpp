@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
+#include "client/contracts/contract_registration.hpp"
 #include "client/errors.hpp"
 #include "ledger/organisations/record_lists.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/exit_code.hpp"
 #include "programs/jotchain/cli/io.hpp"
-#include "programs/jotchain/commands/development/contract_registration.hpp"
 
 namespace programs {
 
@@ -53,7 +53,7 @@ void print_contract_difference(const ContractDiffOptions& options) {
 
 }  // namespace
 
-void add_contract_diff(CommandLine& line) {
+void add_contract_diff(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "contract diff",
          .summary = "Say what the registration of a contract would change.",

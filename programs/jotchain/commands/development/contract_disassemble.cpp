@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "cli/command_line.hpp"
 #include "client/contract_source.hpp"
 #include "lang/disassembler.hpp"
-#include "programs/jotchain/cli/command_line.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
@@ -17,7 +17,7 @@ struct ContractDisassembleOptions {
 
 }  // namespace
 
-void add_contract_disassemble(CommandLine& line) {
+void add_contract_disassemble(cli::CommandLine& line) {
     auto& command = line.add({.name = "contract disassemble",
                               .summary = "Show the machine instructions of an action.",
                               .example = "jotchain contract disassemble library.jot lend_book"});

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "cli/command_line.hpp"
 #include "client/contract_source.hpp"
-#include "programs/jotchain/cli/command_line.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
@@ -18,7 +18,7 @@ void expand_contract(const std::string& file) {
 
 }  // namespace
 
-void add_contract_expand(CommandLine& line) {
+void add_contract_expand(cli::CommandLine& line) {
     auto& command =
         line.add({.name = "contract expand",
                   .summary = "Show the actions and functions that the collections of a contract "

@@ -3,11 +3,11 @@
 
 #include <filesystem>
 
+#include "cli/command_line.hpp"
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
 #include "lang/format.hpp"
 #include "lang/parser.hpp"
-#include "programs/jotchain/cli/command_line.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "store/data_dir.hpp"
 #include "text/saved_text.hpp"
@@ -69,7 +69,7 @@ void format_contracts(const ContractFmtOptions& options) {
 
 }  // namespace
 
-void add_contract_fmt(CommandLine& line) {
+void add_contract_fmt(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "contract fmt",
          .summary = "Correct the indentation and the spaces in sources of contracts.",

@@ -5,13 +5,13 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <iostream>
 #include <ranges>
 
 #include "client/clock.hpp"
 #include "client/contract_source.hpp"
 #include "client/user_files.hpp"
 #include "design/proposal.hpp"
+#include "programs/jotchain/cli/confirm.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/records/import_report.hpp"
 #include "tables/import_file.hpp"
@@ -246,13 +246,7 @@ class ProposalCommand {
             "The import publishes the PUBLIC columns permanently. Keys and references must be "
             "public; --key and --private choose others. The names of all columns are public too.");
         if (options_.yes) return;
-        std::cerr << "Write " << path << " with these public columns? [y/N] ";
-        const auto answer = read_answer();
-        if (!answer)
-            throw UsageError{
-                "There was no answer, so nothing was written. In a script, pass --yes."};
-        if (answer != "y" && answer != "Y" && answer != "yes")
-            throw RefusedError{"The answer was not yes, so nothing was written."};
+        require_yes("Write " + path + " with these public columns?", "nothing was written");
     }
 
     /// Has `--map` only if the importer does not find the fields by the names of the columns.

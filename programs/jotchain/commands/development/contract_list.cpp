@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/core.h>
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/contract_source.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
@@ -45,7 +45,7 @@ void print_contracts(const CommonOptions& common) {
 
 }  // namespace
 
-void add_contract_list(CommandLine& line) {
+void add_contract_list(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "contract list",
          .summary = "List the contracts of the network, with their actions and collections.",

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "cli/command_line.hpp"
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
 #include "contract/contract.hpp"
-#include "programs/jotchain/cli/command_line.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/development/contract_from_file.hpp"
 
@@ -67,7 +67,7 @@ void create_contract(const ContractNewOptions& options) {
 
 }  // namespace
 
-void add_contract_new(CommandLine& line) {
+void add_contract_new(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "contract new",
          .summary = "Create a contract from a template, or from a spreadsheet.",

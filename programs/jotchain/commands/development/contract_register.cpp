@@ -2,18 +2,20 @@
 #include <filesystem>
 
 #include "api/contracts/contract_rights.hpp"
+#include "cli/command_line.hpp"
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/clock.hpp"
+#include "client/contracts/contract_registration.hpp"
+#include "client/contracts/function_registration.hpp"
 #include "client/errors.hpp"
 #include "client/open_changes.hpp"
 #include "client/organisations/staff.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "lang/utc_offset.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
-#include "programs/jotchain/commands/development/contract_registration.hpp"
-#include "programs/jotchain/commands/development/function_registration.hpp"
+#include "programs/jotchain/commands/development/register_functions.hpp"
 #include "templates/catalog.hpp"
 
 namespace programs {
@@ -139,7 +141,7 @@ void register_contract(const ContractRegisterOptions& options) {
 
 }  // namespace
 
-void add_contract_register(CommandLine& line) {
+void add_contract_register(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "contract register",
          .summary = "Register a contract in the network, or a higher version of it.",

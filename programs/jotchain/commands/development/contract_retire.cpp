@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/request.hpp"
 #include "base/percent.hpp"
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
 
 namespace programs {
@@ -31,7 +31,7 @@ void submit_retirement(const ContractRetireOptions& options) {
 
 }  // namespace
 
-void add_contract_retire(CommandLine& line) {
+void add_contract_retire(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "contract retire",
          .summary = "Retire all actions of a contract.",

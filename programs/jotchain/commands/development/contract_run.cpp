@@ -3,7 +3,7 @@
 
 namespace programs {
 
-void add_contract_run(CommandLine& line) {
+void add_contract_run(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "contract run",
          .summary = "Call an action of a contract, without submitting anything.",

@@ -7,9 +7,9 @@
 #include <limits>
 #include <thread>
 
+#include "cli/command_line.hpp"
 #include "client/contract_source.hpp"
 #include "client/errors.hpp"
-#include "programs/jotchain/cli/command_line.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "workbench/coverage.hpp"
 #include "workbench/fuzz.hpp"
@@ -113,12 +113,12 @@ bool test_contract(const ContractTestOptions& options) {
 
 }  // namespace
 
-void add_contract_test(CommandLine& line) {
+void add_contract_test(cli::CommandLine& line) {
     auto& command = line.add({.name = "contract test",
                               .summary = "Run the tests in the source of a contract.",
                               .example = "jotchain contract test library.jot --fuzz 1000"});
     auto& options = command.make_options<ContractTestOptions>();
-    constexpr Range kCounts{0, std::numeric_limits<std::int64_t>::max()};
+    constexpr cli::Range kCounts{0, std::numeric_limits<std::int64_t>::max()};
     command.add_text("file", options.file, "source of the contract").required();
     command.add_number(
         "--fuzz NUMBER", options.fuzz, kCounts,

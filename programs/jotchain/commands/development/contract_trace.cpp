@@ -12,7 +12,7 @@ struct ContractTraceOptions {
 
 }  // namespace
 
-void add_contract_trace(CommandLine& line) {
+void add_contract_trace(cli::CommandLine& line) {
     auto& command =
         line.add({.name = "contract trace",
                   .summary = "Call an action as `contract run` does, and show each statement.",

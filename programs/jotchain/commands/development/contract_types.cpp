@@ -3,10 +3,10 @@
 
 #include "api/request.hpp"
 #include "base/percent.hpp"
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/contract_source.hpp"
 #include "client/errors.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "registers/library_types.hpp"
 
@@ -67,7 +67,7 @@ void print_contract_types(const ContractTypesOptions& options) {
 
 }  // namespace
 
-void add_contract_types(CommandLine& line) {
+void add_contract_types(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "contract types",
          .summary = "Print the types of a contract's records and actions for the libraries.",

@@ -4,12 +4,14 @@
 #include <algorithm>
 #include <map>
 
+#include "cli/command_line.hpp"
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
+#include "client/contracts/function_registration.hpp"
 #include "client/errors.hpp"
 #include "contracts.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
-#include "programs/jotchain/commands/development/function_registration.hpp"
+#include "programs/jotchain/commands/development/register_functions.hpp"
 #include "templates/catalog.hpp"
 
 namespace programs {
@@ -65,7 +67,7 @@ void upgrade_contracts(const CommonOptions& common) {
 
 }  // namespace
 
-void add_contract_upgrade(CommandLine& line) {
+void add_contract_upgrade(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "contract upgrade",
          .summary = "Give the network the built-in contracts of this program.",

@@ -4,10 +4,10 @@
 #include "api/contracts/contract_reviews.hpp"
 #include "api/request.hpp"
 #include "base/percent.hpp"
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/contract_source.hpp"
 #include "client/errors.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
@@ -59,7 +59,7 @@ void verify_function(const ContractVerifyOptions& options) {
 
 }  // namespace
 
-void add_contract_verify(CommandLine& line) {
+void add_contract_verify(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "contract verify",
          .summary = "Check that a registered contract or function matches its published source.",

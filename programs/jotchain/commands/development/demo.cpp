@@ -1,18 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "programs/jotchain/demo/demo.hpp"
+#include "devnet/demo/demo.hpp"
 
-#include "programs/jotchain/cli/command_line.hpp"
+#include "cli/command_line.hpp"
+#include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
 
-void add_demo(CommandLine& line) {
+void add_demo(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "demo",
          .summary = "Run a demo network of several nodes in its own directory.",
          .details = "Three nodes on this machine create records and refuse invalid transactions. A "
                     "fourth node joins later with the magnet link.",
          .example = "jotchain demo --keep"});
-    auto& options = command.make_options<DemoOptions>();
+    auto& options = command.make_options<devnet::DemoOptions>();
     command.add_text("--folder DIR", options.folder,
                      "directory for the data directories of the nodes; replaces the files of an "
                      "earlier demo");
@@ -23,7 +24,8 @@ void add_demo(CommandLine& line) {
                      "import sample data, and let the nodes continue to run");
     command.add_flag("--trace", options.trace, "write a detailed log of each node to its node.log");
     command.add_flag("--json", options.json, "print the result as one JSON document");
-    command.set_action([&options] { run_demo(options); });
+    options.report = print;
+    command.set_action([&options] { devnet::run_demo(options); });
 }
 
 }  // namespace programs

@@ -9,11 +9,11 @@
 #include <limits>
 #include <system_error>
 
+#include "cli/command_line.hpp"
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
 #include "oisc/classic.hpp"
 #include "oisc/machine.hpp"
-#include "programs/jotchain/cli/command_line.hpp"
 #include "text/saved_text.hpp"
 
 namespace programs {
@@ -151,7 +151,7 @@ void run_program(const OiscRunOptions& options) {
 
 }  // namespace
 
-void add_oisc_run(CommandLine& line) {
+void add_oisc_run(cli::CommandLine& line) {
     auto& command =
         line.add({.name = "oisc run",
                   .summary = "Run a subleq program on the one-instruction machine.",

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/openapi.hpp"
 
-#include "programs/jotchain/cli/command_line.hpp"
+#include "cli/command_line.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
 
-void add_openapi(CommandLine& line) {
+void add_openapi(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "openapi",
          .summary = "Print the description of the HTTP API in OpenAPI 3.1.",

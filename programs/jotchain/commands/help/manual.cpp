@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "cli/man_page.hpp"
 #include "programs/jotchain/cli/io.hpp"
-#include "programs/jotchain/cli/man_page.hpp"
 
 namespace programs {
 
-void add_manual(CommandLine& line) {
+void add_manual(cli::CommandLine& line) {
     auto& command = line.add({.name = "manual",
                               .summary = "Print the source of the man page.",
                               .details = "The Debian package installs it for `man jotchain`.",

@@ -28,7 +28,7 @@ struct WebhookAddOptions : WebhookOptions {
 std::set<std::string> split_names(const std::vector<std::string>& lists) {
     std::set<std::string> names;
     for (const auto& list : lists) {
-        const auto some = list.empty() ? std::vector{list} : split_list(list);
+        const auto some = list.empty() ? std::vector{list} : cli::split_list(list);
         names.insert(some.begin(), some.end());
     }
     return names;
@@ -87,7 +87,7 @@ void create_webhook(const WebhookAddOptions& options) {
 
 }  // namespace
 
-void add_webhook_add(CommandLine& line) {
+void add_webhook_add(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "webhook add",
          .summary = "Send the final changes of records to an address, and print the secret.",

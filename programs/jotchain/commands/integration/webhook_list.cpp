@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "cli/common_options.hpp"
+#include "cli/text_layout.hpp"
 #include "client/client.hpp"
 #include "http/outside_request.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
-#include "programs/jotchain/cli/text_layout.hpp"
 #include "programs/jotchain/commands/integration/webhook_options.hpp"
 
 namespace programs {
@@ -33,8 +33,8 @@ void print_webhook(const Json& webhook) {
     for (const std::string row : {"host", "collections", "actions", "position", "problem"}) {
         const auto* value = webhook.find(row);
         if (value == nullptr) continue;
-        const auto text =
-            value->string() ? *value->string() : join_texts(client::texts_of(webhook, row), ", ");
+        const auto text = value->string() ? *value->string()
+                                          : cli::join_texts(client::texts_of(webhook, row), ", ");
         print_row("  " + row, text.empty() ? "all" : text);
     }
 }
@@ -50,7 +50,7 @@ void list_webhooks(const client::CommonOptions& common) {
 
 }  // namespace
 
-void add_webhook_list(CommandLine& line) {
+void add_webhook_list(cli::CommandLine& line) {
     auto& command = line.add({.name = "webhook list",
                               .summary = "List the webhooks with their positions and problems.",
                               .example = "jotchain webhook list"});

@@ -7,10 +7,10 @@
 #include <filesystem>
 #include <fstream>
 
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/home_owner.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "store/data_dir.hpp"
 #include "store/data_format.hpp"
 #include "store/file_names.hpp"
@@ -29,7 +29,7 @@ void require_network_in(const std::string& home) {
 
 }  // namespace
 
-void add_webhook_options(Command& command, WebhookOptions& options) {
+void add_webhook_options(cli::Command& command, WebhookOptions& options) {
     command.add_text("name", options.name, "name of the webhook").required();
     add_common_options(command, options.common);
 }

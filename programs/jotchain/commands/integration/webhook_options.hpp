@@ -3,8 +3,8 @@
 #pragma once
 #include <string>
 
+#include "cli/command_line.hpp"
 #include "client/common_options.hpp"
-#include "programs/jotchain/cli/command_line.hpp"
 #include "webhooks/webhook_files.hpp"
 
 namespace programs {
@@ -13,7 +13,7 @@ struct WebhookOptions {
     client::CommonOptions common;
     std::string name;
 };
-void add_webhook_options(Command& command, WebhookOptions& options);
+void add_webhook_options(cli::Command& command, WebhookOptions& options);
 
 /// Call this after all requests to the node: see client::become_owner_of.  Throws UsageError.
 webhooks::WebhookFiles open_webhook_files(const std::string& home);

@@ -21,7 +21,7 @@ void remove_webhook(const WebhookOptions& options) {
 
 }  // namespace
 
-void add_webhook_remove(CommandLine& line) {
+void add_webhook_remove(cli::CommandLine& line) {
     auto& command = line.add({.name = "webhook remove",
                               .summary = "Remove a webhook, and print its position.",
                               .details = "The node stops sending within a few seconds.",

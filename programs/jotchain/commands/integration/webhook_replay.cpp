@@ -26,7 +26,7 @@ void replay_webhook(const WebhookReplayOptions& options) {
 
 }  // namespace
 
-void add_webhook_replay(CommandLine& line) {
+void add_webhook_replay(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "webhook replay",
          .summary = "Send changes again, skip some, or end the pause after a failure.",

@@ -19,7 +19,7 @@ void try_webhook(const WebhookOptions& options) {
 
 }  // namespace
 
-void add_webhook_try(CommandLine& line) {
+void add_webhook_try(cli::CommandLine& line) {
     auto& command =
         line.add({.name = "webhook test",
                   .summary = "Send a signed event of the type webhook.test to the receiver.",

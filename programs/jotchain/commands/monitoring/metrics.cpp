@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/status/metrics.hpp"
 
+#include "cli/common_options.hpp"
 #include "client/errors.hpp"
 #include "client/node_reply.hpp"
 #include "client/sign_in.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "store/api_key.hpp"
 
@@ -40,7 +40,7 @@ void print_metrics(const MetricsOptions& options) {
 
 }  // namespace
 
-void add_metrics(CommandLine& line) {
+void add_metrics(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "metrics",
          .summary = "Print the metrics of the node, as Prometheus reads them.",

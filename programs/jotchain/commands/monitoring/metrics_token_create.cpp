@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <filesystem>
 
+#include "cli/common_options.hpp"
 #include "client/clock.hpp"
 #include "client/errors.hpp"
 #include "client/home_owner.hpp"
 #include "node/auth/metrics_tokens.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "store/data_dir.hpp"
 #include "store/data_format.hpp"
@@ -44,7 +44,7 @@ void create_metrics_token(const MetricsTokenCreateOptions& options) {
 
 }  // namespace
 
-void add_metrics_token_create(CommandLine& line) {
+void add_metrics_token_create(cli::CommandLine& line) {
     auto& command =
         line.add({.name = "metrics-token create",
                   .summary = "Create a token that opens only /metrics, and print it.",

@@ -3,9 +3,9 @@
 #include <filesystem>
 
 #include "base/time_text.hpp"
+#include "cli/common_options.hpp"
 #include "client/errors.hpp"
 #include "node/auth/metrics_tokens.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
@@ -38,7 +38,7 @@ void list_metrics_tokens(const CommonOptions& common) {
 
 }  // namespace
 
-void add_metrics_token_list(CommandLine& line) {
+void add_metrics_token_list(cli::CommandLine& line) {
     auto& command = line.add({.name = "metrics-token list",
                               .summary = "List the names of the metrics tokens.",
                               .example = "jotchain metrics-token list"});

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "cli/common_options.hpp"
 #include "client/errors.hpp"
 #include "client/home_owner.hpp"
 #include "node/auth/metrics_tokens.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
@@ -26,7 +26,7 @@ void revoke_metrics_token(const MetricsTokenRevokeOptions& options) {
 
 }  // namespace
 
-void add_metrics_token_revoke(CommandLine& line) {
+void add_metrics_token_revoke(cli::CommandLine& line) {
     auto& command = line.add({.name = "metrics-token revoke",
                               .summary = "Revoke a metrics token.",
                               .details = "The node refuses the token from the next request on.",

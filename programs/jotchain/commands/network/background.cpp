@@ -2,13 +2,9 @@
 #include "programs/jotchain/commands/network/background.hpp"
 
 #include <fcntl.h>
-#include <poll.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
-extern "C" {  // glibc 2.36 does not declare these functions as C
-#include <sys/pidfd.h>
-}
 
 #include <cerrno>
 #include <chrono>
@@ -19,7 +15,6 @@ extern "C" {  // glibc 2.36 does not declare these functions as C
 #include "client/client.hpp"
 #include "programs/jotchain/cli/exit_code.hpp"
 #include "programs/jotchain/cli/io.hpp"
-#include "store/data_dir.hpp"
 
 namespace programs {
 
@@ -119,41 +114,6 @@ void wait_for_sync(const CommonOptions& common) {
         print("The node has " + std::to_string(height) + " of " + std::to_string(best) +
               " blocks. Press Control-C to stop waiting; the node continues.");
     }
-}
-
-namespace {
-
-[[noreturn]] void throw_errno(int process) {
-    throw std::system_error{errno, std::generic_category(),
-                            "cannot stop process " + std::to_string(process)};
-}
-
-/// Ends a process and waits until it has ended.  Returns false after 60 seconds.  A descriptor
-/// refers to the process, because its id may already belong to another one.
-bool terminate(int process, const std::string& home) {
-    constexpr int kTimeoutMs = 60'000;
-    const int descriptor = ::pidfd_open(process, 0);
-    if (descriptor < 0 && errno == ESRCH) return true;
-    if (descriptor < 0) throw_errno(process);
-    // If the node still holds the lock, the descriptor refers to the node.
-    if (store::find_lock_owner(home) == process &&
-        ::pidfd_send_signal(descriptor, SIGTERM, nullptr, 0) != 0 && errno != ESRCH)
-        throw_errno(process);
-    pollfd ended{.fd = descriptor, .events = POLLIN, .revents = 0};
-    const int count = ::poll(&ended, 1, kTimeoutMs);
-    ::close(descriptor);
-    return count > 0;
-}
-
-}  // namespace
-
-bool stop_node(const std::string& home) {
-    const auto process = store::find_lock_owner(home);
-    if (!process) return false;
-    if (!terminate(*process, home))
-        throw std::runtime_error{"The node in " + home + " (process " + std::to_string(*process) +
-                                 ") is still running after 60 s."};
-    return true;
 }
 
 }  // namespace programs

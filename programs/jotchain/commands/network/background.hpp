@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <functional>
-#include <string>
-
-#include "programs/jotchain/cli/common_options.hpp"
 
 namespace programs {
 
@@ -18,9 +15,5 @@ void run_in_background(const std::function<void(std::function<void()> when_ready
 
 /// Waits until the node of the data directory has all blocks of its peers, or makes no progress.
 void wait_for_sync(const client::CommonOptions& common);
-
-/// Stops the node of a data directory, and waits until it has ended.  Returns false if none is
-/// running.
-bool stop_node(const std::string& home);
 
 }  // namespace programs

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-
 #include "backup/backup.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
+#include "cli/common_options.hpp"
 #include "programs/jotchain/cli/exit_code.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
@@ -59,7 +58,7 @@ void make_backup(const BackupOptions& options) {
 
 }  // namespace
 
-void add_backup(CommandLine& line) {
+void add_backup(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "backup",
          .summary = "Copy the keys, the settings, the private values, the blocks and the files.",

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/core.h>
 
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
@@ -42,7 +42,7 @@ void show_chain(const CommonOptions& common) {
 
 }  // namespace
 
-void add_chain(CommandLine& line) {
+void add_chain(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "chain",
          .summary = "Show the last block, the last final block, and other branches.",

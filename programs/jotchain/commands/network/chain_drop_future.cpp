@@ -2,17 +2,15 @@
 #include <fmt/format.h>
 
 #include <filesystem>
-#include <fstream>
-#include <map>
 
 #include "base/time_text.hpp"
-#include "chain/block.hpp"
+#include "cli/command_line.hpp"
+#include "cli/common_options.hpp"
 #include "client/clock.hpp"
 #include "client/errors.hpp"
+#include "launch/stored_blocks.hpp"
 #include "node/files/dropped_blocks.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
-#include "programs/jotchain/commands/network/stored_blocks.hpp"
 #include "store/data_format.hpp"
 
 namespace programs {
@@ -21,33 +19,18 @@ using namespace client;
 
 namespace {
 
-/// The default of `future_seconds_max`.  For earlier blocks, waiting costs less than dropping them.
-constexpr std::int64_t kKeptAheadSeconds = 60;
-
 struct ChainDropOptions {
     bool yes = false;
     CommonOptions common;
 };
 
-std::map<base::BlockId, chain::Header> find_future_blocks(const std::string& home) {
-    std::map<base::BlockId, chain::Header> found;
-    for (const auto& path : list_block_files(home)) {
-        std::ifstream in{path};
-        for (std::string line; std::getline(in, line);)
-            if (const auto token = chain::parse_block_token(line);
-                token && token->header.iat.seconds > now().seconds + kKeptAheadSeconds)
-                found.emplace(token->id, token->header);
-    }
-    return found;
-}
-
 void drop_future_blocks(const ChainDropOptions& options) {
     const auto& home = options.common.home;
     if (!std::filesystem::exists(home + "/registration_blocks.txt"))
         throw UsageError{home + " does not belong to a network. Choose another one with --home."};
-    const auto lock = lock_data_dir(home);
+    const auto lock = launch::lock_data_dir(home);
     store::check_data_format(home);
-    const auto blocks = find_future_blocks(home);
+    const auto blocks = launch::find_future_blocks(home);
     const auto earlier = node::read_dropped_blocks(home);
     std::set<base::BlockId> first;
     for (const auto& [id, header] : blocks) {
@@ -76,7 +59,7 @@ void drop_future_blocks(const ChainDropOptions& options) {
 
 }  // namespace
 
-void add_chain_drop_future(CommandLine& line) {
+void add_chain_drop_future(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "chain drop-future",
          .summary = "Give up the blocks that a node has got while its clock was ahead.",

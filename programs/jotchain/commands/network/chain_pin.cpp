@@ -1,17 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
-#include <optional>
 
-#include "chain/block.hpp"
+#include "cli/command_line.hpp"
+#include "cli/common_options.hpp"
 #include "client/errors.hpp"
 #include "client/links/pasted_link.hpp"
-#include "client/user_files.hpp"
+#include "client/proving/trusted_blocks.hpp"
+#include "launch/stored_blocks.hpp"
 #include "node/files/pinned_block.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
-#include "programs/jotchain/commands/network/stored_blocks.hpp"
 
 namespace programs {
 
@@ -24,28 +22,6 @@ struct ChainPinOptions {
     CommonOptions common;
 };
 
-/// Returns the height of the block with this id, if the data directory contains the block.
-std::optional<std::int64_t> find_height(const std::string& home, const base::BlockId& id) {
-    for (const auto& path : list_block_files(home)) {
-        std::ifstream in{path};
-        for (std::string line; std::getline(in, line);) {
-            if (base::BlockId{base::sha256(line)} != id) continue;
-            const auto token = chain::parse_block_token(line);
-            if (token) return token->header.height.value;
-        }
-    }
-    return std::nullopt;
-}
-
-/// Returns the id of the network: the id of block 0, whose token is the first line of the file.
-base::NetworkId read_network_id(const std::string& home) {
-    const auto line = read_first_line(home + "/registration_blocks.txt");
-    if (line.empty())
-        throw UsageError{home + " does not belong to a network. Choose another directory with "
-                                "--home."};
-    return {base::sha256(line)};
-}
-
 void pin_block(const ChainPinOptions& options) {
     const auto& home = options.common.home;
     const auto block = wire::parse_final(unwrap_hex_id(options.block));
@@ -54,14 +30,17 @@ void pin_block(const ChainPinOptions& options) {
                                          "`jotchain chain`."};
     if (block->height.value == 0)
         throw UsageError{"Every chain of the network contains block 0. Choose a later block."};
-    const auto network = read_network_id(home);
-    const auto dir = lock_data_dir(home);
-    const auto height = find_height(home, block->id);
+    const auto network = find_home_network(home);
+    if (!network)
+        throw UsageError{home +
+                         " does not belong to a network. Choose another directory with --home."};
+    const auto dir = launch::lock_data_dir(home);
+    const auto height = launch::find_height(home, block->id);
     const auto wanted = std::to_string(block->height.value);
     if (height && *height != block->height.value)
         throw UsageError{"This is the id of block " + std::to_string(*height) + ", not block " +
                          wanted + '.'};
-    node::PinnedBlock{dir, network}.change({block->height, block->id});
+    node::PinnedBlock{dir, *network}.change({block->height, block->id});
     print("After its next start, the node accepts only chains that contain block " + wanted + '.' +
           (height ? "" : " It does not have this block yet and will request it from its peers."));
     print("If it leaves blocks for this, it submits their transactions again. `jotchain status` "
@@ -72,7 +51,7 @@ void pin_block(const ChainPinOptions& options) {
 
 }  // namespace
 
-void add_chain_pin(CommandLine& line) {
+void add_chain_pin(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "chain pin",
          .summary = "Make a node accept only chains that contain this block.",

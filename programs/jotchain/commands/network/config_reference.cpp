@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "cli/setting_texts.hpp"
 #include "programs/jotchain/cli/io.hpp"
-#include "programs/jotchain/cli/setting_texts.hpp"
 
 namespace programs {
 
-void add_config_reference(CommandLine& line) {
+void add_config_reference(cli::CommandLine& line) {
     auto& command =
         line.add({.name = "config reference",
                   .summary = "Print the reference of all settings in Markdown.",

@@ -16,7 +16,7 @@ using namespace client;
 namespace {
 
 struct JoinOptions {
-    NodeOptions node;
+    launch::NodeOptions node;
     std::string link;
 };
 
@@ -33,7 +33,7 @@ void join_network(JoinOptions options) {
 
 }  // namespace
 
-void add_join(CommandLine& line) {
+void add_join(cli::CommandLine& line) {
     auto& command =
         line.add({.name = "join",
                   .summary = "Join a network with its magnet link, and run the node.",
@@ -63,7 +63,7 @@ void add_join(CommandLine& line) {
         command.add_text("--organisation ID", options.node.organisation,
                          "ask to join a closed network as staff of this organisation");
     add_post_option(command, options.node.post, organisation);
-    add_node_options(command, options.node);
+    launch::add_node_options(command, options.node);
     command.set_action([&options] { join_network(options); });
 }
 

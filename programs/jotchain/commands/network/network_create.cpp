@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <algorithm>
 
+#include "cli/command_line.hpp"
+#include "cli/common_options.hpp"
 #include "client/errors.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "ledger/tx.hpp"
-#include "ledger/witnesses.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/network/network_options.hpp"
+#include "setup/fault_tolerance.hpp"
 #include "setup/new_network.hpp"
 
 namespace programs {
@@ -30,7 +31,8 @@ struct NetworkCreateOptions {
 Json wallet_action(const std::string& option) {
     const auto equals = option.rfind('=');
     const auto token = read_wallet_token(option.substr(0, equals));
-    const auto roles = split_list(equals == std::string::npos ? "" : option.substr(equals + 1));
+    const auto roles =
+        cli::split_list(equals == std::string::npos ? "" : option.substr(equals + 1));
     return ledger::register_wallet_action(token, {roles.begin(), roles.end()});
 }
 
@@ -44,24 +46,7 @@ std::size_t count_with_role(const std::vector<Json>& wallets, const char* role) 
         wallets, [role](const Json& action) { return has_role(action, role); }));
 }
 
-/// How many witnesses may fail while finality still works.
-///
-/// Two thirds must vote, so the others may be offline.  A malicious witness can vote for two
-/// chains. No two chains become final if any two groups of two thirds have an honest witness in
-/// common.  It can also stay offline.
-struct FaultTolerance {
-    std::size_t offline = 0;
-    std::size_t malicious = 0;
-};
-FaultTolerance fault_tolerance(std::size_t witnesses) {
-    std::size_t needed = witnesses;
-    while (needed > 1 && ledger::two_thirds(needed - 1, witnesses)) --needed;
-    const auto offline = witnesses - needed;
-    const auto in_common = 2 * needed - witnesses;
-    return {offline, std::min(offline, in_common - 1)};
-}
-
-std::string describe(std::size_t witnesses, const FaultTolerance& tolerance) {
+std::string describe(std::size_t witnesses, const setup::FaultTolerance& tolerance) {
     const auto count = std::to_string(witnesses) + (witnesses == 1 ? " witness" : " witnesses");
     if (tolerance.offline == 0)
         return count + ": finality requires that " + (witnesses == 1 ? "it is" : "all are") +
@@ -143,7 +128,7 @@ void create_network(NetworkCreateOptions options) {
         setup::write_genesis_file(network, *signer, common.home, store::DataDir{common.home});
 
     const auto id = genesis.network.hex();
-    const auto tolerance = fault_tolerance(witnesses);
+    const auto tolerance = setup::fault_tolerance(witnesses);
     if (common.json)
         return print_json(
             Json::object({{"id", id},
@@ -164,7 +149,7 @@ void create_network(NetworkCreateOptions options) {
 
 }  // namespace
 
-void add_network_create(CommandLine& line) {
+void add_network_create(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "network create",
          .summary = "Create a network.",

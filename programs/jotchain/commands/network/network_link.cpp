@@ -2,8 +2,8 @@
 #include <unistd.h>
 
 #include "api/status/node_info.hpp"
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
@@ -22,7 +22,7 @@ void print_link(const CommonOptions& common) {
 
 }  // namespace
 
-void add_network_link(CommandLine& line) {
+void add_network_link(cli::CommandLine& line) {
     auto& command =
         line.add({.name = "network link",
                   .summary = "Print the magnet link with which other nodes join the network.",

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <filesystem>
 
+#include "cli/common_options.hpp"
 #include "client/errors.hpp"
 #include "node/vouching/log_key.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "store/file_names.hpp"
 
@@ -37,7 +37,7 @@ void print_log_key(const LogKeyOptions& options) {
 
 }  // namespace
 
-void add_network_log_key(CommandLine& line) {
+void add_network_log_key(cli::CommandLine& line) {
     auto& command =
         line.add({.name = "network log-key",
                   .summary = "Print the key by which outside witnesses know this node's log.",

@@ -3,7 +3,7 @@
 
 namespace programs {
 
-void add_network_options(Command& command, setup::NewNetwork& options) {
+void add_network_options(cli::Command& command, setup::NewNetwork& options) {
     command.add_number("--interval SECONDS", options.interval_seconds, {1, 3600},
                        "intended time to mine a block with the full proof of work");
     command.add_number("--difficulty NUMBER", options.difficulty, {0, std::int64_t{1} << 52},

@@ -5,14 +5,14 @@
 #include <iterator>
 
 #include "api/status/change_warnings.hpp"
+#include "cli/common_options.hpp"
 #include "client/changes/rule_changes.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/open_changes.hpp"
 #include "client/transactions.hpp"
 #include "ledger/limits.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
-#include "programs/jotchain/cli/confirm_switch.hpp"
+#include "programs/jotchain/cli/confirm.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
 #include "setup/param_changes.hpp"
@@ -104,7 +104,7 @@ void run_network_params(const NetworkParamsOptions& options) {
 
 }  // namespace
 
-void add_network_params(CommandLine& line) {
+void add_network_params(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "network params",
          .summary = "Show the parameters of the network, or change them.",

@@ -2,9 +2,9 @@
 #include <fmt/chrono.h>
 #include <fmt/core.h>
 
+#include "cli/common_options.hpp"
 #include "client/errors.hpp"
 #include "client/proofs.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
@@ -35,7 +35,7 @@ void print_pin(const CommonOptions& common) {
 
 }  // namespace
 
-void add_network_pin(CommandLine& line) {
+void add_network_pin(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "network pin",
          .summary = "Print a notice with the last final block. Publish it once a year.",

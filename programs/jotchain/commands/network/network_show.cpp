@@ -2,8 +2,8 @@
 #include <fmt/core.h>
 
 #include "api/status/node_info.hpp"
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
@@ -28,7 +28,7 @@ void show_network(const CommonOptions& common) {
 
 }  // namespace
 
-void add_network_show(CommandLine& line) {
+void add_network_show(cli::CommandLine& line) {
     auto& command =
         line.add({.name = "network show",
                   .summary = "Show the id, the magnet links and the functions of the network.",

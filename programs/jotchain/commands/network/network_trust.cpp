@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/core.h>
 
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/proofs.hpp"
 #include "client/user_files.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
@@ -47,7 +47,7 @@ void write_trust_file(const NetworkTrustOptions& options) {
 
 }  // namespace
 
-void add_network_trust(CommandLine& line) {
+void add_network_trust(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "network trust",
          .summary = "Create the trust file, with which others verify proofs of this network.",

@@ -3,7 +3,7 @@
 
 namespace programs {
 
-void add_node(CommandLine& line) {
+void add_node(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "node",
          .summary = "Run the node of a data directory.",
@@ -12,8 +12,8 @@ void add_node(CommandLine& line) {
                     "Its settings can also come from jotchain.toml and the environment: see "
                     "`jotchain config check --help`.",
          .example = "jotchain node --mine --detach"});
-    auto& options = command.make_options<NodeOptions>();
-    add_node_options(command, options);
+    auto& options = command.make_options<launch::NodeOptions>();
+    launch::add_node_options(command, options);
     command.set_action([&options] { run_node(options, nullptr); });
 }
 

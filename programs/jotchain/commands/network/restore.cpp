@@ -4,9 +4,10 @@
 #include <cstdio>
 
 #include "backup/restore.hpp"
+#include "cli/command_line.hpp"
+#include "cli/common_options.hpp"
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "store/config_location.hpp"
 #include "store/file_names.hpp"
@@ -70,7 +71,7 @@ void restore_backup(const RestoreOptions& options) {
 
 }  // namespace
 
-void add_restore(CommandLine& line) {
+void add_restore(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "restore",
          .summary = "Make a data directory from a backup.",

@@ -10,20 +10,20 @@
 #include <utility>
 
 #include "api/json_response.hpp"
-#include "client/client.hpp"
+#include "cli/command_line.hpp"
 #include "client/errors.hpp"
 #include "client/wallets/key_files.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "http/addresses.hpp"
-#include "ledger/tx.hpp"
+#include "launch/redirect_file.hpp"
 #include "programs/jotchain/cli/io.hpp"
-#include "programs/jotchain/commands/access/redirect_file.hpp"
 #include "programs/jotchain/commands/network/background.hpp"
 #include "programs/jotchain/commands/network/network_options.hpp"
 #include "programs/jotchain/commands/network/run_node.hpp"
 #include "programs/jotchain/commands/wallet/new_wallet.hpp"
 #include "programs/jotchain/commands/wallet/recovery_sheet.hpp"
 #include "setup/new_network.hpp"
+#include "setup/setup_request.hpp"
 #include "setup/setup_server.hpp"
 #include "wallet/key_file.hpp"
 
@@ -35,51 +35,12 @@ using base::Json;
 namespace {
 
 struct SetupOptions {
-    NodeOptions node;
+    launch::NodeOptions node;
     setup::NewNetwork network;
     SheetOptions sheet;
     std::string template_name;  // empty: the page offers the built-in ones
     bool no_open = false;
 };
-
-/// The templates that the page offers, with their names.  The first is the default.
-using TemplateOffers = std::vector<std::pair<std::string, setup::NetworkTemplate>>;
-
-TemplateOffers list_template_offers(const SetupOptions& options) {
-    if (!options.template_name.empty()) return {{options.template_name, options.network.contracts}};
-    TemplateOffers offers;
-    for (const auto& built_in : templates::list_built_in())
-        if (setup::NetworkTemplate contracts{built_in.name};
-            options.network.protocol_version >= 2 || !contracts.needs_version_2())
-            offers.emplace_back(built_in.name, std::move(contracts));
-    return offers;
-}
-
-Json describe_setup_choices(const SetupOptions& options, const TemplateOffers& offers) {
-    Json::Array listed;
-    for (const auto& [name, contracts] : offers) {
-        const auto* built_in = contracts.built_in();
-        listed.push_back(Json::object({{"name", name},
-                                       {"needs_organisation", contracts.needs_organisation()},
-                                       {"summary", built_in ? built_in->summary : Json::object()},
-                                       {"title", built_in ? built_in->title : Json::object()}}));
-    }
-    return Json::object(
-        {{"may_close", options.network.protocol_version >= 2}, {"templates", std::move(listed)}});
-}
-
-const setup::NetworkTemplate& choose_template(const TemplateOffers& offers, const Json* chosen) {
-    for (const auto& [name, contracts] : offers)
-        if (chosen == nullptr || *chosen == Json{name}) return contracts;
-    throw UsageError{"The member template must be one of the names that GET /setup lists."};
-}
-
-setup::FirstOrganisation read_first_organisation(const Json& organisation, std::string token) {
-    if (!base::has_members(organisation, {"id", "name"}) || !organisation.find("id")->string() ||
-        !organisation.find("name")->string() || text_of(organisation, "id").empty())
-        throw UsageError{"The member organisation must be an object with the strings id and name."};
-    return {text_of(organisation, "id"), text_of(organisation, "name"), std::move(token)};
-}
 
 /// The wallet exists if the command was interrupted before, or if the operator has prepared it.
 UnlockedKey open_or_create_node_wallet(const SetupOptions& options) {
@@ -90,36 +51,6 @@ UnlockedKey open_or_create_node_wallet(const SetupOptions& options) {
         print("The node gets a wallet of its own, which it needs at each start. You make your "
               "personal wallet in the browser afterwards.");
     return create_file_wallet(common, options.sheet, "", wallet::kBitsDefault);
-}
-
-/// Adds what the page has sent: {"name": NAME OF THE NETWORK, "token": WALLET TOKEN OF THE ADMIN},
-/// and optionally "closed": BOOLEAN, "template": NAME and "organisation": {"id", "name"}.  With the
-/// last, the token must be for its staff.  Throws UsageError.
-setup::NewNetwork read_setup_request(setup::NewNetwork network, const TemplateOffers& offers,
-                                     const std::string& body) {
-    const auto json = base::parse_json(body);
-    if (!json ||
-        !base::has_members(*json, {"name", "token"}, {"closed", "organisation", "template"}) ||
-        !json->find("name")->string() || !json->find("token")->string())
-        throw UsageError{"The body must be a JSON object with the strings name and token."};
-    if (const auto* closed = json->find("closed")) {
-        if (!closed->boolean()) throw UsageError{"The member closed must be true or false."};
-        network.is_closed = *closed->boolean();
-    }
-    network.name = *json->find("name")->string();
-    check_name(network.name);
-    network.contracts = choose_template(offers, json->find("template"));
-    auto roles = network.contracts.admin_roles();
-    roles.insert("admin");
-    if (const Json* organisation = json->find("organisation"))
-        network.organisation = read_first_organisation(*organisation, text_of(*json, "token"));
-    else
-        network.wallets = {
-            ledger::register_wallet_action(text_of(*json, "token"), {roles.begin(), roles.end()})};
-    network.founder_remains_admin = false;
-    if (const auto* built_in = network.contracts.built_in())
-        network.founder_roles = {built_in->node_roles.begin(), built_in->node_roles.end()};
-    return network;
 }
 
 /// Returns the origin of the API for other machines, or an empty string if they cannot use it.
@@ -143,7 +74,7 @@ http::Respond create_network_in_browser(SetupOptions& options,
     options.node.passphrase = key.passphrase;
     options.network.founder = wallet_name(common);
     if (options.network.founder.empty()) options.network.founder = "Node 1";
-    const auto offers = list_template_offers(options);
+    const auto offers = setup::list_template_offers(options.network, options.template_name);
 
     // If the port of the node is in use, the command must fail before it creates the network.
     const http::HttpServer reservation{
@@ -154,8 +85,8 @@ http::Respond create_network_in_browser(SetupOptions& options,
                              "This node has no network yet. Open the link of `jotchain setup`."));
         }};
     settings.api_port = reservation.port();
-    const auto link = server.emplace(describe_setup_choices(options, offers)).link();
-    RedirectFile redirect{common.home + "/setup.html", link};
+    const auto link = server.emplace(setup::describe_setup_choices(options.network, offers)).link();
+    launch::RedirectFile redirect{common.home + "/setup.html", link};
     if (common.json)
         print_json(Json::object({{"event", "setup"}, {"link", link}}));
     else
@@ -167,7 +98,7 @@ http::Respond create_network_in_browser(SetupOptions& options,
     for (;;) {
         const auto [body, respond] = server->wait_for_request();
         try {
-            setup::write_genesis_file(read_setup_request(options.network, offers, body),
+            setup::write_genesis_file(setup::read_setup_request(options.network, offers, body),
                                       *key.signer, common.home, dir);
             return respond;
         } catch (const UsageError& error) {
@@ -179,7 +110,7 @@ http::Respond create_network_in_browser(SetupOptions& options,
 }
 
 /// The command that starts the node again, with the options that decide who can reach it.
-std::string describe_restart(const NodeOptions& options) {
+std::string describe_restart(const launch::NodeOptions& options) {
     const auto& settings = options.node;
     auto text = std::string{program_invocation_name} + " node --mine --home " +
                 options.common.home + " --api-port " + std::to_string(settings.api_port);
@@ -189,7 +120,7 @@ std::string describe_restart(const NodeOptions& options) {
 }
 
 /// Requires: the node runs, because only it knows which port it has got.
-std::string find_sign_in_link(const NodeOptions& options) {
+std::string find_sign_in_link(const launch::NodeOptions& options) {
     std::string local_url;
     std::ifstream{options.common.home + "/api.url"} >> local_url;
     const auto& origins = options.node.api_origins;  // with these, loopback accepts no login
@@ -228,7 +159,7 @@ void set_up_network(SetupOptions options) {
     const auto show_office = [&] {
         const auto link = find_sign_in_link(options.node);
         if (!common.json) print("Sign in at " + link);
-        if (!options.no_open) open_in_browser(link);
+        if (!options.no_open) launch::open_in_browser(link);
     };
     if (!std::exchange(options.node.detach, false)) return create_and_run(options, show_office);
     // The server of the page has threads, so the process must fork before that server starts.
@@ -241,7 +172,7 @@ void set_up_network(SetupOptions options) {
 
 }  // namespace
 
-void add_setup(CommandLine& line) {
+void add_setup(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "setup",
          .summary = "Create a network in a browser, and run its node.",
@@ -259,7 +190,7 @@ void add_setup(CommandLine& line) {
                          ", or a source file (default: the page asks)");
     add_network_options(command, options.network);
     add_sheet_options(command, options.sheet);
-    add_node_options(command, options.node);
+    launch::add_node_options(command, options.node);
     command.set_action([&options] { set_up_network(options); });
 }
 

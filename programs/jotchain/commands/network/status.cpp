@@ -10,12 +10,12 @@
 #include <utility>
 
 #include "base/time_text.hpp"
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "http/http_client.hpp"
 #include "ledger/protocol_version.hpp"
 #include "node/snapshot/admission.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/exit_code.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "store/data_dir.hpp"
@@ -414,7 +414,7 @@ void show_status(const CommonOptions& common) {
 
 }  // namespace
 
-void add_status(CommandLine& line) {
+void add_status(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "status",
          .summary = "Show whether the node works, and what to do if it does not.",

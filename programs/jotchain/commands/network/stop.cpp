@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "cli/command_line.hpp"
+#include "cli/common_options.hpp"
 #include "client/errors.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
+#include "launch/stopping.hpp"
 #include "programs/jotchain/cli/io.hpp"
-#include "programs/jotchain/commands/network/background.hpp"
 
 namespace programs {
 
@@ -11,13 +12,14 @@ using namespace client;
 namespace {
 
 void stop(const CommonOptions& common) {
-    if (!stop_node(common.home)) throw UsageError{"No node is running in " + common.home + '.'};
+    if (!launch::stop_node(common.home))
+        throw UsageError{"No node is running in " + common.home + '.'};
     if (!common.json) print("Stopped the node in " + common.home + '.');
 }
 
 }  // namespace
 
-void add_stop(CommandLine& line) {
+void add_stop(cli::CommandLine& line) {
     auto& command = line.add({.name = "stop",
                               .summary = "Stop the node of a data directory, and wait until it has "
                                          "ended.",

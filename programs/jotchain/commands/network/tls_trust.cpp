@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <cctype>
 
+#include "cli/command_line.hpp"
 #include "client/errors.hpp"
 #include "client/links/pasted_link.hpp"
 #include "http/certificate_pin.hpp"
-#include "programs/jotchain/cli/command_line.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
@@ -35,7 +35,7 @@ void pin_certificate(const TlsTrustOptions& options) {
 
 }  // namespace
 
-void add_tls_trust(CommandLine& line) {
+void add_tls_trust(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "tls trust",
          .summary = "Pin the certificate of a node, before the first use or after it has changed.",

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/organisations/join_tokens.hpp"
 #include "client/organisations/staff.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
 
 namespace programs {
@@ -30,7 +30,7 @@ void submit_appointment(const OrganisationAppointOptions& options) {
 
 }  // namespace
 
-void add_organisation_appoint(CommandLine& line) {
+void add_organisation_appoint(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "organisation appoint",
          .summary = "Appoint a manager for an organisation whose managers have lost their keys.",

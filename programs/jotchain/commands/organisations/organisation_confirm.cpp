@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <algorithm>
 
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/organisations/staff.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "ledger/organisations/organisation.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
 
@@ -51,7 +51,7 @@ void submit_confirmation(const OrganisationConfirmOptions& options) {
 
 }  // namespace
 
-void add_organisation_confirm(CommandLine& line) {
+void add_organisation_confirm(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "organisation confirm",
          .summary = "Accept a manager whom the admins have appointed for your organisation.",

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/organisations/join_tokens.hpp"
 #include "client/organisations/staff.hpp"
 #include "client/wallets/members.hpp"
 #include "client/wallets/wallet_files.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/list_options.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
 
@@ -36,16 +36,15 @@ void submit_new_organisation(const OrganisationCreateOptions& options) {
                      : find_staff_token(options.common, options.request, id, kPost).token;
     const auto signer = open_wallet(options.common);
     if (token.empty())
-        token =
-            sign_staff_token(*signer, text_of(request_own_wallet(url, *signer), "name"),
-                             parse_network_id(text_of(get(url, "/v1/network"), "id")), id, kPost);
+        token = sign_staff_token(*signer, text_of(request_own_wallet(url, *signer), "name"),
+                                 request_network_id(url), id, kPost);
     submit_actions(options.common, *signer,
                    create_organisation_actions(url, id, options.name, roles, token));
 }
 
 }  // namespace
 
-void add_organisation_create(CommandLine& line) {
+void add_organisation_create(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "organisation create",
          .summary = "Create an organisation with its first manager.",

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <algorithm>
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/organisations/staff.hpp"
 #include "client/wallets/members.hpp"
 #include "ledger/organisations/record_lists.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/list_options.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
 
@@ -42,7 +42,7 @@ void submit_grant(const OrganisationGrantOptions& options) {
 
 }  // namespace
 
-void add_organisation_grant(CommandLine& line) {
+void add_organisation_grant(cli::CommandLine& line) {
     auto& command =
         line.add({.name = "organisation grant",
                   .summary = "Change the roles that an organisation may give to its staff.",

@@ -2,10 +2,10 @@
 #include <utility>
 
 #include "api/access/join_code.hpp"
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/organisations/staff.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
@@ -68,7 +68,7 @@ void print_invitation(const OrganisationInviteOptions& options) {
 
 }  // namespace
 
-void add_organisation_invite(CommandLine& line) {
+void add_organisation_invite(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "organisation invite",
          .summary = "Print the link with which an organisation or its staff asks to join.",

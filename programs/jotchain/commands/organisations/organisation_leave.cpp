@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/organisations/staff.hpp"
 #include "client/wallets/members.hpp"
 #include "client/wallets/wallet_files.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
 
 namespace programs {
@@ -29,7 +29,7 @@ void submit_departure(const OrganisationLeaveOptions& options) {
 
 }  // namespace
 
-void add_organisation_leave(CommandLine& line) {
+void add_organisation_leave(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "organisation leave",
          .summary = "Take your organisation out of the network.",

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/core.h>
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/contract_source.hpp"
 #include "client/organisations/staff.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
@@ -31,7 +31,7 @@ void print_organisations(const CommonOptions& common) {
 
 }  // namespace
 
-void add_organisation_list(CommandLine& line) {
+void add_organisation_list(cli::CommandLine& line) {
     auto& command = line.add({.name = "organisation list",
                               .summary = "List the organisations and the roles that each may give.",
                               .example = "jotchain organisation list"});

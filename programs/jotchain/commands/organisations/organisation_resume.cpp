@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/organisations/staff.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
 
 namespace programs {
@@ -19,7 +19,7 @@ struct OrganisationResumeOptions {
 
 }  // namespace
 
-void add_organisation_resume(CommandLine& line) {
+void add_organisation_resume(cli::CommandLine& line) {
     auto& command =
         line.add({.name = "organisation resume",
                   .summary = "Let an organisation work again that was suspended or has left.",

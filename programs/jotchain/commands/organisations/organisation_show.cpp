@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/core.h>
 #include <utility>
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/contract_source.hpp"
 #include "client/organisations/staff.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
@@ -53,7 +53,7 @@ void show_organisation(const OrganisationShowOptions& options) {
 
 }  // namespace
 
-void add_organisation_show(CommandLine& line) {
+void add_organisation_show(cli::CommandLine& line) {
     auto& command = line.add({.name = "organisation show",
                               .summary = "Show an organisation with its staff.",
                               .example = "jotchain organisation show alpha"});

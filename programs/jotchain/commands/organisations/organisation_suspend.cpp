@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/organisations/staff.hpp"
 #include "client/wallets/members.hpp"
 #include "ledger/organisations/organisation.hpp"
 #include "ledger/organisations/record_lists.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
 
 namespace programs {
@@ -40,7 +40,7 @@ void submit_suspension(const OrganisationSuspendOptions& options) {
 
 }  // namespace
 
-void add_organisation_suspend(CommandLine& line) {
+void add_organisation_suspend(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "organisation suspend",
          .summary = "Suspend an organisation.",

@@ -6,11 +6,11 @@
 
 #include "api/request.hpp"
 #include "base/percent.hpp"
+#include "cli/common_options.hpp"
 #include "client/argument_fields.hpp"
 #include "client/client.hpp"
 #include "client/files/file_arguments.hpp"
 #include "contract/disclosure.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "registers/schema.hpp"
 #include "tables/registers/correction.hpp"
@@ -109,7 +109,7 @@ void show_action(const std::string& url, const ActionsOptions& options) {
 
 }  // namespace
 
-void add_actions(CommandLine& line) {
+void add_actions(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "actions",
          .summary = "List the actions that can be submitted, with their fields and roles.",

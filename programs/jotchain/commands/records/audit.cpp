@@ -6,10 +6,10 @@
 #include <filesystem>
 
 #include "base/time_text.hpp"
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/exit_code.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
@@ -111,7 +111,7 @@ void audit_node(const AuditOptions& options) {
 
 }  // namespace
 
-void add_audit(CommandLine& line) {
+void add_audit(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "audit",
          .summary = "Check that a node's history has only grown since you saved a checkpoint.",
@@ -126,8 +126,8 @@ void add_audit(CommandLine& line) {
     command.set_action([&command, &options] {
         // An unset variable in a script must not skip the comparison.
         for (const auto& option : command.option_infos())
-            if (option.kind == OptionInfo::Kind::text &&
-                command.given_values(option) == OptionValues{""})
+            if (option.kind == cli::OptionInfo::Kind::text &&
+                command.given_values(option) == cli::OptionValues{""})
                 throw UsageError{"The value for " + option.name + " is empty."};
         audit_node(options);
     });

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/request.hpp"
 #include "base/percent.hpp"
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
@@ -25,7 +25,7 @@ void show_block(const BlockOptions& options) {
 
 }  // namespace
 
-void add_block(CommandLine& line) {
+void add_block(cli::CommandLine& line) {
     auto& command = line.add({.name = "block",
                               .summary = "Show a block and its transactions.",
                               .details = "The output is JSON.",

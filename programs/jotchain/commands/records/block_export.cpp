@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <limits>
 
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/sign_in.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
@@ -37,7 +37,7 @@ void export_blocks(const BlockExportOptions& options) {
 
 }  // namespace
 
-void add_block_export(CommandLine& line) {
+void add_block_export(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "block export",
          .summary = "Write blocks to a file that BitTorrent clients can download.",
@@ -45,7 +45,7 @@ void add_block_export(CommandLine& line) {
                     "directory. `jotchain verify` can verify the file if it begins with block 0.",
          .example = "jotchain block export 0 100"});
     auto& options = command.make_options<BlockExportOptions>();
-    constexpr Range kHeights{0, std::numeric_limits<std::int64_t>::max()};
+    constexpr cli::Range kHeights{0, std::numeric_limits<std::int64_t>::max()};
     command.add_number("from", options.from, kHeights, "height of the first block").required();
     command.add_number("to", options.to, kHeights, "height of the last block").required();
     add_common_options(command, options.common, {.node = true});

@@ -7,12 +7,10 @@
 #include <optional>
 
 #include "base/time_text.hpp"
-#include "chain/unsigned_proof.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
-#include "client/links/pasted_link.hpp"
 #include "client/proofs.hpp"
-#include "client/user_files.hpp"
+#include "client/proving/final_block.hpp"
 #include "log/log_text.hpp"
 #include "postgres/check.hpp"
 #include "programs/jotchain/cli/exit_code.hpp"
@@ -24,46 +22,6 @@ using namespace client;
 using base::Json;
 
 namespace {
-
-/// The block with which the proof must begin.
-ledger::Checkpoint find_trusted_start(const CheckTrust& trust, const std::string& home) {
-    if (!trust.pin.empty()) return parse_pin(trust.pin);
-    if (!trust.network.empty()) return {{0}, parse_network_id(unwrap_hex_id(trust.network))};
-    if (const auto token = read_first_line(home + "/registration_blocks.txt"); !token.empty())
-        return {{0}, {base::sha256(token)}};
-    throw UsageError{"It is not known which network you trust, and the database cannot say that. "
-                     "Pass its id with --network, or a block that it has published with --pin."};
-}
-
-/// Returns the final block at this height.  Throws RefusedError if the node does not prove it.
-chain::BlockToken prove_final_block(const std::string& url, const ledger::Checkpoint& start,
-                                    const CheckTrust& trust, base::Height height) {
-    auto json =
-        get(url, fmt::format("/v1/succession?from={}&at={}", start.height.value, height.value));
-    members_of(json);
-    // With a pin alone, the id can come from the node, because the witnesses have signed it.
-    const auto network = !trust.network.empty() ? parse_network_id(unwrap_hex_id(trust.network))
-                         : start.height.value == 0
-                             ? start.id
-                             : parse_network_id(text_of(get(url, "/v1/network"), "id"));
-    json.set("network", network.hex());
-    // The form of a proof requires a record, but only the block matters here.
-    json.set("records",
-             *base::parse_json(R"([{"collection":"a","key":"a","path":[],"shared":0}])"));
-    auto proof = chain::read_unsigned_proof(json);
-    if (!proof) throw RefusedError{proof.error()};
-    proof->facts = std::vector<chain::RecordProof>{};
-    if (base::sha256(proof->start) != start.id.hash)
-        throw RefusedError{fmt::format("Block {} of the node is not the one that you trust. The "
-                                       "node belongs to another network or chain.",
-                                       start.height.value)};
-    jose::Verifier verifier;
-    auto checked = chain::check_unsigned_proof(std::move(*proof), verifier);
-    if (!checked) throw RefusedError{checked.error()};
-    if (checked->block.header.height != height)
-        throw RefusedError{"The node answered with a different proof from the one requested."};
-    return std::move(checked->block);
-}
 
 [[noreturn]] void reject_database(const CommonOptions& common, const std::string& reason,
                                   const std::vector<postgres::Snapshot::Difference>& hints = {}) {

@@ -5,13 +5,13 @@
 
 #include "api/request.hpp"
 #include "base/percent.hpp"
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/files/file_arguments.hpp"
 #include "client/files/file_transfer.hpp"
 #include "client/private_values.hpp"
 #include "client/records.hpp"
 #include "client/similar_keys.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "registers/collection_description.hpp"
 
@@ -87,7 +87,7 @@ void download(const DownloadOptions& options) {
 
 }  // namespace
 
-void add_download(CommandLine& line) {
+void add_download(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "download",
          .summary = "Save a file that is attached to a record, and check its hash.",

@@ -8,16 +8,16 @@
 #include <filesystem>
 
 #include "base/invisible.hpp"
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "csv/table.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "store/data_dir.hpp"
 #include "tables/export_labels.hpp"
+#include "tables/export_selection.hpp"
 #include "tables/export_table.hpp"
 #include "tables/private_file.hpp"
-#include "tables/record_comparison.hpp"
 
 namespace programs {
 
@@ -28,11 +28,7 @@ namespace {
 
 struct TableExportOptions {
     CommonOptions common;
-    std::string collection;
-    std::string in;  // COLLECTION or COLLECTION.MEMBER
-    std::vector<std::string> where;
-    std::string view;
-    std::optional<std::int64_t> at;
+    tables::ExportSelection records;
     std::string columns;
     std::string sort;
     std::string out;
@@ -66,68 +62,6 @@ ExportFormat choose_export_format(const TableExportOptions& options) {
     if (is_named(".xls") || is_named(".ods"))
         print_error("warning: The file is CSV despite its name. For a workbook, name it .xlsx.");
     return ExportFormat::csv;
-}
-
-/// Returns the keys that the records of the collection of `--in` name.  Takes the filters out of
-/// `selection` whose members that collection has.
-std::vector<std::string> read_linked_keys(const TableExportOptions& options,
-                                          RecordSelection& selection) {
-    const auto dot = options.in.find('.');
-    const auto links = request_collection(node_url(options.common), options.in.substr(0, dot));
-    if (links.count == 0 && links.members.empty()) return {};
-    const auto& name = options.collection;
-    const auto member = dot != std::string::npos
-                            ? options.in.substr(dot + 1)
-                            : name.substr(0, name.size() - (name.ends_with('s') ? 1 : 0));
-    if (!links.find(member) || links.find(member)->is_private)
-        throw UsageError{fmt::format("The records in {0} have no public member {1}. Name the one "
-                                     "that has keys of {2}: --in {0}.MEMBER.",
-                                     links.name, member, name)};
-    RecordSelection linking{.at = selection.at};
-    for (const auto& filter : std::exchange(selection.conditions, {}))
-        (links.find(filter.member) ? linking : selection).conditions.push_back(filter);
-    std::vector<std::string> keys;
-    RecordReader{options.common, links}.read(linking, [&](const ListedRecord& record) {
-        if (const Json* key = record.value.find(member)) keys.push_back(tables::write_cell(*key));
-    });
-    return keys;
-}
-
-/// Takes the conditions on private members out of `selection`, and returns the keys of the records
-/// that meet them now, or nothing if there are no such conditions.  A node indexes only present
-/// private values.
-std::optional<std::vector<std::string>> read_keys_by_private_values(RecordReader& reader,
-                                                                    RecordSelection& selection) {
-    RecordSelection present{.keys = selection.keys};
-    for (const auto& condition : std::exchange(selection.conditions, {})) {
-        const auto* member = reader.collection().find(condition.member);
-        (member && member->is_private ? present : selection).conditions.push_back(condition);
-    }
-    if (present.conditions.empty()) return std::nullopt;
-    std::vector<std::string> keys;
-    reader.read(present, [&keys](const ListedRecord& record) { keys.push_back(record.key); });
-    return keys;
-}
-
-tables::ExportTable read_export_table(const TableExportOptions& options, std::int64_t height) {
-    const auto url = node_url(options.common);
-    RecordReader reader{options.common, request_collection(url, options.collection)};
-    tables::ExportTable table{
-        reader.collection(),
-        registers::CollectionDescription::parse(request_collection_entry(url, options.collection))};
-    RecordSelection selection{
-        .at = height, .conditions = parse_where_options(options.where), .view = options.view};
-    if (!options.in.empty()) {
-        selection.keys = read_linked_keys(options, selection);
-        if (selection.keys.empty()) return table;
-    }
-    if (auto keys = options.at ? std::nullopt : read_keys_by_private_values(reader, selection)) {
-        if (keys->empty()) return table;
-        selection.keys = std::move(*keys);
-    }
-    reader.read(selection, [&table](const ListedRecord& record) { table.add(record); });
-    if (!reader.note().empty()) print_error("note: " + reader.note());
-    return table;
 }
 
 std::string request_block_id(const std::string& url, std::int64_t height) {
@@ -171,7 +105,7 @@ struct WrittenExport {
 
 WrittenExport write_export(const TableExportOptions& options, ExportFormat format,
                            const tables::ExportTable& table, std::int64_t height) {
-    const auto columns = table.choose_columns(split_list(options.columns));
+    const auto columns = table.choose_columns(cli::split_list(options.columns));
     if (format == ExportFormat::json) {
         const auto json = Json::object({{"height", height}, {"rows", table.to_json(columns)}});
         return {base::write_json(json) + '\n', table.has_private_values()};
@@ -193,19 +127,19 @@ void export_records(const TableExportOptions& options) {
     const auto format = choose_export_format(options);
     const auto url = node_url(options.common);
     const auto last = number_of(get(url, "/v1/collections"), "height");
-    const auto height = options.at.value_or(last);
+    const auto height = options.records.at.value_or(last);
     if (height > last)
         throw RefusedError{fmt::format("There is no block {}. The last one is {}.", height, last)};
     const auto block = request_block_id(url, height);
-    auto table = read_export_table(options, height);
+    auto table = read_export_table(options.common, options.records, height);
     if (request_block_id(url, height) != block)
         throw RefusedError{"Another chain has replaced blocks during the export. Run it again."};
-    const auto sort = options.sort.empty() && !options.view.empty()
-                          ? request_view(url, options.collection, options.view).sort
+    const auto sort = options.sort.empty() && !options.records.view.empty()
+                          ? request_view(url, options.records.collection, options.records.view).sort
                           : options.sort;
     if (!sort.empty()) table.sort(sort);
     if (table.size() == 0)
-        print_error(options.where.empty()
+        print_error(options.records.where.empty()
                         ? "note: The export has no rows, because no records were found."
                         : "note: The export has no rows. Check the spelling and the "
                           "capitalisation in --where.");
@@ -218,7 +152,7 @@ void export_records(const TableExportOptions& options) {
 
 }  // namespace
 
-void add_export(CommandLine& line) {
+void add_export(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "export",
          .summary = "Write the records of a collection as CSV or .xlsx.",
@@ -226,17 +160,17 @@ void add_export(CommandLine& line) {
                     "them, and then only you can read the file.",
          .example = "jotchain export students --in enrolments --where course=C001 -o class.xlsx"});
     auto& options = command.make_options<TableExportOptions>();
-    command.add_text("collection", options.collection, "for example students").required();
-    command.add_text("--in COLLECTION[.MEMBER]", options.in,
+    command.add_text("collection", options.records.collection, "for example students").required();
+    command.add_text("--in COLLECTION[.MEMBER]", options.records.in,
                      "only records that COLLECTION refers to, such as the students in enrolments. "
                      "MEMBER has their keys (default: student for students).");
-    command.add_list("--where CONDITION", options.where,
+    command.add_list("--where CONDITION", options.records.where,
                      std::string{"only records that meet this condition: "} + kWhereForms +
                          ". It applies to the collection of --in if that has the member. You can "
                          "repeat the option.");
-    command.add_text("--view NAME", options.view,
+    command.add_text("--view NAME", options.records.view,
                      "only the records of this view of the contract, in its order");
-    command.add_number("--at HEIGHT", options.at, {0, base::kJsonIntegerMax},
+    command.add_number("--at HEIGHT", options.records.at, {0, base::kJsonIntegerMax},
                        "the records after this block (default: the last block)");
     command.add_text("--columns NAME,…", options.columns, "columns to write (default: all)");
     command.add_text("--sort COLUMN", options.sort,

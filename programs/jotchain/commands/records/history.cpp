@@ -4,11 +4,11 @@
 #include <algorithm>
 
 #include "base/time_text.hpp"
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/records.hpp"
 #include "client/similar_keys.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/records/record_changes.hpp"
 
@@ -78,7 +78,7 @@ void show_history(const HistoryOptions& options) {
 
 }  // namespace
 
-void add_history(CommandLine& line) {
+void add_history(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "history",
          .summary = "Show who changed a record, how and when.",

@@ -8,14 +8,14 @@
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
-#include <iostream>
 #include <optional>
 
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
 #include "client/wallets/wallet_files.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
+#include "programs/jotchain/cli/confirm.hpp"
 #include "programs/jotchain/cli/exit_code.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/list_options.hpp"
@@ -71,12 +71,7 @@ std::string choose_result_path(const TableImportOptions& options, tables::FileFo
 
 void confirm_import(std::int64_t rows) {
     ::tcflush(STDIN_FILENO, TCIFLUSH);  // a yes that was typed before the preview does not count
-    std::cerr << "Save " << rows << (rows == 1 ? " row" : " rows") << "? [y/N] ";
-    const auto answer = read_answer();
-    if (!answer)
-        throw UsageError{"There was no answer, so nothing was saved. In a script, pass --yes."};
-    if (answer != "y" && answer != "Y" && answer != "yes")
-        throw RefusedError{"The answer was not yes, so nothing was saved."};
+    require_yes(fmt::format("Save {} {}?", rows, rows == 1 ? "row" : "rows"), "nothing was saved");
 }
 
 class ImportCommand {
@@ -165,7 +160,7 @@ class ImportCommand {
 
 }  // namespace
 
-void add_import(CommandLine& line) {
+void add_import(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "import",
          .summary = "Submit an action for each row of a CSV, .xlsx or .ods file.",

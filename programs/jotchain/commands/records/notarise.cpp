@@ -2,15 +2,14 @@
 #include <fmt/core.h>
 
 #include <filesystem>
-#include <set>
 
-#include "client/user_files.hpp"
+#include "cli/command_line.hpp"
+#include "cli/common_options.hpp"
+#include "launch/private_register.hpp"
+#include "notary/batch_plan.hpp"
 #include "notary/batches.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
+#include "notary/notary_files.hpp"
 #include "programs/jotchain/cli/io.hpp"
-#include "programs/jotchain/commands/records/notary_files.hpp"
-#include "programs/jotchain/commands/records/private_register.hpp"
-#include "text/saved_text.hpp"
 
 namespace programs {
 
@@ -27,13 +26,6 @@ struct NotariseOptions {
     std::string out;
     std::string new_register;  // the name of its owner
     std::string finish;        // file of an unfinished batch
-};
-
-/// The files that a run reads and writes.
-struct NotarisePlan {
-    std::vector<std::string> files;  // empty with --finish
-    std::string proof;
-    std::string unfinished;  // has the salts until the proof exists
 };
 
 NotarisePlan plan_notarisation(const NotariseOptions& options) {
@@ -64,35 +56,9 @@ void prepare_register(const NotariseOptions& options) {
     if (!common.wallet.empty() || !common.node_url.empty())
         throw UsageError{
             "A new register has its own wallet and node. Leave out --wallet and --node."};
-    if (create_private_register(common, options.new_register) && !common.json)
+    if (launch::create_private_register(common, options.new_register) && !common.json)
         print("Created your private register in " + common.home +
               ". This directory has your key: keep a copy, and give it to nobody.");
-}
-
-/// Returns the batch of the files.  It is on the disk, so no interruption can lose its salts.
-UnfinishedBatch prepare_batch(const NotarisePlan& plan, const NodeSession& session) {
-    auto batch = begin_batch(session.url(), session.signer().key());
-    const auto hashes = hash_files(plan.files);
-    if (!plan.files.empty() && !std::filesystem::exists(plan.unfinished)) {
-        batch.files = add_salts(hashes);
-        write_notary_file(plan.unfinished, to_json(batch));
-        return batch;
-    }
-    const auto name = show_path(plan.unfinished);
-    auto earlier = parse_unfinished_batch(
-        text::unwrap_token(read_bytes(plan.unfinished, text::kProofLimit)), name);
-    if (earlier.network != batch.network || earlier.wallet != batch.wallet)
-        throw RefusedError{fmt::format("{} was begun by the wallet {} in the network {}. Finish it "
-                                       "there, or delete it.",
-                                       name, earlier.wallet, earlier.network)};
-    std::set<base::Hash> salted;
-    for (const auto& file : earlier.files) salted.insert(file.sha256);
-    if (!plan.files.empty() && salted != std::set(hashes.begin(), hashes.end()))
-        throw RefusedError{fmt::format(
-            "{0} is from an interrupted run with other files, which may be recorded. Run `jotchain "
-            "notarise --finish {0}`, or delete it.",
-            name)};
-    return earlier;
 }
 
 void report_notarisation(const NotariseOptions& options, const NotarisePlan& plan,
@@ -120,8 +86,8 @@ void report_notarisation(const NotariseOptions& options, const NotarisePlan& pla
 void notarise_files(const NotariseOptions& options) {
     const auto plan = plan_notarisation(options);
     prepare_register(options);
-    const NodeSession session{options.common, !options.new_register.empty()};
-    const auto batch = prepare_batch(plan, session);
+    const launch::NodeSession session{options.common, !options.new_register.empty()};
+    const auto batch = prepare_batch(plan, session.url(), session.signer().key());
     FinishedBatch finished;
     try {
         finished = finish_batch(session.url(), session.signer(), batch, print_error);
@@ -138,7 +104,7 @@ void notarise_files(const NotariseOptions& options) {
 
 }  // namespace
 
-void add_notarise(CommandLine& line) {
+void add_notarise(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "notarise",
          .summary = "Record that files exist now, without uploading them, and write a proof.",

@@ -1,23 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/core.h>
 
-#include <algorithm>
-#include <map>
-
-#include "client/contract_source.hpp"
+#include "cli/command_line.hpp"
+#include "cli/common_options.hpp"
 #include "client/errors.hpp"
 #include "client/outsiders/vouched_proofs.hpp"
-#include "client/private_values.hpp"
 #include "client/proofs.hpp"
+#include "client/proving/proof_content.hpp"
 #include "client/wallets/wallet_files.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/records/proof_output.hpp"
 
 namespace programs {
 
 using namespace client;
-using base::Json;
 
 namespace {
 
@@ -46,109 +42,6 @@ ProofSubject read_subject(const ProofOptions& options) {
     return subject;
 }
 
-/// The records in the payload of a proof, by name.  Those that do not exist have no value.
-std::map<std::string, const Json*> values_of(const Json& payload) {
-    std::map<std::string, const Json*> values;
-    if (payload.find("records") == nullptr) return values;
-    for (const Json& record : list_of(payload, "records"))
-        values[text_of(record, "collection") + '/' + text_of(record, "key")] = record.find("value");
-    return values;
-}
-
-/// Compares the records with those of the node's last block, which may not be final yet.
-///
-/// A new record is not in the last final block.  A proof would be correct, but it would say that
-/// the record does not exist.  So this throws RefusedError then.
-void check_newest(const std::string& url, const ProofSubject& subject, const Json& payload) {
-    const auto values = values_of(payload);
-    for (const auto& key : subject.records) {
-        const auto name = record_name(key);
-        const auto found = values.find(name);
-        const Json* proven = found == values.end() ? nullptr : found->second;
-        const auto newest = find(url, record_path("/v1/state", key));
-        if (newest && proven == nullptr)
-            throw RefusedError{fmt::format(
-                "The record {} exists, but it is not final yet. Run this command again when it is; "
-                "`jotchain submit --final` waits for that. To prove instead that the record did "
-                "not "
-                "exist in the last final block, add `--at final`.",
-                name)};
-        if (proven != nullptr && (!newest || *newest != *proven))
-            print_error(fmt::format(
-                "warning: The record {} has changed, but the change is not final yet. This proof "
-                "does not contain it. Create a new proof when the change is final.",
-                name));
-    }
-}
-
-/// A member of a proven record that contains private values.
-struct PrivateMember {
-    ledger::RecordKey record;
-    std::string name;  // empty if the record is not an object
-    std::string text;  // JSON with the digests
-
-    [[nodiscard]] std::string full_name() const {
-        return record_name(record) + (name.empty() ? "" : '/' + name);
-    }
-    [[nodiscard]] bool matches(const std::string& option) const {
-        return !option.empty() && (option == name || option == full_name());
-    }
-};
-
-std::vector<PrivateMember> list_private_members(const chain::Proof& proof) {
-    std::vector<PrivateMember> found;
-    const auto* records = std::get_if<std::vector<chain::RecordProof>>(&proof.facts);
-    if (records == nullptr) return found;
-    for (const auto& record : *records) {
-        const auto value = *base::parse_json(record.text.value_or("null"));
-        for (const auto& member : value.members() ? *value.members() : Json::Object{{"", value}})
-            if (has_digests(member.value))
-                found.push_back({record.key, member.name, base::write_json(member.value)});
-    }
-    return found;
-}
-
-/// Returns the members that --disclose names.  Says on stderr which ones the proof does not show.
-std::vector<PrivateMember> choose_members(const ProofOptions& options, const chain::Proof& proof) {
-    std::vector<PrivateMember> chosen;
-    std::vector<std::string> others;
-    for (const auto& member : list_private_members(proof))
-        if (std::ranges::any_of(options.disclose,
-                                [&](const auto& name) { return member.matches(name); }))
-            chosen.push_back(member);
-        else
-            others.push_back(member.full_name());
-    for (const auto& name : options.disclose)
-        if (std::ranges::none_of(chosen, [&](const auto& member) { return member.matches(name); }))
-            throw UsageError{"These records have no private value " + name + '.' +
-                             (others.empty() ? "" : " You can disclose " + join(others) + '.')};
-    if (!others.empty())
-        print_error("The proof does not show these private values: " + join(others) +
-                    ". To show one, add --disclose MEMBER.");
-    return chosen;
-}
-
-void append_disclosures(const ProofOptions& options, jose::Signer& signer, SignedProof& proof) {
-    const auto height = proof.content.block.header.height.value;
-    std::map<ledger::RecordKey, PrivateValues> requested;
-    for (const auto& member : choose_members(options, proof.content.proof)) {
-        const auto& [collection, key] = member.record;
-        if (!requested.contains(member.record))
-            requested[member.record] =
-                PrivateValues::request(options.common, collection, key, height, &signer);
-        const auto& values = requested.at(member.record);
-        for (const auto found : contract::find_digests(member.text)) {
-            const std::string digest{found};
-            const auto* disclosure = values.find(digest);
-            if (disclosure == nullptr)
-                throw RefusedError{fmt::format(
-                    "The node does not have the value of {} ({}), so the proof cannot show it.",
-                    member.full_name(), values.describe_missing(digest))};
-            proof.disclosures.push_back(*disclosure);
-        }
-    }
-}
-
 void create_proof(const ProofOptions& options) {
     const auto subject = read_subject(options);
     const auto pin = options.pin.empty() ? std::nullopt : std::optional{parse_pin(options.pin)};
@@ -162,8 +55,8 @@ void create_proof(const ProofOptions& options) {
     }
     const auto signer = open_wallet(options.common);
     auto proof = sign_proof(*signer, payload, subject, pin);
-    append_disclosures(options, *signer, proof);
-    for (const auto& [name, value] : values_of(payload))
+    append_disclosures(options.common, options.disclose, *signer, proof);
+    for (const auto& [name, value] : proven_values(payload))
         if (value == nullptr)
             print_error(fmt::format("This proves that there is no record {} as of block {}.", name,
                                     proof.content.block.header.height.value));
@@ -172,7 +65,7 @@ void create_proof(const ProofOptions& options) {
 
 }  // namespace
 
-void add_proof(CommandLine& line) {
+void add_proof(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "proof",
          .summary = "Create a signed proof of records, or of the result of a transaction.",

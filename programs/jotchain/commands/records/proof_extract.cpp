@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <filesystem>
 
+#include "cli/common_options.hpp"
 #include "client/errors.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
+#include "notary/notary_files.hpp"
 #include "programs/jotchain/cli/io.hpp"
-#include "programs/jotchain/commands/records/notary_files.hpp"
 
 namespace programs {
 
@@ -41,7 +41,7 @@ void extract_proof(const ProofExtractOptions& options) {
 
 }  // namespace
 
-void add_proof_extract(CommandLine& line) {
+void add_proof_extract(cli::CommandLine& line) {
     auto& command =
         line.add({.name = "proof extract",
                   .summary = "Create the proof of one notarised file from that of its batch.",

@@ -3,8 +3,8 @@
 
 #include <sys/stat.h>
 
-#include "client/disclosed_values.hpp"
 #include "client/errors.hpp"
+#include "client/proving/disclosed_values.hpp"
 #include "client/user_files.hpp"
 #include "programs/jotchain/cli/io.hpp"
 

@@ -19,7 +19,7 @@ using namespace client;
 namespace {
 
 struct ReplicateOptions {
-    NodeOptions node;
+    launch::NodeOptions node;
     postgres::Options database;
     std::string link;
     std::optional<std::int64_t> rewind;
@@ -104,7 +104,7 @@ void replicate(const ReplicateOptions& options) {
 
 }  // namespace
 
-void add_replicate(CommandLine& line) {
+void add_replicate(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "replicate",
          .summary = "Copy the ledger into PostgreSQL, or verify such a copy.",
@@ -155,7 +155,7 @@ void add_replicate(CommandLine& line) {
                   "$JOTCHAIN_NODE, or the node of the data directory)")
         .needs(check);
     options.node.node.read_model = false;
-    add_node_options(command, options.node);
+    launch::add_node_options(command, options.node);
     command.set_action([&options] { replicate(options); });
 }
 

@@ -1,28 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-// Submits the actions of lost transactions again.
-//
-// A lost transaction may still be valid for some hours, and anyone who has its token can submit it.
-// If its actions were also signed again, they could be executed twice.  So the command submits the
-// same token as long as it is valid, and signs the actions again only when the token can never
-// enter a block any more.
 #include <map>
 #include <utility>
 
-#include "api/request.hpp"
-#include "base/percent.hpp"
+#include "cli/command_line.hpp"
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
-#include "client/clock.hpp"
 #include "client/errors.hpp"
-#include "client/open_changes.hpp"
-#include "client/private_values.hpp"
-#include "client/sign_in.hpp"
+#include "client/submitting/resubmission.hpp"
 #include "client/transactions.hpp"
 #include "client/wallets/wallet_files.hpp"
-#include "ledger/tx.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
-#include "store/api_key.hpp"
 
 namespace programs {
 
@@ -36,82 +24,11 @@ struct ResubmitOptions {
     std::vector<std::string> ids;
 };
 
-/// Returns the private values that were submitted with a lost transaction.
-std::vector<contract::Disclosure> request_disclosures(const CommonOptions& common,
-                                                      jose::Signer& signer, const std::string& id) {
-    const auto answer =
-        get_signed_in(common, "/v1/disclosures/" + base::percent_encode(id), &signer);
-    std::vector<contract::Disclosure> disclosures;
-    for (const auto& text : texts_of(answer, "disclosures")) {
-        auto disclosure = contract::parse_disclosure(text);
-        if (!disclosure) throw RefusedError{disclosure.error()};
-        disclosures.push_back(std::move(*disclosure));
-    }
-    return disclosures;
-}
-
-/// Submits the transaction, or a new one with its actions.  `sent` has the ids of the transactions
-/// that this command has submitted, by their numbers.
-Submission submit_again(const ResubmitOptions& options, jose::Signer& signer, const std::string& id,
-                        std::map<std::int64_t, std::string>& sent) {
-    const auto& common = options.common;
-    const auto url = node_url(common);
-    // A peer may have the token, and submit it when its number comes up.  In this order, that
-    // cannot look as if another transaction had used the number.
-    const auto wallet = get(url, "/v1/wallets/" + base::text(signer.key().id()));
-    const auto found = get(url, "/v1/transactions/" + base::percent_encode(id));
-    if (text_of(found, "status") != "lost") {
-        if (options.ids.empty()) return {found, id};
-        throw RefusedError{"This transaction is not lost."};
-    }
-    if (found.find("sent_again") != nullptr)
-        throw RefusedError{"Its actions were already submitted again, as transaction " +
-                           text_of(found, "sent_again") +
-                           ". If that one is lost too, pass its id."};
-    const auto token = text_of(found, "token");
-    auto tx = ledger::parse_tx(token);
-    jose::Verifier verifier;
-    const bool own = tx && ledger::VerifiedTx::verify(*tx, signer.key(), verifier).has_value();
-    if (!own) throw RefusedError{"This transaction was signed with another key."};
-    if (tx->id.hex() != id) throw RefusedError{"The node returned a different transaction."};
-    // The node of somebody else could call an applied transaction lost, to get it signed again.
-    if (options.ids.empty() && !store::find_api_key(common.home, url))
-        throw RefusedError{
-            "This is not your data directory's node. It says that these actions were lost: " +
-            base::write_json(tx->actions) +
-            ". If you want them applied now, pass this id to `jotchain resubmit`."};
-    const auto next = number_of(wallet, "next_seq");
-    const bool expired = tx->exp < now();
-    if (!expired && tx->seq > next)
-        throw RefusedError{
-            "This transaction is still valid, but before it the network expects transaction "
-            "number " +
-            std::to_string(next) +
-            " of this wallet. Submit another transaction, or wait until this one has expired. "
-            "Then try again."};
-    if (const auto rival = sent.extract(tx->seq); rival && !expired) {
-        wait_for_block(url, rival.mapped(), WaitOptions{}.block_seconds);
-        return submit_again(options, signer, id, sent);
-    }
-    const bool valid = !expired && tx->seq == next;
-    std::vector<contract::Disclosure> disclosures;
-    if (has_digests(tx->actions)) disclosures = request_disclosures(common, signer, id);
-    try {
-        if (valid) return {submit_token(url, contract::write_sd_jwt({token, disclosures})), id};
-    } catch (const NeedsApprovalError&) {
-        // The network has got more admins.  The proposal has the same number, so only one of the
-        // two transactions can enter a block.
-    }
-    auto submitted = submit_or_propose(signer, url, tx->actions, disclosures);
-    sent[next] = submitted.id;
-    return submitted;
-}
-
 /// Waits until the transaction that replaces the lost one is in a block, and prints the block.
 void print_block_of(const CommonOptions& common, const std::string& url, const std::string& lost,
                     const Submission& submitted) {
     const auto& id = submitted.id;
-    const auto found = wait_until_saved(url, id, WaitOptions{}.block_seconds);
+    const auto found = wait_until_saved(url, id, kBlockWaitSeconds);
     const auto height = number_of(found, "height");
     if (common.json)
         return print_json(Json::object({{"height", height}, {"id", id}, {"lost", lost}}));
@@ -147,7 +64,10 @@ void resubmit(const ResubmitOptions& options) {
         }
     };
     for (const auto& id : ids)
-        attempt(id, [&] { submitted.emplace_back(id, submit_again(options, *signer, id, sent)); });
+        attempt(id, [&] {
+            submitted.emplace_back(id,
+                                   submit_again(common, *signer, id, !options.ids.empty(), sent));
+        });
     for (const auto& pair : submitted)
         attempt(pair.first, [&] { print_block_of(common, url, pair.first, pair.second); });
     if (failed > 0)
@@ -157,7 +77,7 @@ void resubmit(const ResubmitOptions& options) {
 
 }  // namespace
 
-void add_resubmit(CommandLine& line) {
+void add_resubmit(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "resubmit",
          .summary = "Submit the actions of lost transactions again.",

@@ -3,17 +3,15 @@
 
 #include <algorithm>
 
-#include "api/request.hpp"
 #include "base/loose_json.hpp"
-#include "base/percent.hpp"
 #include "certificates/publication.hpp"
+#include "certificates/publication_record.hpp"
+#include "cli/command_line.hpp"
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
-#include "client/transactions.hpp"
 #include "client/wallets/wallet_files.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
-#include "programs/jotchain/cli/submit_actions.hpp"
 
 namespace programs {
 
@@ -64,44 +62,6 @@ void print_publication(const SiteOptions& options, const certificates::SiteDirec
                       sites.front().address()));
 }
 
-base::Json::Array list_left_out(const certificates::Publication::Reasons& left_out) {
-    constexpr std::size_t kLeftOutMax = 50;  // the limit of contracts/certificates.jot
-    base::Json::Array ids;
-    for (const auto& entry : left_out)
-        if (ids.size() < kLeftOutMax) ids.emplace_back(entry.first);
-    return ids;
-}
-
-/// Returns sentences, with a space before them, if the wallet may not record a publication.
-std::string explain_missing_role(const std::string& url, jose::Signer& wallet,
-                                 const std::string& action) {
-    const auto member = get(url, "/v1/wallets/" + base::text(wallet.key().id()));
-    const auto roles = texts_of(member, "roles");
-    const auto allowed =
-        texts_of(get(url, "/v1/functions/" + base::percent_encode(action)), "roles");
-    if (std::ranges::find_first_of(allowed, roles) != allowed.end()) return {};
-    const bool is_known = std::ranges::count(allowed, "publisher") > 0;
-    return fmt::format("\nAn admin must {}give the role publisher to the wallet {}, under Members "
-                       "in the web application or with `jotchain roles`. Until then, pass "
-                       "--no-record.",
-                       is_known ? "" : "run `jotchain contract upgrade`, and then ",
-                       base::quote_json(text_of(member, "name")));
-}
-
-void record_publication(const std::string& url, jose::Signer& wallet, const std::string& name,
-                        std::int64_t height, const base::Json::Array& left_out) {
-    const auto action =
-        base::Json::object({{"action", name}, {"block", height}, {"left_out", left_out}});
-    try {
-        const auto submission = submit_or_propose(wallet, url, {action});
-        wait_until_saved(url, submission.id, WaitOptions{}.block_seconds);
-    } catch (const RefusedError& why) {
-        throw RefusedError{
-            std::string{"The site is written, but the ledger does not say so yet. "} + why.what() +
-            explain_missing_role(url, wallet, name)};
-    }
-}
-
 std::string find_organisation(const std::string& url, const jose::Signer* wallet) {
     const auto member =
         wallet ? find(url, "/v1/wallets/" + base::text(wallet->key().id())) : std::nullopt;
@@ -128,19 +88,19 @@ void publish_site(const SiteOptions& options) {
         if (options.no_record || (site.declared && site.declared->contract().find("retired")))
             continue;
         const auto* published = site.record.find("published");
-        const auto left_out = list_left_out(summary.left_out[site.record_action]);
+        const auto left_out = certificates::list_left_out(summary.left_out[site.record_action]);
         if (!published ||
             number_of(*published, "height") <
                 std::min(summary.last_change, summary.complete_until) ||
             list_of(*published, "left_out") != left_out)
-            record_publication(url, *wallet, site.record_action,
-                               std::min(height, summary.complete_until), left_out);
+            certificates::record_publication(url, *wallet, site.record_action,
+                                             std::min(height, summary.complete_until), left_out);
     }
 }
 
 }  // namespace
 
-void add_site(CommandLine& line) {
+void add_site(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "site",
          .summary = "Write the website on which anyone can check certificates.",

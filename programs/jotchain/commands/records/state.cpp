@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/request.hpp"
 #include "base/percent.hpp"
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/private_values.hpp"
 #include "client/records.hpp"
 #include "client/similar_keys.hpp"
 #include "contract/contract.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "registers/collection_description.hpp"
 
@@ -100,7 +100,7 @@ void show_state(const StateOptions& options) {
 
 }  // namespace
 
-void add_state(CommandLine& line) {
+void add_state(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "state",
          .summary = "Show, search and sort records.",

@@ -1,28 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <algorithm>
 #include <optional>
-#include <set>
 
-#include "client/argument_fields.hpp"
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/files/attempt_log.hpp"
 #include "client/files/file_arguments.hpp"
-#include "client/normal_texts.hpp"
 #include "client/private_values.hpp"
 #include "client/sealing.hpp"
-#include "client/transactions.hpp"
+#include "client/submitting/typed_actions.hpp"
 #include "client/user_files.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "ledger/actions.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/list_options.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
 #include "programs/jotchain/commands/records/record_changes.hpp"
-#include "programs/jotchain/commands/records/typed_actions.hpp"
-#include "tables/field_reader.hpp"
-#include "tables/registers/correction.hpp"
+#include "tables/registers/typed_action.hpp"
 #include "text/saved_text.hpp"
 
 namespace programs {
@@ -43,74 +38,13 @@ struct SubmitOptions {
     ReaderOptions readers;
 };
 
-/// A generated `update` that has only the fields that the user has given.
-struct PartialUpdate {
-    ArgumentFields fields;
-    std::set<std::string> blank = {};  // paths of the fields that were given as FIELD=
-};
-
-/// Makes an action of its name and the arguments FIELD=VALUE.
-Json read_named_action(const SubmitOptions& options, std::optional<PartialUpdate>& update,
-                       FileArguments& files) {
-    const auto& name = options.action;
-    if (ledger::find_protocol_action(name))
-        throw UsageError{name + " is an action of the protocol. Use its command, which `jotchain "
-                                "--help` lists, or write it as JSON."};
-    ArgumentFields::Texts texts;
-    for (const auto& field : options.fields) {
-        const auto equals = field.find('=');
-        if (equals == std::string::npos)  // the text may be a part of a private value
-            throw UsageError{"The argument after " + (texts.empty() ? name : texts.back().first) +
-                             " is not FIELD=VALUE. If a value contains spaces, put it in quotes."};
-        texts.emplace_back(field.substr(0, equals), field.substr(equals + 1));
-    }
-    const auto fields = ArgumentFields::request(node_url(options.common), name);
-    if (fields.description().verb() == "update") update = PartialUpdate{fields};
-    ArgumentFields::Texts values;
-    for (auto& [path, text] : files.replace_paths(fields, texts)) {
-        const auto* field = fields.find(path);
-        if (field && update && text.empty() && !field->is_required) {
-            if ((field->is_private && !takes_files(*field)) || field->about.is_always_stored)
-                refuse_arguments(name, path + " cannot be removed by an update. Give it a value, " +
-                                           "or leave it out.");
-            update->blank.insert(field->path);
-            continue;
-        }
-        // A text that fits its field as it is may be a stored key, so it is normalised later.
-        if (field && !options.verbatim && !field->parse(text))
-            text = tables::read_local_spelling(*field, normal_text(*field, text));
-        values.emplace_back(path, text);
-    }
-    auto action = tables::require_only_key(fields).make_action(values);
-    if (!action) refuse_arguments(name, action.error());
-    return std::move(*action);
-}
-
-/// Adds the other members and the revision of the record.
-Json complete_update(const SubmitOptions& options, jose::Signer& signer,
-                     const PartialUpdate& update, const Json& given) {
-    if (!options.keys.empty() && given.find(registers::kRevisionArgument) == nullptr)
-        throw UsageError{"With --idempotency-key, pass revision=NUMBER too. Otherwise a second "
-                         "attempt would be another action."};
-    const auto& collection = update.fields.description().collection();
-    RecordReader reader{options.common, request_collection(node_url(options.common), collection),
-                        &signer};
-    const auto key = tables::find_record_key(update.fields, given);
-    const auto records = tables::read_current_records(reader, {key});
-    if (!records.contains(key))
-        throw RefusedError{"There is no record " + base::quote_json(key) + " in " + collection +
-                           ". `jotchain state " + collection + "` lists its records."};
-    auto correction = tables::make_correction(update.fields, records.at(key), given, update.blank);
-    if (!correction) refuse_arguments(update.fields.action(), correction.error());
-    return std::move(correction->action);
-}
-
-Json read_actions(const SubmitOptions& options, std::optional<PartialUpdate>& update,
+Json read_actions(const SubmitOptions& options, std::optional<tables::PartialUpdate>& update,
                   FileArguments& files) {
     const auto& text = options.action;
     // A file with the name of an action must not decide what the wallet signs.
     if (contract::is_name(text) || ledger::find_protocol_action(text))
-        return read_named_action(options, update, files);
+        return tables::read_named_action(options.common, text, options.fields, options.verbatim,
+                                         update, files);
     if (!options.fields.empty())
         throw UsageError{"FIELD=VALUE can only follow the name of an action, as `jotchain actions` "
                          "lists it. JSON must be one argument, in single quotes."};
@@ -168,7 +102,7 @@ void show_dry_run(const CommonOptions& common, const jose::Signer& signer,
 void submit(const SubmitOptions& options) {
     if (options.keys.size() > 1) throw UsageError{"Pass --idempotency-key only once."};
     for (const auto& key : options.keys) AttemptLog::check_key(key);
-    std::optional<PartialUpdate> update;
+    std::optional<tables::PartialUpdate> update;
     FileArguments files{options.dry_run};
     const auto json = read_actions(options, update, files);
     auto actions = json.array() != nullptr ? *json.array() : std::vector<Json>{json};
@@ -183,7 +117,9 @@ void submit(const SubmitOptions& options) {
     const auto url =
         node_url(options.common);  // if there is no node, do not ask for the passphrase
     const auto signer = open_wallet(options.common);
-    if (update) actions.front() = complete_update(options, *signer, *update, actions.front());
+    if (update)
+        actions.front() = tables::complete_update(options.common, *signer, *update, actions.front(),
+                                                  !options.keys.empty());
     for (const auto& sentence : choose_readers(url, *signer, options.readers.choice(), actions))
         print_error("note: " + sentence);
     if (options.dry_run) return show_dry_run(options.common, *signer, actions);
@@ -194,7 +130,7 @@ void submit(const SubmitOptions& options) {
 
 }  // namespace
 
-void add_submit(CommandLine& line) {
+void add_submit(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "submit",
          .summary = "Sign and submit a transaction, and wait until it is saved.",
@@ -212,7 +148,7 @@ void add_submit(CommandLine& line) {
          .example = "jotchain submit add_course course.id=C002 course.name=\"Beginner's Physics\" "
                     "course.department=Physics"});
     auto& options = command.make_options<SubmitOptions>();
-    constexpr Range kSeconds{0, 1'000'000};
+    constexpr cli::Range kSeconds{0, 1'000'000};
     command
         .add_text("action", options.action,
                   "name of an action; or JSON, a file with JSON such as ./FILE, or - for stdin")

@@ -2,9 +2,9 @@
 #include "ledger/tx.hpp"
 #include "api/request.hpp"
 #include "base/percent.hpp"
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/links/pasted_link.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
@@ -20,7 +20,7 @@ struct TxOptions {
 
 }  // namespace
 
-void add_tx(CommandLine& line) {
+void add_tx(cli::CommandLine& line) {
     auto& command =
         line.add({.name = "tx",
                   .summary = "Show the block and the result of a transaction.",

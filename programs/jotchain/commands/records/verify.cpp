@@ -9,23 +9,24 @@
 #include "base/time_text.hpp"
 #include "chain/block.hpp"
 #include "chain/verify.hpp"
-#include "client/blocks_input.hpp"
+#include "cli/command_line.hpp"
+#include "cli/common_options.hpp"
 #include "client/clock.hpp"
-#include "client/disclosed_values.hpp"
 #include "client/errors.hpp"
 #include "client/files/certificate_hint.hpp"
-#include "client/links/pasted_link.hpp"
 #include "client/private_values.hpp"
 #include "client/proofs.hpp"
-#include "client/proven_records.hpp"
-#include "client/trusted_blocks.hpp"
+#include "client/proving/blocks_input.hpp"
+#include "client/proving/disclosed_values.hpp"
+#include "client/proving/proven_records.hpp"
+#include "client/proving/trusted_blocks.hpp"
+#include "client/proving/trusted_proof.hpp"
+#include "client/proving/voucher_verdict.hpp"
 #include "client/user_files.hpp"
 #include "node/verifier_threads.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
+#include "notary/notary_files.hpp"
 #include "programs/jotchain/cli/exit_code.hpp"
 #include "programs/jotchain/cli/io.hpp"
-#include "programs/jotchain/commands/records/notary_files.hpp"
-#include "programs/jotchain/commands/records/voucher_options.hpp"
 #include "store/format_0.hpp"
 #include "text/saved_text.hpp"
 
@@ -41,13 +42,7 @@ struct VerifyOptions {
     CommonOptions common;
     std::string file;
     std::string proof;  // of `file`, if that was notarised
-    // What the user knows from a source other than the file.  Empty if it was not given.
-    std::string network;  // id
-    std::string link;     // magnet link
-    std::string pin;      // HEIGHT.ID
-    std::string trust;    // file
-    std::string node;     // address; empty: do not ask a node
-    VoucherOptions vouchers;
+    TrustOptions trust;
 };
 
 /// Prints the verdict NOT VERIFIED and ends the command with exit code 1.
@@ -61,21 +56,6 @@ struct VerifyOptions {
         print("NOT VERIFIED: " + reason);
     }
     throw ExitCode{1};
-}
-
-/// Without any of the options, returns the network of the data directory, if there is one.
-TrustedBlocks read_trusted_blocks(const VerifyOptions& options) {
-    if (!options.trust.empty()) return read_trust_file(options.trust);
-    if (!options.link.empty()) return read_link(options.link);
-    TrustedBlocks trusted;
-    if (!options.network.empty())
-        trusted.network = parse_network_id(unwrap_hex_id(options.network));
-    if (!options.pin.empty()) trusted.pin = parse_pin(options.pin);
-    if (trusted.network || trusted.pin) return trusted;
-    store::refuse_format_0(options.common.home);
-    const auto token = read_first_line(options.common.home + "/registration_blocks.txt");
-    if (!token.empty()) trusted.network = base::NetworkId{base::sha256(token)};
-    return trusted;
 }
 
 /// What the user must rely on to believe a verified proof.
@@ -126,8 +106,8 @@ Json compare_with_node(const VerifyOptions& options, const chain::CheckedProof& 
     const auto height = proof.block.header.height.value;
     Json::Array changes;
     for (const auto& [name, record] : records_of(proof.proof)) {
-        auto version = find_newer_version(options.node, record->key, height);
-        if (!options.common.json) print(describe_change(options.node, name, version));
+        auto version = find_newer_version(options.trust.node, record->key, height);
+        if (!options.common.json) print(describe_change(options.trust.node, name, version));
         if (version.is_null()) continue;
         members_of(version);  // `set` requires an object
         version.set("collection", record->key.collection);
@@ -138,13 +118,16 @@ Json compare_with_node(const VerifyOptions& options, const chain::CheckedProof& 
 }
 
 /// The result for --json: what the proof says, without the hashes and votes that prove it.
-Json result_document(const chain::CheckedProof& proof, const DisclosedValues& disclosed) {
+Json result_document(const TrustedProof& trusted) {
+    const auto& [proof, disclosed, vouchers, proves_network] = trusted;
     auto json = Json::object({{"block", proof.block.id.hex()},
                               {"height", proof.block.header.height.value},
                               {"iat", proof.iat.seconds},
                               {"iss", base::text(proof.iss)},
                               {"start", pin_text(proof.start)},
                               {"verified", true}});
+    if (!vouchers.json.is_null()) json.set("vouchers", vouchers.json);
+    if (proves_network) json.set("network", proof.proof.network.hex());
     if (const auto* receipt = std::get_if<chain::ReceiptProof>(&proof.proof.facts)) {
         json.set("receipt", disclosed.reveal(receipt->line));
         return json;
@@ -160,57 +143,27 @@ Json result_document(const chain::CheckedProof& proof, const DisclosedValues& di
     return json;
 }
 
-/// Returns the part of a proof before its disclosures.
-std::string_view strip_disclosures(std::string_view text) { return text.substr(0, text.find('~')); }
-
-struct TrustedProof {
-    chain::CheckedProof proof;
-    DisclosedValues disclosed;
-    Json result;  // for --json
-    VoucherVerdict vouchers;
-};
-
-/// Rejects a proof that is not valid, or that does not begin with a block that the user trusts.
-TrustedProof check_trusted_proof(const VerifyOptions& options, std::string_view text) {
-    const auto trusted = read_trusted_blocks(options);
-    jose::Verifier verifier;
-    const auto proof = chain::check_proof(strip_disclosures(text), verifier);
-    if (!proof) reject(options, RefusedError{proof.error()}.what());
-    if (const auto why = explain_distrust(*proof, trusted); !why.empty()) reject(options, why);
-    const auto parts = contract::parse_sd_jwt(text);
-    if (!parts) reject(options, RefusedError{parts.error()}.what());
-    const auto disclosed = DisclosedValues::check(*proof, parts->disclosures);
-    if (!disclosed) reject(options, RefusedError{disclosed.error()}.what());
-    if (!options.node.empty())
-        if (const auto name = find_contradiction(options.node, *proof); !name.empty())
-            reject(options,
-                   fmt::format("the node {} has a different value for {} in block {}. Find out "
-                               "where the id or file that you trust comes from.",
-                               options.node, name, proof->block.header.height.value));
-    if (!options.pin.empty() && trusted.pin && proof->start != *trusted.pin)
-        print_error("note: The proof does not begin with your pin, so it rests on the network id "
-                    "alone. Its sender can run `jotchain proof renew --pin`.");
-    auto vouchers = check_proof_vouchers(options.vouchers, parts->token, *proof);
-    if (!vouchers.refusal.empty()) reject(options, vouchers.refusal);
-    auto result = result_document(*proof, *disclosed);
-    if (!vouchers.json.is_null()) result.set("vouchers", vouchers.json);
-    if (is_network_proven(*proof, trusted)) result.set("network", proof->proof.network.hex());
-    return {*proof, *disclosed, std::move(result), std::move(vouchers)};
+TrustedProof trust_or_reject(const VerifyOptions& options, std::string_view text) {
+    auto trusted = check_trusted_proof(options.trust, options.common.home, text);
+    if (!trusted) reject(options, trusted.error());
+    return std::move(*trusted);
 }
 
 void verify_proof(const VerifyOptions& options, std::string_view text) {
-    auto [proof, disclosed, result, vouchers] = check_trusted_proof(options, text);
+    const auto trusted = trust_or_reject(options, text);
+    const auto& [proof, disclosed, vouchers, proves_network] = trusted;
+    auto result = result_document(trusted);
     if (!options.common.json) {
         print("VERIFIED");
         print_facts(proof, disclosed);
-        if (result.find("network")) print_row("network", proof.proof.network.hex());
+        if (proves_network) print_row("network", proof.proof.network.hex());
         print_row("rests on", describe_basis(proof));
         print_row("proof signed by",
                   base::text(proof.iss) + " on " + base::readable_time(proof.iat));
         for (const auto& statement : vouchers.vouched) print("recorded " + statement);
         for (const auto& note : vouchers.notes) print("note: " + note);
     }
-    if (!options.node.empty()) result.set("changes", compare_with_node(options, proof));
+    if (!options.trust.node.empty()) result.set("changes", compare_with_node(options, proof));
     if (options.common.json) print_json(result);
 }
 
@@ -223,7 +176,7 @@ auto read_or_reject(const VerifyOptions& options, const auto& read) try {
 
 void verify_notarised(const VerifyOptions& options) {
     const auto proof = read_or_reject(options, [&] { return read_notary_proof(options.proof); });
-    auto checked = check_trusted_proof(options, proof.token);
+    const auto checked = trust_or_reject(options, proof.token);
     const auto verdict = compare_with_proof(
         options.file, {options.proof, options.common.home}, proof,
         read_or_reject(options, [&] { return check_notarisation(proof, checked.proof); }));
@@ -235,8 +188,9 @@ void verify_notarised(const VerifyOptions& options) {
         for (const auto& note : checked.vouchers.notes) print_error("note: " + note);
         return;
     }
-    checked.result.set("notarised", verdict.json);
-    print_json(checked.result);
+    auto result = result_document(checked);
+    result.set("notarised", verdict.json);
+    print_json(result);
 }
 
 /// The process ends soon, and the kernel frees a large state faster than its destructors do.
@@ -256,9 +210,9 @@ bool begins_with_block(std::string_view bytes) {
 }
 
 void verify_blocks(const VerifyOptions& options, std::string_view text) {
-    if (options.vouchers.requires_stamp || options.vouchers.requires_witnesses)
+    if (options.trust.vouchers.requires_stamp || options.trust.vouchers.requires_witnesses)
         reject(options, options.file + " is not a proof, so it has no vouchers.");
-    const auto trusted = read_trusted_blocks(options);
+    const auto trusted = read_trusted_blocks(options.trust, options.common.home);
     node::VerifierThreads verifiers;
     ledger::ValidationCache cache;
     cache.verifiers = &verifiers;
@@ -342,9 +296,26 @@ void verify(const VerifyOptions& options) {
     }
 }
 
+void add_voucher_options(cli::Command& command, VoucherOptions& options) {
+    const auto certificates =
+        command.add_list("--authority-cert FILE", options.certificates,
+                         "believe time stamps that lead to a certificate in this PEM file");
+    const auto policy =
+        command.add_text("--witness-policy FILE", options.policy,
+                         "believe the logs and outside witnesses in this file (C2SP tlog-policy)");
+    command
+        .add_flag("--require-stamp", options.requires_stamp,
+                  "refuse a proof without a time stamp that you believe")
+        .needs(certificates);
+    command
+        .add_flag("--require-witnesses", options.requires_witnesses,
+                  "refuse a proof unless a quorum of the policy has cosigned its history")
+        .needs(policy);
+}
+
 }  // namespace
 
-void add_verify(CommandLine& line) {
+void add_verify(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "verify",
          .summary = "Verify a proof, a notarised file or a file of blocks without a node.",
@@ -364,24 +335,25 @@ void add_verify(CommandLine& line) {
                      "proof from `jotchain notarise` or `jotchain proof extract`. The output is "
                      "one line that says when the file was recorded, and by whom.");
     const auto network = command.add_text(
-        "--network ID", options.network,
+        "--network ID", options.trust.network,
         "id of the network that you trust (default: the network of the data directory)");
-    const auto pin =
-        command.add_text("--pin HEIGHT.ID", options.pin, "a block that the network has published");
-    const auto link =
-        command.add_text("--link MAGNET", options.link, "magnet link of the network that you trust")
-            .excludes(network)
-            .excludes(pin);
+    const auto pin = command.add_text("--pin HEIGHT.ID", options.trust.pin,
+                                      "a block that the network has published");
+    const auto link = command
+                          .add_text("--link MAGNET", options.trust.link,
+                                    "magnet link of the network that you trust")
+                          .excludes(network)
+                          .excludes(pin);
     command
-        .add_text("--trust FILE", options.trust,
+        .add_text("--trust FILE", options.trust.file,
                   "trust file of the network, written by `jotchain network trust`")
         .excludes(link)
         .excludes(network)
         .excludes(pin);
-    command.add_text("--node URL", options.node,
+    command.add_text("--node URL", options.trust.node,
                      "also ask this node whether the records have changed since, for example "
                      "http://127.0.0.1:8001");
-    add_voucher_options(command, options.vouchers);
+    add_voucher_options(command, options.trust.vouchers);
     add_common_options(command, options.common);
     command.set_action([&options] { verify(options); });
 }

@@ -11,7 +11,7 @@ namespace programs {
 
 using namespace client;
 
-Option add_generate_option(Command& command, std::string& file) {
+cli::Option add_generate_option(cli::Command& command, std::string& file) {
     return command.add_text("--generate-passphrase FILE", file,
                             "use a random passphrase, and write it to this new file");
 }

@@ -9,7 +9,7 @@
 namespace programs {
 
 /// Adds the option --generate-passphrase.
-Option add_generate_option(Command& command, std::string& file);
+cli::Option add_generate_option(cli::Command& command, std::string& file);
 
 /// Creates a wallet with a new key, and its recovery sheet.  If `generated_file` is not empty, the
 /// passphrase is random, and is written to this file.

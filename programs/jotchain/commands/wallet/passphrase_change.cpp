@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "programs/jotchain/commands/wallet/passphrase_change.hpp"
 
+#include "cli/common_options.hpp"
 #include "client/errors.hpp"
 #include "client/wallets/key_files.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/wallet/new_wallet.hpp"
 #include "wallet/hsm_signer.hpp"
@@ -15,7 +15,7 @@ using namespace client;
 
 namespace fs = std::filesystem;
 
-void add_passphrase_change_options(Command& command, PassphraseChangeOptions& options) {
+void add_passphrase_change_options(cli::Command& command, PassphraseChangeOptions& options) {
     const auto file =
         command.add_text("--new-passphrase-file FILE", options.new_passphrase_file,
                          "file whose first line is the new passphrase (default: a prompt)");

@@ -16,7 +16,7 @@ struct PassphraseChangeOptions {
     std::string generated_file;
     SheetOptions sheet;
 };
-void add_passphrase_change_options(Command& command, PassphraseChangeOptions& options);
+void add_passphrase_change_options(cli::Command& command, PassphraseChangeOptions& options);
 
 /// Returns the encrypted files that belong to the wallet.  Throws UsageError if there are none.
 std::vector<std::filesystem::path> find_encrypted_files(const client::CommonOptions& common);

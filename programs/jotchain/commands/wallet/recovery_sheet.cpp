@@ -32,7 +32,7 @@ std::string describe_time_and_host() {
 
 }  // namespace
 
-void add_sheet_options(Command& command, SheetOptions& options) {
+void add_sheet_options(cli::Command& command, SheetOptions& options) {
     const auto file = command.add_text(
         "--recovery-sheet FILE", options.file,
         "write the recovery sheet, which replaces a lost passphrase, to this new file (default: "

@@ -3,8 +3,8 @@
 #include <filesystem>
 #include <string>
 
+#include "cli/command_line.hpp"
 #include "client/wallets/passphrases.hpp"
-#include "programs/jotchain/cli/command_line.hpp"
 #include "wallet/replace_files.hpp"
 
 namespace programs {
@@ -15,7 +15,7 @@ struct SheetOptions {
     std::string file;
     bool none = false;
 };
-void add_sheet_options(Command& command, SheetOptions& options);
+void add_sheet_options(cli::Command& command, SheetOptions& options);
 /// Throws UsageError if the user expects a sheet in a file.
 void refuse_sheet_for_hsm(const SheetOptions& options);
 

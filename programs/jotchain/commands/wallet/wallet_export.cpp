@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <filesystem>
 
+#include "cli/common_options.hpp"
 #include "client/errors.hpp"
 #include "client/wallets/key_files.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "wallet/file.hpp"
 #include "wallet/hsm_signer.hpp"
@@ -65,7 +65,7 @@ void export_wallet(const WalletExportOptions& options) {
 
 }  // namespace
 
-void add_wallet_export(CommandLine& line) {
+void add_wallet_export(cli::CommandLine& line) {
     auto& command = line.add({.name = "wallet export",
                               .summary = "Write the private key to a file for other programs.",
                               .details = "The file is encrypted with a passphrase of its own.",

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <system_error>
 
+#include "cli/common_options.hpp"
 #include "client/errors.hpp"
 #include "client/wallets/key_files.hpp"
 #include "client/wallets/wallet_files.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/wallet/new_wallet.hpp"
 #include "programs/jotchain/commands/wallet/recovery_sheet.hpp"
@@ -90,7 +90,7 @@ void import_wallet(const WalletImportOptions& options) {
 
 }  // namespace
 
-void add_wallet_import(CommandLine& line) {
+void add_wallet_import(cli::CommandLine& line) {
     auto& command = line.add({.name = "wallet import",
                               .summary = "Create a wallet from an existing RSA key.",
                               .example = "jotchain wallet import key.pem"});

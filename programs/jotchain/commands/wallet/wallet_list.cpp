@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <algorithm>
 
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/wallets/members.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
@@ -48,7 +48,7 @@ void list_wallets(const WalletListOptions& options) {
 
 }  // namespace
 
-void add_wallet_list(CommandLine& line) {
+void add_wallet_list(cli::CommandLine& line) {
     auto& command = line.add({.name = "wallet list",
                               .summary = "List the registered wallets: id, name and roles.",
                               .example = "jotchain wallet list"});

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "cli/common_options.hpp"
 #include "client/user_files.hpp"
 #include "client/wallets/key_files.hpp"
 #include "client/wallets/wallet_files.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/wallet/new_wallet.hpp"
 #include "programs/jotchain/commands/wallet/recovery_sheet.hpp"
@@ -49,7 +49,7 @@ void create_wallet(const WalletNewOptions& options) {
 
 }  // namespace
 
-void add_wallet_new(CommandLine& line) {
+void add_wallet_new(cli::CommandLine& line) {
     auto& command =
         line.add({.name = "wallet new",
                   .summary = "Create a wallet.",

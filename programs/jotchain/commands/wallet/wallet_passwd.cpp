@@ -6,7 +6,7 @@ namespace programs {
 
 using namespace client;
 
-void add_wallet_passwd(CommandLine& line) {
+void add_wallet_passwd(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "wallet passwd",
          .summary = "Change the passphrase of the wallet.",

@@ -62,7 +62,7 @@ void recover_wallet(const WalletRecoverOptions& options) {
 
 }  // namespace
 
-void add_wallet_recover(CommandLine& line) {
+void add_wallet_recover(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "wallet recover",
          .summary = "Replace a lost passphrase with the code of the recovery sheet.",

@@ -3,28 +3,26 @@
 #include <optional>
 #include <utility>
 
+#include "cli/command_line.hpp"
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/member_requests.hpp"
-#include "client/transactions.hpp"
-#include "client/user_files.hpp"
 #include "client/wallets/key_files.hpp"
+#include "client/wallets/key_replacement.hpp"
 #include "client/wallets/members.hpp"
 #include "client/wallets/wallet_files.hpp"
+#include "launch/stopping.hpp"
 #include "ledger/tx.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
-#include "programs/jotchain/commands/network/background.hpp"
 #include "programs/jotchain/commands/wallet/recovery_sheet.hpp"
 #include "store/vote_store.hpp"
-#include "wallet/key_file.hpp"
 #include "wallet/replace_files.hpp"
 
 namespace programs {
 
 using namespace client;
-using base::Json;
 
 namespace {
 
@@ -48,34 +46,6 @@ UnlockedKey unlock_new_key(const WalletSetKeyOptions& options) {
     return unlock_key(for_new, options.key_file);
 }
 
-/// Returns the files that --install replaces: the wallet, and private.jwe, which gets the
-/// passphrase of the new key.  If that key is in an HSM, private.jwe keeps its passphrase.
-std::vector<wallet::Replacement> prepare_install(const WalletSetKeyOptions& options,
-                                                 const Passphrase& old_passphrase,
-                                                 const Passphrase& new_passphrase) {
-    if (!options.install) return {};
-    const std::filesystem::path path = wallet_path(options.common);
-    std::vector<wallet::Replacement> files{
-        {path.filename(), wallet::read_key_file(path), wallet::read_key_file(options.key_file)}};
-    const auto data_keys = path.parent_path() / kDataKeysFile;
-    if (path.filename() != "wallet.jwe" || !new_passphrase || !std::filesystem::exists(data_keys))
-        return files;
-    const auto file =
-        decrypt_file(data_keys, wallet::read_key_file(data_keys),
-                     old_passphrase ? old_passphrase : given_passphrase(options.common));
-    files.push_back(
-        {kDataKeysFile, file->text,
-         wallet::encrypt_keys(file->plaintext.bytes, new_passphrase->bytes, wallet::kJwkSetType)});
-    return files;
-}
-
-/// Signs a wallet token with the new key, which proves that its owner agrees.
-std::string sign_token_of(jose::Signer& signer, const Json& wallet, const std::string& url) {
-    const auto network = parse_network_id(text_of(get(url, "/v1/network"), "id"));
-    const auto id = parse_wallet_id(text_of(wallet, "id"));
-    return sign_wallet_token(signer, text_of(wallet, "name"), &network, &id);
-}
-
 /// How the node of this data directory gets the new key.
 ///
 /// If the old key can vote, the new one takes its place only after some final blocks.  They need
@@ -83,7 +53,7 @@ std::string sign_token_of(jose::Signer& signer, const Json& wallet, const std::s
 class KeySwitch {
   public:
     KeySwitch(const CommonOptions& common, std::string new_file, bool keeps_old)
-        : home_{common.home},
+        : common_{common},
           new_file_{std::move(new_file)},
           wallet_{wallet_path(common)},
           keeps_old_{keeps_old} {}
@@ -98,9 +68,9 @@ class KeySwitch {
         }
         print("The old key must vote until the new one is in the list of witnesses. To give the "
               "node both keys, run:");
-        print("  jotchain stop --home " + home_);
-        print("  mv " + wallet_ + ' ' + home_ + '/' + kPreviousKeyFile);
-        print("  mv " + home_ + '/' + store::VoteStore::kFile + ' ' + home_ + '/' +
+        print("  jotchain stop --home " + common_.home);
+        print("  mv " + wallet_ + ' ' + common_.home + '/' + kPreviousKeyFile);
+        print("  mv " + common_.home + '/' + store::VoteStore::kFile + ' ' + common_.home + '/' +
               store::VoteStore::kPreviousFile);
         print("  mv " + new_file_ + ' ' + wallet_);
         if (const auto move = move_recovery_file(); !move.empty()) print("  " + move);
@@ -108,25 +78,11 @@ class KeySwitch {
         print_end();
     }
 
-    /// Does what `print_commands` prints.  Copies the files before it replaces one, so that no key
-    /// is lost if the machine fails meanwhile.
+    /// Does what `print_commands` prints.
     void install(const base::NetworkId& network, const base::KeyId& new_key,
                  const std::vector<wallet::Replacement>& files) const {
-        stop_node(home_);
-        const store::DataDir dir{home_};
-        if (keeps_old_) {
-            const auto votes = dir.read_file(store::VoteStore::kFile, kFileBytesMax);
-            dir.write_file(kPreviousKeyFile, read_bytes(wallet_, text::kKeyFileLimit), 0600);
-            if (votes) dir.write_file(store::VoteStore::kPreviousFile, *votes, 0600);
-        }
-        wallet::replace_files(std::filesystem::path{wallet_}.parent_path(), files);
-        // The new key has never voted, so it may vote at once.
-        if (keeps_old_) store::VoteStore{dir, network, new_key}.write({});
-        std::filesystem::remove(new_file_);
-        if (const auto old = recovery_path(new_file_);
-            std::filesystem::weakly_canonical(old) !=
-            std::filesystem::weakly_canonical(recovery_path(wallet_)))
-            std::filesystem::remove(old);
+        launch::stop_node(common_.home);
+        install_key(common_, new_file_, keeps_old_, network, new_key, files);
     }
     void print_installed() const {
         print("Moved the new key to " + wallet_ +
@@ -135,8 +91,6 @@ class KeySwitch {
     }
 
   private:
-    static constexpr std::size_t kFileBytesMax = 65'536;
-
     /// Returns the command that keeps the recovery sheet of the new key valid, if it has one.
     [[nodiscard]] std::string move_recovery_file() const {
         const auto file = recovery_path(new_file_);
@@ -149,11 +103,11 @@ class KeySwitch {
               "--previous-passphrase-file, too.");
         print("`jotchain wallet list` shows whether the old key still votes. When it does not, "
               "delete " +
-              home_ + '/' + kPreviousKeyFile + " and " + home_ + '/' +
+              common_.home + '/' + kPreviousKeyFile + " and " + common_.home + '/' +
               store::VoteStore::kPreviousFile + '.');
     }
 
-    std::string home_;
+    CommonOptions common_;
     std::string new_file_;
     std::string wallet_;
     bool keeps_old_;
@@ -182,8 +136,8 @@ void set_own_key(const WalletSetKeyOptions& options, jose::Signer& signer, const
     // A node votes only with wallet.jwe and previous.jwe.
     const KeySwitch change{common, options.key_file, voting.present && common.wallet.empty()};
     if (options.install)
-        change.install(parse_network_id(text_of(get(url, "/v1/network"), "id")),
-                       jose::parse_jws(token, jose::Typ::wallet)->kid, files);
+        change.install(request_network_id(url), jose::parse_jws(token, jose::Typ::wallet)->kid,
+                       files);
     if (sheet) sheet->print();
     if (common.json) return;
     if (options.install)
@@ -207,11 +161,13 @@ void set_key(const WalletSetKeyOptions& options) {
     const auto id = text_of(wallet, "id");
     const auto new_key = unlock_new_key(options);
     const ReplacingKey replacing{new_key.signer.get()};
-    const auto token = new_key.signer ? sign_token_of(*new_key.signer, wallet, url)
+    const auto token = new_key.signer ? sign_new_key_token(*new_key.signer, wallet, url)
                                       : read_wallet_token(options.token_file);
     if (other.empty())
         return set_own_key(options, *signer, url, id, token,
-                           prepare_install(options, passphrase, new_key.passphrase),
+                           options.install ? prepare_install(common, options.key_file, passphrase,
+                                                             new_key.passphrase)
+                                           : std::vector<wallet::Replacement>{},
                            new_key.passphrase);
     const bool is_applied =
         submit_actions(common, *signer, {ledger::set_key_action(parse_wallet_id(id), token)});
@@ -221,7 +177,7 @@ void set_key(const WalletSetKeyOptions& options) {
 
 }  // namespace
 
-void add_wallet_set_key(CommandLine& line) {
+void add_wallet_set_key(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "wallet set-key",
          .summary = "Replace the key of a registered wallet.",

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "cli/common_options.hpp"
 #include "client/wallets/wallet_files.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
@@ -21,7 +21,7 @@ void show_wallet(const CommonOptions& common) {
 
 }  // namespace
 
-void add_wallet_show(CommandLine& line) {
+void add_wallet_show(cli::CommandLine& line) {
     auto& command =
         line.add({.name = "wallet show",
                   .summary = "Show the id and the public key of the wallet, as PEM and as JWK.",

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/access/join_code.hpp"
+#include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/links/pasted_link.hpp"
 #include "client/organisations/staff.hpp"
 #include "client/wallets/wallet_files.hpp"
-#include "programs/jotchain/cli/common_options.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/post_option.hpp"
 
@@ -83,7 +83,7 @@ void print_wallet_token(const WalletTokenOptions& options) {
 
 }  // namespace
 
-void add_wallet_token(CommandLine& line) {
+void add_wallet_token(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "wallet token",
          .summary = "Print a wallet token, which an admin needs to register the wallet.",

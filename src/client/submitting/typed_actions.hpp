@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+// Treats the texts that a user gives to `submit` as an import and the web application treat theirs.
+#pragma once
+#include <string>
+#include <vector>
+
+#include "base/json.hpp"
+
+namespace client {
+
+/// Gives the texts in the actions of contracts their one form, checks their dates, and warns of ids
+/// that look like other ones.  Throws RefusedError.
+void prepare_typed_actions(const std::string& url, std::vector<base::Json>& actions);
+
+}  // namespace client

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "launch/private_register.hpp"
+
+#include <fcntl.h>
+#include <sys/file.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+#include <cstdlib>
+#include <filesystem>
+
+#include "backup/backup_manifest.hpp"
+#include "client/client.hpp"
+#include "client/errors.hpp"
+#include "client/user_files.hpp"
+#include "client/wallets/wallet_files.hpp"
+#include "launch/process.hpp"
+#include "log/notes.hpp"
+#include "notary/batches.hpp"
+#include "setup/new_network.hpp"
+#include "store/config_location.hpp"
+#include "store/data_dir.hpp"
+#include "store/file_names.hpp"
+#include "text/saved_text.hpp"
+#include "wallet/key_file.hpp"
+
+namespace launch {
+
+using namespace client;
+
+namespace {
+
+namespace fs = std::filesystem;
+
+const std::string kRegisterMark = std::string{"/"} + backup::kPrivateRegisterFile;
+const std::string kRegisterPassphrase = std::string{"/"} + backup::kRegisterPassphraseFile;
+constexpr std::int64_t kRegisterDifficulty = 256;  // no other miner competes
+constexpr std::chrono::seconds kRegisterStartTime{600};
+
+void lock_register(const wallet::File& mark) {
+    if (::flock(mark.descriptor(), LOCK_EX | LOCK_NB) == 0) return;
+    logging::write_note("note: Another command uses the register. This one waits for it.");
+    if (::flock(mark.descriptor(), LOCK_EX) != 0) store::throw_errno("cannot lock the register");
+}
+
+/// Uses the register's own passphrase, if it has one.
+CommonOptions with_register_passphrase(CommonOptions common) {
+    if (const auto file = common.home + kRegisterPassphrase;
+        common.passphrase_file.empty() && common.wallet.empty() && fs::exists(file))
+        common.passphrase_file = file;
+    return common;
+}
+
+void mark_as_register(const std::string& home, const std::string& name) {
+    if (fs::exists(home + kRegisterMark)) {
+        if (const auto owner = read_first_line(home + kRegisterMark);
+            owner != text::trim_blanks(name))
+            throw UsageError{home + " is the register of " + owner +
+                             ". Leave out --new-register, or pass a new directory with --home."};
+        return;
+    }
+    if (!store::is_missing_or_empty(home))
+        throw UsageError{home + " is not empty, so it cannot become a private register. Pass a new "
+                                "directory with --home, in later calls too."};
+    store::create_data_dir(home);
+    wallet::write_new_file(home + kRegisterMark, name + '\n');
+}
+
+std::unique_ptr<jose::Signer> create_register_wallet(const CommonOptions& common) {
+    const auto own = with_register_passphrase(common);
+    const auto path = wallet_path(own);
+    if (fs::exists(path)) return open_wallet(own);
+    const auto given = given_passphrase(own);
+    const auto passphrase = given ? choose_passphrase(given, path)
+                                  : generate_passphrase_file(own.home + kRegisterPassphrase);
+    return wallet::create_key_file(path, passphrase->bytes);
+}
+
+void write_register_settings(const std::string& home) {
+    if (!store::find_config_file(home).empty()) return;
+    std::string settings = "# `jotchain config example` lists all settings.\n"
+                           "mine = true\n"
+                           "alone = true\n"
+                           "port = -1\n"
+                           "vouch_interval = 1\n";
+    if (fs::exists(home + kRegisterPassphrase)) settings += "passphrase_file = \"passphrase\"\n";
+    wallet::write_new_file(home + "/jotchain.toml", settings);
+}
+
+/// A file in memory that child processes inherit.  Unlike their arguments, others cannot read it.
+class InheritedSecret {
+  public:
+    explicit InheritedSecret(const std::string& text) : descriptor_{::memfd_create("secret", 0)} {
+        if (descriptor_ < 0 || ::write(descriptor_, text.data(), text.size()) != std::ssize(text))
+            store::throw_errno("cannot pass the passphrase to the node");
+    }
+    ~InheritedSecret() { ::close(descriptor_); }
+    InheritedSecret(const InheritedSecret&) = delete;
+    InheritedSecret& operator=(const InheritedSecret&) = delete;
+
+    [[nodiscard]] std::string path() const {
+        return "/proc/self/fd/" + std::to_string(descriptor_);
+    }
+
+  private:
+    int descriptor_;
+};
+
+}  // namespace
+
+bool create_private_register(const CommonOptions& common, const std::string& name) {
+    check_name(name);
+    const auto& home = common.home;
+    mark_as_register(home, name);
+    const wallet::File mark{home + kRegisterMark, O_RDONLY};
+    lock_register(mark);
+    if (fs::exists(home + '/' + store::kGenesisFile)) return false;
+    const auto signer = create_register_wallet(common);
+    write_register_settings(home);
+    setup::NewNetwork network;
+    network.name = network.founder = name;
+    network.contracts = setup::NetworkTemplate{notary::kNotaryTemplate};
+    network.difficulty = kRegisterDifficulty;
+    network.interval_seconds = 1;  // no block is faster, so the difficulty never rises
+    network.is_closed = true;
+    setup::write_genesis_file(network, *signer, home, store::DataDir{home});
+    return true;
+}
+
+NodeSession::NodeSession(CommonOptions common, bool ignores_other_nodes) {
+    const char* variable = ignores_other_nodes ? nullptr : std::getenv("JOTCHAIN_NODE");
+    const bool is_register = fs::exists(common.home + kRegisterMark);
+    const bool has_own_node =
+        is_register && common.node_url.empty() && (variable == nullptr || *variable == '\0');
+    if (is_register) common = with_register_passphrase(common);
+    if (!has_own_node) url_ = node_url(common);  // without a node, do not ask for the passphrase
+    if (has_own_node && !fs::exists(common.home + '/' + store::kGenesisFile))
+        throw UsageError{"The register in " + common.home +
+                         " is not complete. Run the command with --new-register again."};
+    key_ = unlock_key(common, find_wallet_file(common));
+    if (!has_own_node) return;
+    lock_register(lock_.emplace(common.home + kRegisterMark, O_RDONLY));
+    if (store::find_lock_owner(common.home))
+        lock_.reset();
+    else
+        start_register(common);
+    common.node_url = read_first_line(common.home + "/api.url");
+    url_ = node_url(common);
+}
+
+void NodeSession::start_register(const CommonOptions& common) {
+    // The event `ready` needs the level info.
+    std::vector<std::string> arguments{"node",   "--json",    "--log-level", "info",
+                                       "--mine", "--alone",   "--listen",    "127.0.0.1",
+                                       "--api",  "127.0.0.1", "--home",      common.home};
+    arguments.emplace_back("--only-member");  // so that it does not wait after a restore
+    // $JOTCHAIN_CONFIG may name the settings of another node.
+    if (const auto file = store::find_config_file(common.home); !file.empty())
+        arguments.insert(arguments.end(), {"--config", file});
+    std::optional<InheritedSecret> passphrase;
+    if (common.wallet.empty() && key_.passphrase)
+        arguments.insert(arguments.end(),
+                         {"--passphrase-file", passphrase.emplace(key_.passphrase->bytes).path()});
+    node_ = std::make_unique<Process>(arguments, false);
+    node_->copy_output_to(common.home + "/last_run.log");
+    node_->wait_for("ready", kRegisterStartTime);
+    node_->drain_output();
+}
+
+}  // namespace launch

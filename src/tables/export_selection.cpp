@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tables/export_selection.hpp"
+
+#include <fmt/core.h>
+
+#include <utility>
+
+#include "base/json.hpp"
+#include "client/client.hpp"
+#include "client/common_options.hpp"
+#include "client/errors.hpp"
+#include "client/records.hpp"
+#include "log/notes.hpp"
+#include "registers/collection_description.hpp"
+#include "tables/export_table.hpp"
+#include "tables/record_comparison.hpp"
+
+namespace tables {
+
+using namespace client;
+using base::Json;
+
+namespace {
+
+/// Returns the keys that the records of the collection of `--in` name.  Takes the filters out of
+/// `selection` whose members that collection has.
+std::vector<std::string> read_linked_keys(const CommonOptions& common,
+                                          const ExportSelection& options,
+                                          RecordSelection& selection) {
+    const auto dot = options.in.find('.');
+    const auto links = request_collection(node_url(common), options.in.substr(0, dot));
+    if (links.count == 0 && links.members.empty()) return {};
+    const auto& name = options.collection;
+    const auto member = dot != std::string::npos
+                            ? options.in.substr(dot + 1)
+                            : name.substr(0, name.size() - (name.ends_with('s') ? 1 : 0));
+    if (!links.find(member) || links.find(member)->is_private)
+        throw UsageError{fmt::format("The records in {0} have no public member {1}. Name the one "
+                                     "that has keys of {2}: --in {0}.MEMBER.",
+                                     links.name, member, name)};
+    RecordSelection linking{.at = selection.at};
+    for (const auto& filter : std::exchange(selection.conditions, {}))
+        (links.find(filter.member) ? linking : selection).conditions.push_back(filter);
+    std::vector<std::string> keys;
+    RecordReader{common, links}.read(linking, [&](const ListedRecord& record) {
+        if (const Json* key = record.value.find(member)) keys.push_back(write_cell(*key));
+    });
+    return keys;
+}
+
+/// Takes the conditions on private members out of `selection`, and returns the keys of the records
+/// that meet them now, or nothing if there are no such conditions.  A node indexes only present
+/// private values.
+std::optional<std::vector<std::string>> read_keys_by_private_values(RecordReader& reader,
+                                                                    RecordSelection& selection) {
+    RecordSelection present{.keys = selection.keys};
+    for (const auto& condition : std::exchange(selection.conditions, {})) {
+        const auto* member = reader.collection().find(condition.member);
+        (member && member->is_private ? present : selection).conditions.push_back(condition);
+    }
+    if (present.conditions.empty()) return std::nullopt;
+    std::vector<std::string> keys;
+    reader.read(present, [&keys](const ListedRecord& record) { keys.push_back(record.key); });
+    return keys;
+}
+
+}  // namespace
+
+ExportTable read_export_table(const CommonOptions& common, const ExportSelection& options,
+                              std::int64_t height) {
+    const auto url = node_url(common);
+    RecordReader reader{common, request_collection(url, options.collection)};
+    ExportTable table{reader.collection(), registers::CollectionDescription::parse(
+                                               request_collection_entry(url, options.collection))};
+    RecordSelection selection{
+        .at = height, .conditions = parse_where_options(options.where), .view = options.view};
+    if (!options.in.empty()) {
+        selection.keys = read_linked_keys(common, options, selection);
+        if (selection.keys.empty()) return table;
+    }
+    if (auto keys = options.at ? std::nullopt : read_keys_by_private_values(reader, selection)) {
+        if (keys->empty()) return table;
+        selection.keys = std::move(*keys);
+    }
+    reader.read(selection, [&table](const ListedRecord& record) { table.add(record); });
+    if (!reader.note().empty()) logging::write_note("note: " + reader.note());
+    return table;
+}
+
+}  // namespace tables

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+// Reads the records of an export from a node.
+#pragma once
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "client/common_options.hpp"
+#include "tables/export_table.hpp"
+
+namespace tables {
+
+/// The records that the user has chosen, as typed.
+struct ExportSelection {
+    std::string collection;
+    std::string in;  // COLLECTION or COLLECTION.MEMBER
+    std::vector<std::string> where;
+    std::string view;
+    std::optional<std::int64_t> at;
+};
+
+/// Returns the chosen records as they were after this block.
+ExportTable read_export_table(const client::CommonOptions& common, const ExportSelection& options,
+                              std::int64_t height);
+
+}  // namespace tables

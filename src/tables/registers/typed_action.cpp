@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tables/registers/typed_action.hpp"
+
+#include "base/json.hpp"
+#include "client/argument_fields.hpp"
+#include "client/client.hpp"
+#include "client/common_options.hpp"
+#include "client/errors.hpp"
+#include "client/files/file_arguments.hpp"
+#include "client/normal_texts.hpp"
+#include "client/records.hpp"
+#include "client/sealing.hpp"
+#include "jose/jws.hpp"
+#include "ledger/actions.hpp"
+#include "registers/action_description.hpp"
+#include "tables/field_reader.hpp"
+#include "tables/registers/correction.hpp"
+
+namespace tables {
+
+using namespace client;
+using base::Json;
+
+Json read_named_action(const CommonOptions& common, const std::string& name,
+                       const std::vector<std::string>& arguments, bool is_verbatim,
+                       std::optional<PartialUpdate>& update, FileArguments& files) {
+    if (ledger::find_protocol_action(name))
+        throw UsageError{name + " is an action of the protocol. Use its command, which `jotchain "
+                                "--help` lists, or write it as JSON."};
+    ArgumentFields::Texts texts;
+    for (const auto& field : arguments) {
+        const auto equals = field.find('=');
+        if (equals == std::string::npos)  // the text may be a part of a private value
+            throw UsageError{"The argument after " + (texts.empty() ? name : texts.back().first) +
+                             " is not FIELD=VALUE. If a value contains spaces, put it in quotes."};
+        texts.emplace_back(field.substr(0, equals), field.substr(equals + 1));
+    }
+    const auto fields = ArgumentFields::request(node_url(common), name);
+    if (fields.description().verb() == "update") update = PartialUpdate{fields};
+    ArgumentFields::Texts values;
+    for (auto& [path, text] : files.replace_paths(fields, texts)) {
+        const auto* field = fields.find(path);
+        if (field && update && text.empty() && !field->is_required) {
+            if ((field->is_private && !takes_files(*field)) || field->about.is_always_stored)
+                refuse_arguments(name, path + " cannot be removed by an update. Give it a value, " +
+                                           "or leave it out.");
+            update->blank.insert(field->path);
+            continue;
+        }
+        // A text that fits its field as it is may be a stored key, so it is normalised later.
+        if (field && !is_verbatim && !field->parse(text))
+            text = read_local_spelling(*field, normal_text(*field, text));
+        values.emplace_back(path, text);
+    }
+    auto action = require_only_key(fields).make_action(values);
+    if (!action) refuse_arguments(name, action.error());
+    return std::move(*action);
+}
+
+Json complete_update(const CommonOptions& common, jose::Signer& signer, const PartialUpdate& update,
+                     const Json& given, bool has_idempotency_key) {
+    if (has_idempotency_key && given.find(registers::kRevisionArgument) == nullptr)
+        throw UsageError{"With --idempotency-key, pass revision=NUMBER too. Otherwise a second "
+                         "attempt would be another action."};
+    const auto& collection = update.fields.description().collection();
+    RecordReader reader{common, request_collection(node_url(common), collection), &signer};
+    const auto key = find_record_key(update.fields, given);
+    const auto records = read_current_records(reader, {key});
+    if (!records.contains(key))
+        throw RefusedError{"There is no record " + base::quote_json(key) + " in " + collection +
+                           ". `jotchain state " + collection + "` lists its records."};
+    auto correction = make_correction(update.fields, records.at(key), given, update.blank);
+    if (!correction) refuse_arguments(update.fields.action(), correction.error());
+    return std::move(correction->action);
+}
+
+}  // namespace tables
