@@ -26,16 +26,17 @@ collection lots title "{id} {name}" {
     create, update by clerk;
 }
 collection mixtures { key id: string(1..9); parts: [ref lots](0..9); create by clerk; }
-collection samples { key id: string(1..9); lot?: ref lots; %s create by clerk; }
+collection samples { key id: string(1..9); lot?: ref lots; WIDE create by clerk; }
 action reject(lot: ref lots) by clerk { lots[lot].state = "closed"; }
 action cancel(lot: ref lots) by clerk { lots[lot].state = "closed"; }
 labels "de" { lots.parent: "Stammlos"; lots.state."open": "offen"; }
-""" % WIDE
+""".replace("WIDE", WIDE)
 NOTES = "Stored in the second hall, behind the shelves for the returns of the previous quarter"
 CONTACT = "desk 12, +1 555 0100"
 # Returns the cells of the printed table that are cut, that reach beyond the paper, or that break a date.
 FIND_CUT_CELLS = """[...document.querySelectorAll(".printout .cell")].filter((e) => e.scrollWidth > e.clientWidth + 1 ||
-  e.getBoundingClientRect().right > innerWidth || (e.closest(".whole") && e.offsetHeight > 20)).map((e) => e.innerText)"""
+  e.getBoundingClientRect().right > innerWidth || (e.closest(".whole") && e.offsetHeight > 20))
+  .map((e) => e.innerText)"""
 
 node = Node(ANNA.home.name)
 node.cli("network", "create", "--template", "none", "--name", "Store", "--founder", ANNA.name, "--single-admin",
@@ -59,7 +60,8 @@ def set_locale(locale: str) -> None:
 def add_lot_under_lot() -> None:
     page.go("#records/lots/L001")
     cases = [("en-US", "5/6/2027", "2027-05-06"), ("en-US", "May 7, 2027", "2027-05-07"),
-             ("en-GB", "5/6/2027", "2027-06-05"), ("en-CA", "25/6/2027", "2027-06-25")]
+             ("en-US", "5.6.2027", "2027-06-05"), ("en-GB", "5/6/2027", "2027-06-05"),
+             ("en-CA", "25/6/2027", "2027-06-25")]
     for number, (locale, typed, saved) in enumerate(cases):
         set_locale(locale)
         key = f"X{number}"
@@ -144,7 +146,7 @@ def export_references() -> None:
     assert node.cli("export", "lots", "--language", "de", "--where", "id=X0").splitlines() == [
         'ID,Name,"Stammlos (ID, Name)",Stammlos,Best before,State,revision',
         "X0,Bread,L001 Flour,L001,2027-05-06,offen,1"]
-    for collection, count in ("lots", 240), ("mixtures", 1):
+    for collection, count in ("lots", 241), ("mixtures", 1):
         node.cli("export", collection, "--language", "de", "-o", FOLDER / "labelled.xlsx")
         report = node.cli("import", FOLDER / "labelled.xlsx", "--action", collection, "--dry-run")
         assert f"0 new, 0 corrected, {count} unchanged, 0 faulty" in report, report

@@ -25,7 +25,7 @@ assert json.loads(run("node", "--input-type=module", "-e", READ_IN_JAVASCRIPT, *
 server = Server(fsync="off")
 start_replicate(copy, server.url, node.magnet)
 wait_for("the view", lambda: server.sql("SELECT to_regclass('jotchain_views.things')"))
-for case in VECTORS["cases"]:
-    server.sql(f"INSERT INTO jotchain.records VALUES ('things', '{case['stored']['id']}', '{json.dumps(case['stored'])}')")
+for stored in (case["stored"] for case in VECTORS["cases"]):
+    server.sql(f"INSERT INTO jotchain.records VALUES ('things', '{stored['id']}', '{json.dumps(stored)}')")
 rows = {row.pop("key"): row for row in server.rows("SELECT * FROM jotchain_views.things")}
 assert rows == {current["id"]: {"name": None} | current for current in CURRENT}, rows

@@ -29,9 +29,8 @@ function findDateOrder(locale: string): string | undefined {
 
 /** Says whether the first of two numbers is the month.  It is undefined if that is not known. */
 function isMonthFirst(text: string, first: number, second: number): boolean | undefined {
-  // A page that writes dates with dots must read them back, whatever the browser does.
-  const isOwnForm = text.includes(".") && formatDate("2027-12-31").includes(".");
-  const order = findDateOrder(isOwnForm ? t.locale : navigator.language);
+  if (text.includes(".")) return false;  // No country that writes dots puts the month first.
+  const order = findDateOrder(navigator.language);
   if (order === "mdy" || order === "dmy") return order === "mdy";
   return first > 12 || first === second ? false : second > 12 || undefined;
 }
