@@ -1,25 +1,22 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Validates blocks and proofs of format 0.  Writes nothing.
-
-format_0_client.zip is the second client of that release, unchanged:
-
-    git archive --format=zip -9 48123db:tests/second_client
-"""
+"""Validates blocks and proofs of format 0.  Writes nothing."""
 import fcntl
 import hashlib
 import importlib
 import json
-import sys
+import re
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
 from . import MigrationError, Records
 
-sys.path.insert(0, str(Path(__file__).with_name("format_0_client.zip")))
-blocks, chains, encoding, forks, proofs, state, tokens, verify = map(
-    importlib.import_module, ("blocks", "chain", "encoding", "forks", "proofs", "state", "tokens", "verify"))
+# These modules have no type annotations.
+blocks, chains, encoding, forks, proofs, state, tokens = (
+    importlib.import_module(f".format_0.{name}", __package__)
+    for name in ("blocks", "chain", "encoding", "forks", "proofs", "state", "tokens"))
 
+LOG_HEADER = re.compile(r"# ([0-9]{1,9}) ([0-9]{1,9}) ([0-9a-f]{64})\n")  # lines, bytes and hash of a block
 GENESIS_FILE = "registration_blocks.txt"
 PIN_FILE = "chosen.json"
 USE_ANOTHER_COPY = "Use the data directory of another node."
@@ -58,14 +55,23 @@ class OldChain:
     def check_proof(self, path: Path) -> dict[str, Any]:
         """Returns what the proof shows, if its block is in this chain."""
         try:
-            payload, _ = proofs.judge_proof(verify.text_of(path).strip())
+            payload, _ = proofs.judge_proof(_read_text(path).strip())
         except encoding.Broken as broken:
-            raise MigrationError(f"{path} is not a valid proof of format 0 ({verify.said(broken)}).") from None
+            raise MigrationError(f"{path} is not a valid proof of format 0 ({_describe(broken)}).") from None
         block = blocks.open_block_token(payload["block"])
         height = block.payload["height"]
         if payload["network"] != self.network or height >= len(self.links) or self.links[height].id != block.id:
             raise MigrationError(f"The block of {path} is not one of these blocks.")
         return {"height": height} | {name: payload[name] for name in proofs.FACTS if name in payload}
+
+
+def _read_text(path: Path) -> str:
+    return path.read_bytes().decode("latin-1")  # the rules refuse what is not ASCII
+
+
+def _describe(broken: Any) -> str:
+    places = [f"{name} {getattr(broken, name)}" for name in ("height", "entry") if hasattr(broken, name)]
+    return ", ".join([f"rule {broken.rule}", *places, *filter(None, [broken.place])])
 
 
 def _read_records(tree: Any) -> Records:
@@ -77,8 +83,8 @@ def _read_records(tree: Any) -> Records:
 
 def _read_log(path: Path) -> Iterator[str]:
     """Yields the blocks.  A crash can cut the last record short, and no other node has seen that block."""
-    text, at = verify.text_of(path), 0
-    while header := verify.RECORD.match(text, at):
+    text, at = _read_text(path), 0
+    while header := LOG_HEADER.match(text, at):
         lines = text[header.end():header.end() + int(header[2])]
         if hashlib.sha256(lines.encode("latin-1")).hexdigest() != header[3]:
             break
@@ -91,14 +97,14 @@ def _read_log(path: Path) -> Iterator[str]:
 
 def _add_blocks(chain: Any, path: Path) -> None:
     try:
-        for text in _read_log(path) if path.name == "blocks.log" else [verify.text_of(path)]:
+        for text in _read_log(path) if path.name == "blocks.log" else [_read_text(path)]:
             lines = blocks.Lines(text)
             while lines.more():
                 block = blocks.read_block(lines)
                 if block.id not in chain.links:
                     chain.add(block)
     except encoding.Broken as broken:
-        raise MigrationError(f"{path} does not contain valid blocks of format 0 ({verify.said(broken)}). If it is "
+        raise MigrationError(f"{path} does not contain valid blocks of format 0 ({_describe(broken)}). If it is "
                              "damaged, use the files of another node.") from None
     if chain.last is None:
         raise MigrationError(f"{path} is empty. {USE_ANOTHER_COPY}")
