@@ -17,9 +17,8 @@ WORKBOOK = write_xlsx(FOLDER / "Calibration.xlsx", {
 
 # Anna is the only admin, and manages Alpha.  Ines is a clerk of Beta, whose manager is the wallet of its node.
 alpha_node, archive_node, beta_node = nodes = [Node(owner.home.name) for owner in (ANNA, *reversed(OFFICES))]
-alpha_node.cli("network", "create", "--closed", "--template", "none", "--name", "Laboratories", "--founder", ANNA.name,
-               "--single-admin", "--difficulty", 256, "--interval", 1,
-               *(option for person in (IVO, *OFFICES) for option in person.registration("miner")))
+wallets = [option for person in (IVO, *OFFICES) for option in person.registration("miner")]
+alpha_node.create_network("Laboratories", "--interval", 1, *wallets, founder=ANNA.name, template="none", closed=True)
 alpha_node.start("--alone", "--api-rate", 0)
 for node in archive_node, beta_node:
     node.start("--member", "--api-rate", 0, link=alpha_node.magnet, mine=False)

@@ -2,8 +2,8 @@
 # Threat: script-in-record
 from browser.attachments import attach, choose_attachment, drop_attachment, write_file, write_pdf, write_png
 from browser.devtools import Browser
-from browser.office import ANNA, Page
-from harness import Node, wait_for
+from browser.office import ANNA, Page, create_office
+from harness import wait_for
 from inspections import register_inspections, token
 from laboratories import sign_in
 
@@ -16,10 +16,7 @@ RECORD_BLOBS = """{
   URL.createObjectURL = (blob) => (blobTypes.add(blob.type), original(blob));
 }"""
 
-node = Node(ANNA.home.name)
-node.cli("network", "create", "--name", "Inspections", "--founder", ANNA.name, "--single-admin", "--difficulty", 256,
-         "--interval", 1)
-node.start("--alone", "--api-rate", 0)
+node = create_office("Inspections").start("--alone", "--api-rate", 0)
 register_inspections(node)
 anna = sign_in(node, ANNA)
 page = Page(Browser(), node)

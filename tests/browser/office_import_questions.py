@@ -5,14 +5,13 @@ import re
 
 from browser.devtools import Browser
 from browser.importer import ImportPage
-from browser.office import ANNA, IVO
-from harness import FOLDER, TESTS, Node
+from browser.office import IVO, create_office
+from cases import run_tests
+from harness import FOLDER, TESTS
 from nginx import Nginx
 from workbook_files import write_xlsx
 
-node, nginx = Node(ANNA.home.name), Nginx()
-node.cli("network", "create", "--name", "proxied", "--founder", ANNA.name, "--single-admin", "--difficulty", 256,
-         "--interval", 1, *IVO.registration(IVO.roles))
+node, nginx = create_office("proxied", *IVO.registration(IVO.roles)), Nginx()
 node.start("--alone", "--api-rate", 0, "--api-origin", nginx.api)
 (location,) = re.findall(r"location / \{.*?\}", (TESTS.parent / "docs/INSTALLING.md").read_text(), re.DOTALL)
 nginx.start(location.replace("http://127.0.0.1:8001", node.api))
@@ -104,9 +103,8 @@ def test_file_without_rows_in_german() -> None:
     page.see("Die Zeile hat 5 Zellen, die Kopfzeile aber 4.")
 
 
-test_encoding_and_dates()
-test_edit_that_opens_a_question()
-test_sheet_and_proposed_join()
-test_header_row_and_own_join()
-test_file_without_rows_in_german()
-assert not [text for text in page.complaints() if "Failed to load resource" not in text], page.complaints()
+def test_no_complaints() -> None:
+    assert not [text for text in page.complaints() if "Failed to load resource" not in text], page.complaints()
+
+
+run_tests()

@@ -8,8 +8,8 @@ import re
 
 from browser.devtools import Browser
 from browser.explorer import Explorer
-from browser.office import ANNA, INES, IVO, SCREENSHOTS
-from harness import FOLDER, Node, wait_for
+from browser.office import ANNA, INES, IVO, SCREENSHOTS, create_office
+from harness import FOLDER, wait_for
 from laboratories import register_contract
 
 WIDE = " ".join(f"measurement_{number}?: string(1..20);" for number in range(20))
@@ -38,10 +38,7 @@ FIND_CUT_CELLS = """[...document.querySelectorAll(".printout .cell")].filter((e)
   e.getBoundingClientRect().right > innerWidth || (e.closest(".whole") && e.offsetHeight > 20))
   .map((e) => e.innerText)"""
 
-node = Node(ANNA.home.name)
-node.cli("network", "create", "--template", "none", "--name", "Store", "--founder", ANNA.name, "--single-admin",
-         "--difficulty", 256, "--interval", 1)
-node.start("--alone", "--api-rate", 0)
+node = create_office("Store", template="none").start("--alone", "--api-rate", 0)
 register_contract(node, SOURCE)
 ANNA.submit(node, {"action": "set_roles", "wallet": ANNA.id, "give": ["clerk"], "take": []})
 LOTS = [{"action": "create_lot", "record": {"id": f"L{number:03}", "name": "Flour", "best_before": "2027-09-30",

@@ -2,12 +2,11 @@
 import signal
 
 from browser.devtools import Browser
-from browser.office import ANNA, IVO, Page
+from browser.office import ANNA, IVO, Page, create_office
 from harness import FOLDER, Node, student, wait_for, wait_for_peers, wait_until_idle
 
-miner, witness = Node(ANNA.home.name), Node("witness")
-miner.cli("network", "create", "--name", "obstacles", "--founder", ANNA.name, "--single-admin", "--difficulty", 256,
-          "--interval", 1, *IVO.registration(IVO.roles), *witness.new_wallet("witness,registrar"))
+witness = Node("witness")
+miner = create_office("obstacles", *IVO.registration(IVO.roles), *witness.new_wallet("witness,registrar"))
 miner.start("--alone", "--api-rate", 0)
 miner.cli("submit", student(1))
 page = Page(Browser(), miner)

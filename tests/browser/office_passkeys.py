@@ -10,16 +10,14 @@ from cryptography import x509
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
 from browser.devtools import Browser
-from browser.office import ANNA, IVO, PASSPHRASE, Page
-from harness import FOLDER, Node, cache_passphrase_keys
+from browser.office import ANNA, IVO, PASSPHRASE, Page, create_office
+from harness import FOLDER, cache_passphrase_keys
 from jotchain import Wallet, WrongPassphraseError
 from libraries import fails, run
 
 cache_passphrase_keys()
 
-node = Node(ANNA.home.name)
-node.cli("network", "create", "--name", "passkeys", "--founder", ANNA.name, "--single-admin", "--difficulty", 256,
-         "--interval", 1, *IVO.registration(IVO.roles))
+node = create_office("passkeys", *IVO.registration(IVO.roles))
 certificate, key_file = FOLDER / "api.crt", FOLDER / "api.pem"
 run("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj", "/CN=test",
     "-addext", "subjectAltName=DNS:ledger.example", "-keyout", key_file, "-out", certificate)

@@ -4,9 +4,9 @@ import csv
 import itertools
 
 from browser.devtools import Browser
-from harness import Node, wait_for
+from harness import wait_for
 from nginx import Nginx
-from browser.office import ANNA, IVO, Page
+from browser.office import IVO, Page, create_office
 from roll import KEYS, correct, register_all
 
 RECORD_STATES = """window.states = new Set();
@@ -30,9 +30,7 @@ class ExportingPage(Page):
             self.run("release()")
 
 
-node, nginx = Node(ANNA.home.name), Nginx()
-node.cli("network", "create", "--name", "proxied", "--founder", ANNA.name, "--single-admin", "--difficulty", 256,
-         "--interval", 1, *IVO.registration(IVO.roles))
+node, nginx = create_office("proxied", *IVO.registration(IVO.roles)), Nginx()
 node.start("--alone", "--api-rate", 0, "--api-origin", nginx.api)
 nginx.start(f"location / {{ proxy_pass {node.api}; }}")
 register_all(node, IVO)

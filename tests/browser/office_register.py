@@ -5,8 +5,8 @@ import json
 
 from browser.devtools import Browser
 from browser.explorer import IS_LOADED, Explorer
-from browser.office import ANNA, INES, IVO
-from harness import FOLDER, TESTS, Node, wait_for
+from browser.office import ANNA, INES, IVO, create_office
+from harness import FOLDER, TESTS, wait_for
 from laboratories import ROLES, register_contract, sign_in, wait_for_reader
 
 SOURCE = (TESTS / "browser/workshop.jot").read_text()
@@ -28,10 +28,7 @@ ANSWER_CONTRACTS = """(body) => {
     ? new Response(body, {headers: {"Content-Type": "application/json"}}) : original(url, options);
 }"""
 
-node = Node(ANNA.home.name)
-node.cli("network", "create", "--template", "none", "--name", "Workshops", "--founder", ANNA.name, "--single-admin",
-         "--difficulty", 256, "--interval", 1)
-node.start("--alone", "--api-rate", 0)
+node = create_office("Workshops", template="none").start("--alone", "--api-rate", 0)
 anna = sign_in(node, ANNA)
 page = Explorer(Browser(), node)
 

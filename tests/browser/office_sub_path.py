@@ -2,14 +2,12 @@
 import re
 
 from browser.devtools import Browser
-from browser.office import ANNA, Page
+from browser.office import ANNA, Page, create_office
 from browser.terminal import Login
-from harness import TESTS, Node
+from harness import TESTS
 from nginx import Nginx
 
-node, nginx = Node(ANNA.home.name), Nginx()
-node.cli("network", "create", "--name", "proxied", "--founder", ANNA.name, "--single-admin", "--difficulty", 256,
-         "--interval", 1)
+node, nginx = create_office("proxied"), Nginx()
 node.start("--alone", "--api-rate", 0, "--api-origin", nginx.api)
 location = re.search(r"location /ledger/ \{.*?\}", (TESTS.parent / "docs/INSTALLING.md").read_text(), re.S)[0]
 nginx.start(location.replace("http://127.0.0.1:8001", node.api) + " location / { return 404; }")

@@ -3,14 +3,11 @@ import json
 
 from browser.devtools import Browser
 from harness import Node, course
-from browser.office import ANNA, IVO, Page
+from browser.office import ANNA, IVO, Page, create_office
 
 TABS = 7
-node = Node(ANNA.home.name)
 # Ivo is a witness without a node, so nothing becomes final.
-node.cli("network", "create", "--name", "Tabs", "--founder", ANNA.name, "--single-admin", "--difficulty", 256,
-         "--interval", 1, *IVO.registration("witness"))
-node.start("--alone", "--api-rate", 0)
+node = create_office("Tabs", *IVO.registration("witness")).start("--alone", "--api-rate", 0)
 browser, pages = Browser(), []
 
 

@@ -4,9 +4,9 @@ import json
 import urllib.parse
 
 from browser.devtools import Browser
-from browser.office import ANNA, IVO, SCREENSHOTS, Page
+from browser.office import ANNA, IVO, SCREENSHOTS, Page, create_office
 from browser.papers import submit_final, wait_for_issued
-from harness import CLIENTS, Node, wait_for
+from harness import CLIENTS, wait_for
 
 COMPOSED, DECOMPOSED = "Zoë", "Zoe\u0308"
 WIDE = 200 * "W"
@@ -43,10 +43,7 @@ DRAW_PICTURE = """(async (name) => {
 })"""
 
 IVO.name = 60 * "W"
-node = Node(ANNA.home.name)
-node.cli("network", "create", "--name", 60 * "W", "--founder", ANNA.name, "--single-admin", "--difficulty", 256,
-         "--interval", 1, *IVO.registration(IVO.roles))
-node.start("--alone", "--api-rate", 0)
+node = create_office(60 * "W", *IVO.registration(IVO.roles)).start("--alone", "--api-rate", 0)
 LONG_ID = 32 * "W"
 actions = [{"action": "set_certificate_site", "url": "https://example.org", "name": WIDE}]
 for key, name in {"CAL-10": "Яна", "CAL-2": "Іван", DECOMPOSED: "Ärger", LONG_ID: WIDE}.items():

@@ -14,9 +14,9 @@ IVO_LATER, INES_LATER = Person("dave", IVO.name, ""), Person("erin", INES.name, 
 def start_council(version):
     """The only other miner never connects."""
     founder = Node(f"version{version}").with_wallet_of(ANNA)
-    founder.cli("network", "create", "--name", "Council", "--founder", ANNA.name, "--difficulty", 256, "--interval", 1,
-                "--protocol-version", version, *OFFICES[0].registration("miner"),
-                *(option for person in (IVO, INES, WEN) for option in person.registration("admin")))
+    admins = [option for person in (IVO, INES, WEN) for option in person.registration("admin")]
+    founder.create_network("Council", "--interval", 1, *OFFICES[0].registration("miner"), *admins, founder=ANNA.name,
+                           protocol=version)
     return founder.start("--alone", "--api-rate", 0)
 
 

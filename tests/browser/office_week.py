@@ -5,8 +5,8 @@ import datetime
 import openpyxl
 from browser.devtools import Browser
 from browser.explorer import Explorer
-from browser.office import ANNA
-from harness import FOLDER, Node
+from browser.office import ANNA, create_office
+from harness import FOLDER
 from workbook_files import write_xlsx
 
 STAFF = ["Personal-Nr.;Name;Abteilung;Revision", "1059;Jörg Weiß;Lager;a", "1060;Eva Lind;Lager;b",
@@ -14,10 +14,7 @@ STAFF = ["Personal-Nr.;Name;Abteilung;Revision", "1059;Jörg Weiß;Lager;a", "10
 LICENCES = ["Personal-Nr.;Kurs;Gültig bis;Gebühr", "1059;STAP;25.01.2027;45,50", "1059;KRAN;14.06.2027;120,00",
             "1060;STAP;30.09.2027;45,50", "1061;STAP;02.02.2028;45,50"]
 
-node = Node(ANNA.home.name)
-node.cli("network", "create", "--template", "none", "--name", "Werk", "--founder", ANNA.name, "--single-admin",
-         "--difficulty", 256, "--interval", 1)
-node.start("--alone", "--api-rate", 0)
+node = create_office("Werk", template="none").start("--alone", "--api-rate", 0)
 page = Explorer(Browser(), node)
 page.sign_in(ANNA)
 page.go("#settings")

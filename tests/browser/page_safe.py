@@ -20,7 +20,7 @@ CLOSE = "</td></table><svg onload=window.hacked=1>\u202e'`${window.hacked=1}"
 LONG = [IMAGE, SCRIPT, LINK, CLOSE]
 SHORT = ["<a onclick=h()>", "\"><script>h=1", "__proto__", "<b/onmouseover=h=1>"]
 mallory = Wallet("alice")
-node = create_network(IMAGE, 1, "--founder", SCRIPT, "--interval", 1)[0].start("--alone", "--api-rate", 0)
+node = create_network(IMAGE, 1, "--interval", 1, founder=SCRIPT)[0].start("--alone", "--api-rate", 0)
 token = FOLDER / "mallory.token"
 token.write_text(mallory.registration_request(IMAGE, node.network))
 node.cli("admit", token, "--role", "admin")

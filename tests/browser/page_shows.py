@@ -10,7 +10,7 @@ from browser.devtools import Browser
 from browser.explorer import Explorer
 from harness import create_network, jotchain, wait_until_idle
 
-nodes = create_network("Registry of the north", 3, "--difficulty", 65_536)
+nodes = create_network("Registry of the north", 3, difficulty=65_536)
 nodes[0].start("--api-rate", 0)
 
 

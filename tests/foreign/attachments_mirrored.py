@@ -11,7 +11,7 @@ from harness import FOLDER, create_network, fetch, run_aria2, wait_for
 
 SEALED_BYTES = 65_536 + 16
 content = random.Random(1).randbytes(200_000)
-node, = create_network("closed", 1, "--closed")
+node, = create_network("closed", 1, closed=True)
 node.start("--alone")
 register_papers(node)
 value = upload(node, content)

@@ -13,7 +13,7 @@ ADDRESS, MARKER = "10.77.0.1", "Marker of a public member"
 
 run("ip link set lo up")
 run(f"ip address add {ADDRESS}/24 dev lo")
-founder, = create_network("closed", 1, "--closed")
+founder, = create_network("closed", 1, closed=True)
 founder.start("--alone", "--listen", "0.0.0.0", "--api", "0.0.0.0")
 height = json.loads(founder.cli("submit", "--json", course(1).replace("Ledgers", MARKER)))["height"]
 founder.cli("block", "export", 0, height)

@@ -19,10 +19,7 @@ assert "proof+jwt" in program and len(program) <= 9000, "an auditor must be able
 
 # The network uses a known key, so that the test can sign false proofs with it.
 pem = TESTS / "keys/founder.pem"
-node = Node("founder")
-node.cli("wallet", "import", pem)
-node.cli("network", "create", "--name", "proofs", "--difficulty", "256", "--single-admin")
-node.start("--alone")
+node = Node("founder").create_network("proofs", key="founder").start("--alone")
 actions = [json.loads(student(number, name, name)) for number, name in enumerate(("Zoë", "a\"\\\n", "c"), 1)]
 transaction = json.loads(node.cli("submit", json.dumps(actions), "--json"))
 wait_for("the record to be final",

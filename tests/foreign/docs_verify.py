@@ -35,9 +35,7 @@ def payload_of(token):
 # The network uses a known key, so that the test can sign invalid blocks with it.
 pem = TESTS / "keys/founder.pem"
 node, member, replacement, proposed = map(Node, ("founder", "member", "replacement", "proposed"))
-node.cli("wallet", "import", pem)
-node.cli("network", "create", "--name", "verify", "--difficulty", "256", "--single-admin")
-node.start("--alone")
+node.create_network("verify", key="founder").start("--alone")
 for owner, name in ((member, "alice"), (replacement, "bob"), (proposed, "carol")):
     owner.cli("wallet", "import", TESTS / f"keys/{name}.pem")
 token = FOLDER / "member.token"

@@ -3,16 +3,14 @@ own certificate authority for TLS, refusals, pauses and endless answers."""
 import base64
 import datetime
 import hashlib
-import http.server
 import json
-import ssl
 import subprocess
-import threading
 
 import vouchers
 from harness import CLIENTS, ENV, FOLDER, course, create_network, wait_for
 from libraries import run
 
+from servers import QuietHandler, serve
 PSS = "rsa-pss", "-pkeyopt", "rsa_keygen_bits:2048"
 CHAINS = {"pss": (PSS, ""), "policy": (("rsa:2048",), "policyConstraints=critical,requireExplicitPolicy:5"),
           "brainpool": (("ec", "-pkeyopt", "ec_paramgen_curve:brainpoolP256r1"), "")}
@@ -71,9 +69,9 @@ def with_attribute_certificate(path, body):
     return status, kind, insert_der(reply, (0, 1, 1, 0, 3), write_der(0xA1, write_der(0x30, b"")))
 
 
-class OddHandler(http.server.BaseHTTPRequestHandler):
+class OddHandler(QuietHandler):
     def do_POST(self):
-        self.rfile.read(int(self.headers["Content-Length"]))
+        self.read_body()
         paths.append(self.path)
         self.send_response(429 if self.path == "/busy" else 200)
         self.send_header("Retry-After", "30000" if self.path == "/busy" else "0")
@@ -84,18 +82,10 @@ class OddHandler(http.server.BaseHTTPRequestHandler):
         for _ in range({"/long": 16, "/endless": 1_000_000}.get(self.path, 0)):
             self.wfile.write(bytes(65_536))
 
-    def log_message(self, *_):
-        pass
 
-
-paths, server = [], http.server.ThreadingHTTPServer(("127.0.0.1", 0), OddHandler)
-server.handle_error = lambda *_: None  # The node hangs up.
+paths = []
 certify(FOLDER, "tls", ("rsa:2048",), "-addext", "subjectAltName=IP:127.0.0.1")
-context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-context.load_cert_chain(FOLDER / "tls.pem", FOLDER / "tls.key")
-server.socket = context.wrap_socket(server.socket, server_side=True)
-threading.Thread(target=server.serve_forever, daemon=True).start()
-ODD = f"https://127.0.0.1:{server.server_port}"
+ODD = serve(OddHandler, (FOLDER / "tls.pem", FOLDER / "tls.key"), clients_hang_up=True)
 
 authorities = {name: make_authority(name) for name in CHAINS}
 authorities["policy"].fault = with_attribute_certificate

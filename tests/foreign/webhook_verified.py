@@ -10,7 +10,7 @@ from foreign import npm
 from harness import ENV, FOLDER, TESTS, course, create_network, fetch, student, wait_for
 from receivers import Receiver
 
-node, = create_network("hooked", 1, "--closed", "--interval", 1)
+node, = create_network("hooked", 1, "--interval", 1, closed=True)
 node.start("--alone")
 node.cli("submit", course(1))
 everything, students, renamed = Receiver(), Receiver(), Receiver()

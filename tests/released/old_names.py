@@ -6,7 +6,7 @@ import archives  # noqa: F401
 from harness import create_network, jotchain, wait_until_idle
 from releases.interface import read_help_pages
 
-node, = create_network("names", 1, "--interval", 1, "--protocol-version", 1)
+node, = create_network("names", 1, "--interval", 1, protocol=1)
 node.start("--alone", "--vote-anew", "--links-per-address=3")
 assert "--connections-per-address" in node.cli("node", "--links-per-address", "many", code=2)
 assert "Missing argument: link" in node.cli("join", "--vote-anew", "--links-per-address", 3, code=2)

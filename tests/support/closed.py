@@ -1,12 +1,11 @@
-"""Helpers for closed networks.  `create_network(NAME, COUNT, "--closed")` of harness.py creates one."""
+"""Helpers for closed networks.  `create_network(NAME, COUNT, closed=True)` of harness.py creates one."""
 import base64
 import binascii
 import json
 import pathlib
 import re
-import subprocess
 
-from harness import ENV, FOLDER, JOTCHAIN, Node, download_with_aria2, fetch, wait_for
+from harness import Node, download_with_aria2, fetch, wait_for
 from hostile import IDENTITY, HostilePeer
 from wallets import Key
 
@@ -46,15 +45,5 @@ def connect_as(node: Node, wallet: Key) -> HostilePeer:
 
 def ask_to_join(node: Node, link: str, *arguments: str) -> str:
     """Starts a node whose wallet is not admitted, and returns the code of its request to join."""
-    node.log = (FOLDER / f"{node.name}.log").open("a")
-    node.process = subprocess.Popen([JOTCHAIN, "join", link, "--home", node.home, "--port", "-1", "--json", *arguments],
-                                    env=ENV, stdout=node.log, stderr=node.log)
+    node.launch(*arguments, link=link, mine=False)
     return wait_for("the refusal", lambda: node.event("not_admitted"))["code"]
-
-
-def wait_for_admission(node: Node) -> Node:
-    """Completes `ask_to_join` as `Node.start` would."""
-    ready = wait_for("the node to start", lambda: node.event("ready"), 60)
-    node.port, node.api = ready["swarm"], f"http://127.0.0.1:{ready['api']}"
-    node.magnet, node.network = ready["magnet"], ready["network"]
-    return node

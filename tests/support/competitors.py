@@ -81,8 +81,8 @@ def start_laboratories(network_name):
     """Returns the running nodes.  The wallet of alpha is the only admin."""
     alpha, *others = all_three = [Laboratory(*names) for names in
                                   (("alpha", "alice"), ("beta", "bob"), ("gamma", "carol"))]
-    alpha.cli("network", "create", "--closed", "--name", network_name, "--single-admin", "--difficulty", 256,
-              "--segment-blocks", 4, *(option for one in others for option in one.registration))
+    wallets = [option for one in others for option in one.registration]
+    alpha.create_network(network_name, "--segment-blocks", 4, *wallets, closed=True)
     options = ("--api-rate", 0, "--log-level", "trace")
     alpha.start(*options)
     for one in others:

@@ -191,20 +191,43 @@ class Node:
         self.name = name
         self.home = FOLDER / name
         self.process = None
+        self.launch_offset = 0  # in the log
         self.port = None
         self.reservation = None
         self.env = ENV  # for the node, and for commands that use its data directory
         atexit.register(self.kill)
 
-    def start(self, *arguments, link=None, port=-1, mine=True, environment=None):
+    def create_network(self, name="test", *options, key=None, founder=None, template=None, closed=False,
+                       organisation=None, protocol=None, difficulty=256):
+        """Creates a network in this data directory, and returns the node, which is not started yet.  The node imports
+        the `key` with this name from tests/keys, or keeps its wallet, or gets a new one.  `organisation` is ID=NAME,
+        and the founder becomes its manager.  Further `options` are those of `network create`."""
+        if key:
+            self.cli("wallet", "import", TESTS / f"keys/{key}.pem")
+        elif not (self.home / "wallet.jwe").exists():
+            self.cli("wallet", "new", "--name", self.name)
+        values = {"--name": name, "--founder": founder, "--template": template, "--organisation": organisation,
+                  "--protocol-version": protocol, "--difficulty": difficulty}
+        self.cli("network", "create", "--single-admin", *(["--closed"] if closed else []),
+                 *(word for pair in values.items() if pair[1] is not None for word in pair), *options)
+        return self
+
+    def start(self, *arguments, **options):
+        return self.launch(*arguments, **options).wait_until_ready()
+
+    def launch(self, *arguments, link=None, port=-1, mine=True, environment=None):
+        """Starts the process, and does not wait for it."""
         subcommand = ["join", link] if link else ["node"]
         self.log = open(FOLDER / f"{self.name.replace('/', '_')}.log", "a")
         command = [JOTCHAIN, *subcommand, "--home", str(self.home), "--port", str(port), "--json",
                    *(["--mine"] if mine else []), *map(str, arguments)]
-        offset = self.log.tell()
+        self.launch_offset = self.log.tell()
         self.process = subprocess.Popen(command, env={**self.env, **(environment or {})},
                                         stdout=self.log, stderr=self.log)
-        ready = wait_for(f"{self.home.name} to be ready", lambda: self.event("ready", offset), 60)
+        return self
+
+    def wait_until_ready(self):
+        ready = wait_for(f"{self.home.name} to be ready", lambda: self.event("ready", self.launch_offset), 60)
         self.reservation = None
         self.port, self.api = ready["swarm"], f"http://127.0.0.1:{ready['api']}"
         self.magnet, self.network = ready["magnet"], ready["network"]
@@ -300,9 +323,9 @@ def print_logs(*error):
 sys.excepthook = print_logs
 
 
-def create_network(name="test", count=1, *arguments):
-    """Creates a network and returns its nodes, which are not started yet.  The first node has the genesis.
-    The wallets of the others have the roles miner and registrar."""
+def create_network(name="test", count=1, *options, founder="founder", **settings):
+    """Returns the new nodes "peer 1", "peer 2" and so on, which are not started yet.  The first one has called
+    `Node.create_network`.  The wallets of the others have the roles miner and registrar."""
     nodes = [Node(f"peer{i + 1}") for i in range(count)]
     wallets = []
     for i, node in enumerate(nodes):
@@ -310,11 +333,16 @@ def create_network(name="test", count=1, *arguments):
         node.cli("wallet", "new", "--token", token, "--name", f"peer {i + 1}")
         if i:
             wallets += ["--wallet", f"{token}=miner,registrar"]
-    difficulty = [] if "--difficulty" in arguments else ["--difficulty", "256"]
-    founder = [] if "--founder" in arguments else ["--founder", "founder"]
-    nodes[0].cli("network", "create", "--name", name, "--single-admin", *founder, *difficulty,
-                 *wallets, *arguments)
+    nodes[0].create_network(name, *wallets, *options, founder=founder, **settings)
     return nodes
+
+
+def start_dev(*options: object, env: dict[str, str] = ENV) -> subprocess.Popen[bytes]:
+    """Runs `jotchain dev`, and waits until its network is ready."""
+    dev = subprocess.Popen([JOTCHAIN, "dev", "--json", *map(str, options)], env=env, stdout=subprocess.PIPE)
+    atexit.register(dev.kill)  # its node ends with it
+    assert any(json.loads(line)["event"] == "ready" for line in dev.stdout)
+    return dev
 
 
 def course(number):

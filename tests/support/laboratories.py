@@ -1,8 +1,8 @@
 """A closed network with a contract whose records have owners, for the tests of the libraries and the web application.
 
 Its first node has the wallet of the founder, who is the only admin, and also the manager of the organisation beta."""
-from browser.office import ANNA
-from harness import FOLDER, Node, wait_for
+from browser.office import ANNA, create_office
+from harness import FOLDER, wait_for
 from wallets import client_of
 
 CONTRACT = """contract lab version 1;
@@ -54,10 +54,7 @@ def wait_for_reader(node):
 
 def start_laboratories(*options):
     """Returns the node and a client of the founder.  The options are for `network create`."""
-    node = Node(ANNA.home.name)
-    node.cli("network", "create", "--closed", "--name", "Calibration Register", "--founder", ANNA.name,
-             "--single-admin", "--difficulty", 256, "--interval", 1, *options)
-    node.start("--alone", "--api-rate", 0)
+    node = create_office("Calibration Register", *options, closed=True).start("--alone", "--api-rate", 0)
     register_contract(node, CONTRACT)
     founder = sign_in(node, ANNA)
     token = ANNA.registration_request(ANNA.name, node.network, organisation="beta", post="first_manager")

@@ -8,9 +8,7 @@ from harness import Node, claims_of, course, wait_for, wait_until_idle
 def start_three_members():
     """Returns three connected nodes, which all mine and vote.  `key` is the id of a node's wallet."""
     founder, *others = nodes = [Node(name) for name in ("ada", "bob", "cid")]
-    founder.new_wallet("")
-    wallets = [word for node in others for word in node.new_wallet("miner,registrar,witness")]
-    founder.cli("network", "create", "--name", "three", "--single-admin", "--difficulty", 256, *wallets)
+    founder.create_network("three", *(word for node in others for word in node.new_wallet("miner,registrar,witness")))
     for node in nodes:
         node.key = json.loads(node.cli("wallet", "show", "--json"))["id"]
         start_beside(node, nodes, link=None if node is founder else founder.magnet)

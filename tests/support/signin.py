@@ -1,12 +1,11 @@
 """Logs in to nodes with PyJWT, and forwards requests as a proxy or a malicious node does."""
-import http.server
 import json
-import threading
 import time
 
 import jwt
 
 from harness import Node, fetch
+from servers import QuietHandler, serve
 from wallets import Key
 
 
@@ -42,12 +41,7 @@ class Wallet(Key):
 
 def create_network_with(*wallets):
     """Returns the founder's node, which is not started yet."""
-    node = Node("founder")
-    node.cli("wallet", "new")
-    arguments = [option for wallet in wallets for option in wallet.registration("registrar")]
-    node.cli("network", "create", "--name", "test", "--single-admin", "--founder", "founder",
-             "--difficulty", "256", *arguments)
-    return node
+    return Node("founder").create_network("test", *(word for one in wallets for word in one.registration("registrar")))
 
 
 class Relay:
@@ -59,9 +53,9 @@ class Relay:
         self.intercept = lambda path, body, forward: forward()
         relay = self
 
-        class Handler(http.server.BaseHTTPRequestHandler):
+        class Handler(QuietHandler):
             def do_GET(self):
-                body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+                body = self.read_body()
                 relay.requests.append((self.path, str(self.headers), body.decode()))
                 headers = {**self.headers, "Host": relay.host or self.headers["Host"]}
                 answer = relay.answers.get(self.path) or relay.intercept(
@@ -69,17 +63,8 @@ class Relay:
                 if not answer:
                     return
                 status, text = answer
-                self.send_response(status)
-                self.send_header("Content-Type", "application/json" if status < 400 else "application/problem+json")
-                self.send_header("Content-Length", str(len(text)))
-                self.end_headers()
-                self.wfile.write(text)
+                self.reply_with_length(status, "application/json" if status < 400 else "application/problem+json", text)
 
             do_POST = do_GET
 
-            def log_message(self, *_):
-                pass
-
-        server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler)
-        threading.Thread(target=server.serve_forever, daemon=True).start()
-        self.api = f"http://127.0.0.1:{server.server_port}"
+        self.api = serve(Handler)

@@ -3,7 +3,6 @@ tlog-witness 1.0.0.  They share no code with jotchain."""
 import base64
 import datetime
 import hashlib
-import http.server
 import subprocess
 import threading
 import time
@@ -13,6 +12,8 @@ from cryptography.exceptions import InvalidSignature
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec, ed25519, rsa
 
+from servers import QuietHandler, serve
+
 
 class Outsider:
     """Serves `answer(path, body)`, which returns the status, the type and the body.  While `fault` is set, it answers
@@ -21,24 +22,13 @@ class Outsider:
     def __init__(self):
         self.fault, self.requests, outsider = None, 0, self
 
-        class Handler(http.server.BaseHTTPRequestHandler):
+        class Handler(QuietHandler):
             def do_POST(self):
-                body = self.rfile.read(int(self.headers["Content-Length"]))
+                body = self.read_body()
                 outsider.requests += 1
-                status, kind, reply = (outsider.fault or outsider.answer)(self.path, body)
-                self.send_response(status)
-                self.send_header("Content-Type", kind)
-                self.send_header("Content-Length", str(len(reply)))
-                self.end_headers()
-                self.wfile.write(reply)
+                self.reply_with_length(*(outsider.fault or outsider.answer)(self.path, body))
 
-            def log_message(self, *_):
-                pass
-
-        server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler)
-        server.handle_error = lambda *_: None  # a node may hang up
-        self.url = f"http://127.0.0.1:{server.server_port}"
-        threading.Thread(target=server.serve_forever, daemon=True).start()
+        self.url = serve(Handler, clients_hang_up=True)
 
 
 def certify(name, key, issuer, extension, days):

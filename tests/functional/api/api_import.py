@@ -8,6 +8,7 @@ import signal
 import socket
 import zipfile
 
+from cases import run_tests
 from harness import FOLDER, Node, fetch, student, wait_for
 from previews import request_preview
 from signin import Wallet, call
@@ -15,12 +16,9 @@ from signin import Wallet, call
 HEADER = "id,name,department,notes\n"
 STUDENTS = "/v1/import/register_student"
 reader, clerk, guest, other = (Wallet(name) for name in ("alice", "bob", "carol", "dave"))
-node = Node("founder")
-node.cli("wallet", "new")
-node.cli("network", "create", "--name", "test", "--single-admin", "--difficulty", 256,
-         *reader.registration("registrar,reads_students"), *clerk.registration("registrar"),
-         *guest.registration("teacher"), *other.registration("registrar"))
-node.start("--log-level", "trace")
+node = Node("founder").create_network(
+    "test", *reader.registration("registrar,reads_students"), *clerk.registration("registrar"),
+    *guest.registration("teacher"), *other.registration("registrar")).start("--log-level", "trace")
 node.cli("submit", student(1))
 READER, CLERK, GUEST, OTHER = (wallet.log_in(node) for wallet in (reader, clerk, guest, other))
 
@@ -149,16 +147,10 @@ def test_client_that_leaves() -> None:
 
 
 def test_stop() -> None:
+    """This case must be the last one."""
     with begin_large_check(READER):
         node.kill(signal.SIGTERM)
         assert node.process.returncode == 0
 
 
-test_rows()
-test_questions_and_refusals()
-test_workbook()
-test_large_bodies()
-test_token_that_ends_during_the_upload()
-test_records_that_differ_only_in_their_keys()
-test_client_that_leaves()
-test_stop()
+run_tests()

@@ -13,11 +13,7 @@ from compose import Signer  # in tests/second_client
 
 CONNECTIONS, FUNCTIONS = 120, 170  # the record of each function has 30 kB
 signer = Signer.read(TESTS / "keys/founder.pem")
-node = Node("founder")
-node.cli("wallet", "import", TESTS / "keys/founder.pem")
-node.cli("network", "create", "--name", "large", "--difficulty", "256", "--single-admin",
-         "--interval", "1")
-node.start("--alone", "--api-rate", "0")
+node = Node("founder").create_network("large", "--interval", 1, key="founder").start("--alone", "--api-rate", 0)
 
 
 def memory():

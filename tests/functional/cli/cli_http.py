@@ -1,14 +1,12 @@
 """Commands read chunked answers and follow redirects.  They send credentials and transactions only to the origin that
 the user has named, limit the size of an answer, and ignore the proxies of the environment."""
 import contextlib
-import http.server
-import ssl
-import threading
 
 from harness import ENV, FOLDER, Node, course, create_network, fetch, fetch_torrent, jotchain
 
 from certificates import Certificate
 
+from servers import QuietHandler, serve
 TORRENT = "/v1/torrents/registration_blocks.torrent"
 
 
@@ -19,11 +17,11 @@ class Server:
         self.requests, self.redirects = [], {}
         server = self
 
-        class Handler(http.server.BaseHTTPRequestHandler):
+        class Handler(QuietHandler):
             protocol_version = "HTTP/1.1"
 
             def do_GET(self):
-                body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+                body = self.read_body()
                 server.requests.append((self.command, self.path, self.headers["Authorization"]))
                 status, location = server.redirects.get(self.path, (200, None))
                 pieces = [b"x" * (1 << 20)] * 65 if self.path == "/huge" else []
@@ -41,17 +39,8 @@ class Server:
 
             do_POST = do_GET
 
-            def log_message(self, *_):
-                pass
-
-        listener = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler)
-        if certificate:
-            context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-            context.load_cert_chain(certificate.path, certificate.key)
-            listener.socket = context.wrap_socket(listener.socket, server_side=True)
-        listener.handle_error = lambda *_: None  # A command that refuses the certificate just disconnects.
-        threading.Thread(target=listener.serve_forever, daemon=True).start()
-        self.api = f"{'https' if certificate else 'http'}://127.0.0.1:{listener.server_port}"
+        # A command that refuses the certificate just disconnects.
+        self.api = serve(Handler, certificate and (certificate.path, certificate.key), clients_hang_up=True)
 
 
 def show_network(server, code=0, **variables):

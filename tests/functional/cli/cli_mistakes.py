@@ -1,18 +1,16 @@
 """Mistakes that would look like success are errors with a suggestion, and names that the user gave are
 used later.  Wrong answers of a server, and texts of a contract, cannot harm the user."""
-import http.server
 import json
-import threading
 
 from harness import ENV, FOLDER, Node, jotchain, student
 
+from servers import QuietHandler, serve
 founder, member = Node("alice"), Node("bob")
 founder.cli("wallet", "new", "--name", "alice")
 member.cli("wallet", "new", "--name", "bob")
 assert "1 to 64 characters" in jotchain("wallet", "new", "--name", "x" * 65, "--home",
                                         FOLDER / "long", code=2)
-founder.cli("network", "create", "--name", "registry", "--single-admin", "--difficulty", "256")
-founder.start("--alone")
+founder.create_network("registry").start("--alone")
 wallets = founder.get("/v1/state/wallets")
 assert [wallet["name"] for wallet in wallets.values()] == ["alice"], wallets
 
@@ -92,29 +90,23 @@ output = founder.cli("status", code=1)
 assert "jotchain node --detach --home" in output and "node.log" in output, output
 
 
-class WrongServer(http.server.BaseHTTPRequestHandler):
+class WrongServer(QuietHandler):
     """Answers every request in the same way, as a server could that is not a node."""
     answer = (200, "")
 
     def do_GET(self):
-        self.rfile.read(int(self.headers.get("Content-Length") or 0))
-        self.send_response(self.answer[0])
-        self.end_headers()
-        self.wfile.write(self.answer[1].encode())
+        self.read_body()
+        self.reply(self.answer[0], self.answer[1].encode())
 
     do_POST = do_GET
 
-    def log_message(self, *_):
-        pass
 
-
-server = http.server.HTTPServer(("127.0.0.1", 0), WrongServer)
-threading.Thread(target=server.serve_forever, daemon=True).start()
+url = serve(WrongServer)
 for WrongServer.answer in ((200, "{}"), (200, "[]"), (200, "not JSON"), (200, '{"name":1,"id":1}'),
                            (200, '{"now":1,"lost":{"count":"1"},"witnesses":[1],"advice":{}}'),
                            (422, '{"detail":"x","failure":{}}')):
     for command in ("status", "chain", "network show", "network link", "network trust", "network params",
                     "wallet list", "resubmit", "changes", "block", "block export 0 1", "history students S001",
                     "actions", "state students"):
-        output = founder.cli(*command.split(), "--node", f"http://127.0.0.1:{server.server_port}", code=1)
+        output = founder.cli(*command.split(), "--node", url, code=1)
         assert output.startswith("error: The answer of the node is not valid: "), (command, output)

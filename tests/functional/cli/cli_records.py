@@ -1,12 +1,11 @@
 """A clerk submits actions without JSON, tries them first, finds records, and reads their history."""
 # Threat: forged-output
-import http.server
 import json
 import re
 import subprocess
-import threading
 
 from harness import ENV, FOLDER, JOTCHAIN, course, create_network, fetch, jotchain, student, wait_for
+from servers import QuietHandler, serve
 from wallets import Wallet, post
 
 clerk = Wallet("alice")
@@ -90,24 +89,16 @@ check(history, 'name: "Zoë Roe" → (erased)', 'name: "Zoë Ünal" → "Zoë Ro
 check(jotchain("history", "students", "S001", *stranger), "name: (private) → (private)")
 
 
-class BusyProxy(http.server.BaseHTTPRequestHandler):
+class BusyProxy(QuietHandler):
     """Answers the first request as a node whose read model is behind, and forwards the others."""
     answers = [(503, b"{}")]
 
     def do_GET(self):
         status, body = self.answers.pop() if self.answers else fetch(node.api + self.path)
-        self.send_response(status)
-        self.send_header("Retry-After", "1")
-        self.end_headers()
-        self.wfile.write(body)
-
-    def log_message(self, *_):
-        pass
+        self.reply(status, body, {"Retry-After": "1"})
 
 
-server = http.server.HTTPServer(("127.0.0.1", 0), BusyProxy)
-threading.Thread(target=server.serve_forever, daemon=True).start()
-assert state("--node", f"http://127.0.0.1:{server.server_port}")["students"] == 3 and not BusyProxy.answers
+assert state("--node", serve(BusyProxy))["students"] == 3 and not BusyProxy.answers
 
 # Single records and the collections of the protocol need no read model.
 node.kill()

@@ -68,9 +68,7 @@ for number, pasted in enumerate((f" {link[:70]}\n{link[70:]}.".replace("&", "&am
 
 # A wallet token.
 FILE.write_bytes(send_in_mails((FOLDER / "peer1.token").read_text())["quoted"])
-guest = Node("guest")
-guest.cli("wallet", "new")
-guest.cli("network", "create", "--name", "x", "--single-admin", "--difficulty", 256, "--wallet", FILE)
+Node("guest").create_network("x", "--wallet", FILE)
 node.kill()
 
 # The source is a part of a function's token, so it must be the same.  Mistakes keep their lines and columns.

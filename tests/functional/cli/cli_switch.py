@@ -9,9 +9,7 @@ from harness import ENV, JOTCHAIN, Node, wait_for
 SWITCH = "network", "params", "--protocol-version", "2", "--after", "1000"
 UNSEEN = "cannot see which program they run: second."
 founder, second, modern = Node("founder"), Node("second"), Node("modern")
-founder.cli("wallet", "new", "--name", "founder")
-founder.cli("network", "create", "--name", "test", "--founder", "founder", "--difficulty", 256, "--interval", 1,
-            "--protocol-version", 1, "--miner-spacing", 2, *second.new_wallet("admin,miner"))
+founder.create_network("test", "--interval", 1, "--miner-spacing", 2, *second.new_wallet("admin,miner"), protocol=1)
 founder.start("--alone", "--api-rate", 0)
 
 
@@ -46,9 +44,7 @@ code, output = run(founder, "network", "params", "--protocol-version", "1")
 assert code == 0 and "Cancel the planned switch to protocol version 2." in output, output
 founder.kill()
 
-modern.with_wallet_of(founder)
-modern.cli("network", "create", "--name", "test", "--single-admin", "--founder", "founder", "--difficulty", 256)
-modern.start("--alone")
+modern.with_wallet_of(founder).create_network(founder="founder").start("--alone")
 START = r"from \d{4}-\d\d-\d\dT[\d:]{8}Z on, but not before block \d+"
 modern.cli("network", "params", "--set", "interval_seconds=3", "--after", 1000)
 output = modern.cli("network", "params", "--set", "interval_seconds=4", "--after", 1000)

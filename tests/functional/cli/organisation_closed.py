@@ -5,7 +5,7 @@ import json
 from harness import FOLDER, Node, create_network
 from signin import Wallet, call
 
-[admin] = create_network("test", 1, "--closed")
+[admin] = create_network("test", 1, closed=True)
 admin.start("--alone", "--api-rate", 0)
 ann = Node("ann")
 ann.cli("wallet", "new", "--name", "Ann")

@@ -1,14 +1,13 @@
 """Commands and libraries stop if a malicious node repeats its pages.  The same server has the schemas of dates."""
 # Threat: repeated-pages
-import http.server
 import itertools
 import json
-import threading
 
 from harness import CLIENTS, TESTS, Node
 import jotchain
 from libraries import fails, run
 
+from servers import QuietHandler, serve
 DATES = json.loads((TESTS / "csv_cases.json").read_text())["date_fields"]
 RECORD = {"key": "A", "value": 1, "height": 1}
 PAGES = {"cursors": lambda n: {"records": [RECORD | {"key": str(n)}], "next": str(n % 3)},
@@ -21,25 +20,16 @@ OTHER_ANSWER = {
                "properties": {case["field"]: case["schema"] for case in DATES}}}
 
 
-class Handler(http.server.BaseHTTPRequestHandler):
+class Handler(QuietHandler):
     requests = itertools.count()
 
     def do_GET(self):
         page = PAGES.get(self.path.partition("?")[0].removeprefix("/v1/records/"))
         body = json.dumps(page(next(self.requests)) if page else OTHER_ANSWER).encode()
-        self.send_response(200)
-        self.send_header("Content-Type", "application/json")
-        self.send_header("Content-Length", len(body))
-        self.end_headers()
-        self.wfile.write(body)
-
-    def log_message(self, *_):
-        pass
+        self.reply_with_length(200, "application/json", body)
 
 
-server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler)
-threading.Thread(target=server.serve_forever, daemon=True).start()
-url, user = f"http://127.0.0.1:{server.server_port}", Node("user")
+url, user = serve(Handler), Node("user")
 
 for name, count in ("cursors", 4), ("copies", 1), ("nothing", 0):
     assert "repeats its pages" in user.cli("export", name, "--node", url, code=1)

@@ -5,18 +5,15 @@ import os
 import stat
 
 from browser.attachments import write_file, write_pdf, write_png
-from browser.office import ANNA
-from harness import CLIENTS, ENV, FOLDER, Node
+from browser.office import ANNA, create_office
+from harness import CLIENTS, ENV, FOLDER
 from inspections import register_inspections, token
 import jotchain
 from laboratories import sign_in
 from libraries import fails, run
 
 os.chdir(FOLDER)
-node = Node(ANNA.home.name)
-node.cli("network", "create", "--name", "Inspections", "--founder", ANNA.name, "--single-admin", "--difficulty", 256,
-         "--interval", 1)
-node.start("--alone", "--api-rate", 0)
+node = create_office("Inspections").start("--alone", "--api-rate", 0)
 register_inspections(node)
 client = sign_in(node, ANNA)
 report, photo = write_pdf("Prüfbericht 1+1.pdf"), write_png("photo.PNG")

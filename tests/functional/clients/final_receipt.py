@@ -13,9 +13,7 @@ from wallets import Wallet, client_of
 
 alice = Wallet("alice")
 founder, witness = Node("founder"), Node("witness")
-founder.cli("wallet", "new", "--name", "founder")
-founder.cli("network", "create", "--name", "test", "--single-admin", "--founder", "founder", "--difficulty", 256,
-            *alice.registration("registrar"), *witness.new_wallet("witness,reads_students"))
+founder.create_network("test", *alice.registration("registrar"), *witness.new_wallet("witness,reads_students"))
 founder.start("--api-rate", 0)
 witness.start("--vote", "--api-rate", 0, link=founder.magnet, mine=False)
 wait_for_peers(founder, witness)

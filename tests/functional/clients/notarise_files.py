@@ -129,7 +129,7 @@ jotchain("notarise", "--new-register", "Ben Example", "--home", "own", "letter.t
 assert not Path("own/passphrase").exists()
 
 # A network that exists is left alone, until its admin adds the contract.
-(node,) = create_network("labs", 1, "--template", "none", "--organisation", "alpha=Alpha Labs")
+(node,) = create_network("labs", 1, template="none", organisation="alpha=Alpha Labs")
 before = sorted(node.home.rglob("*"))
 assert "is not empty" in node.cli("notarise", "--new-register", "Ada Example", "letter.txt", code=2)
 assert sorted(node.home.rglob("*")) == before

@@ -28,10 +28,7 @@ second.start("--member", link=founder.magnet, mine=False)
 height, genuine = prove(founder, "Ann")
 
 key = TESTS / "keys/alice.pem"
-attacker = Node("attacker")
-attacker.cli("wallet", "import", key)
-attacker.cli("network", "create", "--name", "office", "--difficulty", "1", "--single-admin")
-attacker.start("--alone")
+attacker = Node("attacker").create_network("office", key="alice", difficulty=1).start("--alone")
 forged_height, forged = prove(attacker, "Mallory")
 pin = json.loads(attacker.cli("network", "pin", "--json"))["pin"]
 pin = f"{pin['height']}.{pin['id']}"

@@ -2,13 +2,12 @@
 change parameters, revoke a miner or set the key of another wallet."""
 # Threat: malicious-admin
 import base64
-import http.server
 import json
 import re
-import threading
 
 from harness import FOLDER, Node, fetch, student, wait_for_same_head
 
+from servers import QuietHandler, serve
 alice, bob, carol, dave = admins_and_miner = [Node(name) for name in ("alice", "bob", "carol", "dave")]
 wallets = []
 for node in admins_and_miner:
@@ -16,8 +15,7 @@ for node in admins_and_miner:
     node.id = json.loads(node.cli("wallet", "new", "--json", "--name", node.name, "--token", token))["id"]
     if node is not alice:
         wallets += ["--wallet", f"{token}={'miner,registrar' if node is dave else 'admin'}"]
-alice.cli("network", "create", "--name", "council", "--difficulty", "256", "--interval", "1", *wallets)
-alice.start("--alone")
+alice.create_network("council", "--interval", 1, *wallets).start("--alone")
 for node in (bob, carol):
     node.start("--member", link=alice.magnet, mine=False)
 admins = [alice, bob, carol]
@@ -60,19 +58,15 @@ assert "at least the first 6" in bob.cli("approve", change[:5], code=2)
 assert f"run `jotchain approve {change}`" in bob.cli("approve", change[:6], code=2)
 
 
-class LyingNode(http.server.BaseHTTPRequestHandler):
+class LyingNode(QuietHandler):
     """Shows a harmless value in place of the proposed one."""
 
     def do_GET(self):
         status, answer = fetch(alice.api + self.path)
-        self.send_response(status)
-        self.end_headers()
-        self.wfile.write(answer.replace(b'"interval_seconds":2', b'"interval_seconds":1'))
+        self.reply(status, answer.replace(b'"interval_seconds":2', b'"interval_seconds":1'))
 
 
-liar = http.server.HTTPServer(("127.0.0.1", 0), LyingNode)
-threading.Thread(target=liar.serve_forever, daemon=True).start()
-assert "shows different actions" in bob.cli("approve", change, "--node", f"http://127.0.0.1:{liar.server_port}", code=1)
+assert "shows different actions" in bob.cli("approve", change, "--node", serve(LyingNode), code=1)
 output = bob.cli("approve", change)
 assert "Change interval_seconds from 1 to 2" in output, output
 assert "Approved. The change was applied." in output.splitlines(), output

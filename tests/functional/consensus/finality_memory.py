@@ -8,9 +8,7 @@ from wallets import Wallet, post
 
 clerk = Wallet("alice")
 founder, witness = Node("founder"), Node("witness")
-founder.cli("wallet", "new")
-founder.cli("network", "create", "--name", "memory", "--single-admin", "--difficulty", 256, "--interval", 1,
-            *witness.new_wallet("witness"), *clerk.registration("registrar"))
+founder.create_network("memory", "--interval", 1, *witness.new_wallet("witness"), *clerk.registration("registrar"))
 founder.start("--alone", "--unfinal-limit", 1)
 numbers = itertools.count()
 

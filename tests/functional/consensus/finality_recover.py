@@ -2,15 +2,10 @@
 restores the parameter that it has changed."""
 import json
 
-from harness import FOLDER, Node, clock_ahead, student, wait_for, wait_for_same_head
+from harness import Node, clock_ahead, student, wait_for, wait_for_same_head
 
 founder, lost = Node("founder"), Node("lost")
-token = FOLDER / "lost.token"
-for node in (founder, lost):
-    node.cli("wallet", "new", "--name", node.name, "--token", token)
-founder.cli("network", "create", "--name", "recovery", "--single-admin", "--difficulty", "256", "--interval", "1",
-            "--wallet", f"{token}=witness")
-founder.start("--alone")
+founder.create_network("recovery", "--interval", 1, *lost.new_wallet("witness")).start("--alone")
 lost.start("--vote", link=founder.magnet, mine=False)
 assert "final after" in founder.cli("submit", "--final", student(1))
 wait_for_same_head([founder, lost])

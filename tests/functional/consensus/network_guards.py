@@ -11,10 +11,8 @@ from wallets import Key, client_of
 
 founder, witness = Node("founder"), Node("witness")
 admin, absent = Key("bob"), Key("carol")
-founder.new_wallet("")
-founder.cli("network", "create", "--name", "guards", "--founder", "founder", "--difficulty", 256, "--single-admin",
-            *witness.new_wallet("witness,registrar"), *admin.registration("admin"), *absent.registration("miner"))
-founder.start("--alone")
+founder.create_network("guards", *witness.new_wallet("witness,registrar"), *admin.registration("admin"),
+                       *absent.registration("miner")).start("--alone")
 witness.start("--vote", link=founder.magnet, mine=False)
 wait_for_peers(founder, witness)
 founder.cli("submit", "--final", course(1))

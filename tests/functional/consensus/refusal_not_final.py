@@ -9,10 +9,8 @@ from libraries import fails
 from wallets import Key, client_of
 
 founder, witness, office, clerk = Node("founder"), Node("witness"), Node("office"), Key("bob")
-founder.new_wallet("")
-founder.cli("network", "create", "--name", "refusals", "--founder", "founder", "--difficulty", 256, "--single-admin",
-            *witness.new_wallet("witness"), *office.new_wallet("miner"), *clerk.registration("registrar"))
-founder.start()
+founder.create_network("refusals", *witness.new_wallet("witness"), *office.new_wallet("miner"),
+                       *clerk.registration("registrar")).start()
 witness.start("--vote", link=founder.magnet, mine=False)
 wait_for_peers(founder, witness)
 founder.cli("submit", "--final", student(1))

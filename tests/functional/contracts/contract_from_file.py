@@ -52,7 +52,7 @@ assert "Every row of rooms is faulty, so nothing was written. Row 2: " in propos
 CSV.write_text("".join(",".join(f"{row}{column}" for column in range(66)) + "\n" for row in "ab"))
 assert "64 can be private" in propose("--yes", file=CSV, code=1)
 
-node = create_network("tools", 1, "--template", "none")[0].start("--alone", "--log-level", "trace")
+node = create_network("tools", 1, template="none")[0].start("--alone", "--log-level", "trace")
 register, roles, *imports = [shlex.split(line)[1:] for line in printed.splitlines() if line.startswith("  jotchain ")]
 node.cli(*register[:-1], FOLDER / register[-1])
 node.cli(*("founder" if word == "WALLET" else word for word in roles))

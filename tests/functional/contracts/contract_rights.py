@@ -20,11 +20,8 @@ action sell(id: string(1..9)) by clerk {{ {sale} }}
 action note(id: string(1..9), buyer: {argument} string(1..20)) by clerk {{ emit("noted", id); }}
 """
 bob, carol, clerk, seller = (Key(name) for name in ("bob", "carol", "dave", "erin"))
-node = Node("office")
-node.cli("wallet", "new", "--name", "founder")
-node.cli("network", "create", "--name", "rights", "--founder", "founder", "--difficulty", 256, "--template", "none",
-         *bob.registration("admin,auditor"), *carol.registration("admin"))
-node.start("--alone", "--api-rate", 0)
+node = Node("office").create_network("rights", *bob.registration("admin,auditor"), *carol.registration("admin"),
+                                     founder="founder", template="none").start("--alone", "--api-rate", 0)
 client = client_of(node)
 
 

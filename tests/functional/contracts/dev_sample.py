@@ -1,20 +1,14 @@
 """`jotchain dev --sample` begins with a small university, and the exports of docs/IMPORT.md work with it."""
-import atexit
-import json
 import os
 import re
-import subprocess
 
-from harness import ENV, FOLDER, JOTCHAIN, TESTS, jotchain
+from harness import ENV, FOLDER, TESTS, jotchain, start_dev
 from sheets import Sheet, parse
 
 HOME = FOLDER / "dev"
 os.chdir(FOLDER)
 # The sample data must not go to the node that the environment names.
-dev = subprocess.Popen([JOTCHAIN, "dev", "--sample", "--json", "--home", HOME, "--wallet", "bob"], text=True,
-                       env={**ENV, "JOTCHAIN_NODE": "http://127.0.0.1:1"}, stdout=subprocess.PIPE)
-atexit.register(dev.kill)  # its node ends with it
-assert any(json.loads(line)["event"] == "ready" for line in dev.stdout)
+dev = start_dev("--sample", "--home", HOME, "--wallet", "bob", env={**ENV, "JOTCHAIN_NODE": "http://127.0.0.1:1"})
 
 
 def export(*arguments):

@@ -18,8 +18,7 @@ pkcs11_tool("--keypairgen", "--key-type", "rsa:2048", "--label", "attended", "--
 assert "needs the PIN for each signature" in node.cli("wallet", "import", uri("attended"), code=3)
 
 node.cli("wallet", "new", "--name", "Office", "--hsm", uri("wallet", module))
-node.cli("network", "create", "--name", "hsm", "--single-admin", "--difficulty", "256", "--interval", "1",
-         *clerk.registration("registrar"))
+node.create_network("hsm", "--interval", 1, *clerk.registration("registrar"))
 
 
 def fails_and_recovers(number):

@@ -63,9 +63,7 @@ node, clerk = Node("office"), Node("clerk")
 node.cli("wallet", "new", "--name", "Office", "--hsm", uri("wallet", find_module("pkcs11-spy")))
 clerk.cli("wallet", "new", "--name", "Clerk", "--token", FOLDER / "clerk.token")
 (node.home / "clerk.jwe").symlink_to(clerk.home / "wallet.jwe")
-node.cli("network", "create", "--name", "hsm", "--single-admin", "--difficulty", "256", "--interval", "1",
-         "--wallet", f"{FOLDER}/clerk.token=registrar,miner")
-node.start("--alone")
+node.create_network("hsm", "--interval", 1, "--wallet", f"{FOLDER}/clerk.token=registrar,miner").start("--alone")
 submit(1)
 expect_block_with(1)
 

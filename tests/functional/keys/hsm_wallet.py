@@ -55,8 +55,7 @@ assert "signatures_per_second" in json.loads(other.cli("wallet", "import", uri("
 assert "not the key of this wallet" in other.cli("wallet", "show", "--wallet", "mixed", code=3)
 
 # A node in the background mines with the HSM.  While it replaces its key, it votes with two keys of the token.
-office.cli("network", "create", "--name", "hsm", "--single-admin", "--difficulty", "256", "--interval", "1")
-office.start("--alone")
+office.create_network("hsm", "--interval", 1).start("--alone")
 office.cli("wallet", "set-key", other.home / "wallet.jwe", "--install")
 assert (office.home / "previous.jwe").exists()
 office.cli("node", "--mine", "--alone", "--detach", "--port", "-1")

@@ -49,7 +49,7 @@ node.cli("wallet", "new", "--passphrase-file", marked)
 jwk = decrypt(WALLET, PASSPHRASE)
 assert jwk
 wallet_id = show_id(write_line("spaced", f"\n{PASSPHRASE} ".replace(" ", "\u00a0")))
-node.cli("network", "create", "--name", "x", "--single-admin", "--difficulty", 256, "--passphrase-file", clean)
+node.create_network("x", "--passphrase-file", clean)
 node.start("--member", "--passphrase-file", clean, mine=False).kill(signal.SIGTERM)
 data_keys = decrypt(DATA_KEYS, PASSPHRASE)
 

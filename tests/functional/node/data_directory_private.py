@@ -24,9 +24,7 @@ jotchain("wallet", "new", "--home", FOLDER / "created")
 assert mode("created") == 0o700, oct(mode("created"))
 jotchain("wallet", "new", "--home", f"{FOLDER}/parent/created/")  # with a slash, as shells complete directories
 assert mode("parent/created") == 0o700, oct(mode("parent/created"))
-founder = Node("created")
-founder.cli("network", "create", "--name", "private", "--single-admin", "--difficulty", "256")
-founder.start("--alone")
+founder = Node("created").create_network("private").start("--alone")
 assert core_limits(founder.process.pid) == ["0", "0"]
 
 reader = Node("joined").start(link=founder.magnet, mine=False)

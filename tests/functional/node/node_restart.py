@@ -2,9 +2,8 @@
 Only one node can use a data directory.  Wallets that are not registered cannot submit transactions, and the API
 refuses requests that are too large."""
 import json
-import subprocess
 
-from harness import (ENV, FOLDER, JOTCHAIN, Node, create_network, fetch, student,
+from harness import (FOLDER, Node, create_network, fetch, student,
                      wait_for_same_head, wait_until_idle)
 
 founder, second = create_network("restart", 2, "--miner-spacing", "1")
@@ -15,9 +14,7 @@ for number in range(1, 5):
 before = wait_until_idle([founder, second])
 assert before["height"] >= 4
 
-other = subprocess.run([JOTCHAIN, "node", "--home", str(founder.home), "--port", "-1"], env=ENV,
-                       capture_output=True, text=True, timeout=60)
-assert other.returncode == 3 and "in use by another node" in other.stderr, other.stderr
+assert "in use by another node" in founder.cli("node", "--port", -1, code=3)
 
 second.kill()
 log = second.home / "blocks.log"

@@ -5,7 +5,7 @@ import json
 import re
 import urllib.request
 
-from closed import ask_to_join, connect_as, encrypted_files, reveals, wait_for_admission
+from closed import ask_to_join, connect_as, encrypted_files, reveals
 from harness import (FOLDER, Node, course, create_network, fetch, jotchain, wait_for,
                      wait_for_same_head, wait_until_idle)
 from hostile import HostilePeer
@@ -18,7 +18,7 @@ OPEN = {"/", "/app/main.css", "/app/{script}", "/docs", "/docs/style.css", "/doc
         "/v1/login/jwks.json", "/v1/browser/enter", "/v1/files/{file}", "/v1/torrents", "/v1/torrents/{file}"}
 
 alice, bob, carol = Wallet("alice"), Wallet("bob"), Wallet("carol")
-founder, = create_network("closed", 1, "--closed", *alice.registration("registrar"), *bob.registration("registrar"))
+founder, = create_network("closed", 1, *alice.registration("registrar"), *bob.registration("registrar"), closed=True)
 assert len((founder.home / "registration_blocks.txt").read_text().splitlines()) == 1
 assert "protocol version 2" in jotchain("network", "create", "--name", "old", "--closed", "--protocol-version", 1,
                                         "--single-admin", "--home", FOLDER / "old", code=2)
@@ -117,7 +117,7 @@ assert "Its code is" in newcomer.cli("wallet", "token", "--send", "--node", foun
 assert "not registered" in newcomer.cli("state", "courses", "C001", "--node", founder.api, code=1)
 wait_for("the request", lambda: code in json.dumps(founder.get("/v1/join-requests")))
 founder.cli("admit", code, "--name", "Beta", "--role", "registrar")
-wait_for_admission(newcomer)
+newcomer.wait_until_ready()
 wait_for_same_head([founder, newcomer])
 
 # Commands sign in to the node of another member.

@@ -7,7 +7,6 @@ import subprocess
 import urllib.error
 import urllib.request
 
-from closed import wait_for_admission
 from harness import ENV, FOLDER, JOTCHAIN, TESTS, Node, read_events, wait_for
 from signin import Wallet
 
@@ -32,7 +31,7 @@ assert ask_setup()["may_close"] is True
 choices = {"name": "registry", "token": Wallet("alice").wallet_token()}
 assert "true or false" in ask_setup(choices | {"closed": "yes"})["detail"]
 assert "link" in ask_setup(choices | {"closed": True})
-assert wait_for_admission(founder).get("/v1/network")["closed"]
+assert founder.wait_until_ready().get("/v1/network")["closed"]
 
 newcomer.cli("wallet", "import", TESTS / "keys/bob.pem")
 assert "not a directory" in newcomer.cli("join", founder.magnet, "--mirror", FOLDER / "none", code=2)

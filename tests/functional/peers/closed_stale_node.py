@@ -4,7 +4,7 @@ an unproved peer shows nothing of its chain, and does not depend on what this pe
 from harness import TESTS, Node, course, create_network, wait_for, wait_until_idle
 from hostile import HostilePeer
 
-founder, stale, relay = create_network("closed", 3, "--closed")
+founder, stale, relay = create_network("closed", 3, closed=True)
 founder.start("--alone")
 for node in stale, relay:
     node.start(link=founder.magnet, mine=False)

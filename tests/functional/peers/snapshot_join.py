@@ -6,7 +6,7 @@ import pathlib
 import re
 import subprocess
 
-from harness import ENV, FOLDER, JOTCHAIN, Node, read_events, wait_for
+from harness import FOLDER, JOTCHAIN, Node, wait_for
 from histories import complete_source, events_named, make_founder, make_source, submit_note, wait_until_stuck
 from hostile import HostilePeer
 
@@ -71,15 +71,12 @@ member.kill()
 complete_source(source)
 
 # A node that is killed during the download begins again, without the link.
-killed = Node("killed")
-with open(FOLDER / "first_start.log", "w") as log:
-    killed.process = subprocess.Popen([JOTCHAIN, "join", source.magnet, "--home", killed.home, "--port", "-1",
-                                       "--json", "--download-limit", "100", *ONE_BASE], env=ENV, stdout=log)
-wait_for("the download", lambda: any(event["event"] == "snapshot_progress" for event in read_events(log.name)))
+killed = Node("killed").launch("--download-limit", 100, *ONE_BASE, link=source.magnet, mine=False)
+wait_for("the download", lambda: killed.event("snapshot_progress"))
 killed.kill()
 killed.start(*ONE_BASE, mine=False)
 wait_for("a start from the snapshot",
-         lambda: any(event["event"] == "history_started" for event in read_events(log.name) + killed.events()))
+         lambda: any(event["event"] == "history_started" for event in killed.events()))
 assert not (killed.home / "snapshot.download").exists()
 
 # The data directory remembers --full.  Both nodes write the same base file.

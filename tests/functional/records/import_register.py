@@ -1,20 +1,15 @@
 """`import`, `submit` and `actions` with generated actions, on the sample data of the template calibration."""
-import atexit
 import json
 import os
-import subprocess
 
-from harness import ENV, FOLDER, JOTCHAIN, TESTS, jotchain
+from harness import FOLDER, TESTS, jotchain, start_dev
 from sheets import Sheet, parse
 
 HOME = FOLDER / "dev"
 OWN = "--home", HOME, "--passphrase-file", HOME / "passphrase"
 os.chdir(FOLDER)
 assert "has no sample data" in jotchain("dev", "--template", "none", "--sample", code=2)
-dev = subprocess.Popen([JOTCHAIN, "dev", "--template", "calibration", "--sample", "--json", "--home", HOME,
-                        "--wallet", "bob=clerk"], text=True, env=ENV, stdout=subprocess.PIPE)
-atexit.register(dev.kill)  # its node ends with it
-assert any(json.loads(line)["event"] == "ready" for line in dev.stdout)
+dev = start_dev("--template", "calibration", "--sample", "--home", HOME, "--wallet", "bob=clerk")
 
 
 def read(collection: str, key: str) -> dict[str, str]:

@@ -1,34 +1,28 @@
 """Users type private values as plain values, and no token contains them.  `submit` says where they are saved.
 `state` shows each value, or why it cannot."""
 # Threat: mistyped-action
-import http.server
 import itertools
 import json
 import subprocess
-import threading
 
 from harness import ENV, FOLDER, JOTCHAIN, Node, claims_of, create_network, fetch, student, wait_for, wait_until_idle
 
+from servers import QuietHandler, serve
 founder, member = create_network("commands", 2, "--interval", "1", "--private-keep-seconds", "0")
 founder.start("--alone")
 posted = []
 
 
-class Recorder(http.server.BaseHTTPRequestHandler):
+class Recorder(QuietHandler):
     """Forwards requests to the node, and keeps the bodies."""
 
     def do_GET(self, body=None):
         status, answer = fetch(founder.api + self.path, body)
-        self.send_response(status)
-        self.end_headers()
-        self.wfile.write(answer)
+        self.reply(status, answer)
 
     def do_POST(self):
-        posted.append(self.rfile.read(int(self.headers["Content-Length"])))
+        posted.append(self.read_body())
         self.do_GET(posted[-1])
-
-    def log_message(self, *_):
-        pass
 
 
 def run(home, *arguments):
@@ -43,9 +37,8 @@ def read_name(home, key, *options):
     return json.loads(result.stdout)["name"], result.stderr
 
 
-server = http.server.HTTPServer(("127.0.0.1", 0), Recorder)
-threading.Thread(target=server.serve_forever, daemon=True).start()
-recorded = ("--node", f"http://127.0.0.1:{server.server_port}")
+recorder = serve(Recorder)
+recorded = ("--node", recorder)
 action = student(1, "Ada Byron")
 for mistake, message in [(action.replace("register_", "regster_"), "Unknown action: regster_student"),
                          (action.replace('"name"', '"mame"'), "no field student.mame. Did you mean student.name?"),

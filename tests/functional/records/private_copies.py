@@ -7,9 +7,7 @@ from harness import FOLDER, Node, clock_ahead, fetch, student, wait_for
 
 DAY = 86_400
 office, reader, keeper = Node("office"), Node("reader"), Node("keeper")
-office.cli("wallet", "new")
-office.cli("network", "create", "--name", "copies", "--single-admin", "--difficulty", 256, "--interval", 1,
-           *reader.new_wallet("reads_students"), *keeper.new_wallet("registrar"))
+office.create_network("copies", "--interval", 1, *reader.new_wallet("reads_students"), *keeper.new_wallet("registrar"))
 
 
 def private(node):

@@ -6,9 +6,7 @@ import time
 from harness import FOLDER, Node, student, wait_for, wait_for_peers
 
 office, keeper = Node("office"), Node("keeper")
-office.new_wallet("")
-office.cli("network", "create", "--name", "limits", "--founder", "office", "--single-admin", "--difficulty", 256,
-           *keeper.new_wallet("registrar"))
+office.create_network("limits", *keeper.new_wallet("registrar"))
 office.start("--alone", "--api-rate", 0).cli("submit", student(1))
 
 

@@ -12,11 +12,7 @@ ENV["TZ"] = f"XYZ{-HOURS}"
 TODAY = (datetime.datetime.now(datetime.UTC) + datetime.timedelta(hours=HOURS)).date()
 DAY = datetime.timedelta(days=1)
 
-node = Node("club")
-node.cli("wallet", "new")
-node.cli("network", "create", "--template", "membership", "--name", "Club", "--single-admin", "--difficulty", 256,
-         "--interval", 1)
-node.start("--alone", "--api-rate", 0)
+node = Node("club").create_network("Club", "--interval", 1, template="membership").start("--alone", "--api-rate", 0)
 members = Sheet(node.home, "people", "members").write("number,name", "M1,Ada")
 members.expect(new=1)
 assert node.records("members")["M1"]["joined"] == str(TODAY)

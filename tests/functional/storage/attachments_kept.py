@@ -18,10 +18,9 @@ MIB = 1 << 20
 SECRET = b"The diagnosis of Zoe Example"
 office, mirror, branch, reader = (Node(name) for name in ("office", "mirror", "branch", "reader"))
 carol = Wallet("carol")
-office.cli("wallet", "new")
 branch.cli("wallet", "import", carol.file)
-office.cli("network", "create", "--name", "files", "--single-admin", "--difficulty", 256, "--private-keep-seconds", 0,
-           *mirror.new_wallet("registrar"), *carol.registration("registrar"))
+office.create_network("files", "--private-keep-seconds", 0, *mirror.new_wallet("registrar"),
+                      *carol.registration("registrar"))
 office.start("--alone", "--file-quota", 20, "--api-rate", 0, "--log-level", "trace")
 register_papers(office)
 consent = carol.wallet_token(aud=office.network, name="first_manager.beta", sub="first_manager.beta")

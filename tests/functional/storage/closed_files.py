@@ -14,7 +14,7 @@ from postgres import Server, start_replicate
 MARKER = "Marker of a public member"
 BASES = "--base-changes", 5
 
-founder, rebuilt, late = create_network("closed", 3, "--closed", "--segment-blocks", 3, "--interval", 1)
+founder, rebuilt, late = create_network("closed", 3, "--segment-blocks", 3, "--interval", 1, closed=True)
 
 # Before its first block, the founder's backup is the only other copy of blocks 1 and 2.
 founder.cli("backup", FOLDER / "first")

@@ -55,8 +55,7 @@ for name in ("office", "new-office"):
     atexit.register(subprocess.run, [JOTCHAIN, "stop", "--home", FOLDER / name], capture_output=True)
 office, peer = Node("office"), Node("peer")
 office.cli("wallet", "import", TESTS / "keys/founder.pem", "--recovery-sheet", FOLDER / "sheet")
-office.cli("network", "create", "--name", "guide", "--single-admin", "--difficulty", "256", "--interval", "1",
-           *peer.new_wallet("registrar"))
+office.create_network("guide", "--interval", 1, *peer.new_wallet("registrar"))
 (office.home / "jotchain.toml").write_text("# the settings of the office\n")
 office.start()
 peer.start("--member", link=office.magnet, mine=False)

@@ -5,10 +5,7 @@ import shutil
 from harness import FOLDER, Node, course, wait_for, wait_for_same_head
 
 witness, near, far = Node("witness"), Node("near"), Node("far")
-witness.cli("wallet", "new")
-witness.cli("network", "create", "--name", "split", "--single-admin", "--difficulty", 256, "--interval", 1,
-            *near.new_wallet("registrar"), *far.new_wallet("registrar"))
-witness.start()
+witness.create_network("split", "--interval", 1, *near.new_wallet("registrar"), *far.new_wallet("registrar")).start()
 for node in near, far:
     node.start("--member", link=witness.magnet, mine=False)
 wait_for("both members", lambda: len(witness.status()["private"]["members"]) == 2)

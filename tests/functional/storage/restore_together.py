@@ -4,10 +4,7 @@ import shutil
 from harness import FOLDER, Node, course, wait_for, wait_until_idle
 
 founder, *others = nodes = [Node(f"witness{number}") for number in range(4)]
-founder.new_wallet("")
-founder.cli("network", "create", "--name", "together", "--single-admin", "--difficulty", 256,
-            *(word for node in others for word in node.new_wallet("witness")))
-founder.start("--alone")
+founder.create_network("together", *(word for node in others for word in node.new_wallet("witness"))).start("--alone")
 for node in others:
     node.start("--vote", link=founder.magnet, mine=False)
 founder.cli("submit", "--final", course(1))

@@ -9,13 +9,11 @@ import signal
 import socket
 import threading
 
-from harness import TESTS, Node, course, wait_for, wait_for_same_head, wait_until_idle
+from harness import Node, course, wait_for, wait_for_same_head, wait_until_idle
 from hostile import EXTENDED, GOSSIP, IDENTITY, HostilePeer
 from wallets import Key
 
-node = Node("original")
-node.cli("wallet", "import", TESTS / "keys/founder.pem")
-node.cli("network", "create", "--name", "copies", "--single-admin", "--difficulty", 256, "--interval", 1)
+node = Node("original").create_network("copies", "--interval", 1, key="founder")
 
 
 def second_copy_of(one):

@@ -132,14 +132,17 @@ WEN = Person("carol", "Wen Tanaka", "registrar")
 OFFICES = [Person("frank", "Faculty of Law", f"miner,{READS}"), Person("grace", "Archive", f"miner,{READS}")]
 
 
+def create_office(name, *options, **settings):
+    """Returns Anna's node, which is not started yet.  The arguments are those of `Node.create_network`."""
+    return Node(ANNA.home.name).create_network(name, "--interval", 1, *options, founder=ANNA.name, **settings)
+
+
 def start_office(*options, people=(IVO, INES, WEN)):
     """Returns three connected nodes that may read all private values.  The options are for `network create`.
     Only the first node mines, so no block is replaced.  Start the others again with `start("--member", mine=False)`."""
-    first, *others = nodes = [Node(owner.home.name) for owner in (ANNA, *OFFICES)]
     wallets = [option for person in (*people, *OFFICES) for option in person.registration(person.roles)]
-    first.cli("network", "create", "--name", "Ostervik University", "--founder", ANNA.name, "--single-admin",
-              "--difficulty", 256, "--interval", 1, *wallets, *options)
-    first.start("--alone", "--api-rate", 0)
+    first = create_office("Ostervik University", *wallets, *options).start("--alone", "--api-rate", 0)
+    _, *others = nodes = [first, *(Node(owner.home.name) for owner in OFFICES)]
     with concurrent.futures.ThreadPoolExecutor() as pool:
         list(pool.map(lambda node: node.start("--member", "--api-rate", 0, link=first.magnet, mine=False), others))
     wait_for_peers(*nodes)

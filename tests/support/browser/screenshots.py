@@ -1,14 +1,11 @@
 """screenshots.py JOTCHAIN DIR: takes the pictures for scripts/screenshots.  This is not a test."""
-import atexit
 import base64
-import json
 import pathlib
-import subprocess
 import sys
 
 from browser.devtools import Browser
 from browser.explorer import Explorer, list_pages, set_certificate_site
-from harness import ENV, FOLDER, JOTCHAIN, jotchain, wait_until_idle
+from harness import FOLDER, jotchain, start_dev, wait_until_idle
 from browser.office import ANNA, IVO, PASSPHRASE, WEN, Page, start_office
 from browser.terminal import Setup
 
@@ -20,9 +17,7 @@ ACTIONS = {"courses": "add_course", "students": "register_student", "enrolments"
 def import_sample(node):
     """Copies the records of `jotchain dev --sample`, whose own network has only one node and no real names."""
     home = FOLDER / "dev"
-    dev = subprocess.Popen([JOTCHAIN, "dev", "--sample", "--json", "--home", home], env=ENV, stdout=subprocess.PIPE)
-    atexit.register(dev.kill)
-    assert any(json.loads(line)["event"] == "ready" for line in dev.stdout)
+    dev = start_dev("--sample", "--home", home)
     for collection, action in ACTIONS.items():
         file = FOLDER / f"{collection}.csv"
         jotchain("export", collection, "-o", file, "--home", home)

@@ -7,10 +7,7 @@ from harness import FOLDER, Node, fetch, student, wait_for, wait_for_peers, wait
 def start_network(name, *options):
     """Returns the founder's node, the id of the first transaction, and the name that each file of a proof discloses."""
     founder, second = Node(f"{name}_founder"), Node(f"{name}_second")
-    founder.cli("wallet", "new", "--name", "founder")
-    founder.cli("network", "create", "--name", name, "--single-admin", "--difficulty", 256, "--protocol-version", 2,
-                *second.new_wallet("miner"), *options)
-    founder.start("--alone")
+    founder.create_network(name, *second.new_wallet("miner"), *options, founder="founder", protocol=2).start("--alone")
     second.start("--vote", link=founder.magnet, mine=False)
     wait_for_peers(founder, second)
     first = json.loads(founder.cli("submit", "--final", "--json", student(1, "First")))
