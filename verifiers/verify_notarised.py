@@ -6,10 +6,12 @@ import json
 import sys
 from pathlib import Path
 
-from verify_proof import Json, check_item, sha256, verify
+from verify_proof import Json, check, check_item, sha256, verify
 
 
 def verify_file(content: bytes, proof: Json, trusted: str) -> str:
+    check(proof["format"] == "jotchain-notary-1", "unknown format")
+    check([file["sha256"] for file in proof["files"]] == [sha256(content).hex()], "not a proof of only this file")
     _, facts = verify(proof["proof"], trusted)
     records = {(fact["collection"], fact["key"]): fact["value"] for fact in facts if "value" in fact}
     (batch,) = (value for (collection, _), value in records.items() if collection == "notarisations")
