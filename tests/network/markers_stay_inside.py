@@ -42,6 +42,8 @@ height = gamma.status()["height"]
 fillers = (f"filler{number}" for number in itertools.count())
 wait_for("the markers to be in segments", lambda: any(file["last"] >= height for file in alpha.status()["files"])
          or not alpha.put(next(fillers), "1", "nobody"))
+# A segment lasts some seconds, so the first one can contain all blocks so far.
+wait_for("a second file", lambda: len(encrypted_files(alpha)) >= 2 or not alpha.put(next(fillers), "1", "nobody"))
 wait_for_each_other(laboratories)
 transactions = [row["id"] for row in alpha.get("/v1/transactions?limit=200")["transactions"]
                 if row["records"] and row["records"][0]["key"] in (*NAMES, "shared")]
