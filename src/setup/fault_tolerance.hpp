@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What finality survives with a number of witnesses.
 #pragma once
+#include <cstddef>
 
 namespace setup {
 

@@ -2,6 +2,8 @@
 #pragma once
 #include <functional>
 
+#include "client/common_options.hpp"
+
 namespace programs {
 
 /// Runs `node` in a background process.  Returns when `node` calls the function that it receives.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <string>
+#include "client/common_options.hpp"
 #include "client/proving/final_block.hpp"
 
 namespace programs {

@@ -5,6 +5,7 @@
 
 #include "cli/command_line.hpp"
 #include "cli/common_options.hpp"
+#include "client/errors.hpp"
 #include "launch/private_register.hpp"
 #include "notary/batch_plan.hpp"
 #include "notary/batches.hpp"
