@@ -101,6 +101,8 @@ file(CONFIGURE OUTPUT ${template_list} CONTENT "${template_lines}")
 set_source_files_properties(templates/files.cpp PROPERTIES
     COMPILE_OPTIONS "-Wa,-I${PROJECT_SOURCE_DIR};-Wa,-I${CMAKE_CURRENT_BINARY_DIR}"
     OBJECT_DEPENDS "${template_files};${template_list}" SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
+# CLI11 and toml++ are slow to compile, and must not meet the macros of other libraries in a joined unit.
+set_source_files_properties(cli/command_line.cpp cli/config_file.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 # The assembler includes the hand-written part of the man page.
 set_source_files_properties(cli/man_page.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${PROJECT_SOURCE_DIR}/packaging"
     COMPILE_DEFINITIONS JOT_VERSION="${PROJECT_VERSION}"
