@@ -52,14 +52,14 @@ struct Sheet {
 
     // Only for CSV:
     char separator = ',';
-    std::string encoding;  // in which `rows` was read
+    bool has_spaced_rows = false;  // the first separator of a row has a space after it
+    std::string encoding;          // in which `rows` was read
     Certainty encoding_certainty = Certainty::certain;
     /// Empty if the encoding is certain.  The first one is `encoding`.  No two give the same text.
     std::vector<EncodingChoice> encodings;
     /// The row and column of each cell that follows the first `, ` of its row, if neither that cell
     /// nor the one before has quotes.  A row whose first separator has a space is left out. Sorted.
     std::vector<std::pair<int, std::size_t>> spaced_cells;
-    bool has_spaced_rows = false;  // the first separator of a row has a space after it
 
     // Only for workbooks:
     std::string name;                 // of the sheet that was read

@@ -14,7 +14,7 @@ namespace {
 using FormatKind = contract::Format::Kind;
 
 std::string describe_text(const Json& schema) {
-    const auto text = "text" + describe_size(schema, "Length", "character");
+    auto text = "text" + describe_size(schema, "Length", "character");
     const auto format = contract::Format::of_schema(schema);
     if (!format) return text;
     if (format->kind == FormatKind::ref) return "the key of a record in " + format->collection;
