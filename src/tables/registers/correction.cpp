@@ -55,12 +55,6 @@ void erase_nested_member(Json& object, std::span<const std::string> steps) {
         object.set(steps.front(), std::move(inner));
 }
 
-/// An empty cell for an erased value has become `[]`, which must not erase anything.
-const Json* find_given_value(const ArgumentField& field, const Json& given) {
-    const Json* value = field.find_in(given);
-    return value != nullptr && field.is_private && *value == Json{Json::Array{}} ? nullptr : value;
-}
-
 /// Leaves out the private members that the update keeps by itself.
 Json copy_stored_members(const ArgumentFields& update, const Json& current, const Json& given,
                          const std::set<std::string>& blank) {
@@ -108,6 +102,11 @@ void remove_blank_files(const ArgumentField& field, Json& action) {
 }
 
 }  // namespace
+
+const Json* find_given_value(const ArgumentField& field, const Json& given) {
+    const Json* value = field.find_in(given);
+    return value != nullptr && field.is_private && *value == Json{Json::Array{}} ? nullptr : value;
+}
 
 ArgumentFields require_only_key(const ArgumentFields& fields) {
     const auto& description = fields.description();

@@ -25,6 +25,10 @@ std::string find_record_key(const client::ArgumentFields& fields, const base::Js
 std::map<std::string, base::Json> read_current_records(client::RecordReader& reader,
                                                        const std::vector<std::string>& keys);
 
+/// Returns null if the cell of the field was empty.  For a private field, such a cell has become
+/// `[]`, which must not erase anything.
+const base::Json* find_given_value(const client::ArgumentField& field, const base::Json& given);
+
 struct Correction {
     base::Json action;
     base::Json after;  // the record as the action would leave it, but with the old revision

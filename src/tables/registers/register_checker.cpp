@@ -97,7 +97,7 @@ void RegisterChecker::warn_of_emptied_cells(ImportRow& row, const Json& current)
     for (const auto& field : columns_.fields().fields()) {
         const auto columns = columns_.columns_of(field.path);
         const Json* stored = current.find(field.short_path());
-        if (field.is_private && !columns.empty() && field.find_in(row.action) == nullptr &&
+        if (field.is_private && !columns.empty() && !find_given_value(field, row.action) &&
             stored != nullptr && !stored->array() && !stored->members() && *stored != Json{""})
             row.warnings.push_back({"keeps_private",
                                     field.path + " is private, so an empty cell keeps its value. "

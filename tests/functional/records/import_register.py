@@ -59,7 +59,7 @@ assert "an empty cell keeps its value" in instruments.warnings[2]
 instruments.write(fresh.replace("N1", "N7").replace(",1,", ",7,", 1)).expect(new=1)
 exported = jotchain("export", "instruments", "--where", "id=N7", "--home", HOME)
 submit("delete_instrument", "id=N7")
-assert "has deleted instruments/N7" in instruments.write(exported).expect(faulty=1)[2]
+assert "has deleted instruments/N7" in instruments.write(exported.replace("Acme", "Apex")).expect(faulty=1)[2]
 
 READINGS = '"[{""nominal"":1,""measured"":""1.01""}]"'
 faults = calibrations.write("id;Messgerät;Gültig bis;unit;readings", f"K1;N1;31.12.2099;g;{READINGS}",
