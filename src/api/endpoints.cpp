@@ -8,6 +8,7 @@
 #include <optional>
 
 #include "api/access/organisations.hpp"
+#include "api/batch_limits.hpp"
 #include "api/contracts/contracts.hpp"
 #include "api/error_pages.hpp"
 #include "api/events/changes.hpp"
@@ -263,10 +264,9 @@ Outcome get_seeded_file(const NodeRequest& request) {
     return SeededFile{name};
 }
 
-Outcome submit_token(const NodeRequest& request) {
-    std::string_view body = request.http.body;
-    if (body.ends_with('\n')) body.remove_suffix(1);
-    auto submitted = contract::parse_sd_jwt(body);
+/// Returns a SubmitToken or a refusal.
+Outcome read_submission(std::string_view text, const NodeRequest& request) {
+    auto submitted = contract::parse_sd_jwt(text);
     if (!submitted) return refused(submitted.error());
     auto& [token, disclosures] = *submitted;
     if (token.size() > ledger::kEntryBytesMax) return refused(Fault::token_too_large);
@@ -276,6 +276,37 @@ Outcome submit_token(const NodeRequest& request) {
         if (auto reason = find_network_stop(token, request.view, request.info); !reason.empty())
             return problem(kStopsNetwork, std::move(reason));
     return Command{SubmitToken{std::move(token), std::move(disclosures)}};
+}
+
+Outcome submit_token(const NodeRequest& request) {
+    std::string_view body = request.http.body;
+    if (body.ends_with('\n')) body.remove_suffix(1);
+    return read_submission(body, request);
+}
+
+Outcome submit_tokens(const NodeRequest& request) {
+    const auto json = base::parse_json(request.http.body);
+    const auto* texts = json && base::has_members(*json, {"transactions"})
+                            ? json->find("transactions")->array()
+                            : nullptr;
+    if (texts == nullptr || texts->empty() || texts->size() > kBatchTransactionsMax ||
+        !std::ranges::all_of(*texts, [](const Json& text) { return text.string() != nullptr; }))
+        return bad_request(R"(The body must be {"transactions":[TOKEN,…]}, with 1 to )" +
+                           std::to_string(kBatchTransactionsMax) + " tokens.");
+    SubmitBatch batch;
+    for (const Json& text : *texts) {
+        // Members copy the private values of a transaction in one message.
+        auto outcome = text.string()->size() > kHttpBodyBytesMax
+                           ? problem(413, "Payload Too Large",
+                                     "A transaction with its private values has at most 128 KiB.")
+                           : read_submission(*text.string(), request);
+        if (auto* refusal = std::get_if<Response>(&outcome)) {
+            batch.refusal = std::move(*refusal);
+            break;
+        }
+        batch.tokens.push_back(std::get<SubmitToken>(std::get<Command>(std::move(outcome))));
+    }
+    return batch;
 }
 
 Outcome export_blocks(const NodeRequest& request) {
@@ -355,6 +386,8 @@ constexpr std::array kEndpoints{
              "Returns the block with this height or id."},
     Endpoint{"GET", "/v1/transactions/{transaction}", get_transaction, anyone,
              "Returns a transaction and its status."},
+    Endpoint{"GET", "/v1/applied", list_applied, anyone,
+             "Says which of the given transactions recent blocks have applied."},
     Endpoint{"POST", "/v1/dry-run", ask_worker<WorkerRequest::dry_run>, anyone,
              "Says what a transaction would change.", "application/json"},
     Endpoint{"POST", "/v1/protocol-check", get_switch_warnings, anyone,
@@ -443,6 +476,9 @@ constexpr std::array kEndpoints{
              "Returns a .torrent file that names this node as the tracker."},
     Endpoint{"POST", "/v1/tokens", submit_token, anyone, "Submits a transaction.",
              "application/jwt"},
+    Endpoint{"POST", "/v1/batches", submit_tokens, anyone,
+             "Submits transactions in their order, until one is refused.", "application/json",
+             true},
     Endpoint{"POST", "/v1/exports", export_blocks, node_operator,
              "Exports blocks to `blocks.txt` and seeds the file.", "application/json"},
 };

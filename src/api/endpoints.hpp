@@ -2,10 +2,12 @@
 #pragma once
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
 #include <variant>
+#include <vector>
 
 #include "api/access/login_request.hpp"
 #include "api/events/event_request.hpp"
@@ -40,6 +42,11 @@ struct ExportBlocks {
     base::Height to;
 };
 using Command = std::variant<SubmitToken, ExportBlocks>;
+/// Transactions that the engine gets in this order, until it refuses one.
+struct SubmitBatch {
+    std::vector<SubmitToken> tokens;
+    std::optional<Response> refusal;  // of the transaction that follows them in the request
+};
 
 /// A file of blocks that the node seeds.  The module `node` reads it from the disk.
 struct SeededFile {
@@ -57,7 +64,7 @@ struct MetricsRequest {};
 /// What a handler returns: the response, or what the node must do to get it.
 using Outcome = std::variant<Response, Command, Query, PageFile, SeededFile, TrackerRequest,
                              FunctionRequest, WorkerRequest, LoginRequest, EventRequest,
-                             MetricsRequest, TableRequest, AttachmentRequest>;
+                             MetricsRequest, TableRequest, AttachmentRequest, SubmitBatch>;
 
 /// The decoded values of the parameters in a path, by name.
 using PathValues = std::map<std::string_view, std::string>;

@@ -24,6 +24,8 @@ namespace node {
 struct ApiCommand {
     api::Command command;
     std::function<void(engine::Answer)> respond;
+    /// If it returns true when the command has its turn, the command is dropped without an answer.
+    std::function<bool()> is_cancelled = {};
 };
 /// Makes the loop look for the results of other threads.
 struct WakeUp {};
@@ -57,7 +59,10 @@ class EventQueue {
         while (not_empty_.wait_until(lock, until, [this] { return !events_.empty(); })) {
             LoopEvent event{std::move(events_.front())};
             events_.pop_front();
-            if (std::holds_alternative<ApiCommand>(event)) --commands_;
+            if (const auto* command = std::get_if<ApiCommand>(&event)) {
+                --commands_;
+                if (command->is_cancelled && command->is_cancelled()) continue;
+            }
             if (!is_from_closed_connection(event)) return event;
         }
         return std::nullopt;

@@ -4,10 +4,21 @@
 #include <algorithm>
 
 #include "api/access/address_key.hpp"
+#include "api/batch_limits.hpp"
+#include "api/respond.hpp"
 
 namespace api {
 
-std::optional<std::int64_t> Limits::charge(const Request& request, std::int64_t now_ms) {
+std::int64_t cost_of(const Request& request, std::size_t body_bytes) {
+    if (request.method != "POST") return kReadCost;
+    const auto route = route_of(request);
+    if (route == "/v1/dry-run") return kReadCost;
+    const auto bytes = route == "/v1/batches" ? std::min(body_bytes, kBatchBytesMax) : 0;
+    return kCommandCost + static_cast<std::int64_t>(bytes / kBatchBytesPerUnit);
+}
+
+std::optional<std::int64_t> Limits::charge(const Request& request, std::int64_t cost,
+                                           std::int64_t now_ms) {
     if (per_second_ == 0) return std::nullopt;
     const auto key = address_key(request.client);
     auto at = buckets_.find(key);
@@ -16,9 +27,15 @@ std::optional<std::int64_t> Limits::charge(const Request& request, std::int64_t 
         const auto burst = std::max(per_second_ * kRateBurstSeconds, kCommandCost);
         at = buckets_.emplace(key, base::Bucket{per_second_, burst, now_ms}).first;
     }
-    const auto cost = request.method == "POST" ? kCommandCost : kReadCost;
-    if (at->second.take(cost, now_ms)) return std::nullopt;
-    return std::max<std::int64_t>((at->second.wait_ms(cost, now_ms) + 999) / 1'000, 1);
+    return spend_units(at->second, cost, now_ms);
+}
+
+std::optional<std::int64_t> spend_units(base::Bucket& budget, std::int64_t cost,
+                                        std::int64_t now_ms) {
+    if (const auto ms = budget.wait_ms(std::min(cost, kCommandCost), now_ms); ms > 0)
+        return (ms + 999) / 1'000;
+    budget.overdraw(cost, now_ms);
+    return std::nullopt;
 }
 
 /// A new bucket is full, so removing a full one changes nothing.  If none is full, an attacker uses

@@ -14,7 +14,17 @@ inline constexpr std::int64_t kRatePerSecond = 200;  // units for each client ad
 inline constexpr std::int64_t kRateBurstSeconds = 5;
 inline constexpr std::int64_t kReadCost = 1;
 inline constexpr std::int64_t kCommandCost = 4;  // verifies a signature and runs a contract
+inline constexpr std::size_t kBatchBytesPerUnit = 65'536;
 inline constexpr std::size_t kAddressesMax = 4'096;
+
+/// Returns the units that a request costs.  A batch also pays for its size, which is known before
+/// the node reads its body.  A dry run pays for its processor time instead (node::ApiWorker).
+std::int64_t cost_of(const Request& request, std::size_t body_bytes);
+
+/// Takes the units, or returns the seconds until the budget allows that.  A batch can leave a debt,
+/// because the budget of a low rate could never pay for it.
+std::optional<std::int64_t> spend_units(base::Bucket& budget, std::int64_t cost,
+                                        std::int64_t now_ms);
 
 /// Limits how many requests a client address can send: each address has a token bucket.  Not
 /// thread-safe.
@@ -23,10 +33,11 @@ class Limits {
     /// `per_second` is the number of units that each address gets; 0 means no limit.
     explicit Limits(std::int64_t per_second = kRatePerSecond) : per_second_{per_second} {}
 
-    /// Charges the client for a request.  If its budget is used up, returns the number of seconds
+    /// Charges the client `cost` units.  If its budget is used up, returns the number of seconds
     /// (at least 1) after which it can try again, otherwise nullopt.  All IPv6 addresses with the
     /// same first 64 bits share a bucket, because one subscriber usually has them all.
-    std::optional<std::int64_t> charge(const Request& request, std::int64_t now_ms);
+    std::optional<std::int64_t> charge(const Request& request, std::int64_t cost,
+                                       std::int64_t now_ms);
     [[nodiscard]] std::size_t addresses() const { return buckets_.size(); }
 
   private:

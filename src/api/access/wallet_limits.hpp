@@ -26,10 +26,9 @@ class WalletLimits {
 
     /// `route` is the path in the table of endpoints.  Requires: the caller has a wallet.
     std::optional<Response> charge(const Request& request, std::string_view route,
-                                   std::int64_t now_ms) {
+                                   std::int64_t cost, std::int64_t now_ms) {
         if (!is_limited_) return std::nullopt;
         const auto wallet = base::text(*request.caller.wallet);
-        const auto cost = request.method == "POST" ? kCommandCost : kReadCost;
         auto& of_route = routes_.of(wallet + std::string{route}, now_ms);
         if (auto refusal = take(of_route, cost, now_ms, "requests to this endpoint"))
             return refusal;
@@ -49,8 +48,9 @@ class WalletLimits {
 
     static std::optional<Response> take(base::Bucket& bucket, std::int64_t cost,
                                         std::int64_t now_ms, const std::string& what) {
-        if (bucket.take(cost, now_ms)) return std::nullopt;
-        const auto seconds = std::to_string((bucket.wait_ms(cost, now_ms) + 999) / 1'000);
+        const auto wait = spend_units(bucket, cost, now_ms);
+        if (!wait) return std::nullopt;
+        const auto seconds = std::to_string(*wait);
         auto response =
             problem(429, "Too Many Requests",
                     "This wallet has sent too many " + what + ". Wait " + seconds + " s.");

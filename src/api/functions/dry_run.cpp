@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 
+#include "api/batch_limits.hpp"
 #include "api/functions/functions.hpp"
 #include "api/json_response.hpp"
 #include "api/records/documents.hpp"
@@ -232,16 +233,17 @@ Response answer_dry_run(std::string_view body, const engine::View& view, base::T
                        R"(The body must be {"wallet":ID,"actions":[{"action":NAME,…},…]}. )"
                        R"(It can also have "each":true.)");
     const auto& actions = *json->find("actions")->array();
-    if (actions.size() > ledger::kActionsMax)
+    const bool is_each = json->find("each") != nullptr && *json->find("each")->boolean();
+    const auto actions_max = is_each ? kSeparateActionsMax : ledger::kActionsMax;
+    if (actions.size() > actions_max)
         return problem(400, "Bad Request",
                        "The dry run has " + std::to_string(actions.size()) +
-                           " actions; the limit is " + std::to_string(ledger::kActionsMax) +
+                           " actions; the limit is " + std::to_string(actions_max) +
                            ". Split the list.");
     const auto wallet = find_named_wallet(view.tip->state, *json->find("wallet")->string());
     if (!wallet) return refused(wallet.error());
     DryRun run{view, now, *wallet, random_bytes, cache};
-    const Json* each = json->find("each");
-    return each && *each->boolean() ? run.run_each(actions) : run.run_together(actions);
+    return is_each ? run.run_each(actions) : run.run_together(actions);
 }
 
 base::RuleResult<ledger::Wallet> find_named_wallet(const ledger::State& state,

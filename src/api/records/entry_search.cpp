@@ -4,12 +4,14 @@
 #include <algorithm>
 #include <ranges>
 
+#include "api/batch_limits.hpp"
 #include "api/handler_checks.hpp"
 #include "api/json_response.hpp"
 #include "api/problems.hpp"
 #include "api/records/documents.hpp"
 #include "api/records/old_blocks.hpp"
 #include "api/records/private_values.hpp"
+#include "api/records/transaction_wait.hpp"
 #include "api/respond.hpp"
 
 namespace api {
@@ -113,6 +115,32 @@ Response answer_transaction(const engine::View& view, const base::EntryId& id,
         if (auto copies = copies_of(view, *token->string()))
             found.set("private", std::move(*copies));
     return json_response(found);
+}
+
+Outcome list_applied(const NodeRequest& request) {
+    const auto& view = request.view;
+    const auto ids = query_values(request.http.query, "id");
+    if (!ids || ids->empty() || ids->size() > kAppliedIdsMax)
+        return bad_request("The parameter `id` must be given 1 to " +
+                           std::to_string(kAppliedIdsMax) + " times.");
+    LimitedBlocks blocks{*view.tip};
+    base::Json::Array applied;
+    for (const auto& text : *ids) {
+        const auto id = base::id_from_hex<base::EntryId>(text);
+        if (!id) return refused({base::Fault::bad_hex, "expected the id of a transaction"});
+        const auto* place = view.tip->find_entry(*id);
+        const auto* block = place == nullptr ? nullptr : blocks.read(place->height);
+        if (block == nullptr) continue;
+        const auto& receipt = block->receipts.at(static_cast<std::size_t>(place->index));
+        if (!ledger::is_transaction(receipt) || receipt.status != contract::Status::applied)
+            continue;
+        applied.push_back(base::Json::object({{"block", block->id().hex()},
+                                              {"final", place->height <= view.final->height()},
+                                              {"height", place->height.value},
+                                              {"id", text},
+                                              {"shared", is_shared(view, *block)}}));
+    }
+    return json_response(base::Json::object({{"transactions", std::move(applied)}}));
 }
 
 Outcome search_entry(const NodeRequest& request, const EntryAnswer& answer) {

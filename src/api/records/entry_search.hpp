@@ -18,6 +18,10 @@ bool is_in_memory(const engine::View& view, const base::EntryId& id);
 Response answer_transaction(const engine::View& view, const base::EntryId& id,
                             std::optional<chain::EntryPosition> position);
 
+/// Answers `GET /v1/applied`.  It reads only a limited number of blocks, so the absence of a
+/// transaction says nothing about it.
+Outcome list_applied(const NodeRequest& request);
+
 /// Searches for the entry whose id is `transaction` in the path: in memory, in the block that the
 /// parameter `height` names, and in the read model.  WALLET@SEQ in place of the id names the
 /// pending or mined transaction with this number.

@@ -102,9 +102,9 @@ bool Logins::is_active(const std::string& token_id, const chain::ValidBlock& tip
 }
 
 std::optional<Response> Logins::charge(const api::Request& request, std::string_view route,
-                                       std::int64_t steady_ms) {
+                                       std::int64_t cost, std::int64_t steady_ms) {
     const std::scoped_lock lock{mutex_};
-    return limits_.charge(request, route, steady_ms);
+    return limits_.charge(request, route, cost, steady_ms);
 }
 
 Response Logins::respond(api::LoginRequest what, const Call& call) {

@@ -37,7 +37,7 @@ class Logins {
     bool is_active(const std::string& token_id, const chain::ValidBlock& tip, base::Time now);
     /// Charges the caller's wallet.  Returns 429 if its budget is used up.
     std::optional<api::Response> charge(const api::Request& request, std::string_view route,
-                                        std::int64_t steady_ms);
+                                        std::int64_t cost, std::int64_t steady_ms);
     /// Requires: the table of endpoints allows the request.
     api::Response respond(api::LoginRequest what, const Call& call);
 

@@ -62,7 +62,8 @@ TEST(WalletLimits, apply_to_each_route_to_the_wallet_and_to_logins) {
     request.caller.wallet = base::WalletId{};
     const auto count_allowed = [&](const char* route, std::int64_t now_ms) {
         int count = 0;
-        while (count < 100 && !limits.charge(request, route, now_ms)) ++count;
+        while (count < 100 && !limits.charge(request, route, api::cost_of(request, 0), now_ms))
+            ++count;
         return count;
     };
     for (const char* route : {"/a", "/b", "/c", "/d"}) EXPECT_EQ(count_allowed(route, 0), 10);

@@ -11,6 +11,7 @@
 #include "api/access/limits.hpp"
 #include "api/access/outsiders.hpp"
 #include "api/access/same_origin.hpp"
+#include "api/batch_limits.hpp"
 #include "api/handler_checks.hpp"
 #include "api/records/entry_search.hpp"
 #include "api/records/old_blocks.hpp"
@@ -27,6 +28,7 @@
 #include "node/auth/own_origins.hpp"
 #include "node/peers/torrent_files.hpp"
 #include "node/serving/api_services.hpp"
+#include "node/serving/batches.hpp"
 #include "node/serving/event_streams.hpp"
 #include "node/serving/file_reply.hpp"
 #include "node/serving/metrics.hpp"
@@ -112,7 +114,8 @@ struct HttpApi::Impl {
     }
 
     void handle(api::Request request, const http::Respond& respond) {
-        if (auto response = admit(request)) return respond(std::move(*response));
+        if (auto response = admit(request, request.body.size()))
+            return respond(std::move(*response));
         const auto wait = api::parse_wait(request);
         if (!wait) return respond(api::bad_request(wait.error()));
         if (!*wait) return dispatch(request, respond);
@@ -176,13 +179,18 @@ struct HttpApi::Impl {
         };
     }
 
-    /// Checks the header as `handle` does, so only a member can make the node keep a large body.
+    /// Checks the header as `handle` does, so only a member can make the node keep a body that is
+    /// larger than a batch.
     http::UploadDecision accept_upload(api::Request request, std::uint64_t bytes) {
         if (!api::takes_upload(request))
             return std::unexpected{api::problem(413, "Payload Too Large")};
         http::UploadDecision decision;
         auto error = api::catch_unreadable([&] {
-            auto refusal = admit(request);
+            auto refusal = admit(request, bytes);
+            if (!refusal && api::route_of(request) == "/v1/batches") {
+                decision = accept_batch(request, bytes);
+                return;
+            }
             auto outcome = refusal ? api::Outcome{std::move(*refusal)}
                                    : api::respond(request, *view.get(), *present_info());
             if (const auto* what = std::get_if<api::TableRequest>(&outcome))
@@ -196,8 +204,20 @@ struct HttpApi::Impl {
         return decision;
     }
 
+    http::UploadDecision accept_batch(api::Request request, std::uint64_t bytes) {
+        if (bytes > api::kBatchBytesMax)
+            return std::unexpected{
+                api::problem(413, "Payload Too Large", "A batch has at most 512 KiB. Split it.")};
+        return http::Upload{[this, request = std::move(request)](
+                                std::string body, const http::Respond& respond) mutable {
+            request.body = std::move(body);
+            if (auto error = api::catch_unreadable([&] { dispatch(request, respond); }))
+                respond(std::move(*error));
+        }};
+    }
+
     /// Finds and charges the caller.  Returns the response if the request goes no further.
-    std::optional<api::Response> admit(api::Request& request) {
+    std::optional<api::Response> admit(api::Request& request, std::size_t body_bytes) {
         // Before the rate limit, so that a page of another site cannot use up the user's budget.
         if (auto refusal = api::refuse_foreign_page(request, options.names, options.origins))
             return refusal;
@@ -216,7 +236,7 @@ struct HttpApi::Impl {
         }
         auto invalid_credential =
             options.only_status ? std::nullopt : set_caller(request, *view.get()->tip);
-        if (auto refusal = charge(request)) return refusal;
+        if (auto refusal = charge(request, body_bytes)) return refusal;
         return invalid_credential ? invalid_credential : api::refuse_outsider(request, *view.get());
     }
 
@@ -250,6 +270,7 @@ struct HttpApi::Impl {
                     if (!queue.push(ApiCommand{std::move(command), std::move(on_answer)}))
                         respond(busy());
                 },
+                [&](api::SubmitBatch& batch) { submit_batch(std::move(batch), queue, respond); },
                 [&](api::Query& query) { ask_read_model(request, std::move(query), respond); },
                 [&](api::LoginRequest what) {
                     auto response = logins.respond(what, login_call(request, *now->tip));
@@ -291,9 +312,10 @@ struct HttpApi::Impl {
     api::Response answer_metrics_token(const api::Request& request, std::string_view token) {
         const auto name = metrics_tokens.verify(token);
         if (!name)
-            return charge(request).value_or(
-                api::unauthorized("This metrics token was revoked, or belongs to another node. "
-                                  "Create a new one with `jotchain metrics-token create NAME`."));
+            return charge(request, 0)
+                .value_or(api::unauthorized(
+                    "This metrics token was revoked, or belongs to another node. "
+                    "Create a new one with `jotchain metrics-token create NAME`."));
         if (!charge_scrape(*name)) return api::too_many_requests(1);
         if (api::route_of(request) != "/metrics")
             return api::problem(403, "Forbidden", "A metrics token opens only GET /metrics.");
@@ -399,13 +421,14 @@ struct HttpApi::Impl {
 
     /// A wallet pays instead of its address, which it may share with strangers behind a proxy.  The
     /// exception is a revocation, which the thief of a token could otherwise prevent.
-    std::optional<api::Response> charge(const api::Request& request) {
+    std::optional<api::Response> charge(const api::Request& request, std::size_t body_bytes) {
         if (request.caller.has_api_key) return std::nullopt;
+        const auto cost = api::cost_of(request, body_bytes);
         if (request.caller.wallet)
             if (const auto route = api::route_of(request); route != "/v1/logout")
-                return logins.charge(request, route, steady_ms());
+                return logins.charge(request, route, cost, steady_ms());
         const std::scoped_lock lock{mutex};
-        const auto seconds = limits.charge(request, steady_ms());
+        const auto seconds = limits.charge(request, cost, steady_ms());
         return seconds ? std::optional{api::too_many_requests(*seconds)} : std::nullopt;
     }
 };

@@ -45,6 +45,8 @@ node.cli("submit", student(1))
 transaction = post("/v1/tokens", sign(1, COURSE))["id"]
 wait_for("the proof", lambda: call(node, f"/v1/proofs/{transaction}")[0] == 200, 60)
 use_browser_session()
+node.get(f"/v1/applied?id={transaction}")
+post("/v1/batches", {"transactions": [sign(1, COURSE)]})
 post("/v1/dry-run", {"wallet": alice.id, "each": True, "actions": [json.loads(course(2)), COURSE, {"action": "none"}]})
 post("/v1/protocol-check", {"actions": [{"action": "set_params", "after": 64, "changes": {"miner_spacing": 2}}]})
 join_code = post("/v1/join-requests", Wallet("bob").wallet_token(aud=node.network))["code"]

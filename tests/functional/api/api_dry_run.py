@@ -68,8 +68,10 @@ answer = dry_run(alice, second, second, {"action": "none"}, json.loads(student(1
 assert [result["status"] for result in answer["results"]] == ["applied", *["refused"] * 3, "applied"]
 assert [change["key"] for change in answer["changes"]] == ["C002", "S001"]
 assert "Secret Name" not in json.dumps(answer)
-for wrong in {"actions": []}, {"actions": [first] * 65}, {"actions": [1]}, {"wallet": "x"}, {"each": 1}:
+for wrong in {"actions": []}, {"actions": [first] * 65}, {"actions": [1]}, {"wallet": "x"}, {"each": 1}, \
+        {"actions": [first] * 257, "each": True}:
     assert call(node, "/v1/dry-run", body={"wallet": alice.id, "actions": [first], **wrong})[0] == 400, wrong
+assert len(dry_run(alice, *[first] * 256, each=True)["results"]) == 256
 
 # Actions of the protocol say whether they need approval.  Strangers can pass any arguments to them.
 give = {"action": "set_roles", "wallet": carol.id, "give": ["miner"], "take": []}
