@@ -81,8 +81,8 @@ std::optional<std::string> find_member_mistake(const Json& schema, const Json& o
 
 std::optional<std::string> find_value_mistake(const Json& schema, const Json& value,
                                               const std::string& path) {
-    if (contract::plain_schema(schema) &&
-        (value.is_null() || contract::digest_in(value) || value == Json{Json::Array{}}))
+    if ((value.is_null() || contract::digest_in(value) || value == Json{Json::Array{}}) &&
+        contract::plain_schema(schema))
         return std::nullopt;
     if (const auto plain = checked_plain_schema(schema))
         return find_value_mistake(*plain, value, path);
@@ -156,7 +156,8 @@ void set_field_value(Json& object, std::span<const std::string> steps, Json valu
 /// Adds the objects that must exist although the user has given none of their fields.
 void add_required_objects(const Json& schema, Json& object) {
     for (const auto& [name, property] : registers::list_member_schemas(schema)) {
-        const auto plain = checked_plain_schema(property).value_or(property);
+        const auto inner_schema = contract::plain_schema(property);  // `add_fields` has checked it
+        const Json& plain = inner_schema ? *inner_schema : property;
         const Json* existing = object.find(name);
         if (text_of(plain, "type") != "object" || contract::read_file_limits(plain) ||
             !(existing || registers::requires_member(schema, name)))

@@ -147,8 +147,12 @@ Json acceptance_of(const Json& transaction) {
     return answer;
 }
 
+std::string id_of_transaction(std::string_view token) {
+    return base::hex(base::sha256(token.substr(0, token.find('~'))));
+}
+
 http::HttpReply post_transaction(const std::string& url, std::string_view token, bool force) {
-    const auto id = base::hex(base::sha256(token.substr(0, token.find('~'))));
+    const auto id = id_of_transaction(token);
     http::HttpReply reply;
     std::string why;
     try {

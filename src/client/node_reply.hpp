@@ -18,6 +18,8 @@ bool has_code(const http::HttpReply& reply, std::string_view code);
 /// unknown endpoint, only shows that the address is wrong.
 bool is_absent(const http::HttpReply& reply);
 
+/// Disclosures may follow the token.
+std::string id_of_transaction(std::string_view token);
 /// Sends a transaction with its disclosures.  If the answer is lost, asks the node for the
 /// transaction.  Returns an acceptance or a refusal, or calls `throw_unconfirmed`.
 /// For `force`, see api/status/stop_guard.hpp.

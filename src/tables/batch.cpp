@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tables/batch.hpp"
 
+#include <algorithm>
 #include <chrono>
+#include <iterator>
 #include <thread>
 #include <utility>
 
+#include "api/request.hpp"
 #include "client/argument_fields.hpp"
 #include "client/errors.hpp"
 #include "client/node_reply.hpp"
@@ -20,7 +23,16 @@ using namespace client;
 namespace {
 
 constexpr std::size_t kTokenBytesWithoutActions = 1'280;  // with the longest signature
-constexpr std::size_t kBatchBodyBytesMax = 128 * 1024;    // SPEC 11, Limits
+
+std::size_t estimate_token_bytes(std::size_t action_bytes) {
+    return kTokenBytesWithoutActions + action_bytes * 4 / 3;
+}
+
+bool fits_into_transaction(std::size_t action_bytes, std::size_t disclosure_bytes) {
+    const auto token_bytes = estimate_token_bytes(action_bytes);
+    return token_bytes <= ledger::kEntryBytesMax &&
+           token_bytes + disclosure_bytes <= api::kHttpBodyBytesMax;
+}
 
 }  // namespace
 
@@ -31,29 +43,31 @@ std::expected<SealedAction, std::string> SealedAction::seal(const contract::Sche
         contract::seal(schema.document(), plain, wallet::random_bytes, sealed.disclosures);
     if (!action) return std::unexpected{std::string{RefusedError{action.error()}.what()}};
     sealed.action = std::move(*action);
-    if (!ActionBatch{}.add(sealed)) return std::unexpected{kRowTooLong};
+    sealed.action_bytes = base::write_json(sealed.action).size() + 1;
+    for (const auto& disclosure : sealed.disclosures)
+        sealed.disclosure_bytes += disclosure.text.size() + 1;
+    if (!fits_into_transaction(sealed.action_bytes, sealed.disclosure_bytes))
+        return std::unexpected{kRowTooLong};
     return sealed;
 }
 
-bool ActionBatch::add(const SealedAction& sealed, std::int64_t gas) {
-    const auto action_bytes = action_bytes_ + base::write_json(sealed.action).size() + 1;
-    auto disclosure_bytes = disclosure_bytes_;
-    for (const auto& disclosure : sealed.disclosures)
-        disclosure_bytes += disclosure.text.size() + 1;
-    const auto token_bytes = kTokenBytesWithoutActions + action_bytes * 4 / 3;
-    const auto token_gas =
-        ledger::kTxGas + ledger::kTokenByteGas * static_cast<std::int64_t>(token_bytes);
-    if (actions_.size() == ledger::kActionsMax || token_bytes > ledger::kEntryBytesMax ||
-        token_bytes + disclosure_bytes > kBatchBodyBytesMax ||
+bool ActionBatch::add(SealedAction sealed, std::int64_t gas) {
+    const auto action_bytes = action_bytes_ + sealed.action_bytes;
+    const auto disclosure_bytes = disclosure_bytes_ + sealed.disclosure_bytes;
+    const auto token_bytes = static_cast<std::int64_t>(estimate_token_bytes(action_bytes));
+    const auto token_gas = ledger::kTxGas + ledger::kTokenByteGas * token_bytes;
+    if (is_full() || !fits_into_transaction(action_bytes, disclosure_bytes) ||
         (!actions_.empty() && gas > gas_max_ - token_gas - gas_))
         return false;
-    actions_.push_back(sealed.action);
-    disclosures_.insert(disclosures_.end(), sealed.disclosures.begin(), sealed.disclosures.end());
+    actions_.push_back(std::move(sealed.action));
+    std::ranges::move(sealed.disclosures, std::back_inserter(disclosures_));
     action_bytes_ = action_bytes;
     disclosure_bytes_ = disclosure_bytes;
     gas_ += gas;
     return true;
 }
+
+bool is_busy(const http::HttpReply& reply) { return reply.status == 429 || reply.status == 503; }
 
 http::HttpReply retry_while_busy(int seconds, const std::function<http::HttpReply()>& request) {
     const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds{seconds};
@@ -63,9 +77,7 @@ http::HttpReply retry_while_busy(int seconds, const std::function<http::HttpRepl
             logging::write_note(
                 "warning: The disk of the node is full. The import waits for up to " +
                 std::to_string(seconds) + " s until its operator has freed space.");
-        if ((reply.status != 429 && reply.status != 503) ||
-            std::chrono::steady_clock::now() > deadline)
-            return reply;
+        if (!is_busy(reply) || std::chrono::steady_clock::now() > deadline) return reply;
         std::this_thread::sleep_for(std::chrono::milliseconds{500});
     }
 }

@@ -9,6 +9,7 @@
 #include "contract/disclosure.hpp"
 #include "contract/schema.hpp"
 #include "http/http_client.hpp"
+#include "ledger/limits.hpp"
 
 namespace tables {
 
@@ -19,6 +20,8 @@ inline constexpr const char* kRowTooLong =
 struct SealedAction {
     base::Json action;
     std::vector<contract::Disclosure> disclosures;
+    std::size_t action_bytes = 0;  // each with its separator
+    std::size_t disclosure_bytes = 0;
 
     /// Uses new salts each time.  The error says why no transaction can contain the action.
     static std::expected<SealedAction, std::string> seal(const contract::Schema& schema,
@@ -28,9 +31,10 @@ struct SealedAction {
 /// Collects as many actions as fit into one transaction and one request.
 class ActionBatch {
   public:
-    explicit ActionBatch(std::int64_t gas_max = INT64_MAX) : gas_max_{gas_max} {}
+    explicit ActionBatch(std::int64_t gas_max) : gas_max_{gas_max} {}
     /// Returns false if the action does not fit.  The first result of `seal` always fits.
-    bool add(const SealedAction& sealed, std::int64_t gas = 0);
+    bool add(SealedAction sealed, std::int64_t gas);
+    [[nodiscard]] bool is_full() const { return actions_.size() == ledger::kActionsMax; }
 
     [[nodiscard]] const base::Json::Array& actions() const { return actions_; }
     [[nodiscard]] const std::vector<contract::Disclosure>& disclosures() const {
@@ -46,7 +50,9 @@ class ActionBatch {
     std::int64_t gas_max_;
 };
 
-/// Sends a request.  Repeats it for up to `seconds` while the node is busy or its pool is full.
+/// Whether the node is busy or its pool is full.
+bool is_busy(const http::HttpReply& reply);
+/// Sends a request.  Repeats it for up to `seconds` while the node is busy.
 http::HttpReply retry_while_busy(int seconds, const std::function<http::HttpReply()>& request);
 
 /// Throws RefusedError if a new version has given the action another schema.  The errors of the

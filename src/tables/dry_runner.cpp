@@ -1,10 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tables/dry_runner.hpp"
 
+#include <algorithm>
+#include <deque>
+#include <future>
+#include <iterator>
+#include <span>
+
+#include "api/request.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/node_reply.hpp"
 #include "client/private_values.hpp"
+#include "http/in_process.hpp"
 #include "ledger/limits.hpp"
 #include "registers/action_description.hpp"
 #include "store/api_key.hpp"
@@ -18,6 +26,9 @@ namespace {
 
 constexpr int kDryRunRetrySeconds = 120;
 constexpr std::int64_t kEmptyTokenBytesMin = 600;
+constexpr std::size_t kDryRunActionBytesMax = api::kHttpBodyBytesMax - 128;
+/// The node executes one request while the client prepares the next, and reads the one before.
+constexpr std::size_t kOpenDryRunsMax = 3;
 
 ActionEffect read_action_effect(const Json& action, const Json& result) {
     if (text_of(result, "status") != "applied") return {text_of(result, "message")};
@@ -34,11 +45,21 @@ ActionEffect read_action_effect(const Json& action, const Json& result) {
     return effect;
 }
 
-/// Leaves out actions at the end if the node finds the dry run too expensive.
+/// Divides the actions if the node refuses their number, or finds the dry run too expensive.
 std::vector<ActionEffect> request_effects(const CommonOptions& common, const std::string& wallet,
-                                          Json::Array actions) {
-    const auto body =
-        base::write_json(Json::object({{"actions", actions}, {"each", true}, {"wallet", wallet}}));
+                                          std::span<const Json> actions,
+                                          std::atomic<std::size_t>& actions_max) {
+    const auto request_in_halves = [&] {
+        const auto half = actions.size() / 2;
+        auto effects = request_effects(common, wallet, actions.first(half), actions_max);
+        std::ranges::move(request_effects(common, wallet, actions.subspan(half), actions_max),
+                          std::back_inserter(effects));
+        return effects;
+    };
+    if (actions.size() > actions_max) return request_in_halves();
+    std::string body = R"({"each":true,"wallet":)" + base::quote_json(wallet) + R"(,"actions":[)";
+    for (const Json& action : actions) body += base::write_json(action) + ',';
+    body.replace(body.size() - 1, 1, "]}");
     const auto reply = retry_while_busy(kDryRunRetrySeconds, [&] {
         // The rates of a node do not apply to its operator.  They would slow down a large file.
         const auto url = node_url(common);
@@ -46,10 +67,11 @@ std::vector<ActionEffect> request_effects(const CommonOptions& common, const std
         return send_request("POST", full_url(url, "/v1/dry-run"),
                             {"application/json", body, key.value_or("")});
     });
-    if (reply.status == 413 && actions.size() > 1) {
-        actions.resize(actions.size() / 2);
-        return request_effects(common, wallet, std::move(actions));
-    }
+    // Older nodes answer 400 to more actions than a transaction has.
+    if (actions.size() > ledger::kActionsMax && (reply.status == 400 || reply.status == 413))
+        actions_max = ledger::kActionsMax;
+    if (actions.size() > actions_max || (reply.status == 413 && actions.size() > 1))
+        return request_in_halves();
     const auto answer = read_reply(reply);
     const auto& results = list_of(answer, "results");
     if (results.size() != actions.size())
@@ -97,17 +119,45 @@ RecordReader& DryRunner::reader(const std::string& collection) {
     return readers_.at(collection);
 }
 
+/// The actions of one request.
+struct DryRunner::Part {
+    std::vector<std::size_t> indexes;  // among all actions
+    Json::Array actions;
+    PlainValues values;
+    std::size_t bytes = 0;
+    std::future<std::vector<ActionEffect>> effects;
+};
+
 std::vector<ActionEffect> DryRunner::run(const Json::Array& actions) {
-    std::vector<ActionEffect> effects;
-    while (effects.size() < actions.size()) {
-        ActionBatch batch;
-        for (auto i = effects.size(); i < actions.size(); ++i) {
-            const auto sealed = SealedAction::seal(schema_, actions[i]);
-            if (!sealed && batch.actions().empty()) effects.push_back({sealed.error()});
-            if (!sealed || !batch.add(*sealed)) break;
+    // Inside a node, only this thread can send requests.
+    const bool is_parallel =
+        actions.size() > ledger::kActionsMax && common_.node_url != http::kInProcessUrl;
+    std::vector<ActionEffect> effects(actions.size());
+    std::deque<Part> parts;
+    for (std::size_t next = 0; next < actions.size() || !parts.empty();) {
+        if (next == actions.size() || parts.size() == kOpenDryRunsMax) {
+            finish_part(parts.front(), effects);
+            parts.pop_front();
+            continue;
         }
-        if (batch.actions().empty()) continue;
-        for (auto& effect : run_batch(batch)) effects.push_back(std::move(effect));
+        auto& part = parts.emplace_back();
+        for (; next < actions.size() && part.actions.size() < actions_max_; ++next) {
+            auto sealed = SealedAction::seal(schema_, actions[next]);
+            if (!sealed) {
+                effects[next].refusal = std::move(sealed.error());
+                continue;
+            }
+            part.bytes += sealed->action_bytes;
+            if (part.bytes > kDryRunActionBytesMax) break;
+            part.indexes.push_back(next);
+            part.actions.push_back(std::move(sealed->action));
+            for (auto& disclosure : sealed->disclosures)
+                part.values.emplace(std::move(disclosure.digest), std::move(disclosure.value));
+        }
+        if (part.actions.empty()) continue;
+        part.effects = std::async(is_parallel ? std::launch::async : std::launch::deferred, [&] {
+            return request_effects(common_, wallet_, part.actions, actions_max_);
+        });
     }
     return effects;
 }
@@ -119,17 +169,18 @@ std::vector<ActionEffect> DryRunner::run_groups(const std::vector<Json::Array>& 
     std::vector<ActionEffect> effects;
     for (std::size_t end = 0; const auto& group : groups) {
         end += group.size();
-        // The group may have been divided between two transactions.
+        // The group may have been divided between two requests.
         const bool is_uncertain = all[end - 1].refusal && group.size() > 1 && groups.size() > 1;
         effects.push_back(is_uncertain ? run(group).back() : std::move(all[end - 1]));
     }
     return effects;
 }
 
-std::vector<ActionEffect> DryRunner::run_batch(const ActionBatch& batch) {
-    auto effects = request_effects(common_, wallet_, batch.actions());
-    auto values = read_replaced_values(effects);
-    for (const auto& disclosure : batch.disclosures()) values[disclosure.digest] = disclosure.value;
+void DryRunner::finish_part(Part& part, std::vector<ActionEffect>& all) {
+    if (part.actions.empty()) return;
+    auto effects = part.effects.get();
+    auto& values = part.values;
+    values.merge(read_replaced_values(effects));
     const auto open = [&values](const std::string& digest) -> std::optional<Json> {
         if (const auto found = values.find(digest); found != values.end()) return found->second;
         return std::nullopt;
@@ -145,7 +196,7 @@ std::vector<ActionEffect> DryRunner::run_batch(const ActionBatch& batch) {
                 record->erase(registers::kRevisionArgument);
             }
     }
-    return effects;
+    for (std::size_t i = 0; i < effects.size(); ++i) all[part.indexes[i]] = std::move(effects[i]);
 }
 
 DryRunner::PlainValues DryRunner::read_replaced_values(const std::vector<ActionEffect>& effects) {

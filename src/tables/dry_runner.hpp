@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <atomic>
 #include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "api/batch_limits.hpp"
 #include "client/records.hpp"
 #include "registers/collection_description.hpp"
 #include "tables/batch.hpp"
@@ -32,7 +34,7 @@ class DryRunner {
               contract::Schema schema);
 
     /// Returns the effect of each action, with the private values that the user may read.  An
-    /// action sees the changes of those before it, as far as they fit into one transaction.
+    /// action sees the changes of those before it, as far as they fit into one request.
     /// Leaves out what only the compiler keeps: revisions and hidden collections.  Records have
     /// their current form.
     std::vector<ActionEffect> run(const base::Json::Array& actions);
@@ -44,14 +46,17 @@ class DryRunner {
   private:
     using PlainValues = std::map<std::string, base::Json>;  // by digest
 
-    /// Returns the effects of at least the first action.
-    std::vector<ActionEffect> run_batch(const ActionBatch& batch);
+    struct Part;
+
+    /// Waits for the answer, and puts its effects at their places in `all`.
+    void finish_part(Part& part, std::vector<ActionEffect>& all);
     PlainValues read_replaced_values(const std::vector<ActionEffect>& effects);
 
     client::CommonOptions common_;
     jose::Signer* signer_;
     std::string wallet_;
     contract::Schema schema_;
+    std::atomic<std::size_t> actions_max_ = api::kSeparateActionsMax;  // of a request
     std::map<std::string, registers::CollectionDescription> descriptions_;
     std::map<std::string, client::RecordReader> readers_;
 };

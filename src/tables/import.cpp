@@ -3,6 +3,8 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
+#include <set>
 #include <unordered_map>
 
 #include "client/client.hpp"
@@ -10,9 +12,9 @@
 #include "client/organisations/staff.hpp"
 #include "client/organisations/value_readers.hpp"
 #include "client/outcome.hpp"
+#include "client/submitting/batches.hpp"
 #include "client/transactions.hpp"
 #include "contract/contract.hpp"
-#include "ledger/limits.hpp"
 #include "tables/batch.hpp"
 #include "tables/record_search.hpp"
 #include "tables/registers/correction.hpp"
@@ -27,6 +29,9 @@ using namespace client;
 using base::Json;
 
 namespace {
+
+/// Progress is reported after each part.  It needs several dry runs, so that they can overlap.
+constexpr std::size_t kRowsPerPart = 2'048;
 
 void check_import_role(const std::string& action, const Json& function, const Json& wallet) {
     std::string needed;
@@ -54,8 +59,7 @@ std::int64_t request_applied_height(const std::string& url, const std::string& i
 void check_in_parts(auto checker, const RowList& rows, const RowProgress& progress) {
     for (std::size_t done = 0; done < rows.size();) {
         RowList part;
-        while (done < rows.size() && part.size() < ledger::kActionsMax)
-            part.push_back(rows[done++]);
+        while (done < rows.size() && part.size() < kRowsPerPart) part.push_back(rows[done++]);
         checker.check(part);
         if (progress) progress(done, rows.size());
     }
@@ -179,7 +183,12 @@ void Import::refuse_outdated_rows(DryRunner& runner, bool is_preview) {
 }
 
 void Import::recognise_sent_rows(const RowList& rows) {
+    std::set<std::string> ids;
+    for (const auto* row : rows)
+        for (const auto& sent : journal_.find(*row)) ids.insert(sent.transaction);
     std::map<std::string, std::int64_t> heights;
+    for (const auto& [id, found] : request_applied(url_, std::vector(ids.begin(), ids.end())))
+        heights[id] = number_of(found, "height");
     for (auto* row : rows) {
         if (row->only_assigns) continue;
         for (const auto& sent : journal_.find(*row)) {
@@ -237,10 +246,22 @@ void Import::wait_until_all_final() {
     std::map<std::string, RowList> transactions;
     for (auto& row : rows_)
         if (row.receipt.height > 0) transactions[row.receipt.transaction].push_back(&row);
-    for (const auto& [id, rows] : transactions) {
+    if (transactions.empty()) return;
+    const auto wait_for = [this](const std::string& id) {
         const auto seconds = settings_.wait_seconds;
-        const auto found = wait_until_final(url_, wait_for_block(url_, id, seconds), seconds);
-        for (auto* row : rows) row->receipt.height = number_of(found, "height");
+        return wait_until_final(url_, wait_for_block(url_, id, seconds), seconds);
+    };
+    // The others are final with the last one, unless blocks are replaced.
+    wait_for(std::ranges::max_element(rows_, {}, [](const ImportRow& row) {
+                 return row.receipt.height;
+             })->receipt.transaction);
+    const auto ids = std::views::keys(transactions);
+    const auto applied = request_applied(url_, std::vector(ids.begin(), ids.end()));
+    for (const auto& [id, rows] : transactions) {
+        const auto known = applied.find(id);
+        const bool is_final = known != applied.end() && flag_of(known->second, "final");
+        const auto height = number_of(is_final ? known->second : wait_for(id), "height");
+        for (auto* row : rows) row->receipt.height = height;
     }
 }
 

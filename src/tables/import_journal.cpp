@@ -76,8 +76,11 @@ void ImportJournal::keep_only(const std::vector<ImportRow>& rows) {
 void ImportJournal::append_line(const std::string& line) {
     if (!file_) return;
     // The line break comes first, because a crash may have left an incomplete line.
-    if (std::fputs(('\n' + line).c_str(), file_.get()) < 0 || std::fflush(file_.get()) != 0 ||
-        ::fsync(::fileno(file_.get())) != 0)
+    if (std::fputs(('\n' + line).c_str(), file_.get()) < 0) store::throw_errno(path_);
+}
+
+void ImportJournal::sync() {
+    if (file_ && (std::fflush(file_.get()) != 0 || ::fsync(::fileno(file_.get())) != 0))
         store::throw_errno(path_);
 }
 

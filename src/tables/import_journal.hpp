@@ -26,8 +26,10 @@ class ImportJournal {
 
     /// Returns the transactions that were signed for the row in earlier runs, oldest first.
     [[nodiscard]] std::vector<RowReceipt> find(const ImportRow& row) const;
-    /// Returns when the line is on the disk.  Throws std::system_error.
+    /// `sync` must follow before the transaction is sent.  Both throw std::system_error.
     void add(const std::string& transaction, const RowList& rows);
+    /// Returns when all lines are on the disk.
+    void sync();
     /// Forgets all other rows.  So a row that is changed, and later changed back, is sent again.
     void keep_only(const std::vector<ImportRow>& rows);
 

@@ -15,7 +15,7 @@ class RowChecker {
     RowChecker(DryRunner& runner, const ImportColumns& columns, std::string correction)
         : runner_{runner}, columns_{columns}, correction_{std::move(correction)} {}
 
-    /// Checks about as many rows as fit into a transaction.
+    /// Checks a part of the rows.
     void check(const RowList& rows);
 
   private:

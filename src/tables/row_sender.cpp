@@ -2,6 +2,9 @@
 #include "tables/row_sender.hpp"
 
 #include <algorithm>
+#include <future>
+#include <ranges>
+#include <span>
 #include <utility>
 
 #include "client/client.hpp"
@@ -20,14 +23,20 @@ using base::Json;
 
 namespace {
 
-/// This is about one block.  A node executes all that remain pending again after each block.
-constexpr std::size_t kPendingOfImportMax = 64;
+/// The node executes them in about a tenth of a second, in which its other clients wait.
+constexpr std::size_t kTransactionsPerBatch = 16;
+/// This is about two full blocks, and half of what the pool takes from a wallet.
+constexpr std::size_t kPendingOfImportMax = 128;
 constexpr int kRoundsWithoutBlockMax = 3;
 
 }  // namespace
 
 RowSender::RowSender(Settings settings, jose::Signer& signer, ImportJournal& journal)
-    : settings_{std::move(settings)}, signer_{signer}, journal_{journal} {
+    : settings_{std::move(settings)},
+      signer_{signer},
+      journal_{journal},
+      batches_{settings_.url},
+      batch_size_{kTransactionsPerBatch} {
     const auto network = get(settings_.url, "/v1/network");
     network_ = parse_network_id(text_of(network, "id"));
     gas_max_ = number_of(member_of(network, "params"), "tx_gas_max");
@@ -39,52 +48,111 @@ void RowSender::send(const RowList& rows, const RowProgress& progress) {
         if (idle_rounds == kRoundsWithoutBlockMax)
             throw RefusedError{"The node loses the transactions. `jotchain status` shows why."};
         const auto first_seq = settings_.seq;
-        while (!queue_.empty() && pending_.size() < kPendingOfImportMax && submit_next()) continue;
         RowList again;
-        for (const auto& sent : std::exchange(pending_, {}))
-            std::ranges::copy(await(sent), std::back_inserter(again));
+        while (again.empty() && !(queue_.empty() && signed_.empty()) && submit_batch()) {
+            if (pending_.size() >= kPendingOfImportMax) await_oldest(kTransactionsPerBatch, again);
+            if (progress) progress(rows.size() - queue_.size(), rows.size());
+        }
+        take_back_signed();
+        await_oldest(pending_.size(), again);
         queue_.insert(queue_.begin(), again.begin(), again.end());
         idle_rounds = settings_.seq == first_seq ? idle_rounds + 1 : 0;
-        if (progress) progress(rows.size() - queue_.size(), rows.size());
     }
 }
 
-bool RowSender::submit_next() {
+void RowSender::sign_until(std::size_t count) {
+    if (queue_.empty() || signed_.size() >= count) return;
+    while (!queue_.empty() && signed_.size() < count) sign_next();
+    journal_.sync();
+}
+
+void RowSender::sign_next() {
     ActionBatch batch{gas_max_};
-    Submission sent;
+    Submission next;
     const auto find_lost = [this](const ImportRow* row) {
         const auto found = lost_in_.find(row);
         return found == lost_in_.end() ? std::string_view{} : found->second;
     };
     for (auto* row : queue_) {
-        if (find_lost(row) != find_lost(queue_.front())) break;
+        if (batch.is_full() || find_lost(row) != find_lost(queue_.front())) break;
         if (!batch.add(SealedAction::seal(settings_.schema, row->action).value(), row->gas)) break;
-        sent.rows.push_back(row);
+        next.rows.push_back(row);
     }
-    const auto token =
-        sign_unique(signer_, network_, settings_.seq + std::ssize(pending_), batch.actions());
-    sent.id = base::hex(base::sha256(token));
-    journal_.add(sent.id, sent.rows);
-    const auto body = contract::write_sd_jwt({token, batch.disclosures()});
-    const auto reply = retry_while_busy(settings_.wait_seconds,
-                                        [&] { return post_transaction(settings_.url, body); });
+    const auto seq = settings_.seq + std::ssize(pending_) + std::ssize(signed_);
+    auto token = sign_unique(signer_, network_, seq, batch.actions());
+    next.id = id_of_transaction(token);
+    next.text = contract::write_sd_jwt({std::move(token), batch.disclosures()});
+    journal_.add(next.id, next.rows);
+    queue_.erase(queue_.begin(), queue_.begin() + std::ssize(next.rows));
+    signed_.push_back(std::move(next));
+}
+
+void RowSender::take_back_signed() {
+    for (; !signed_.empty(); signed_.pop_back()) {
+        const auto& last = signed_.back();
+        for (const auto* row : last.rows) lost_in_[row] = last.id;
+        queue_.insert(queue_.begin(), last.rows.begin(), last.rows.end());
+    }
+}
+
+bool RowSender::submit_batch() {
+    sign_until(batch_size_);
+    std::vector<std::string> texts;
+    for (const auto& next : signed_ | std::views::take(batch_size_)) texts.push_back(next.text);
+    auto sending = std::async(std::launch::async, [&] {
+        std::vector<http::HttpReply> replies;
+        retry_while_busy(settings_.wait_seconds,
+                         [&] { return (replies = batches_.send(texts)).front(); });
+        return replies;
+    });
+    sign_until(2 * batch_size_);
+    const auto replies = sending.get();
+    batch_size_ = std::min(2 * batch_size_, kTransactionsPerBatch);
+    for (const auto& reply : replies) {
+        if (has_code(reply, "seq_gap")) return false;
+        if (&reply == replies.data() || !is_busy(reply)) use_reply(reply);
+    }
+    return true;
+}
+
+void RowSender::use_reply(const http::HttpReply& reply) {
     const auto answer = base::parse_json(reply.body).value_or(Json{});
-    if (has_code(reply, "seq_gap")) return false;
     if (has_code(reply, "seq_used"))
         throw RefusedError{"Another program has used this wallet since the rows were checked."};
     if (has_code(reply, "bad_arguments") || answer.find("failure"))
         require_same_fields(settings_.url, settings_.action, settings_.schema);
-    queue_.erase(queue_.begin(), queue_.begin() + std::ssize(sent.rows));
+    auto sent = std::move(signed_.front());
+    signed_.pop_front();
     if (answer.find("failure")) {
+        take_back_signed();
         const auto again = remove_failed_row(sent.rows, answer);
         queue_.insert(queue_.begin(), again.begin(), again.end());
-        return true;
+        batch_size_ = 1;  // the next rows may fail too
+        return;
     }
     if (read_reply(reply).find("warning") && std::exchange(settings_.prints_warning, false))
         logging::write_note("warning: " + text_of(answer, "warning"));
     for (std::int64_t index = 0; auto* row : sent.rows) row->receipt = {sent.id, index++};
-    pending_.push_back(std::move(sent));
-    return true;
+    pending_.push_back({std::move(sent.id), std::move(sent.rows)});
+}
+
+void RowSender::await_oldest(std::size_t count, RowList& again) {
+    if (count == 0) return;
+    std::vector<std::string> ids;
+    for (const auto& sent : pending_ | std::views::take(count)) ids.push_back(sent.id);
+    // The earlier transactions of a wallet enter blocks first.
+    const auto last = wait_for_result(ids.back());
+    auto results = request_applied(settings_.url, std::span{ids}.first(count - 1));
+    results.emplace(ids.back(), last);
+    for (const auto& id : ids) {
+        const auto known = results.find(id);
+        const bool has_result =
+            known != results.end() && decide_outcome(known->second) != Outcome::waiting;
+        std::ranges::copy(
+            use_result(pending_.front(), has_result ? known->second : wait_for_result(id)),
+            std::back_inserter(again));
+        pending_.pop_front();
+    }
 }
 
 Json RowSender::wait_for_result(const std::string& id) const {
@@ -100,8 +168,7 @@ Json RowSender::wait_for_result(const std::string& id) const {
     }
 }
 
-RowList RowSender::await(const Submission& sent) {
-    const auto found = wait_for_result(sent.id);
+RowList RowSender::use_result(const Submission& sent, const Json& found) {
     const auto outcome = decide_outcome(found);
     const bool is_lost = outcome == Outcome::lost;
     if (!is_lost) ++settings_.seq;

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "client/submitting/batches.hpp"
 #include "jose/jws.hpp"
 #include "tables/batch.hpp"
 #include "tables/import_journal.hpp"
@@ -17,6 +18,9 @@ using RowProgress = std::function<void(std::size_t done, std::size_t all)>;
 
 /// Sends rows in as few transactions as possible.  A row that the contract refuses becomes faulty,
 /// and the other rows of its transaction are sent again.
+///
+/// A row moves from `queue_` to `signed_`, to `pending_`, and into a block.  These steps overlap:
+/// while the node saves one batch, the sender signs the next, and blocks take the earlier ones.
 class RowSender {
   public:
     struct Settings {
@@ -41,12 +45,21 @@ class RowSender {
     struct Submission {
         std::string id;
         RowList rows;
+        std::string text = {};  // with its disclosures; only until the node has accepted it
     };
-    /// Signs and submits the first rows of the queue.  Returns false if the pending transactions
-    /// must be awaited first.
-    bool submit_next();
-    /// Waits for the block.  Returns the rows that must be sent again.
-    RowList await(const Submission& sent);
+    /// Signs rows of the queue until `signed_` has this many transactions, all in the journal.
+    void sign_until(std::size_t count);
+    void sign_next();
+    /// Returns the rows of `signed_` to the queue.
+    void take_back_signed();
+    /// Returns false if the pending transactions must be awaited first.
+    bool submit_batch();
+    /// Handles the answer to the first transaction of `signed_`.
+    void use_reply(const http::HttpReply& reply);
+    /// Waits for the blocks of pending transactions.  Appends the rows that must be sent again.
+    void await_oldest(std::size_t count, RowList& again);
+    /// `found` is what has become of the transaction.  Returns the rows that must be sent again.
+    RowList use_result(const Submission& sent, const base::Json& found);
     base::Json wait_for_result(const std::string& id) const;
     /// `answer` has the receipt of a failed transaction.  Returns the rows that must be sent again.
     RowList remove_failed_row(RowList rows, const base::Json& answer);
@@ -54,10 +67,13 @@ class RowSender {
     Settings settings_;
     jose::Signer& signer_;
     ImportJournal& journal_;
+    client::BatchSender batches_;
+    std::size_t batch_size_;  // in transactions
     base::NetworkId network_;
     std::int64_t gas_max_ = 0;
     std::deque<ImportRow*> queue_;
-    std::vector<Submission> pending_;
+    std::deque<Submission> signed_;
+    std::deque<Submission> pending_;
     /// The id of the transaction in which a row was lost.  Other nodes may still have it, so its
     /// rows stay together and get its number again.  Under another number, they could apply twice.
     std::map<const ImportRow*, std::string> lost_in_;

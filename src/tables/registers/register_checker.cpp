@@ -49,7 +49,7 @@ void RegisterChecker::check(const RowList& rows) {
     }
 }
 
-/// A dry run sees only its own transaction, so each row follows the new records to which it refers.
+/// A dry run sees only its own request, so each row follows the new records to which it refers.
 void RegisterChecker::try_rows(const RowList& rows) {
     std::vector<Json::Array> groups;
     for (const auto* row : rows) {

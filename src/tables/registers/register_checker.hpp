@@ -14,7 +14,7 @@ class RegisterChecker {
     /// `url` is that of the runner's node.
     RegisterChecker(DryRunner& runner, const ImportColumns& columns, const std::string& url);
 
-    /// Checks about as many rows as fit into a transaction.  Requires: they are sorted by level.
+    /// Checks a part of the rows.  Requires: they are sorted by level.
     void check(const RowList& rows);
 
   private:

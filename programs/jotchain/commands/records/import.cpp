@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
+#include <future>
 #include <optional>
 
 #include "cli/common_options.hpp"
@@ -77,25 +78,21 @@ void confirm_import(std::int64_t rows) {
 class ImportCommand {
   public:
     ImportCommand(const TableImportOptions& options, const tables::ImportFile& file,
-                  std::string result)
-        : options_{options},
-          file_{file},
-          result_{std::move(result)},
-          job_{options.common, options.settings, file_, {result_ + ".journal", !options.dry_run}} {}
+                  std::string result, tables::Import job)
+        : options_{options}, file_{file}, result_{std::move(result)}, job_{std::move(job)} {}
 
-    void run() {
-        const auto signer = open_wallet(options_.common);
+    void run(jose::Signer& signer) {
         base::Json::Array call(1, base::Json::object({{"action", options_.settings.action}}));
         const auto readers =
-            choose_readers(node_url(options_.common), *signer, options_.readers.choice(), call);
-        job_.check(*signer, make_progress("Checked"));
+            choose_readers(node_url(options_.common), signer, options_.readers.choice(), call);
+        job_.check(signer, make_progress("Checked"));
         if (!options_.common.json) report_.print_preview();
         if (count_changes() > 0)
             for (const auto& sentence : readers) print_error("note: " + sentence);
         if (!options_.settings.readers.empty() && report_.count(tables::RowStatus::unchanged) > 0)
             print_error("warning: Unchanged rows keep their readers. To share one, save it again "
                         "with `jotchain submit --readers`.");
-        if (!options_.dry_run) save(*signer);
+        if (!options_.dry_run) save(signer);
         if (options_.common.json) print_json(report_.to_json());
         if (report_.count(tables::RowStatus::faulty) > 0) throw ExitCode{1};
     }
@@ -215,7 +212,13 @@ void add_import(cli::CommandLine& line) {
         options.settings.action = file.columns().fields().action();
         auto result = choose_result_path(options, file.format());
         require_answers(file.questions());
-        ImportCommand{options, file, std::move(result)}.run();
+        tables::ImportJournal journal{result + ".journal", !options.dry_run};
+        // The rows are read while the key is derived from the passphrase.
+        auto job = std::async(std::launch::async, [&] {
+            return tables::Import{options.common, options.settings, file, std::move(journal)};
+        });
+        const auto signer = open_wallet(options.common);
+        ImportCommand{options, file, std::move(result), job.get()}.run(*signer);
     });
 }
 
