@@ -20,11 +20,15 @@ action pay(account: string(1..32), amount: int(1..1000)) {
     paid[account] = sum;
 }
 """)
-# The page can send only this many transactions until `release()` is called.
+# Only this many transactions of a batch arrive, and the page gets no answer until `release()` is called.
 HOLD_TRANSACTIONS = """((count) => {
   const send = fetch, released = new Promise((resolve) => window.release = resolve);
   window.fetch = async (url, options) => {
-    if (url.endsWith("/v1/tokens") && count-- <= 0) await (window.held = released);
+    if (url.endsWith("/v1/batches") && !window.held) {
+      const transactions = JSON.parse(options.body).transactions.slice(0, count);
+      await send(url, {...options, body: JSON.stringify({transactions})});
+      await (window.held = released);
+    }
     return send(url, options);
   };
 })"""
@@ -77,14 +81,14 @@ def send_128_payments(account):
     check_payments(account)
     page.run(f"{HOLD_TRANSACTIONS}(2)")
     page.click("Save 200 rows")
-    page.wait("the third transaction", "!!window.held")
+    page.wait("the first two transactions", "!!window.held")
 
 
 def has_paid(account, times=1):
     return clerk.get(f"/v1/state/paid/{account}") == times * sum(range(1, 201))
 
 
-# The tab is closed.  Two transactions are pending, and the third one is in the journal but never arrives.
+# The tab is closed.  Two transactions are pending, and the others of their batch are in the journal but never arrive.
 page = ImportPage(browser, clerk)
 with paused(miner):
     send_128_payments("Library")
@@ -138,6 +142,16 @@ with paused(miner, third):
 page.see_saved(69)
 page.see("C005 exists already")
 assert clerk.get("/v1/records/courses")["total"] == 70
+
+# The contract refuses a row in the middle of a batch.
+page.check("add_course", "id;name;department", *(f"C{i:03};Art;Art" for i in range(100, 400)))
+page.see("300 rows are ready.")
+miner.cli("submit", course(200))
+wait_for("the course", lambda: "C200" in clerk.records("courses"))
+page.click("Save 300 rows")
+page.see_saved(299)
+page.see("C200 exists already")
+assert len(clerk.records("courses")) == 370
 
 for _ in range(3):
     page.run(PASS_SIX_MINUTES)

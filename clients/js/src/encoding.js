@@ -3,10 +3,12 @@
 import {InputError, VerificationError, verify} from "./errors.js";
 
 const DEPTH_MAX = 32;
+const ARGUMENTS_MAX = 8192;  // of a call
+const encoder = new TextEncoder();
 
 /** Joins bytes and the UTF-8 of texts. @param {(string | Uint8Array)[]} parts */
 export function toBytes(...parts) {
-  const arrays = parts.map((one) => typeof one === "string" ? new TextEncoder().encode(one) : one);
+  const arrays = parts.map((one) => typeof one === "string" ? encoder.encode(one) : one);
   const joined = new Uint8Array(arrays.reduce((sum, {length}) => sum + length, 0));
   let offset = 0;
   for (const array of arrays) {
@@ -36,7 +38,10 @@ export const hashText = async (text) => toHex(await sha256(text));
 
 /** @param {string | Uint8Array} data */
 export function toBase64url(data) {
-  const binary = Array.from(toBytes(data), (byte) => String.fromCharCode(byte)).join("");
+  const bytes = typeof data === "string" ? encoder.encode(data) : data;
+  let binary = "";
+  for (let at = 0; at < bytes.length; at += ARGUMENTS_MAX)
+    binary += Reflect.apply(String.fromCharCode, null, bytes.subarray(at, at + ARGUMENTS_MAX));
   return btoa(binary).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
 

@@ -18,12 +18,18 @@ const TYPES = {
   string: ["text", (value) => typeof value === "string"],
 };
 
+/** An import asks for the same ones in each row. @type {WeakMap<Schema, Schema>} */
+const plainSchemas = new WeakMap();
+
 /**
  * Returns the schema of the plain value if the argument is private.
  * @param {Schema} schema @returns {Schema | undefined}
  */
-export function privateSchema({items, description = ""}) {
-  if (items?.properties?.["..."]) return parseJson(toBytes(description.replace(/^private /, "")));
+export function privateSchema(schema) {
+  const {items, description = ""} = schema;
+  if (items?.properties?.["..."] && !plainSchemas.has(schema))
+    plainSchemas.set(schema, parseJson(toBytes(description.replace(/^private /, ""))));
+  return plainSchemas.get(schema);
 }
 
 /** The argument that names further organisations that may read the private values of a call. */

@@ -35,48 +35,64 @@ function checkProposal(proposal) {
   return proposal;
 }
 
+/** @typedef {{sealed: Action, disclosures: string[]}} SealedAction */
+
 /**
- * Asks for the schemas each time, because a new version can make an argument private.
+ * Seals any number of actions.  Asks for the schemas each time, because a new version can make an
+ * argument private.
+ * @param {Client} client @param {string} sender a wallet or its key @param {Action[]} actions
+ * @param {SubmitOptions} options @returns {Promise<SealedAction[]>}
+ */
+export async function sealEach(client, sender, actions, options) {
+  const {functions: expected = [], acceptNewReaders} = options;
+  /** @param {string} name */
+  const requestSchema = async (name) => {
+    const called = await client.request(apiPath("functions", name));
+    if (expected.some((one) => one.name === name && one.version !== called.version))
+      throw new FunctionChangedError(`The function ${name} now has version ${called.version}.`);
+    if (!acceptNewReaders) await checkReaders(client, sender, called);
+    return called.params;
+  };
+  const schemas = new Map();
+  for (const {action} of actions) {
+    if (!isProtocolAction(action) && !schemas.has(action))
+      schemas.set(action, await requestSchema(action));
+  }
+  // A browser hashes on another thread, so the actions must not wait for each other.
+  const results = await Promise.allSettled(actions.map(async (call) => {
+    if (isProtocolAction(call.action)) return {sealed: checkProposal(call), disclosures: []};
+    const {action, ...values} = call;
+    const sealer = new Sealer();
+    const sealed = {action, ...await sealer.seal(schemas.get(action), values)};
+    return {sealed, disclosures: sealer.disclosures};
+  }));
+  const all = results.map((result, index) => {
+    if (result.status === "fulfilled") return result.value;
+    if (result.reason instanceof ArgumentError) result.reason.action = index;
+    throw result.reason;
+  });
+  const restricted = actions.filter((_, index) => READERS in all[index].sealed);
+  if (restricted.length > 0) await checkReceiver(client, sender, restricted);
+  return all;
+}
+
+/**
+ * Seals the actions of one transaction.
  * @param {Client} client @param {string} sender a wallet or its key @param {Action[]} actions
  * @param {SubmitOptions} options
  */
 export async function sealActions(client, sender, actions, options) {
-  const {functions: expected = [], acceptNewReaders} = options;
   if (actions.length < 1 || actions.length > ACTIONS_MAX)
     throw new InputError(`A transaction has 1 to ${ACTIONS_MAX} actions, not ${actions.length}.`);
-  const sealer = new Sealer();
-  const schemas = new Map();
-  /** @param {Action} call */
-  const sealCall = async ({action, ...values}) => {
-    if (!schemas.has(action)) {
-      const called = await client.request(apiPath("functions", action));
-      const {params, version} = called;
-      if (expected.some((one) => one.name === action && one.version !== version))
-        throw new FunctionChangedError(`The function ${action} now has version ${version}.`);
-      if (!acceptNewReaders) await checkReaders(client, sender, called);
-      schemas.set(action, params);
-    }
-    return {action, ...await sealer.seal(schemas.get(action), values)};
-  };
-  /** @type {Action[]} */
-  const sealed = [];
-  try {
-    for (const one of actions)
-      sealed.push(isProtocolAction(one.action) ? checkProposal(one) : await sealCall(one));
-  } catch (error) {
-    if (error instanceof ArgumentError) error.action = sealed.length;
-    throw error;
-  }
-  const restricted = actions.filter((_, index) => READERS in sealed[index]);
-  if (restricted.length > 0) await checkReceiver(client, sender, restricted);
-  return {sealed, disclosures: sealer.disclosures};
+  const all = await sealEach(client, sender, actions, options);
+  return {sealed: all.map((one) => one.sealed), disclosures: all.flatMap((one) => one.disclosures)};
 }
 
 /**
  * @param {Client} client @param {string} token @param {string[]} disclosures
  * @param {boolean} [force] @returns {Promise<Accepted>}
  */
-async function sendTransaction(client, token, disclosures, force) {
+export async function sendTransaction(client, token, disclosures, force) {
   const id = await hashText(token);
   const resend = () => sendTransaction(client, token, disclosures, force);
   try {
@@ -104,12 +120,15 @@ async function sendTransaction(client, token, disclosures, force) {
 /**
  * Returns another token each time.  The payload has no member for a nonce, so random whitespace
  * follows it.
- * @param {Wallet} wallet @param {object} payload
+ * @param {Client} client @param {Wallet} wallet @param {Action[]} actions sealed ones
+ * @param {number} seq
  */
-async function signUnique(wallet, payload) {
+export async function signTransaction(client, wallet, actions, seq) {
+  const iat = nowSeconds() - CLOCK_TOLERANCE_SECONDS, exp = iat + LIFETIME_SECONDS;
+  const payload = {aud: await client.networkId(), seq, iat, exp, actions};
   const nonce = Array.from(randomBytes(NONCE_CHARACTERS), (byte) => " \t\n\r"[byte & 3]).join("");
   const input = signingInput("transaction+jwt", wallet.keyId, payload, nonce);
-  return `${input}.${await wallet.signText(input)}`;
+  return {token: `${input}.${await wallet.signText(input)}`, exp};
 }
 
 /**
@@ -128,8 +147,7 @@ export async function signAndSubmit(client, wallet, actions, options) {
    * @returns {Promise<Accepted | undefined>}
    */
   const send = async (actions, disclosures, seq, proposed = false) => {
-    const iat = nowSeconds() - CLOCK_TOLERANCE_SECONDS, exp = iat + LIFETIME_SECONDS;
-    const token = await signUnique(wallet, {aud: await client.networkId(), seq, iat, exp, actions});
+    const {token, exp} = await signTransaction(client, wallet, actions, seq);
     signal?.throwIfAborted();  // A transaction that was sent cannot be cancelled.
     const attempt = {id: await hashText(token), seq, exp, proposed};
     if (await log?.add(attempt) === false) return;

@@ -9,12 +9,11 @@
 // has only HMACs.  Their key is a signature of the wallet, which is neither stored nor sent.  RS256
 // is deterministic, so the wallet can make the same key again.
 import {canonicalJson, toBase64url, toBytes} from "jotchain/encoding";
-import {hasStatus} from "jotchain/errors";
 import {decideOutcome} from "jotchain/outcome";
-import type {Transaction} from "jotchain/types";
 import {client} from "../state/session";
 import {t} from "../texts";
 import {type Finding, type Receipt, type Row, isUnsaved} from "./row";
+import {findApplied, findTransaction} from "./transactions";
 
 const STORE = "transactions";
 const ROWS_AT_ONCE = 1000;
@@ -44,9 +43,12 @@ async function useStore<T>(task: (store: IDBObjectStore) => T) {
   });
 }
 
-export const findTransaction = (id: string, query = {}): Promise<Transaction | undefined> =>
-  client.request(`/v1/transactions/${id}`, {query})
-    .catch((error) => hasStatus(error, 404) ? undefined : Promise.reject(error));
+async function findAppliedHeight(transaction: string) {
+  const found = await findTransaction(transaction);
+  if (found?.status !== "in_block" || decideOutcome(found) === "refused") return undefined;
+  if (found.failure) throw new Error(t.import.notDecided);
+  return found.height;
+}
 
 /** The journal for one wallet, function and name of a file. */
 export class Journal {
@@ -70,12 +72,11 @@ export class Journal {
   async #load() {
     this.#file = await this.fingerprint("file");
     const {result} = await useStore((store) => store.index("file").getAll(this.#file));
+    const applied = await findApplied((result as Entry[]).map(({transaction}) => transaction));
     for (const entry of result as Entry[]) {
       const {transaction, rows} = entry;
-      const found = await findTransaction(transaction);
-      if (found?.status !== "in_block" || decideOutcome(found) === "refused") continue;
-      const {failure, height} = found;
-      if (failure) throw new Error(t.import.notDecided);
+      const height = applied.get(transaction)?.height ?? await findAppliedHeight(transaction);
+      if (height === undefined) continue;
       this.#applied.push(entry);
       rows.forEach((row, action) => this.#receipts.set(row, {transaction, action, height}));
     }
@@ -99,9 +100,12 @@ export class Journal {
       if (!row.only_assigns) row.earlierReceipt = this.#receipts.get(row.fingerprint!);
   }
 
-  async add(transaction: string, findings: Finding[]) {
-    const rows = await Promise.all(findings.map((row) => this.#identify(row)));
-    await useStore((store) => store.put({transaction, file: this.#file, rows}));
+  async add(transactions: {id: string; rows: Row[]}[]) {
+    const entries = await Promise.all(transactions.map(async ({id, rows}): Promise<Entry> => ({
+      transaction: id, file: this.#file,
+      rows: await Promise.all(rows.map(({finding}) => this.#identify(finding))),
+    })));
+    await useStore((store) => entries.forEach((entry) => store.put(entry)));
   }
 
   /**

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: Apache-2.0
-import type {Cost} from "../state/batch";
 import type {CheckedRow, Status} from "./preview";
 
 /** A sentence about a row, or about one of its cells. */
@@ -14,8 +13,6 @@ export type Finding = CheckedRow & {
   /** Only rows that the journal may know or gets have one. */
   fingerprint?: string;
   earlierReceipt?: Receipt;
-  /** It is measured when the row is sent. */
-  cost?: Cost;
 };
 
 /** A row of the file, and what becomes of it. */

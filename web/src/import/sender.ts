@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Sends rows in as few transactions as possible.  A row that the contract refuses becomes faulty,
 // and the other rows of its transaction are sent again.
+//
+// A row moves from the queue to the signed transactions, to the pending ones, and into a block.
+// While the node saves one batch, the sender signs the next, and blocks take the earlier ones.
 import {ApiError, RefusedError, UnconfirmedError} from "jotchain";
 import {FunctionChangedError, isTemporary} from "jotchain/errors";
 import {decideOutcome} from "jotchain/outcome";
+import {type SealedAction, sealEach} from "jotchain/submit";
 import {sleep} from "jotchain/time";
-import type {Accepted, Action, Failure, LedgerFunction, Schema} from "jotchain/types";
-import {ACTIONS_MAX, countFitting, measure} from "../state/batch";
+import type {Accepted, Failure, LedgerFunction} from "jotchain/types";
+import {ACTIONS_MAX, costOf, countFitting} from "../state/batch";
 import {awaitTransaction} from "../state/changes";
 import {notify} from "../state/events";
 import {network} from "../state/network";
@@ -14,16 +18,22 @@ import {acceptsReaders} from "../state/readers";
 import {client} from "../state/session";
 import {t} from "../texts";
 import {asSentence} from "../texts/format";
-import {type Journal, findTransaction} from "./journal";
+import type {Journal} from "./journal";
 import type {Row} from "./row";
+import {
+  BatchSender, type Signed, findApplied, findTransaction, requireWallet, sign,
+} from "./transactions";
 
-/** This is about one block.  A node executes all that remain pending again after each block. */
-const PENDING_MAX = 64;
+/** The node executes them in about a tenth of a second, in which its other clients wait. */
+const BATCH_SIZE = 16;
+/** This is about two full blocks, and half of what the pool takes from a wallet. */
+const PENDING_MAX = 128;
 const USELESS_ROUNDS_MAX = 3;
 const POLL_SECONDS = 0.4;
 const WAIT_MS_MAX = 600_000;
 
 type Sent = {accepted: Accepted; rows: Row[]; seq: number};
+type Result = {status?: string; failure?: Failure; height?: number};
 type Settings = {
   /**
    * The wallet's next number at the time of the check.  The sender never asks for a newer one.  So
@@ -62,7 +72,7 @@ export async function poll<T>(signal: AbortSignal, attempt: () => Promise<T | un
 function removeRefused(rows: Row[], {action = 0, message}: Partial<Failure>) {
   const refused = rows[action];
   if (action > 0 && message === "out of gas") {
-    refused.finding.cost!.gas = Infinity;  // The rows before it used the gas, so it is sent alone.
+    refused.finding.gas = Infinity;  // The rows before it used the gas, so it is sent alone.
     return rows;
   }
   refused.status = "faulty";
@@ -75,9 +85,14 @@ function setReceipts({accepted, rows}: Sent, height?: number) {
 }
 
 export class Sender {
+  #sealed = new Map<Row, SealedAction>();
+  #signed: (Signed & {rows: Row[]})[] = [];
   #pending: Sent[] = [];
   #saved: Sent[] = [];
-  #lostSeqs = new Map<Row, number>();
+  /** The id of the transaction in which a row was lost. */
+  #lostIn = new Map<Row, string>();
+  #batches = new BatchSender();
+  #batchSize = BATCH_SIZE;
 
   constructor(private queue: Row[], private settings: Settings) {}
 
@@ -86,14 +101,14 @@ export class Sender {
     for (let uselessRounds = 0; this.queue.length > 0;) {
       if (uselessRounds === USELESS_ROUNDS_MAX) throw new Error(t.import.lost);
       const before = this.queue.length;
-      while (this.queue.length > 0 && this.#pending.length < PENDING_MAX)
-        if (!await poll(this.settings.signal, () => this.#submitNext())) break;
-      if (this.#pending.length > 1) this.settings.onPending(this.#pending.at(-1)!.accepted);
       const again: Row[] = [];
-      for (; this.#pending.length > 0; this.#pending.shift()) {
-        again.push(...await this.#waitForBlock(this.#pending[0]));
-        this.settings.onProgress();
+      while (again.length === 0 && this.queue.length + this.#signed.length > 0) {
+        if (!await poll(this.settings.signal, () => this.#submitBatch())) break;
+        if (this.#pending.length >= PENDING_MAX) again.push(...await this.#awaitOldest(BATCH_SIZE));
       }
+      this.#takeBackSigned();
+      if (this.#pending.length > 1) this.settings.onPending(this.#pending.at(-1)!.accepted);
+      while (this.#pending.length > 0) again.push(...await this.#awaitOldest(BATCH_SIZE));
       this.queue.unshift(...again);
       uselessRounds = this.queue.length < before ? 0 : uselessRounds + 1;
     }
@@ -110,9 +125,15 @@ export class Sender {
   async waitUntilFinal() {
     const options = {signal: this.settings.signal, timeoutSeconds: Infinity};
     try {
+      const ids = this.#saved.map(({accepted}) => accepted.id);
+      // The others are final with the last one, unless blocks are replaced.
+      if (ids.length > 1) await client.follow(ids.at(-1)!, options).catch(() => {});
+      const applied = await findApplied(ids);
       for (; this.#saved.length > 0; this.#saved.shift()) {
         const [sent] = this.#saved;
-        setReceipts(sent, (await client.follow(sent.accepted.id, options)).height);
+        const known = applied.get(sent.accepted.id);
+        const {height} = known?.final ? known : await client.follow(sent.accepted.id, options);
+        setReceipts(sent, height);
       }
     } catch (cause) {
       for (const sent of this.#saved) setReceipts(sent);
@@ -120,57 +141,110 @@ export class Sender {
     }
   }
 
-  /** A correction has another function than a new row. */
-  #findSchema({action}: Action): Schema {
-    const called = this.settings.functions.find(({name}) => name === action);
-    if (!called) throw new Error(t.import.registerChanged);
-    return called.params;
+  async #seal(rows: Row[]) {
+    const {functions} = this.settings;
+    const actions = rows.map(({finding}) => finding.action!);
+    // A correction has another function than a new row.
+    if (actions.some(({action}) => !functions.some(({name}) => name === action)))
+      throw new Error(t.import.registerChanged);
+    const sealed = await sealEach(client, requireWallet().keyId, actions,
+      {functions, acceptNewReaders: acceptsReaders(actions, functions)});
+    rows.forEach((row, index) => this.#sealed.set(row, sealed[index]));
+  }
+
+  /** Returns the rows of the transaction that begins with the first of these. */
+  #pack(rows: Row[]) {
+    const end = rows.findIndex((row) => this.#lostIn.get(row) !== this.#lostIn.get(rows[0]));
+    const costs = rows.slice(0, end < 0 ? undefined : end)
+      .map((row) => costOf(this.#sealed.get(row)!, row.finding.gas));
+    return rows.slice(0, Math.max(1, countFitting(costs, network.value.params.tx_gas_max)));
+  }
+
+  /** Signs rows of the queue until this many transactions are signed, and are in the journal. */
+  async #signUntil(count: number) {
+    const missing = count - this.#signed.length;
+    if (missing <= 0 || this.queue.length === 0) return;
+    const rest = this.queue.slice(0, missing * ACTIONS_MAX);
+    await this.#seal(rest.filter((row) => !this.#sealed.has(row)));
+    const groups: Row[][] = [];
+    while (groups.length < missing && rest.length > 0)
+      groups.push(rest.splice(0, this.#pack(rest.slice(0, ACTIONS_MAX)).length));
+    const seq = this.settings.seq + this.#signed.length;
+    const signed = await Promise.all(groups.map(async (rows, index) =>
+      ({...await sign(rows.map((row) => this.#sealed.get(row)!), seq + index), rows})));
+    await this.settings.journal.add(signed);
+    for (const row of this.queue.splice(0, groups.flat().length)) this.#sealed.delete(row);
+    this.#signed.push(...signed);
+  }
+
+  /** The rows stay together, as those of a lost transaction do. */
+  #takeBackSigned() {
+    const signed = this.#signed.splice(0);
+    for (const {id, rows} of signed) for (const row of rows) this.#lostIn.set(row, id);
+    this.queue.unshift(...signed.flatMap(({rows}) => rows));
   }
 
   /** Returns false if the node has forgotten pending transactions, which must be sent first. */
-  async #submitNext() {
-    const costs = await Promise.all(this.queue.slice(0, ACTIONS_MAX)
-      .filter((row) => this.#lostSeqs.get(row) === this.#lostSeqs.get(this.queue[0]))
-      .map(async ({finding}) => finding.cost ??=
-        await measure(this.#findSchema(finding.action!), finding.action!, finding.gas)));
-    const count = Math.max(1, countFitting(costs, network.value.params.tx_gas_max));
-    const rows = this.queue.slice(0, count);
-    try {
-      const sent = {accepted: await this.#submit(rows), rows, seq: this.settings.seq++};
-      this.#pending.push(sent);
-      if (this.#pending.length === 1) this.settings.onPending(sent.accepted);
-      this.queue.splice(0, rows.length);
-      setReceipts(sent);
-    } catch (error) {
-      if (hasCode(error, "seq_gap")) return this.#pending.length > 0 ? false : undefined;
-      if (!(error instanceof RefusedError)) throw error;
-      this.queue.splice(0, rows.length, ...removeRefused(rows, error.failure));
+  async #submitBatch() {
+    await this.#signUntil(this.#batchSize);
+    this.settings.signal.throwIfAborted();  // A transaction that was sent cannot be cancelled.
+    // If signing fails, the next call tries again, and reports it.
+    const [sending] = await Promise.allSettled([
+      this.#batches.send(this.#signed.slice(0, this.#batchSize)),
+      this.#signUntil(2 * this.#batchSize),
+    ]);
+    if (sending.status === "fulfilled") {
+      for (const accepted of sending.value) this.#addPending(accepted);
+      this.#batchSize = Math.min(2 * this.#batchSize, BATCH_SIZE);
+    } else if (hasCode(sending.reason, "seq_gap")) {
+      return this.#pending.length > 0 ? false : undefined;
+    } else if (sending.reason instanceof RefusedError) {
+      const {rows} = this.#signed[0];
+      this.#takeBackSigned();
+      this.queue.splice(0, rows.length, ...removeRefused(rows, sending.reason.failure));
+      this.#batchSize = 1;  // The next rows may fail too.
+    } else {
+      throw sending.reason;
     }
     this.settings.onProgress();
     return true;
   }
 
-  async #submit(rows: Row[]): Promise<Accepted> {
-    const {seq, signal, journal, functions} = this.settings;
-    const onSigned = (id: string) => journal.add(id, rows.map(({finding}) => finding));
-    try {
-      const actions = rows.map(({finding}) => finding.action!);
-      return await client.submit(actions,
-        {seq, signal, onSigned, functions, acceptNewReaders: acceptsReaders(actions, functions)});
-    } catch (error) {
-      if (!(error instanceof UnconfirmedError)) throw error;
-      return {id: error.id, resend: error.resend};
-    }
+  #addPending(accepted: Accepted) {
+    const sent = {accepted, rows: this.#signed.shift()!.rows, seq: this.settings.seq++};
+    this.#pending.push(sent);
+    if (this.#pending.length === 1) this.settings.onPending(accepted);
+    setReceipts(sent);
   }
 
-  /** Returns the rows that must be sent again. */
-  async #waitForBlock(sent: Sent) {
-    const {status, failure, height} = await poll(this.settings.signal, async () => {
-      const found = await findTransaction(sent.accepted.id, {wait: "block", timeout: 2});
+  /** Waits for the blocks of pending transactions.  Returns the rows that must be sent again. */
+  async #awaitOldest(count: number) {
+    const ids = this.#pending.slice(0, count).map(({accepted}) => accepted.id);
+    // The earlier transactions of a wallet enter blocks first.
+    const last = await this.#waitForResult(ids.at(-1)!);
+    const applied = await findApplied(ids.slice(0, -1));
+    const again: Row[] = [];
+    for (const id of ids) {
+      const known = applied.get(id);
+      const result: Result =
+        id === ids.at(-1) ? last : known?.shared ? known : await this.#waitForResult(id);
+      again.push(...this.#useResult(this.#pending.shift()!, result));
+    }
+    this.settings.onProgress();
+    return again;
+  }
+
+  #waitForResult(id: string) {
+    return poll(this.settings.signal, async () => {
+      const found = await findTransaction(id, {wait: "block", timeout: 2});
       // A node that was killed may have forgotten them.  The same token cannot count twice.
       if (!found) for (const {accepted} of this.#pending) await accepted.resend!();
       return found && decideOutcome(found) !== "waiting" ? found : undefined;
     });
+  }
+
+  /** Returns the rows that must be sent again. */
+  #useResult(sent: Sent, {status, failure, height}: Result) {
     for (const row of sent.rows) row.receipt = undefined;
     if (status === "lost") return this.#takeBack(sent);
     if (failure) return removeRefused(sent.rows, failure);
@@ -183,9 +257,9 @@ export class Sender {
    * If another member makes a pending row fail, the node loses all transactions from there on.
    * Other nodes may still have them, so their rows stay together and get the same numbers again.
    */
-  #takeBack({seq, rows}: Sent) {
+  #takeBack({accepted, seq, rows}: Sent) {
     this.settings.seq = Math.min(this.settings.seq, seq);
-    for (const row of rows) this.#lostSeqs.set(row, seq);
+    for (const row of rows) this.#lostIn.set(row, accepted.id);
     return rows;
   }
 }

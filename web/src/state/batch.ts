@@ -2,6 +2,7 @@
 // The limits of one transaction and of one request (docs/SPEC.md, sections 4 and 11).
 import {Sealer} from "jotchain";
 import {toBytes} from "jotchain/encoding";
+import type {SealedAction} from "jotchain/submit";
 import type {Action, Schema} from "jotchain/types";
 
 export const ACTIONS_MAX = 64;
@@ -14,12 +15,16 @@ const GAS_PER_BYTE = 8;
 export type Cost = {tokenBytes: number; disclosureBytes: number; gas: number};
 
 /** `gas` is that of the dry run, without the gas for the bytes of the token. */
+export function costOf({sealed, disclosures}: SealedAction, gas = 0): Cost {
+  const tokenBytes = (toBytes(JSON.stringify(sealed)).length + 1) * 4 / 3;
+  const disclosureBytes = disclosures.join("~").length + 1;
+  return {tokenBytes, disclosureBytes, gas: gas + GAS_PER_BYTE * tokenBytes};
+}
+
 export async function measure(schema: Schema, {action, ...plain}: Action, gas = 0): Promise<Cost> {
   const sealer = new Sealer();
   const sealed = {action, ...await sealer.seal(schema, plain)};
-  const tokenBytes = (toBytes(JSON.stringify(sealed)).length + 1) * 4 / 3;
-  const disclosureBytes = sealer.disclosures.join("~").length + 1;
-  return {tokenBytes, disclosureBytes, gas: gas + GAS_PER_BYTE * tokenBytes};
+  return costOf({sealed, disclosures: sealer.disclosures}, gas);
 }
 
 /** Returns how many of the first actions fit into a transaction. */

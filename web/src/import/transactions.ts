@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+// Signs, sends and finds the many transactions of an import with few requests.
+import {type Wallet, UnconfirmedError} from "jotchain";
+import {joinSdJwt} from "jotchain/disclosures";
+import {hashText} from "jotchain/encoding";
+import {SignedOutError, hasStatus} from "jotchain/errors";
+import {type SealedAction, sendTransaction, signTransaction} from "jotchain/submit";
+import type {Accepted, Transaction} from "jotchain/types";
+import {client} from "../state/session";
+
+const BATCH_BYTES_MAX = 524_288;
+const APPLIED_IDS_MAX = 64;
+
+export type Signed = {id: string; token: string; disclosures: string[]};
+export type Applied = {id: string; height: number; shared: boolean; final: boolean};
+
+/** Only a wallet can open the journal of an import, so the signer is one. */
+export function requireWallet(): Wallet {
+  if (!client.signer) throw new SignedOutError("Nobody is signed in.");
+  return client.signer as Wallet;
+}
+
+export async function sign(actions: SealedAction[], seq: number): Promise<Signed> {
+  const sealed = actions.map((action) => action.sealed);
+  const {token} = await signTransaction(client, requireWallet(), sealed, seq);
+  return {id: await hashText(token), token, disclosures: actions.flatMap((one) => one.disclosures)};
+}
+
+const resend = ({token, disclosures}: Signed): Promise<Accepted> =>
+  sendTransaction(client, token, disclosures);
+
+export class BatchSender {
+  /** These go alone, because the answer to their batch was lost or does not accept them. */
+  #doubtful = new WeakSet<Signed>();
+
+  /**
+   * Returns at least the first transaction, or throws why the node has refused it.  The caller must
+   * send the others again.  A transaction without an answer counts as accepted.
+   */
+  async send(transactions: Signed[]): Promise<Accepted[]> {
+    const [first] = transactions;
+    const isAlone = transactions.length === 1 || this.#doubtful.has(first);
+    const accepted = isAlone ? [] : await this.#sendTogether(transactions);
+    if (accepted.length > 0) return accepted;
+    return [await resend(first).catch((error: unknown) => {
+      if (!(error instanceof UnconfirmedError)) throw error;
+      return {id: error.id, resend: error.resend};
+    })];
+  }
+
+  async #sendTogether(all: Signed[]): Promise<Accepted[]> {
+    let bytes = '{"transactions":[]}'.length;
+    const transactions = all.map(({token, disclosures}) => joinSdJwt(token, disclosures))
+      .filter((text) => (bytes += text.length + 3) <= BATCH_BYTES_MAX);
+    const {accepted, refusal}: {accepted: Accepted[]; refusal?: {code: string}} =
+      await client.request("/v1/batches", {body: {transactions}}).catch(() => ({accepted: []}));
+    // After `seq_used`, an earlier copy of the batch may have brought the others too.
+    const end = refusal && refusal.code !== "seq_used" ? accepted.length + 1 : transactions.length;
+    for (const one of all.slice(accepted.length, end)) this.#doubtful.add(one);
+    return accepted.map((one, index) =>
+      Object.assign(one, {id: all[index].id, resend: () => resend(all[index])}));
+  }
+}
+
+export const findTransaction = (id: string, query = {}): Promise<Transaction | undefined> =>
+  client.request(`/v1/transactions/${id}`, {query})
+    .catch((error: unknown) => hasStatus(error, 404) ? undefined : Promise.reject(error));
+
+/** Returns the transactions that recent blocks have applied.  Ask for each of the others alone. */
+export async function findApplied(ids: string[]): Promise<Map<string, Applied>> {
+  const applied = new Map<string, Applied>();
+  for (let at = 0; at < ids.length; at += APPLIED_IDS_MAX) {
+    const query = {id: ids.slice(at, at + APPLIED_IDS_MAX)};
+    // oxlint-disable-next-line no-await-in-loop -- a browser has only six connections to a node
+    const answer = await client.request("/v1/applied", {query, retrySeconds: 5}).catch(() => {});
+    if (!answer) break;
+    for (const one of answer.transactions as Applied[]) applied.set(one.id, one);
+  }
+  return applied;
+}
