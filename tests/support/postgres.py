@@ -30,7 +30,7 @@ def make_folder():
 
 
 class Server:
-    def __init__(self, **settings):
+    def __init__(self, **settings: object) -> None:
         self.folder = make_folder()
         self.data, self.settings, self.process = self.folder / "data", settings, None
         self.url = self.url_of("postgres")
@@ -57,7 +57,7 @@ class Server:
             return subprocess.run([BIN / "pg_isready", "-q", "-d", self.url], env=SERVER_ENV).returncode == 0
         wait_for("PostgreSQL to start", is_ready)
 
-    def kill(self):
+    def kill(self) -> None:
         """Sends SIGKILL to all processes of the server."""
         if not self.process or self.process.poll() is not None:
             return
@@ -75,7 +75,7 @@ class Server:
     def psql(self, *arguments, url=None):
         return [BIN / "psql", "-XqAt", "-v", "ON_ERROR_STOP=1", url or self.url, *arguments]
 
-    def sql(self, statements, url=None):
+    def sql(self, statements: str, url: str | None = None) -> str:
         result = subprocess.run(self.psql(url=url), input=statements, env=SERVER_ENV, capture_output=True, text=True)
         assert result.returncode == 0, (statements, result.stderr)
         return result.stdout.strip()
