@@ -487,13 +487,11 @@ Output Exchange::finish(const Situation& situation) {
     std::erase_if(submissions_, [&](const Submission& submission) {
         auto answer = submission.answer;
         answer.is_saved = true;
-        bool is_confirmed = true;
         for (const auto& id : submission.ids)
             if (const auto* stored = values_.find(id); stored && stored->is_only_here) {
+                if (!stored->copy && situation.now < submission.deadline) return false;
                 answer.is_saved = false;
-                is_confirmed = is_confirmed && stored->copy;
             }
-        if (!is_confirmed && situation.now < submission.deadline) return false;
         output_.answers.push_back(answer);
         return true;
     });
