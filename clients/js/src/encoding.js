@@ -8,6 +8,7 @@ const encoder = new TextEncoder();
 
 /** Joins bytes and the UTF-8 of texts. @param {(string | Uint8Array)[]} parts */
 export function toBytes(...parts) {
+  if (parts.length === 1 && typeof parts[0] === "string") return encoder.encode(parts[0]);
   const arrays = parts.map((one) => typeof one === "string" ? encoder.encode(one) : one);
   const joined = new Uint8Array(arrays.reduce((sum, {length}) => sum + length, 0));
   let offset = 0;
@@ -39,6 +40,9 @@ export const hashText = async (text) => toHex(await sha256(text));
 /** @param {string | Uint8Array} data */
 export function toBase64url(data) {
   const bytes = typeof data === "string" ? encoder.encode(data) : data;
+  // Node.js has this method only from version 25 on.
+  const native = /** @type {{toBase64?: (options: object) => string}} */ (bytes);
+  if (native.toBase64) return native.toBase64({alphabet: "base64url", omitPadding: true});
   let binary = "";
   for (let at = 0; at < bytes.length; at += ARGUMENTS_MAX)
     binary += Reflect.apply(String.fromCharCode, null, bytes.subarray(at, at + ARGUMENTS_MAX));
@@ -64,6 +68,7 @@ export const isObject = (value) => Object.prototype.toString.call(value) === "[o
  */
 export function canonicalJson(value, depth = 0) {
   if (depth > DEPTH_MAX) throw new InputError(`A value has more than ${DEPTH_MAX} levels.`);
+  if (typeof value === "string" && !/[\0\ud800-\udfff]/.test(value)) return JSON.stringify(value);
   if (Array.isArray(value)) return `[${Array.from(value, (one) => canonicalJson(one, depth + 1))}]`;
   if (isObject(value)) {
     const names = Object.keys(value).filter((name) => value[name] !== undefined).sort();

@@ -62,6 +62,17 @@ function findMismatch(schema, value) {
       findFormatMismatch(schema.format ?? "", value);
 }
 
+const SALT_BYTES = 16;
+let unusedSalts = new Uint8Array();
+
+/** In a browser, one call for random bytes takes as long for 256 salts as for a few. */
+function makeSalt() {
+  if (unusedSalts.length === 0) unusedSalts = randomBytes(256 * SALT_BYTES);
+  const salt = unusedSalts.subarray(0, SALT_BYTES);
+  unusedSalts = unusedSalts.subarray(SALT_BYTES);
+  return toBase64url(salt);
+}
+
 /** Checks the arguments of one transaction, and collects the disclosures of its private values. */
 export class Sealer {
   /** @type {string[]} */
@@ -104,7 +115,7 @@ export class Sealer {
   /** @param {Schema} schema @param {unknown} value @param {string[]} path */
   async #sealPrivate(schema, value, path) {
     const checked = value === null ? null : await this.seal(schema, value, path);
-    const disclosure = encodeJson([toBase64url(randomBytes(16)), checked]);
+    const disclosure = encodeJson([makeSalt(), checked]);
     if (disclosure.length > DISCLOSURE_CHARACTERS_MAX)
       throw new ArgumentError(path, "must have at most 12,000 bytes");
     this.disclosures.push(disclosure);
