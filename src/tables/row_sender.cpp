@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <future>
 #include <ranges>
-#include <span>
 #include <utility>
 
+#include "api/batch_limits.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/node_reply.hpp"
@@ -25,8 +25,8 @@ namespace {
 
 /// The node executes them in about a tenth of a second, in which its other clients wait.
 constexpr std::size_t kTransactionsPerBatch = 16;
-/// This is about two full blocks, and half of what the pool takes from a wallet.
-constexpr std::size_t kPendingOfImportMax = 128;
+/// This is about two full blocks.  The pool takes 256 transactions of a wallet.
+constexpr std::size_t kPendingOfImportMax = 192;
 constexpr int kRoundsWithoutBlockMax = 3;
 
 }  // namespace
@@ -50,7 +50,7 @@ void RowSender::send(const RowList& rows, const RowProgress& progress) {
         const auto first_seq = settings_.seq;
         RowList again;
         while (again.empty() && !(queue_.empty() && signed_.empty()) && submit_batch()) {
-            if (pending_.size() >= kPendingOfImportMax) await_oldest(kTransactionsPerBatch, again);
+            if (pending_.size() >= kPendingOfImportMax) await_oldest(api::kAppliedIdsMax, again);
             if (progress) progress(rows.size() - queue_.size(), rows.size());
         }
         take_back_signed();
@@ -140,10 +140,16 @@ void RowSender::await_oldest(std::size_t count, RowList& again) {
     if (count == 0) return;
     std::vector<std::string> ids;
     for (const auto& sent : pending_ | std::views::take(count)) ids.push_back(sent.id);
-    // The earlier transactions of a wallet enter blocks first.
-    const auto last = wait_for_result(ids.back());
-    auto results = request_applied(settings_.url, std::span{ids}.first(count - 1));
-    results.emplace(ids.back(), last);
+    auto results = request_applied(settings_.url, ids);
+    std::erase_if(results,
+                  [](const auto& one) { return decide_outcome(one.second) == Outcome::waiting; });
+    if (!results.contains(ids.back())) {
+        // The earlier transactions of a wallet enter blocks first.
+        results.emplace(ids.back(), wait_for_result(ids.back()));
+        auto missing = ids;
+        std::erase_if(missing, [&](const std::string& id) { return results.contains(id); });
+        results.merge(request_applied(settings_.url, missing));
+    }
     for (const auto& id : ids) {
         const auto known = results.find(id);
         const bool has_result =
@@ -181,9 +187,7 @@ RowList RowSender::use_result(const Submission& sent, const Json& found) {
     }
     for (auto* row : sent.rows) row->receipt.height = number_of(found, "height");
     last_saved_ = sent.id;
-    if (outcome != Outcome::final)
-        unfinal_blocks_[text_of(found, "block")] =
-            sent.id + "?height=" + std::to_string(number_of(found, "height"));
+    if (outcome != Outcome::final) unfinal_blocks_[text_of(found, "block")] = sent.rows[0]->receipt;
     return {};
 }
 
@@ -193,9 +197,17 @@ bool RowSender::wait_if_finality_is_fast() const {
         TransactionPolls polls{last_saved_, api::WaitGoal::saved, settings_.wait_seconds};
         if (!flag_of(get(settings_.url, polls.next_path()), "final")) return false;
         // A reorganisation could have changed the results of the rows.
+        std::vector<std::string> ids;
+        for (const auto& block : unfinal_blocks_) ids.push_back(block.second.transaction);
+        const auto applied = request_applied(settings_.url, ids);
         return std::ranges::all_of(unfinal_blocks_, [&](const auto& block) {
-            const auto& [id, transaction] = block;
-            const auto found = get(settings_.url, "/v1/transactions/" + transaction);
+            const auto& [id, receipt] = block;
+            const auto known = applied.find(receipt.transaction);
+            const auto found =
+                known != applied.end()
+                    ? known->second
+                    : get(settings_.url, "/v1/transactions/" + receipt.transaction +
+                                             "?height=" + std::to_string(receipt.height));
             return flag_of(found, "final") && text_of(found, "block") == id;
         });
     } catch (const std::runtime_error&) {

@@ -78,8 +78,8 @@ class RowSender {
     /// rows stay together and get its number again.  Under another number, they could apply twice.
     std::map<const ImportRow*, std::string> lost_in_;
     std::string last_saved_;  // id of a transaction
-    /// For the id of each block that was not final yet: how to ask for one of its transactions.
-    std::map<std::string, std::string> unfinal_blocks_;
+    /// For the id of each block that was not final yet: one of its transactions.
+    std::map<std::string, RowReceipt> unfinal_blocks_;
 };
 
 }  // namespace tables

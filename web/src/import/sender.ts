@@ -21,13 +21,13 @@ import {asSentence} from "../texts/format";
 import type {Journal} from "./journal";
 import type {Row} from "./row";
 import {
-  BatchSender, type Signed, findApplied, findTransaction, requireWallet, sign,
+  APPLIED_IDS_MAX, BatchSender, type Signed, findApplied, findTransaction, requireWallet, sign,
 } from "./transactions";
 
 /** The node executes them in about a tenth of a second, in which its other clients wait. */
 const BATCH_SIZE = 16;
-/** This is about two full blocks, and half of what the pool takes from a wallet. */
-const PENDING_MAX = 128;
+/** This is about two full blocks.  The pool takes 256 transactions of a wallet. */
+const PENDING_MAX = 192;
 const USELESS_ROUNDS_MAX = 3;
 const POLL_SECONDS = 0.4;
 const WAIT_MS_MAX = 600_000;
@@ -104,11 +104,11 @@ export class Sender {
       const again: Row[] = [];
       while (again.length === 0 && this.queue.length + this.#signed.length > 0) {
         if (!await poll(this.settings.signal, () => this.#submitBatch())) break;
-        if (this.#pending.length >= PENDING_MAX) again.push(...await this.#awaitOldest(BATCH_SIZE));
+        if (this.#pending.length >= PENDING_MAX) again.push(...await this.#awaitOldest());
       }
       this.#takeBackSigned();
       if (this.#pending.length > 1) this.settings.onPending(this.#pending.at(-1)!.accepted);
-      while (this.#pending.length > 0) again.push(...await this.#awaitOldest(BATCH_SIZE));
+      while (this.#pending.length > 0) again.push(...await this.#awaitOldest());
       this.queue.unshift(...again);
       uselessRounds = this.queue.length < before ? 0 : uselessRounds + 1;
     }
@@ -218,16 +218,17 @@ export class Sender {
   }
 
   /** Waits for the blocks of pending transactions.  Returns the rows that must be sent again. */
-  async #awaitOldest(count: number) {
-    const ids = this.#pending.slice(0, count).map(({accepted}) => accepted.id);
-    // The earlier transactions of a wallet enter blocks first.
-    const last = await this.#waitForResult(ids.at(-1)!);
-    const applied = await findApplied(ids.slice(0, -1));
+  async #awaitOldest() {
+    const ids = this.#pending.slice(0, APPLIED_IDS_MAX).map(({accepted}) => accepted.id);
+    let applied = await findApplied(ids);
+    if (!applied.get(ids.at(-1)!)?.shared) {
+      await this.#waitForResult(ids.at(-1)!);  // The earlier ones of a wallet enter blocks first.
+      applied = await findApplied(ids);
+    }
     const again: Row[] = [];
     for (const id of ids) {
       const known = applied.get(id);
-      const result: Result =
-        id === ids.at(-1) ? last : known?.shared ? known : await this.#waitForResult(id);
+      const result = known?.shared ? known : await this.#waitForResult(id);
       again.push(...this.#useResult(this.#pending.shift()!, result));
     }
     this.settings.onProgress();

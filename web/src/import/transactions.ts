@@ -9,7 +9,7 @@ import type {Accepted, Transaction} from "jotchain/types";
 import {client} from "../state/session";
 
 const BATCH_BYTES_MAX = 524_288;
-const APPLIED_IDS_MAX = 64;
+export const APPLIED_IDS_MAX = 64;
 
 export type Signed = {id: string; token: string; disclosures: string[]};
 export type Applied = {id: string; height: number; shared: boolean; final: boolean};
