@@ -32,7 +32,7 @@ jot_module(postgres       HOT USES base contract registers ledger chain private_
                          LINKS PkgConfig::libpq Threads::Threads)
 jot_module(swarm              USES base wire                         LINKS PkgConfig::libtorrent OpenSSL::SSL Threads::Threads)
 jot_module(miner          HOT USES base                              LINKS Threads::Threads)
-jot_module(wallet             USES base jose text                    LINKS OpenSSL::Crypto)
+jot_module(wallet             USES base jose text                    TESTS_USE ledger LINKS OpenSSL::Crypto)
 jot_module(log                USES base)
 jot_module(worker                                                    LINKS Threads::Threads)
 jot_module(http               USES base jose api store log           LINKS OpenSSL::SSL Threads::Threads PkgConfig::libcurl)

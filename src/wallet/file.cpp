@@ -61,6 +61,10 @@ File::File(const fs::path& path, int flags, unsigned mode)
     if (descriptor_ < 0) fail(path.string());
 }
 
+File::File(int descriptor) : descriptor_{descriptor} {
+    if (descriptor_ < 0) fail("Cannot open a descriptor");
+}
+
 File::~File() { close(descriptor_); }
 
 bool read_some(const File& file, std::size_t count, std::string& text) {

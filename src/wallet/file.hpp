@@ -12,6 +12,8 @@ class File {
   public:
     /// Throws std::system_error.
     File(const std::filesystem::path& path, int flags, unsigned mode = 0);
+    /// Takes the result of a call such as `socket`.  Throws std::system_error if it is negative.
+    explicit File(int descriptor);
     ~File();
     File(const File&) = delete;
     File& operator=(const File&) = delete;

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include <cstdlib>
+#include <cstring>
 #include <system_error>
 #include <utility>
 
@@ -144,6 +145,11 @@ std::optional<std::string> passphrase_from_environment() {
     const char* const value = std::getenv("JOTCHAIN_PASSPHRASE");
     if (value == nullptr || *value == '\0') return std::nullopt;
     return value;
+}
+
+void wipe_passphrase_variable() {
+    if (char* const value = std::getenv("JOTCHAIN_PASSPHRASE"))
+        explicit_bzero(value, std::strlen(value));
 }
 
 std::string passphrase_from_terminal(std::string_view prompt, const fs::path& path) {

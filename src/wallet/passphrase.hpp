@@ -34,6 +34,8 @@ std::string copy_secret(std::string_view start, std::string_view end = {});
 
 /// Returns the environment variable JOTCHAIN_PASSPHRASE, or nullopt if it is not set or empty.
 std::optional<std::string> passphrase_from_environment();
+/// Overwrites the value of this variable in the memory of the process.
+void wipe_passphrase_variable();
 
 /// Asks for a passphrase on the terminal, without echo.  Throws Error if there is no terminal, and
 /// if the user presses Control-C or Control-D.

@@ -35,7 +35,7 @@ struct UnlockedKey {
 enum class KeyUser { command, node };
 
 /// Opens a wallet file, with its passphrase or with the PIN of its HSM.  Throws RefusedError.
-/// `known` is the passphrase if the user has entered it before.
+/// It never uses an agent.  `known` is the passphrase if the user has entered it before.
 UnlockedKey unlock_key(const CommonOptions& common, const std::string& path,
                        KeyUser user = KeyUser::command, const Passphrase& known = nullptr);
 

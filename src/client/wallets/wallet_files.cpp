@@ -8,10 +8,13 @@
 #include "client/user_files.hpp"
 #include "client/wallets/key_files.hpp"
 #include "ledger/tx.hpp"
+#include "log/notes.hpp"
 #include "store/data_dir.hpp"
 #include "store/data_format.hpp"
 #include "store/vote_store.hpp"
 #include "text/saved_text.hpp"
+#include "wallet/agent/agent_client.hpp"
+#include "wallet/agent/agent_socket.hpp"
 
 namespace client {
 
@@ -46,8 +49,23 @@ void save_wallet_name(const CommonOptions& common, const std::string& name) {
     write_text(name_path(common), name + '\n');
 }
 
-std::unique_ptr<jose::Signer> open_wallet(const CommonOptions& common) {
-    return unlock_key(common, find_wallet_file(common)).signer;
+std::unique_ptr<jose::Signer> open_wallet(const CommonOptions& common, Consent consent) {
+    const auto path = find_wallet_file(common);
+    auto unlocked =
+        consent == Consent::unlocked_wallet ? wallet::find_unlocked_wallet(path) : std::nullopt;
+    if (!unlocked) return unlock_key(common, path).signer;
+    return wallet::make_agent_signer(std::move(*unlocked), [common, path](const auto& reason) {
+        logging::write_note("note: " + reason);
+        return unlock_key(common, path).signer;
+    });
+}
+
+std::vector<std::filesystem::path> list_wallets_with_agent(const CommonOptions& common) {
+    if (!common.wallet.empty()) return {find_wallet_file(common)};
+    if (!std::filesystem::is_directory(common.home))
+        throw UsageError{"The data directory " + common.home +
+                         " does not exist. Choose another one with --home."};
+    return wallet::list_wallets_with_socket(common.home);
 }
 
 // The key may vote in any network, so the file names none.

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <filesystem>
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "base/id.hpp"
 #include "client/common_options.hpp"
@@ -19,9 +21,21 @@ std::string wallet_path(const CommonOptions& common);
 std::string wallet_name(const CommonOptions& common);
 void save_wallet_name(const CommonOptions& common, const std::string& name);
 
-/// Opens the wallet at `wallet_path`, with its passphrase or with the PIN of its HSM.  May ask on
-/// the terminal.  Takes half a second.  Throws UsageError and RefusedError.
-std::unique_ptr<jose::Signer> open_wallet(const CommonOptions& common);
+/// What shows that the user agrees to a signature.
+enum class Consent {
+    unlocked_wallet,  // an earlier `jotchain wallet unlock` is enough
+    passphrase,       // the user must give the passphrase or the PIN to this command
+};
+
+/// Returns a signer for the wallet at `wallet_path`.  It uses the agent of an unlocked wallet if
+/// `consent` allows that.  Otherwise, it needs the passphrase or the PIN, may ask on the terminal,
+/// and takes half a second.  `sign` does the same if the agent has ended or refuses the text
+/// (wallet/agent/signing_policy.hpp).  Both throw UsageError and RefusedError.
+std::unique_ptr<jose::Signer> open_wallet(const CommonOptions& common,
+                                          Consent consent = Consent::unlocked_wallet);
+/// Returns the wallet files that may have an agent: that of --wallet, or else those of the data
+/// directory.  Throws UsageError if the wallet or the directory does not exist.
+std::vector<std::filesystem::path> list_wallets_with_agent(const CommonOptions& common);
 
 /// Writes to votes.json that this new key, which is in wallet.jwe, has never voted.
 ///

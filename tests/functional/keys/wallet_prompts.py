@@ -45,6 +45,11 @@ code, output = run(["wallet", "show", "--home", "alice"], [(OPEN, "another"), (O
 assert code == 0 and "BEGIN RSA PUBLIC KEY" in output, output
 code, output = run(["wallet", "show", "--home", "alice"], [(OPEN, "wrong")] * 3)
 assert code == 1 and "alice/wallet.jwe" in output.splitlines()[-1], output
+# The agent outlives the terminal in which the wallet was unlocked.
+code, output = run(["wallet", "unlock", "--home", "alice"], [(OPEN, "another"), (OPEN, "twelve chars")])
+assert code == 0 and "is unlocked for" in output, output
+code, output = run(["wallet", "show", "--home", "alice"], [])
+assert code == 0 and "BEGIN RSA PUBLIC KEY" in output, output
 
 
 # A short passphrase is refused.  An empty one gives a random one, which the user must repeat.

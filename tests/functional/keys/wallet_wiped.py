@@ -1,10 +1,11 @@
 """When a command ends, its heap contains no private key and no passphrase, not even in blocks that it has freed."""
 # Threat: key-file
+import json
 import pathlib
 import signal
 import sys
 
-from harness import ENV, FOLDER, JOTCHAIN, Node, preloading
+from harness import ENV, FOLDER, JOTCHAIN, Node, is_running, jotchain, preloading, wait_for
 from keyfiles import decode, decrypt, find_recovery_code, write_line
 
 if any(name in pathlib.Path(JOTCHAIN).read_bytes() for name in (b"__asan_init", b"__tsan_init")):
@@ -39,6 +40,12 @@ for command in (("wallet", "new"),
                 ("network", "create", "--name", "wiped", "--single-admin", "--difficulty", "256")):
     node.cli(*command, "--passphrase-file", FILE)
     check_memory(command)
+
+agent = json.loads(node.cli("wallet", "unlock", "--json", "--passphrase-file", FILE))["pid"]
+jotchain("wallet", "token", "--name", "signed", "--home", node.home)
+jotchain("wallet", "lock", "--home", node.home)
+wait_for("the agent to end", lambda: not is_running(agent))
+check_memory("the agent")
 
 # Decoding leaves no copy either.
 WIDE = FOLDER / "wide"

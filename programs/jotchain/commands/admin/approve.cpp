@@ -9,6 +9,7 @@
 #include "programs/jotchain/cli/confirm.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
+#include "wallet/agent/signing_policy.hpp"
 
 namespace programs {
 
@@ -41,7 +42,10 @@ void approve(const ApproveOptions& options) {
         throw UsageError{"Pass the whole id. To approve this change, run `jotchain approve " +
                          change.id + "`."};
     if (!options.yes) confirm_switch(warnings);
-    const auto signer = open_wallet(common);
+    // An agent would see only the id of the change.
+    const auto signer =
+        open_wallet(common, wallet::replaces_key(change.actions) ? Consent::passphrase
+                                                                 : Consent::unlocked_wallet);
     const auto action = base::Json::object({{"action", "approve_change"}, {"change", change.id}});
     const auto accepted = submit_or_propose(*signer, url, {action}, {}, {}, common.force);
     wait_until_saved(url, accepted.id, kBlockWaitSeconds);

@@ -31,7 +31,7 @@ constexpr int kMachineFailed = 3;  // exit code
 }
 
 /// Separates the background process from the terminal, and tells the parent process through `pipe`
-/// that the node is ready.
+/// that it is ready.
 void leave_terminal(int pipe) {
     ::prctl(PR_SET_PDEATHSIG, 0);
     ::setsid();
@@ -54,7 +54,7 @@ bool read_ready(int pipe) {
 
 }  // namespace
 
-void run_in_background(const std::function<void(std::function<void()> when_ready)>& node) {
+void run_in_background(const std::function<void(std::function<void()> when_ready)>& work) {
     int ends[2];
     if (::pipe2(ends, O_CLOEXEC) != 0) fail("pipe");
     const pid_t parent = ::getpid();
@@ -64,7 +64,7 @@ void run_in_background(const std::function<void(std::function<void()> when_ready
         ::close(ends[0]);
         ::prctl(PR_SET_PDEATHSIG, SIGTERM);
         if (::getppid() != parent) throw ExitCode{kMachineFailed};
-        node([pipe = ends[1]] { leave_terminal(pipe); });
+        work([pipe = ends[1]] { leave_terminal(pipe); });
         throw ExitCode{0};
     }
     ::close(ends[1]);

@@ -6,14 +6,14 @@
 
 namespace programs {
 
-/// Runs `node` in a background process.  Returns when `node` calls the function that it receives.
+/// Runs `work` in a background process.  Returns when `work` calls the function that it receives.
 ///
 /// Until then the process belongs to the terminal: its messages appear there, Control-C stops it,
 /// and it ends together with its parent process.  Afterwards it continues without the terminal.
 /// Throws ExitCode if the process ends before it is ready.
 ///
 /// Requires: this process has only one thread.
-void run_in_background(const std::function<void(std::function<void()> when_ready)>& node);
+void run_in_background(const std::function<void(std::function<void()> when_ready)>& work);
 
 /// Waits until the node of the data directory has all blocks of its peers, or makes no progress.
 void wait_for_sync(const client::CommonOptions& common);

@@ -115,7 +115,7 @@ void create_network(NetworkCreateOptions options) {
             print_error("warning: A checkpoint_interval above 1 makes finality slower, and can "
                         "never be changed.");
     }
-    const auto signer = open_wallet(common);
+    const auto signer = open_wallet(common, Consent::passphrase);  // it signs blocks
 
     for (const Json& wallet : wallets)
         if (has_role(wallet, "witness"))
