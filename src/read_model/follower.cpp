@@ -74,7 +74,7 @@ void Follower::run(const std::stop_token& stop) {
     pthread_setname_np(pthread_self(), "read_model");
     constexpr std::chrono::seconds kPause{1};
     constexpr int kCollectFactor = 10;
-    constexpr std::chrono::steady_clock::duration kCollectTimeMax = std::chrono::milliseconds{500};
+    constexpr std::chrono::steady_clock::duration kCollectTimeMax = std::chrono::seconds{2};
     while (!stop.stop_requested()) {
         const auto start = std::chrono::steady_clock::now();
         std::string problem;
