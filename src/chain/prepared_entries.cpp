@@ -5,15 +5,8 @@
 
 namespace chain {
 
-namespace {
-
-/// For fewer transactions, waking a thread saves too little.
-constexpr std::size_t kBatchJobsMin = 16;
-
-}  // namespace
-
 PreparedEntries::PreparedEntries(const std::vector<std::string>& entries, const ledger::State& keys,
-                                 ledger::ValidationCache& cache) {
+                                 ledger::ValidationCache& cache, std::size_t jobs_min) {
     entries_.reserve(entries.size());
     std::vector<ledger::VerificationJob> jobs;
     for (const auto& token : entries) {
@@ -26,7 +19,7 @@ PreparedEntries::PreparedEntries(const std::vector<std::string>& entries, const 
         entry.job = jobs.size();
         jobs.push_back({token, std::move(sender)});
     }
-    if (jobs.size() < kBatchJobsMin) return;
+    if (jobs.size() < jobs_min) return;
     cache.verifier.add_to_count(std::ssize(jobs));
     batch_ = cache.verifiers->start(std::move(jobs));
 }
@@ -40,6 +33,15 @@ std::optional<ledger::VerifiedTx> PreparedEntries::take(std::size_t index,
     const auto sender = cache.wallets.find_by_key(before, (*tx)->jws.kid);
     if (sender == nullptr || sender->revoked) return std::nullopt;
     return tx;
+}
+
+bool PreparedEntries::move_to_cache(std::size_t index, ledger::ValidationCache& cache) {
+    const auto& [id, job] = entries_.at(index);
+    if (!job || batch_ == nullptr) return false;
+    if (cache.transactions.find(id) != nullptr) return true;
+    batch_->wait(*job);
+    if (const auto tx = batch_->take(*job)) cache.transactions.add(*tx);
+    return true;
 }
 
 }  // namespace chain

@@ -9,7 +9,16 @@
 
 namespace engine {
 
+/// A decoded message whose transactions are with the verifiers.
+struct PreparedMessage {
+    base::Result<wire::Message> message;
+    std::optional<chain::PreparedEntries> entries = std::nullopt;
+};
+
 namespace {
+
+/// For a shorter message, waking a verifier saves too little, and would delay a lone transaction.
+constexpr std::size_t kPreparedBytesMin = 4'096;
 
 /// Returns true if neither a peer nor a client can learn of a block through this effect.
 bool is_internal(const Effect& effect) {
@@ -65,12 +74,34 @@ void Driver::receive(wire::SwarmEvent event) {
                        scheduler_.remove_peer(down.peer);
                        handle(PeerDown{down.peer});
                    },
-                   [this](wire::MessageReceived& message) { scheduler_.push(std::move(message)); },
+                   [this](wire::MessageReceived& message) { enqueue(std::move(message)); },
                    [this](wire::MessageProgress& progress) { handle(progress); },
                    [](wire::FileFetched&) {},
                    [this](wire::FetchFailed& file) { handle(DownloadFailed{file.id}); },
                },
                event);
+}
+
+/// Flow control limits this work, which the peer pays for only when it is the message's turn.
+void Driver::enqueue(wire::MessageReceived received) {
+    WaitingMessage waiting{received.peer, std::move(received.bytes)};
+    if (waiting.bytes.size() >= kPreparedBytesMin &&
+        scheduler_.is_member_with_budget(waiting.peer, host_.steady_ms())) {
+        waiting.prepared =
+            std::make_shared<PreparedMessage>(PreparedMessage{wire::decode(waiting.bytes)});
+        auto& [message, entries] = *waiting.prepared;
+        if (const auto* list = message ? std::get_if<wire::Entries>(&*message) : nullptr)
+            entries = engine_.start_verifying(list->tokens);
+    }
+    scheduler_.push(std::move(waiting));
+}
+
+std::int64_t Driver::finish_verifying(PreparedMessage& prepared) {
+    std::int64_t signatures = 0;
+    // The last result comes last, so the loop sleeps only once.
+    for (auto index = prepared.entries ? prepared.entries->size() : 0; index > 0; --index)
+        signatures += engine_.finish_verifying(*prepared.entries, index - 1) ? 1 : 0;
+    return signatures;
 }
 
 std::optional<Driver::MessageReport> Driver::handle_message(Scheduler::From from) {
@@ -79,10 +110,13 @@ std::optional<Driver::MessageReport> Driver::handle_message(Scheduler::From from
     const auto received = scheduler_.pop(from, host_.steady_ms());
     if (!received) return std::nullopt;
     const auto peer = received->peer;
-    auto message = wire::decode(received->bytes);
+    const auto& prepared = received->prepared;
+    const auto signatures = prepared ? finish_verifying(*prepared) : 0;
+    auto message = prepared ? std::move(prepared->message) : wire::decode(received->bytes);
     auto effects =
         step(message ? Event{PeerMessage{peer, std::move(*message)}} : InvalidMessage{peer});
     auto work = engine_.last_work();
+    work.signatures += signatures;
     work.received_bytes = std::ssize(received->bytes);
     for (const auto& effect : effects)
         if (const auto* sent = std::get_if<SendMessage>(&effect); sent && sent->peer == peer)

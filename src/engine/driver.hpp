@@ -75,9 +75,17 @@ class Driver {
     /// Handles all events before it performs their effects, and publishes only the last view.  So
     /// the blocks of a file need only one sync.  Requires: no event is a request of a client.
     void handle_all(std::vector<Event> events);
-    /// Handles what the swarm reports.  A message only enters the queue of its peer.  FileFetched
-    /// is ignored, because only the host can read the file: it sends FileBlock and FileEnd.
+    /// Handles what the swarm reports.  A message only enters the queue of its peer, but the
+    /// verifiers begin with the transactions of members.  FileFetched is ignored, because only the
+    /// host can read the file: it sends FileBlock and FileEnd.
     void receive(wire::SwarmEvent event);
+    /// These two are for the transactions of clients: see Engine::start_verifying.
+    chain::PreparedEntries start_verifying(const std::vector<std::string>& tokens) {
+        return engine_.start_verifying(tokens);
+    }
+    void finish_verifying(chain::PreparedEntries& tokens, std::size_t index) {
+        engine_.finish_verifying(tokens, index);
+    }
 
     struct MessageReport {
         wire::PeerId peer;
@@ -98,6 +106,9 @@ class Driver {
         return engine_.step(std::move(event), host_.now(), host_.uptime());
     }
     void apply(Effects effects);
+    void enqueue(wire::MessageReceived received);
+    /// Returns the number of signatures that the verifiers have checked for this message.
+    std::int64_t finish_verifying(PreparedMessage& prepared);
     /// Executes the block that the last step has forwarded, if any, and adds the cost to `work`.
     void execute_forwarded_block(Work& work);
     void send_due_gossip();

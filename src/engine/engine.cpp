@@ -69,12 +69,14 @@ Effects Engine::step(Event event, base::Time now, std::optional<std::int64_t> up
     if (chain_.tip()->id() != old_tip) connections_.update_wallets();
     downloads_.send_requests();
     entry_gossip_.send_held_lists();
-    outbox_.work().signatures += cache_.verifier.count() - signatures;
-    outbox_.work().failed_gas = transactions_.take_failed_gas();
     const auto& tip = *chain_.tip();
     pauses_.set(Pause::clock_behind,
                 tip.header().iat.seconds > now.seconds + tip.params().future_seconds_max);
-    voting_.request_votes(mining_.judge_leader().vetoes_follow_ups());
+    const auto& leadership = mining_.judge_leader();
+    if (transactions_.allow_deferring(leadership.relies_on_leader())) mining_.judge_leader();
+    outbox_.work().signatures += cache_.verifier.count() - signatures;
+    outbox_.work().failed_gas = transactions_.take_failed_gas();
+    voting_.request_votes(leadership.vetoes_follow_ups());
     mining_.update();
     if (auto change = clock_.take_change()) outbox_.log(std::move(*change));
     publish_view();
@@ -84,6 +86,10 @@ Effects Engine::step(Event event, base::Time now, std::optional<std::int64_t> up
 Effects Engine::take_gossip() {
     transactions_.send_batch(chain_.tip()->id());
     return outbox_.take();
+}
+
+chain::PreparedEntries Engine::start_verifying(const std::vector<std::string>& tokens) {
+    return {tokens, chain_.tip()->state, cache_, 1};
 }
 
 void Engine::dispatch(Event event) {
@@ -104,7 +110,10 @@ void Engine::dispatch(Event event) {
         },
         [this](TokenSubmitted& submitted) { submissions_.on(submitted); },
         [this](TransactionRestored& restored) { transactions_.on(restored); },
-        [this](DraftAllowed& allowed) { updates_.on(allowed); },
+        [this](DraftAllowed& allowed) {
+            transactions_.allow_deferring(false);
+            updates_.on(allowed);
+        },
         [this](BlockMined& mined) { updates_.on(std::move(mined)); },
         [this](VoteSigned& vote) { updates_.on(vote); },
         [this](BlockRestored& restored) { updates_.on(std::move(restored)); },
@@ -150,7 +159,10 @@ void Engine::dispatch_message(wire::PeerId from, wire::Message message) {
         [&](wire::GetSnapshot& request) { requests_.receive(from, request); },
         // A newcomer asks before its engine starts, so this answer has come too late.
         [](wire::SnapshotPart&) {},
-        [&](wire::PrivateMessage& values) { private_values_.receive(from, values); },
+        [&](wire::PrivateMessage& values) {
+            transactions_.execute_for(values);
+            private_values_.receive(from, values);
+        },
         [&](wire::HistoryMessage& history) { dispatch_history(from, std::move(history)); },
     };
     std::visit(handlers, message);

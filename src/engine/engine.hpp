@@ -4,8 +4,10 @@
 #include <limits>
 #include <memory>
 #include <optional>
+#include <string>
 #include <vector>
 
+#include "chain/prepared_entries.hpp"
 #include "engine/consensus/chain_updates.hpp"
 #include "engine/consensus/mining.hpp"
 #include "engine/consensus/voting.hpp"
@@ -33,7 +35,7 @@ struct Options {
     /// The final block at which the chain continues: see chain::Chain::resume_at.  Null: block 0.
     chain::ValidBlockPtr saved = nullptr;
     Pauses pauses = {};  // that apply from the first event on
-    /// Verifies the transactions of large blocks.  It may be null, and must outlive the engine.
+    /// Verifies transactions that arrive together.  It may be null, and must outlive the engine.
     ledger::TxVerifiers* verifiers = nullptr;
     /// The key that signs this node's link tokens.  The engine pauses if a peer proves it too.
     std::optional<base::KeyId> wallet_key = std::nullopt;
@@ -83,6 +85,14 @@ class Engine {
     }
     /// Returns the messages that tell the peers of new transactions.
     Effects take_gossip();
+
+    /// Lets Options::verifiers work on transactions that later events will bring.
+    chain::PreparedEntries start_verifying(const std::vector<std::string>& tokens);
+    /// Call this before the event with this token.  It only fills the cache, so it changes no
+    /// effect.  Returns true if a signature was verified.
+    bool finish_verifying(chain::PreparedEntries& tokens, std::size_t index) {
+        return tokens.move_to_cache(index, cache_);
+    }
 
   private:
     void set_time(const Event& event, base::Time clock, std::optional<std::int64_t> uptime);

@@ -2,7 +2,6 @@
 #pragma once
 #include <cstddef>
 #include <list>
-#include <map>
 #include <memory>
 #include <set>
 #include <string>
@@ -10,6 +9,7 @@
 #include <vector>
 
 #include "base/id.hpp"
+#include "base/id_map.hpp"
 #include "base/json.hpp"
 #include "jose/jws.hpp"
 
@@ -78,7 +78,7 @@ class VerifiedTxCache {
     };
     std::list<VerifiedTx> pending_;    // oldest first
     std::list<VerifiedTx> in_blocks_;  // oldest first
-    std::map<base::EntryId, Position> transactions_;
+    base::EntryIdMap<Position> transactions_;
     std::size_t bytes_ = 0;
 };
 

@@ -34,8 +34,11 @@ class TxVerifiers {
     class Batch {
       public:
         virtual ~Batch() = default;
-        /// Waits for the result of a job.  A second call returns nullopt.
+        /// Returns the result of a job, and runs jobs until there is one.  A second call returns
+        /// nullopt.
         virtual std::optional<VerifiedTx> take(std::size_t job) = 0;
+        /// Sleeps until the job is done, unless no other thread can run it.
+        virtual void wait(std::size_t job) = 0;
     };
 
     virtual ~TxVerifiers() = default;

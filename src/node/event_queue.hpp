@@ -71,6 +71,21 @@ class EventQueue {
         const std::scoped_lock lock{mutex_};
         return events_.size();
     }
+    /// Returns the tokens of the next commands that submit one, up to about this many bytes.
+    [[nodiscard]] std::vector<std::string> peek_tokens(std::size_t bytes_max) const {
+        const std::scoped_lock lock{mutex_};
+        std::vector<std::string> tokens;
+        std::size_t bytes = 0;
+        auto commands = commands_;
+        for (auto event = events_.begin(); commands > 0 && bytes < bytes_max; ++event) {
+            const auto* command = std::get_if<ApiCommand>(&*event);
+            if (command == nullptr) continue;
+            --commands;
+            if (const auto* submit = std::get_if<api::SubmitToken>(&command->command))
+                bytes += tokens.emplace_back(submit->token).size();
+        }
+        return tokens;
+    }
     /// Removes the commands of the API, and leaves all other events in the queue.
     std::vector<ApiCommand> take_commands() {
         const std::scoped_lock lock{mutex_};

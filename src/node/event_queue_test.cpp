@@ -24,6 +24,15 @@ TEST(EventQueue, returns_events_in_order_and_nothing_after_the_timeout) {
     EXPECT_TRUE(std::holds_alternative<WakeUp>(*queue.pop(milliseconds{1})));
 }
 
+TEST(EventQueue, shows_the_next_tokens_and_keeps_them) {
+    EventQueue queue;
+    for (const char* token : {"aa", "bb", "cc"})
+        ASSERT_TRUE(queue.push(gossip(9)) && queue.push(ApiCommand{api::SubmitToken{token}, {}}));
+    EXPECT_EQ(queue.peek_tokens(3), (std::vector<std::string>{"aa", "bb"}));
+    EXPECT_EQ(queue.peek_tokens(99).size(), 3U);
+    EXPECT_EQ(queue.size(), 6U);
+}
+
 TEST(EventQueue, rejects_only_commands_and_only_because_of_other_commands) {
     EventQueue queue;
     const ApiCommand command{api::SubmitToken{"a.b.c"}, {}};

@@ -22,6 +22,8 @@ namespace {
 constexpr std::size_t kWaitingEventsMax = 200'000;
 /// After each command of a client, the node handles messages of members for up to this time.
 constexpr std::int64_t kMembersTurnMs = 5;
+/// The limit for the tokens of clients that the verifiers get at once.
+constexpr std::size_t kVerifiedAheadBytes = 1 << 20;
 
 /// Ends the effects of an event if the node is stopped while it waits for disk space.
 struct StoppedOnFullDisk {};
@@ -377,7 +379,21 @@ bool Loop::handle_message(engine::Scheduler::From from) {
     return report.has_value();
 }
 
+/// The loop verifies the first token itself, so a lone one waits for no other thread.  Meanwhile
+/// the verifiers begin with those behind it.
+void Loop::verify_ahead() {
+    if (next_tokens_) {
+        driver_.finish_verifying(*next_tokens_, next_token_++);
+        if (next_token_ < next_tokens_->size()) return;
+        next_tokens_.reset();
+    }
+    next_token_ = 0;
+    if (const auto tokens = node_.queue.peek_tokens(kVerifiedAheadBytes); !tokens.empty())
+        next_tokens_ = driver_.start_verifying(tokens);
+}
+
 void Loop::handle(ApiCommand command) {
+    if (std::holds_alternative<api::SubmitToken>(command.command)) verify_ahead();
     const auto ticket = next_ticket_++;
     tickets_.emplace(ticket, std::move(command.respond));
     driver_.handle(

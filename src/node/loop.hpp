@@ -88,6 +88,8 @@ class Loop final : engine::Host {
     void note_progress() override { node_.heartbeat.beat(storage_.is_saver_stalled()); }
 
     void handle(ApiCommand command);
+    /// Call this before each submitted token.
+    void verify_ahead();
     void handle(const WakeUp&) {}  // it only wakes the loop
     void handle(const miner::Solution& solution);
     void handle(wire::SwarmEvent event);
@@ -144,6 +146,8 @@ class Loop final : engine::Host {
     DraftTimer draft_timer_;
     engine::Ticket next_ticket_ = 1;
     std::map<engine::Ticket, std::function<void(engine::Answer)>> tickets_;  // open API commands
+    std::optional<chain::PreparedEntries> next_tokens_;  // of the commands in the queue
+    std::size_t next_token_ = 0;                         // index in them
     bool is_disk_full_ = false;
     bool has_export_failed_ = false;  // the next ExportResult is not true
     bool has_mined_ = false;

@@ -45,6 +45,13 @@ class VerifierThreads::QueuedBatch final : public Batch {
         if (chunk.failure) std::rethrow_exception(chunk.failure);
         return std::exchange(chunk.results.at(job % kJobsPerChunk), std::nullopt);
     }
+    void wait(std::size_t job) override {
+        if (threads_.thread_count_ == 0) return;
+        const Chunk& chunk = *chunks_.at(job / kJobsPerChunk);
+        std::unique_lock lock{threads_.mutex_};
+        threads_.awaited_ = &chunk;
+        threads_.chunk_done_.wait(lock, [&] { return chunk.is_done; });
+    }
 
   private:
     VerifierThreads& threads_;
@@ -88,6 +95,7 @@ void VerifierThreads::work() {
 
 void VerifierThreads::wait_for(const Chunk& chunk) {
     std::unique_lock lock{mutex_};
+    awaited_ = &chunk;
     while (!chunk.is_done) {
         if (queue_.empty())
             chunk_done_.wait(lock);
@@ -109,7 +117,7 @@ void VerifierThreads::run_next_chunk(std::unique_lock<std::mutex>& lock, jose::V
     }
     lock.lock();
     chunk->is_done = true;
-    chunk_done_.notify_one();
+    if (chunk.get() == awaited_) chunk_done_.notify_one();
 }
 
 }  // namespace node

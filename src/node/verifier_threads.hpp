@@ -13,7 +13,7 @@
 namespace node {
 
 /// Verifies transactions on the other cores, in the order in which they were given.  A caller that
-/// waits for a result runs jobs too.  The threads start with the first batch.
+/// takes a result early runs jobs too.  The threads start with the first batch.
 ///
 /// One thread at a time may use this class and its batches.
 class VerifierThreads final : public ledger::TxVerifiers {
@@ -36,10 +36,11 @@ class VerifierThreads final : public ledger::TxVerifiers {
 
     const std::size_t thread_count_;
     jose::Verifier callers_verifier_;
-    std::mutex mutex_;  // guards the queue, `is_stopping_` and Chunk::is_done
+    std::mutex mutex_;  // guards Chunk::is_done and the three members before `threads_`
     std::condition_variable chunk_queued_;
     std::condition_variable chunk_done_;
     std::deque<std::weak_ptr<Chunk>> queue_;  // the chunks of a destroyed batch have expired
+    const Chunk* awaited_ = nullptr;          // is only compared
     bool is_stopping_ = false;
     std::vector<std::jthread> threads_;
 };

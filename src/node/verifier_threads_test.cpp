@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include "chain/prepared_entries.hpp"
 #include "chain/test_network.hpp"
 #include "chain/verify.hpp"
 
@@ -60,6 +61,23 @@ TEST_F(VerifyingAhead, accepts_known_keys_and_keys_that_the_previous_block_has_r
     for (const char* who : {"alice", "bob"}) ASSERT_TRUE(net.mine(notes(who)));
     while (!net.chain->tip()->segments.complete_id) ASSERT_TRUE(net.mine({}));
     EXPECT_EQ(verify("").value().entries, 4 + 70);
+}
+
+TEST_F(VerifyingAhead, moves_only_pending_transactions_with_valid_signatures_to_the_cache) {
+    auto tokens = notes("bob");
+    char& in_signature = tokens[20][tokens[20].size() - 10];
+    in_signature = in_signature == 'A' ? 'B' : 'A';
+    tokens[30] = "junk";
+    for (const std::size_t count : {0U, 3U}) {
+        VerifierThreads threads{count};
+        ledger::ValidationCache cache;
+        cache.verifiers = &threads;
+        chain::PreparedEntries prepared{tokens, net.chain->tip()->state, cache};
+        for (std::size_t i = 0; i < tokens.size(); ++i) {
+            EXPECT_EQ(prepared.move_to_cache(i, cache), i != 30);
+            EXPECT_EQ(cache.transactions.find(prepared.id(i)) != nullptr, i != 20 && i != 30);
+        }
+    }
 }
 
 // Threat: forged-block

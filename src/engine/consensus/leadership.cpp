@@ -30,6 +30,10 @@ void Leadership::update(bool can_judge, bool finality_pending, bool is_block_due
                   {can_judge && leader_.has_value(), pool_.oldest(), finality_pending, is_block_due,
                    delays_.shortest()},
                   now_);
+    relies_on_leader_ = can_judge && leader_ && chain_.tip()->miner() != miner_ &&
+                        !failures_.is_distrusted(*leader_) &&
+                        watch_.longest_wait() < kPatienceSeconds - 1;
+    if (!relies_on_leader_ && pool_.has_deferred()) return;
     const bool was_late = std::exchange(is_late_, watch_.longest_wait() >= kPatienceSeconds);
     if (is_late_ && !was_late && leader_ && has_competitors_) add_failure(*leader_, false);
 }

@@ -32,6 +32,10 @@ class Leadership : public Handler {
     void block_added(const chain::ValidBlock& block);
 
     [[nodiscard]] Role role() const;
+    /// Returns true if another node leads and gives no reason for doubt.  Otherwise the pool must
+    /// execute its deferred transactions, and `update` must be called again: this node may have to
+    /// mine, and a leader is not at fault if it leaves out invalid transactions.
+    [[nodiscard]] bool relies_on_leader() const { return relies_on_leader_; }
     /// Returns true if a witness should not vote for follow-up blocks now.  Work alone does not
     /// replace a censor, because its blocks are justified before a competitor has found a nonce.
     [[nodiscard]] bool vetoes_follow_ups() const;
@@ -52,6 +56,7 @@ class Leadership : public Handler {
     std::optional<base::WalletId> leader_;
     bool has_competitors_ = false;  // other wallets have the role `miner`
     bool is_late_ = false;
+    bool relies_on_leader_ = false;
     std::optional<base::WalletId> last_leader_;
     std::optional<base::Time> replaced_at_;  // when the lead has last gone to another wallet
 };

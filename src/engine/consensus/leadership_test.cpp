@@ -51,6 +51,23 @@ class Leaders : public testing::Test {
         EXPECT_EQ(view().tip->id(), block.token.id);
         return has_voted;
     }
+    /// Gives alice's node many valid transactions of the founder, and returns them.  The last one
+    /// that it gets is of alice, and its contract refuses it.
+    std::vector<std::string> load_follower() {
+        const auto sign = [this](const char* who, std::int64_t number, const char* action) {
+            const auto call = base::Json::object({{"action", action}, {"text", "x"}});
+            return net.tx(who,
+                          {net.network(), number, nodes.now, {nodes.now.seconds + 600}, {call}});
+        };
+        std::vector<std::string> valid;
+        while (valid.size() < kDeferFromSize + 2)
+            valid.push_back(sign("founder", 5 + std::ssize(valid), "note"));
+        nodes.connect_peer(kAlice, {99}, weak_hello(net));
+        nodes.receive(kAlice, {99}, wire::Entries{valid});
+        nodes.receive(kAlice, {99}, wire::Entries{{sign("alice", 1, "deny")}});
+        EXPECT_EQ(nodes.view(kAlice).pending_count, valid.size() + 1);
+        return valid;
+    }
     const View& view() { return nodes.view(kFounder); }
     bool is_all_final() {
         return view().pending_count == 0 && view().tip->last_transaction <= view().final->height();
@@ -89,6 +106,35 @@ TEST_F(Leaders, an_idle_network_adds_one_follow_up_block_in_ten_minutes) {
     nodes.run_seconds(700);
     EXPECT_TRUE(view().tip->work() == before->work() + 1);
     EXPECT_TRUE(nodes.view(kAlice).failed_leaders.empty());
+}
+
+TEST_F(Leaders, a_follower_executes_its_deferred_transactions_before_it_takes_over) {
+    start_both();
+    auto valid = load_follower();
+    nodes.now.seconds += 2 * kPatienceSeconds;
+    nodes.handle(kAlice, Tick{});
+    ASSERT_TRUE(searches(kAlice));
+    auto entries = nodes.node(kAlice).draft->entries;
+    std::erase_if(entries, ledger::is_vote_token);
+    EXPECT_TRUE(entries == valid);
+    EXPECT_EQ(nodes.view(kAlice).lost->size(), 1U);
+}
+
+TEST_F(Leaders, a_leader_is_not_late_with_a_deferred_transaction_that_is_invalid) {
+    start_both();
+    for (const auto& token : load_follower()) nodes.handle(kFounder, TokenSubmitted{1, token});
+    nodes.run_until_idle();
+    nodes.run_seconds(2 * kPatienceSeconds);
+    EXPECT_EQ(nodes.view(kAlice).pending_count, 0U);
+    EXPECT_TRUE(nodes.view(kAlice).failed_leaders.empty());
+}
+
+TEST_F(Leaders, a_follower_executes_a_deferred_transaction_for_which_private_values_arrive) {
+    start_both();
+    const base::EntryId id{base::sha256(load_follower().back())};
+    const auto gas_before = nodes.view(kAlice).pending.find(id.hash)->gas;
+    nodes.receive(kAlice, {99}, wire::PrivateMessage{wire::PutPrivate{{{{}, id, {}, "x"}}}});
+    EXPECT_GT(nodes.view(kAlice).pending.find(id.hash)->gas, gas_before);
 }
 
 TEST_F(Leaders, the_leader_slows_down_after_a_burst) {

@@ -57,7 +57,7 @@ base::RuleResult<void> EntryGossip::add_entry(const base::EntryId& id, const std
                                               wire::PeerId from,
                                               std::vector<base::EntryId>& new_votes) {
     if (pool_.find(id) != nullptr || pool_.has_failed(id, now_)) return {};
-    if (!ledger::is_vote_token(token)) return transactions_.add_from_peer(token, from);
+    if (!ledger::is_vote_token(token)) return transactions_.add_from_peer(token, id, from);
     const auto is_new = updates_.add_vote(token);
     if (!is_new && base::rule(is_new.fault()).retry == base::Retry::never) return is_new.error();
     if (!is_new || !*is_new) return {};

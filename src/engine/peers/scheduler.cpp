@@ -96,7 +96,7 @@ void Scheduler::set_wallet(wire::PeerId id, const std::optional<base::WalletId>&
     if (!peer.messages.empty()) turns_of(peer.account).add(peer.account.name, id);
 }
 
-void Scheduler::push(wire::MessageReceived message) {
+void Scheduler::push(WaitingMessage message) {
     const auto found = peers_.find(message.peer);
     if (found == peers_.end()) return;
     auto& peer = found->second;
@@ -104,7 +104,13 @@ void Scheduler::push(wire::MessageReceived message) {
         new_peers_.push_back(message.peer);
     else if (peer.messages.empty())
         turns_of(peer.account).add(peer.account.name, message.peer);
-    peer.messages.push_back(std::move(message.bytes));
+    peer.messages.push_back(std::move(message));
+}
+
+bool Scheduler::is_member_with_budget(wire::PeerId peer, std::int64_t now_ms) {
+    const auto found = peers_.find(peer);
+    if (found == peers_.end() || !found->second.account.is_member) return false;
+    return members_.budget(found->second.account.name, now_ms).wait_ms(1, now_ms) == 0;
 }
 
 std::optional<wire::PeerId> Scheduler::take_stranger(std::int64_t now_ms) {
@@ -116,12 +122,12 @@ std::optional<wire::PeerId> Scheduler::take_stranger(std::int64_t now_ms) {
     return all_strangers_.wait_ms(1, now_ms) == 0 ? strangers_.take(now_ms) : std::nullopt;
 }
 
-std::optional<wire::MessageReceived> Scheduler::pop(From from, std::int64_t now_ms) {
+std::optional<WaitingMessage> Scheduler::pop(From from, std::int64_t now_ms) {
     auto id = members_.take(now_ms);
     if (!id && from == From::anyone) id = take_stranger(now_ms);
     if (!id) return std::nullopt;
     auto& peer = peers_.at(*id);
-    wire::MessageReceived message{*id, std::move(peer.messages.front())};
+    auto message = std::move(peer.messages.front());
     peer.messages.pop_front();
     if (!peer.messages.empty()) turns_of(peer.account).add(peer.account.name, *id);
     last_ = peer.account;
@@ -145,7 +151,7 @@ std::optional<std::int64_t> Scheduler::wait_ms(std::int64_t now_ms) {
 std::int64_t Scheduler::waiting_bytes() const {
     std::int64_t sum = 0;
     for (const auto& [id, peer] : peers_)
-        for (const auto& message : peer.messages) sum += std::ssize(message);
+        for (const auto& message : peer.messages) sum += std::ssize(message.bytes);
     return sum;
 }
 

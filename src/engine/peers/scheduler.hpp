@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 
@@ -29,6 +30,15 @@ struct Work {
     [[nodiscard]] std::int64_t price() const;
 };
 
+struct PreparedMessage;
+
+/// A message that waits for its turn.
+struct WaitingMessage {
+    wire::PeerId peer;
+    std::string bytes;
+    std::shared_ptr<PreparedMessage> prepared = nullptr;  // by Driver
+};
+
 /// Decides whose message the engine handles next.
 ///
 /// - Members go first, so strangers delay them by at most the message that is being handled.
@@ -47,11 +57,13 @@ class Scheduler {
     /// Drops the messages of the peer.
     void remove_peer(wire::PeerId peer);
     void set_wallet(wire::PeerId peer, const std::optional<base::WalletId>& wallet);
-    void push(wire::MessageReceived message);
+    void push(WaitingMessage message);
+    /// Returns true if the peer is a member whose budget is not empty.
+    [[nodiscard]] bool is_member_with_budget(wire::PeerId peer, std::int64_t now_ms);
 
     enum class From { members, anyone };
     /// Removes and returns the next message, or nullopt if all must wait.
-    std::optional<wire::MessageReceived> pop(From from, std::int64_t now_ms);
+    std::optional<WaitingMessage> pop(From from, std::int64_t now_ms);
     /// Charges the message that `pop` has returned last, even if its peer has been removed.
     void charge(std::int64_t price, std::int64_t now_ms);
     /// Returns the milliseconds until `pop` has a message, or nullopt if none waits.
@@ -85,7 +97,7 @@ class Scheduler {
     struct Peer {
         std::string address;
         Account account;
-        std::deque<std::string> messages = {};
+        std::deque<WaitingMessage> messages = {};
         bool is_new = true;  // it has not sent a message yet
     };
     Turns& turns_of(const Account& account) { return account.is_member ? members_ : strangers_; }

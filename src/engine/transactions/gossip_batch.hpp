@@ -3,9 +3,9 @@
 #include <cstddef>
 #include <functional>
 #include <optional>
-#include <set>
 #include <vector>
 
+#include "base/id_map.hpp"
 #include "wire/messages.hpp"
 
 namespace engine {
@@ -47,7 +47,7 @@ class GossipBatch {
     }
 
     std::vector<Item> items_;
-    std::set<base::EntryId> ids_;
+    base::EntryIdSet ids_;
     std::size_t push_bytes_ = 0;
 };
 

@@ -2,6 +2,7 @@
 #include "engine/transactions/pool.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <ranges>
 
 #include "base/assert.hpp"
@@ -29,12 +30,19 @@ base::Time latest_iat_allowed(const chain::ValidBlock& tip, base::Time now) {
     return {now.seconds + std::min(kSignerAheadSeconds, tip.params().future_seconds_max / 2)};
 }
 
-/// Returns true if the transaction broke a rule that depends on its actions.
-bool is_about_actions(const Refusal& why) {
-    return base::rule(why.fault).chapter == base::Chapter::actions;
+std::int64_t gas_of_token(std::size_t bytes) {
+    return ledger::kTxGas + (ledger::kTokenByteGas * static_cast<std::int64_t>(bytes));
 }
 
 }  // namespace
+
+bool Pool::Attempt::is_applied() const {
+    return receipt && receipt->status == contract::Status::applied;
+}
+
+bool Pool::Attempt::has_failed_in_actions() const {
+    return receipt ? !is_applied() : base::rule(receipt.fault()).chapter == base::Chapter::actions;
+}
 
 Pool::Pool(chain::ValidBlockPtr tip, std::size_t transactions_max)
     : tip_{std::move(tip)},
@@ -50,6 +58,10 @@ base::Time Pool::time_needed(base::Time now) const {
     return std::clamp(latest_iat_, now, latest_iat_allowed(*tip_, now));
 }
 
+void Pool::allow_for(base::Time iat, base::Time now) {
+    if (iat <= latest_iat_allowed(*tip_, now)) latest_iat_ = std::max(time_needed(now), iat);
+}
+
 std::optional<Pool::Oldest> Pool::oldest() const {
     if (empty()) return std::nullopt;
     const auto& first = arrivals_.begin()->second;
@@ -58,12 +70,117 @@ std::optional<Pool::Oldest> Pool::oldest() const {
 
 Pool::Outcome Pool::add(std::string_view token, base::Time now, ledger::ValidationCache& cache,
                         const Condition& condition) {
-    return insert(token, now, cache, true, condition);
+    return insert(token, {base::sha256(token)}, now, cache, true, condition);
 }
 
-Pool::Outcome Pool::insert(std::string_view token, base::Time now, ledger::ValidationCache& cache,
-                           bool is_charged, const Condition& condition) {
-    const base::EntryId id{base::sha256(token)};
+Pool::Outcome Pool::add_deferred(std::string_view token, const base::EntryId& id, base::Time now,
+                                 ledger::ValidationCache& cache) {
+    if (size() < kDeferFromSize || has_executed_deferred_ || find(id) != nullptr)
+        return insert(token, id, now, cache, true);
+    const auto tx = ledger::verify_tx(token, id, tip_->state, cache);
+    if (!tx) return tx.error();
+    const auto sender = cache.wallets.find_by_key(tip_->state, (*tx)->jws.kid);
+    if (sender == nullptr || !may_defer(**tx, *sender, now))
+        return insert(token, id, now, cache, true);
+    const auto* pending_seq = next_seq_.find(sender->id.hash);
+    const auto seq = pending_seq ? *pending_seq : ledger::last_seq(tip_->state, sender->id).seq + 1;
+    if ((*tx)->seq > seq) return Refusal{Fault::seq_gap};
+    if ((*tx)->seq < seq && tip_->find_entry(id) != nullptr) return Refusal{Fault::seq_used};
+    if ((*tx)->seq < seq) return insert(token, id, now, cache, true);
+    allow_for((*tx)->iat, now);
+    const auto account = account_of(*sender);
+    PendingTransaction pending{.token = std::string{token},
+                               .id = id,
+                               .wallet = sender->id,
+                               .seq = seq,
+                               .gas = gas_of_token(token.size()),
+                               .exp = (*tx)->exp,
+                               .account = account};
+    append(std::move(pending), std::nullopt, now).is_deferred = true;
+    deferred_bytes_[account] += token.size();
+    return Admission{id, true};
+}
+
+bool Pool::may_defer(const ledger::Transaction& tx, const ledger::Wallet& sender, base::Time now) {
+    const auto account = account_of(sender);
+    const auto deferred = deferred_bytes_.find(account);
+    const auto bytes = tx.bytes + (deferred == deferred_bytes_.end() ? 0 : deferred->second);
+    return !sender.revoked && !sender.roles.empty() && tx.network == tip_->network &&
+           tx.iat <= latest_iat_allowed(*tip_, now) && tx.exp > time_needed(now) &&
+           bytes <= kDeferredBytesMax && has_space(tx.bytes) &&
+           check_wallet_limit(sender.id).has_value() && failed_.may_execute(account, now);
+}
+
+void Pool::end_deferral(Arrival& arrival) {
+    if (!std::exchange(arrival.is_deferred, false)) return;
+    const auto& transaction = *arrival.transaction;
+    if ((deferred_bytes_.at(transaction.account) -= transaction.token.size()) == 0)
+        deferred_bytes_.erase(transaction.account);
+}
+
+void Pool::execute_deferred(base::Time now, ledger::ValidationCache& cache) {
+    if (!has_deferred()) return;
+    has_executed_deferred_ = true;
+    const auto since = pending_since_;
+    std::ranges::move(rebuild({}, now, cache), std::back_inserter(invalid_));
+    pending_since_ = since;
+}
+
+void Pool::execute_deferred(const base::EntryId& id, base::Time now,
+                            ledger::ValidationCache& cache) {
+    if (const auto found = by_id_.find(id); found != by_id_.end() && found->second->is_deferred)
+        execute_wallet(base::WalletId{found->second->transaction->wallet}, now, cache);
+}
+
+void Pool::execute_wallet(const base::WalletId& wallet, base::Time now,
+                          ledger::ValidationCache& cache) {
+    const auto queue = wallets_.find(wallet);
+    if (!has_deferred() || queue == wallets_.end()) return;
+    auto next = queue->second.end();
+    while (next != queue->second.begin() && by_id_.at(std::prev(next)->second)->is_deferred) --next;
+    for (; next != queue->second.end(); ++next)
+        if (!execute(*by_id_.at(next->second), now, cache)) return execute_deferred(now, cache);
+}
+
+bool Pool::execute(Arrival& arrival, base::Time now, ledger::ValidationCache& cache) {
+    auto pending = *arrival.transaction;
+    const auto tx = ledger::verify_tx(pending.token, pending.id, tip_->state, cache);
+    if (!tx) return false;
+    auto result = attempt(*tx, now, cache);
+    if (!result.is_applied() ||
+        account_of(*cache.wallets.find_by_key(tip_->state, (*tx)->jws.kid)) != pending.account)
+        return false;
+    end_deferral(arrival);
+    gas_ += result.receipt->gas - std::exchange(pending.gas, result.receipt->gas);
+    pending.digests = {};
+    pending.digests.apply(pending.id, result.receipt->digests, now);
+    pending_ = pending_.put((*tx)->id.hash, std::move(pending));
+    arrival.transaction = pending_.find((*tx)->id.hash);
+    arrival.execution = commit(**tx, std::move(result), cache);
+    return true;
+}
+
+Pool::Attempt Pool::attempt(const ledger::VerifiedTx& tx, base::Time now,
+                            ledger::ValidationCache& cache) {
+    ReadRecorder recorder{state_.get()};
+    ledger::Overlay changes{&recorder};
+    ++executions_;
+    allow_for(tx->iat, now);
+    auto receipt = ledger::apply_tx(tx, next_block_context(now), changes, cache);
+    return {std::move(receipt), recorder.take_reads(), std::move(changes).take_diff()};
+}
+
+std::optional<RecordedExecution> Pool::commit(const ledger::Transaction& tx, Attempt applied,
+                                              ledger::ValidationCache& cache) {
+    state_->apply(std::move(applied.writes));
+    return RecordedExecution::record(tx, std::move(applied.reads), std::move(*applied.receipt),
+                                     tip_->state, cache);
+}
+
+Pool::Outcome Pool::insert(std::string_view token, const base::EntryId& id, base::Time now,
+                           ledger::ValidationCache& cache, bool is_charged,
+                           const Condition& condition) {
+    if (condition) execute_deferred(id, now, cache);  // a client waits for it
     const bool is_pending = find(id) != nullptr;
     if (is_pending && !condition) return Admission{id, false};
     const auto tx = ledger::verify_tx(token, id, tip_->state, cache);
@@ -75,6 +192,8 @@ Pool::Outcome Pool::insert(std::string_view token, base::Time now, ledger::Valid
     const auto sender = cache.wallets.find_by_key(tip_->state, (*tx)->jws.kid);
     // The cache may have verified the token on a branch that contains the wallet.
     if (sender == nullptr) return Refusal{Fault::unknown_wallet};
+    execute_wallet(sender->id, now, cache);
+    if (!has_space(token.size())) execute_deferred(now, cache);
     if (const auto allowed = check_wallet_limit(sender->id); !allowed) return allowed.error();
     const auto account = account_of(*sender);
     if (is_charged && !failed_.may_execute(account, now))
@@ -89,15 +208,15 @@ Pool::Outcome Pool::insert(std::string_view token, base::Time now, ledger::Valid
     const auto token_bytes = static_cast<std::int64_t>(token.size());
     if (is_limited && !allowance_.covers(account, token_bytes, now))
         return Refusal{Fault::pool_wallet_full, kAllowanceUsedUp};
-    ReadRecorder recorder{state_.get()};
-    ledger::Overlay attempt{&recorder};
-    ++executions_;
-    if ((*tx)->iat <= latest_iat_allowed(*tip_, now))
-        latest_iat_ = std::max(time_needed(now), (*tx)->iat);
-    auto receipt = ledger::apply_tx(*tx, next_block_context(now), attempt, cache);
+    auto result = attempt(*tx, now, cache);
+    if (result.has_failed_in_actions() && has_deferred()) {
+        execute_deferred(now, cache);  // it may depend on one of them
+        result = attempt(*tx, now, cache);
+    }
+    const auto& receipt = result.receipt;
     if (!receipt) {
         // An action of the protocol can refuse after contracts have run.
-        if (is_about_actions(receipt.error()))
+        if (result.has_failed_in_actions())
             charge_and_remember((*tx)->actions.size() > 1 ? tip_->params().tx_gas_max : 0);
         return receipt.error();
     }
@@ -123,17 +242,14 @@ Pool::Outcome Pool::insert(std::string_view token, base::Time now, ledger::Valid
         return Refusal{Fault::pool_full};
     }
     if (is_limited) allowance_.spend(account, stored, now);
-    state_->apply(attempt.diff());
     PendingTransaction pending{std::string{token}, id, sender->id,         (*tx)->seq, receipt->gas,
                                (*tx)->exp,         0,  std::move(digests), account};
-    auto execution = RecordedExecution::record(**tx, recorder.take_reads(), std::move(*receipt),
-                                               tip_->state, cache);
-    append(std::move(pending), std::move(execution), now);
+    append(std::move(pending), commit(**tx, std::move(result), cache), now);
     return Admission{id, true};
 }
 
-void Pool::append(PendingTransaction transaction, std::optional<RecordedExecution> execution,
-                  base::Time now) {
+Pool::Arrival& Pool::append(PendingTransaction transaction,
+                            std::optional<RecordedExecution> execution, base::Time now) {
     const auto id = transaction.id;
     if (empty()) pending_since_ = now;
     if (empty() || transaction.exp < first_expiry_) first_expiry_ = transaction.exp;
@@ -143,8 +259,20 @@ void Pool::append(PendingTransaction transaction, std::optional<RecordedExecutio
     gas_ += transaction.gas;
     transaction.arrival = next_arrival_;
     pending_ = pending_.put(id.hash, std::move(transaction));
-    arrivals_.emplace_hint(arrivals_.end(), next_arrival_++,
-                           Arrival{find(id), std::move(execution), now});
+    auto& arrival = arrivals_.try_emplace(arrivals_.end(), next_arrival_++)->second;
+    arrival = {pending_.find(id.hash), std::move(execution), now};
+    by_id_.emplace(id, &arrival);
+    return arrival;
+}
+
+void Pool::erase(const base::EntryId& id) {
+    auto& arrival = *by_id_.extract(id).mapped();
+    const auto& transaction = *arrival.transaction;
+    end_deferral(arrival);
+    arrivals_.erase(transaction.arrival);
+    bytes_.remove(transaction.account, transaction.wallet, transaction.token.size());
+    gas_ -= transaction.gas;
+    pending_ = pending_.erase(id.hash);
 }
 
 base::RuleResult<void> Pool::check_wallet_limit(const base::WalletId& wallet) const {
@@ -180,13 +308,10 @@ void Pool::remove_newest(const base::WalletId& wallet) {
     auto& queue = wallets_.at(wallet);
     const auto newest = std::prev(queue.end());
     const auto& removed = *pending_.find(newest->second.hash);
-    bytes_.remove(removed.account, wallet, removed.token.size());
     displaced_.push_back({removed.token, Refusal{Fault::pool_full}});
-    gas_ -= removed.gas;
-    arrivals_.erase(removed.arrival);
     next_seq_ =
         queue.size() == 1 ? next_seq_.erase(wallet.hash) : next_seq_.put(wallet.hash, removed.seq);
-    pending_ = pending_.erase(newest->second.hash);
+    erase(newest->second);
     queue.erase(newest);
     if (queue.empty()) wallets_.erase(wallet);
     blocked_wallets_.insert(wallet);
@@ -200,17 +325,49 @@ std::vector<RemovedTransaction> Pool::take_displaced() {
     return std::exchange(displaced_, {});
 }
 
-void Pool::clear() {
+void Pool::reset_state() {
     *tip_state_ = tip_->state;
     state_ = std::make_unique<ledger::Overlay>(tip_state_.get());
+    blocked_wallets_.clear();
+    failed_.tip_changed();
+}
+
+void Pool::clear() {
+    reset_state();
     next_seq_ = {};
     pending_ = {};
     arrivals_.clear();
+    by_id_.clear();
     wallets_.clear();
     bytes_.clear();
+    deferred_bytes_.clear();
     gas_ = 0;
-    blocked_wallets_.clear();
-    failed_.tip_changed();
+}
+
+bool Pool::remove_mined() {
+    for (auto next = wallets_.begin(); next != wallets_.end();) {
+        auto& [wallet, queue] = *next;
+        while (!queue.empty() && tip_->find_entry(queue.begin()->second) != nullptr)
+            erase(queue.extract(queue.begin()).mapped());
+        if (queue.empty()) {
+            next_seq_ = next_seq_.erase(wallet.hash);
+            next = wallets_.erase(next);
+            continue;
+        }
+        if (queue.begin()->first != ledger::last_seq(tip_->state, wallet).seq + 1) return false;
+        ++next;
+    }
+    return true;
+}
+
+bool Pool::repeat_executed(base::Time now, ledger::ValidationCache& cache) {
+    reset_state();
+    const auto block = next_block_context(now);
+    return std::ranges::all_of(std::views::values(arrivals_), [&](Arrival& arrival) {
+        return arrival.is_deferred ||
+               (arrival.execution && arrival.execution->repeat(block, *state_, cache)) ||
+               execute(arrival, now, cache);
+    });
 }
 
 std::vector<RemovedTransaction> Pool::rebuild(const std::vector<std::string>& reverted,
@@ -219,24 +376,30 @@ std::vector<RemovedTransaction> Pool::rebuild(const std::vector<std::string>& re
     auto old_arrivals = std::exchange(arrivals_, {});
     clear();
     std::vector<RemovedTransaction> removed;
-    const auto execute = [&](const std::string& token) {
-        auto outcome = insert(token, now, cache, false);
+    // Returns the gas of a transaction that is not kept, and otherwise 0.
+    const auto add_again = [&](const std::string& token, const base::EntryId& id) -> std::int64_t {
+        const auto gas_before = failed_gas_;
+        auto outcome = insert(token, id, now, cache, false);
         if (auto* refusal = std::get_if<Refusal>(&outcome))
             removed.push_back({token, std::move(*refusal)});
         else if (auto* receipt = std::get_if<ledger::Receipt>(&outcome))
             removed.push_back({token, std::move(*receipt)});
+        else
+            return 0;
+        return std::max(failed_gas_ - gas_before, gas_of_token(token.size()));
     };
     for (const auto& token : reverted)
-        if (tip_->find_entry({base::sha256(token)}) == nullptr) execute(token);
+        if (const base::EntryId id{base::sha256(token)}; tip_->find_entry(id) == nullptr)
+            add_again(token, id);
     const auto block = next_block_context(now);
-    for (auto& [transaction, execution, since] : std::views::values(old_arrivals)) {
+    for (auto& [transaction, execution, since, was_deferred] : std::views::values(old_arrivals)) {
         if (tip_->find_entry(transaction->id) != nullptr) continue;
         const bool fits = has_space(transaction->token.size()) &&
                           check_wallet_limit(transaction->wallet).has_value();
         if (fits && execution && execution->repeat(block, *state_, cache))
             append(*transaction, std::move(execution), now);
-        else
-            execute(transaction->token);
+        else if (const auto gas = add_again(transaction->token, transaction->id); was_deferred)
+            failed_.charge(transaction->account, gas, now);
         const auto* kept = find(transaction->id);
         if (kept == nullptr) continue;
         arrivals_.at(kept->arrival).since = since;
@@ -250,10 +413,16 @@ std::vector<RemovedTransaction> Pool::rebuild(const std::vector<std::string>& re
 std::vector<RemovedTransaction> Pool::set_tip(chain::ValidBlockPtr tip,
                                               const std::vector<std::string>& reverted,
                                               base::Time now, ledger::ValidationCache& cache) {
-    if (tip->params() != tip_->params())
+    const bool has_new_params = tip->params() != tip_->params();
+    if (has_new_params)
         for (auto& [number, arrival] : arrivals_) arrival.execution.reset();
     tip_ = std::move(tip);
-    return rebuild(reverted, now, cache);
+    has_executed_deferred_ = false;
+    pending_since_ = now;
+    const bool is_updated = !has_new_params && reverted.empty() && remove_mined() &&
+                            (size() >= kDeferFromSize || !has_deferred()) &&
+                            repeat_executed(now, cache);
+    return is_updated ? std::vector<RemovedTransaction>{} : rebuild(reverted, now, cache);
 }
 
 void Pool::use_copy_of_tip(chain::ValidBlockPtr copy) {
@@ -279,7 +448,7 @@ std::vector<std::string> Pool::transactions_for_next_block(std::int64_t gas_max)
             std::erase_if(wallets, [&](const auto& wallet) { return !queues.contains(wallet); });
             for (const auto& wallet : wallets) {
                 auto& [next, end] = queues.at(wallet);
-                const auto& transaction = *pending_.find(next->second.hash);
+                const auto& transaction = *find(next->second);
                 if (gas + transaction.gas > gas_max || !has_space()) return;
                 gas += transaction.gas;
                 bytes += std::ssize(transaction.token);
@@ -304,7 +473,8 @@ std::vector<std::string> Pool::transactions_for_next_block(std::int64_t gas_max)
 }
 
 const PendingTransaction* Pool::find(const base::EntryId& id) const {
-    return pending_.find(id.hash);
+    const auto found = by_id_.find(id);
+    return found == by_id_.end() ? nullptr : found->second->transaction;
 }
 
 }  // namespace engine

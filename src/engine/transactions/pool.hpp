@@ -12,6 +12,7 @@
 #include <variant>
 #include <vector>
 
+#include "base/id_map.hpp"
 #include "engine/transactions/failed_transactions.hpp"
 #include "engine/transactions/lost_transactions.hpp"
 #include "engine/transactions/recorded_execution.hpp"
@@ -31,10 +32,24 @@ inline constexpr std::size_t kPoolWalletMax = 256;      // transactions of one w
 /// In protocol version 2, the pool accepts a transaction whose `iat` is this far ahead.  The clock
 /// of the leader may be behind that of the signer, and no other miner would step in at once.
 inline constexpr std::int64_t kSignerAheadSeconds = 5;
+/// While fewer transactions are pending, the pool executes all of them.
+inline constexpr std::size_t kDeferFromSize = 32;
+/// The limit for the deferred tokens of one account: see `account_of`.
+inline constexpr std::size_t kDeferredBytesMax = 128 << 10;
 
 /// The pending transactions of this node.  Together, in the order of their arrival, they are valid
 /// after the tip.  On a new tip, only those whose inputs have changed are executed again (see
 /// RecordedExecution).
+///
+/// Under load, a node that leaves the next block to a leader *defers* the transactions of peers.
+/// They have a valid signature and the next `seq`, but they are executed only in their block.  So
+/// they may be invalid, and the pending state lacks their changes.  These rules limit the effects:
+///
+/// - A transaction is executed after all earlier ones of its wallet.
+/// - Before the pool refuses a transaction for its actions or removes one, it executes all.  It
+///   then defers none until the next tip, so failures cannot make it do this again and again.
+/// - Execution is also the filter against floods.  So it is not deferred beyond kDeferredBytesMax,
+///   nor for a wallet without roles or with too many failures.
 ///
 /// When the pool is full, a transaction of a small wallet replaces the newest ones of the wallet
 /// whose pending transactions have the most bytes.  So nobody can keep others out by filling the
@@ -55,6 +70,16 @@ class Pool {
                                                            const ledger::DigestIndex&)>;
     Outcome add(std::string_view token, base::Time now, ledger::ValidationCache& cache,
                 const Condition& condition = {});
+    /// Like `add`, but defers the execution if it can.  Requires: `id` is the hash of the token.
+    Outcome add_deferred(std::string_view token, const base::EntryId& id, base::Time now,
+                         ledger::ValidationCache& cache);
+    [[nodiscard]] bool has_deferred() const { return !deferred_bytes_.empty(); }
+    /// Executes all deferred transactions, and removes those that are not valid.
+    void execute_deferred(base::Time now, ledger::ValidationCache& cache);
+    /// Makes sure that this transaction is not deferred.
+    void execute_deferred(const base::EntryId& id, base::Time now, ledger::ValidationCache& cache);
+    /// Returns what the execution of deferred transactions has removed since the last call.
+    std::vector<RemovedTransaction> take_invalid() { return std::exchange(invalid_, {}); }
 
     /// Updates the pool for a new tip.  Transactions in `reverted`, from blocks that left the
     /// chain, return to the pool if they are still valid.  Returns the transactions of both kinds
@@ -78,7 +103,7 @@ class Pool {
     /// blocks.
     [[nodiscard]] std::vector<std::string> transactions_for_next_block(
         std::int64_t gas_max = std::numeric_limits<std::int64_t>::max()) const;
-    /// Returns the gas that all pending transactions use.
+    /// Returns the gas that all pending transactions use.  A deferred one counts with its token.
     [[nodiscard]] std::int64_t gas() const { return gas_; }
     /// Returns true if `add` has lately executed this transaction and refused it.  Then a node does
     /// not execute it again for a peer (see FailedTransactions).
@@ -119,14 +144,40 @@ class Pool {
         const PendingTransaction* transaction = nullptr;  // in `pending_`
         std::optional<RecordedExecution> execution;
         base::Time since;  // a new tip does not change it
+        bool is_deferred = false;
+    };
+    /// An execution on the pending state, which is not changed yet.
+    struct Attempt {
+        base::RuleResult<ledger::Receipt> receipt;
+        ReadSet reads;
+        ledger::RecordDiff writes;
+
+        [[nodiscard]] bool is_applied() const;
+        [[nodiscard]] bool has_failed_in_actions() const;
     };
 
     /// Transactions that were accepted before are not charged to their wallet again.
-    Outcome insert(std::string_view token, base::Time now, ledger::ValidationCache& cache,
-                   bool is_charged, const Condition& condition = {});
-    /// Adds a transaction whose changes are in `state_`, and gives it its number of arrival.
-    void append(PendingTransaction transaction, std::optional<RecordedExecution> execution,
-                base::Time now);
+    Outcome insert(std::string_view token, const base::EntryId& id, base::Time now,
+                   ledger::ValidationCache& cache, bool is_charged,
+                   const Condition& condition = {});
+    Attempt attempt(const ledger::VerifiedTx& tx, base::Time now, ledger::ValidationCache& cache);
+    /// Adds the changes of an attempt that was applied to `state_`.
+    std::optional<RecordedExecution> commit(const ledger::Transaction& tx, Attempt applied,
+                                            ledger::ValidationCache& cache);
+    /// Executes a pending transaction whose changes are not in `state_`.  Returns false if that
+    /// fails.
+    bool execute(Arrival& arrival, base::Time now, ledger::ValidationCache& cache);
+    void execute_wallet(const base::WalletId& wallet, base::Time now,
+                        ledger::ValidationCache& cache);
+    [[nodiscard]] bool may_defer(const ledger::Transaction& tx, const ledger::Wallet& sender,
+                                 base::Time now);
+    void end_deferral(Arrival& arrival);
+    /// Adds a transaction, and gives it its number of arrival.  Requires: it is deferred, or its
+    /// changes are in `state_`.
+    Arrival& append(PendingTransaction transaction, std::optional<RecordedExecution> execution,
+                    base::Time now);
+    /// Removes a pending transaction from everything but `wallets_` and `next_seq_`.
+    void erase(const base::EntryId& id);
     /// Refuses with `pool_wallet_full` if the wallet must not have another pending transaction.
     [[nodiscard]] base::RuleResult<void> check_wallet_limit(const base::WalletId& wallet) const;
     [[nodiscard]] bool has_space(std::size_t token_bytes) const;
@@ -134,18 +185,29 @@ class Pool {
     /// if the sender itself would become the largest wallet.
     bool make_space(const base::WalletId& account, std::size_t token_bytes);
     void remove_newest(const base::WalletId& wallet);
+    /// Makes `state_` that of the tip.
+    void reset_state();
     void clear();
+    /// Removes the transactions that the tip contains.  Returns false if others have taken the
+    /// numbers of those that remain.
+    bool remove_mined();
+    /// Applies the transactions that are not deferred to the state of the tip.  Returns false if
+    /// one of them fails.
+    bool repeat_executed(base::Time now, ledger::ValidationCache& cache);
     /// Fills the pool again, first with `reverted` and then with its own transactions.  Leaves out
-    /// those that the chain contains.  Returns those that are not valid.
+    /// those that the chain contains, and defers none.  Returns those that are not valid.
     std::vector<RemovedTransaction> rebuild(const std::vector<std::string>& reverted,
                                             base::Time now, ledger::ValidationCache& cache);
     [[nodiscard]] ledger::TxContext next_block_context(base::Time now) const;
+    /// Lets `time_needed` cover this `iat`, if it is not too far ahead.
+    void allow_for(base::Time iat, base::Time now);
 
     chain::ValidBlockPtr tip_;
     std::unique_ptr<ledger::State> tip_state_;  // has a fixed address, to which `state_` refers
-    std::unique_ptr<ledger::Overlay> state_;    // after the tip and all pending transactions
+    std::unique_ptr<ledger::Overlay> state_;    // after the tip and the executed transactions
     ledger::Trie<PendingTransaction> pending_;
     std::map<std::uint64_t, Arrival> arrivals_;
+    base::EntryIdMap<Arrival*> by_id_;  // is faster than `pending_`
     std::map<base::WalletId, std::map<std::int64_t, base::EntryId>> wallets_;  // by seq
     ledger::Trie<std::int64_t> next_seq_;                                      // by wallet id
     base::Time first_expiry_;  // no pending transaction expires earlier
@@ -161,6 +223,9 @@ class Pool {
     /// block.
     std::set<base::WalletId> blocked_wallets_;
     std::vector<RemovedTransaction> displaced_;
+    std::map<base::WalletId, std::size_t> deferred_bytes_;  // by account; never 0
+    bool has_executed_deferred_ = false;                    // on this tip
+    std::vector<RemovedTransaction> invalid_;
     base::Time pending_since_;
     base::Time latest_iat_;  // of the transactions that were accepted
 };

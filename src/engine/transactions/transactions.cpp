@@ -92,9 +92,33 @@ void Transactions::publish_submitted(const base::EntryId& id, const TokenSubmitt
     add_early_transactions(pending.wallet, pending.seq + 1);
 }
 
-base::RuleResult<void> Transactions::add_from_peer(const std::string& token, wire::PeerId from) {
+Pool::Outcome Transactions::add_to_pool(const std::string& token_of_peer, const base::EntryId& id) {
+    return may_defer_ ? pool_.add_deferred(token_of_peer, id, now_, cache_)
+                      : pool_.add(token_of_peer, now_, cache_);
+}
+
+void Transactions::execute_for(const wire::PrivateMessage& message) {
+    std::visit(
+        [this](const auto& content) {
+            if constexpr (requires { content.items; })
+                for (const auto& item : content.items)
+                    pool_.execute_deferred(item.transaction, now_, cache_);
+        },
+        message);
+}
+
+bool Transactions::allow_deferring(bool is_allowed) {
+    may_defer_ = is_allowed;
+    const bool must_execute = !is_allowed && pool_.has_deferred();
+    if (must_execute) pool_.execute_deferred(now_, cache_);
+    keep_lost(pool_.take_invalid());
+    return must_execute;
+}
+
+base::RuleResult<void> Transactions::add_from_peer(const std::string& token,
+                                                   const base::EntryId& id, wire::PeerId from) {
     if (exceeds_memory(token, false)) return {};
-    const auto outcome = pool_.add(token, now_, cache_);
+    const auto outcome = add_to_pool(token, id);
     if (const auto* why = std::get_if<Refusal>(&outcome)) {
         if (is_hostile(why->fault)) return *why;
         if (why->fault == Fault::seq_gap) keep_early_transaction(token, from);
@@ -212,7 +236,7 @@ void Transactions::keep_early_transaction(const std::string& token, wire::PeerId
 
 void Transactions::add_early_transactions(base::WalletId wallet, std::int64_t seq) {
     while (const auto next = early_transactions_.take(wallet, seq++, now_)) {
-        const auto outcome = pool_.add(next->token, now_, cache_);
+        const auto outcome = add_to_pool(next->token, {base::sha256(next->token)});
         const auto* added = std::get_if<Pool::Admission>(&outcome);
         if (added == nullptr) return early_transactions_.drop_after(wallet, seq - 1, now_);
         if (!added->is_new) continue;

@@ -32,7 +32,13 @@ class Transactions : public Handler {
     Pool::Outcome add_submitted(const std::string& token, const Pool::Condition& condition);
     void publish_submitted(const base::EntryId& id, const TokenSubmitted& event);
     /// Returns a refusal only if the peer is to blame.
-    base::RuleResult<void> add_from_peer(const std::string& token, wire::PeerId from);
+    base::RuleResult<void> add_from_peer(const std::string& token, const base::EntryId& id,
+                                         wire::PeerId from);
+    /// Executes the transactions of the values in this message, whose readers follow from that.
+    void execute_for(const wire::PrivateMessage& message);
+    /// Says whether Pool may defer the transactions of peers.  If not, it executes all now. Returns
+    /// true if it has executed some.  Call this at the end of each step.
+    bool allow_deferring(bool is_allowed);
     void on(const TransactionRestored& event);
     void tick();
 
@@ -55,6 +61,7 @@ class Transactions : public Handler {
   private:
     /// Returns true if the transaction is new, and UnfinalMemory has no space for it.
     [[nodiscard]] bool exceeds_memory(const std::string& token, bool is_submitted) const;
+    Pool::Outcome add_to_pool(const std::string& token_of_peer, const base::EntryId& id);
     void keep_early_transaction(const std::string& token, wire::PeerId from);
     /// Adds the waiting transactions of this wallet to the pool, from `seq` up to the next gap.
     void add_early_transactions(base::WalletId wallet, std::int64_t seq);
@@ -68,6 +75,7 @@ class Transactions : public Handler {
     UnfinalMemory unfinal_;
     LostTransactions lost_;
     EarlyTransactions early_transactions_;
+    bool may_defer_ = false;
     GossipBatch batch_;
     /// Transactions of peers that not all members have heard of, from the last two ticks.
     std::array<GossipBatch, 2> relayed_;
