@@ -5,6 +5,7 @@ import argparse
 import functools
 import pathlib
 import shutil
+import statistics
 import sys
 import tempfile
 
@@ -15,13 +16,17 @@ from peers_tool.networks import DEFAULT, TUNED, Network
 GET_ETCD = ("etcd is not in the PATH. `scripts/bench --peers` gets it without installing a service:\n"
             "  apt-get download etcd-server && dpkg-deb -x etcd-server_*.deb etcd && PATH=$PATH:$PWD/etcd/usr/bin")
 FIGURES = "lone", "cpu", "rate", "default-rate", "load", "disk"
+FIGURES_WITH_BEFORE = "lone", "rate", "default-rate"
+LOOP_US_MAX = 50
 ROW = "{:50}{:>11}{:>11}  {:11}{:>8}  {}"
 DISK_TARGETS = {5: 3.0, 1_000: 1.2}  # by rate
 SLOW_WRITES = 2  # for version 1, in which each takes about 20 s
 
 
 def describe_cpu(name: str, result: Throughput) -> str:
-    return f"{name}: {result.server_us:,.0f} µs in the servers, {result.generator_us:,.0f} µs in the load generator"
+    loops = f"; in each loop, the leader's first: {', '.join(map(str, result.loop_us))} µs" if result.loop_us else ""
+    return (f"{name}: {result.server_us:,.0f} µs in the servers, {result.generator_us:,.0f} µs in the load generator"
+            + loops)
 
 
 class Comparison:
@@ -36,6 +41,9 @@ class Comparison:
                          for version, count in ((1, for_disk), (2, max(for_disk, for_rate)))}
         self._tuned = {version: Network(options.program, folder / f"tuned{version}", version, TUNED,
                                         options.transactions) for version in (1, 2)}
+        self._before = {parameters: Network(options.before, folder / f"before{number}", 2, parameters, count)
+                        for number, (parameters, count) in enumerate(((DEFAULT, for_rate), (TUNED, 0)))
+                        if options.before}
         self._lone = functools.cache(lambda: self._default[2].measure_lone(options.writes))
         self._etcd_rate = functools.cache(lambda: etcd_cluster.measure_throughput(folder, options.transactions))
         self._tuned_rate = functools.cache(lambda: self._tuned[2].measure_throughput(options.transactions, "off"))
@@ -58,6 +66,9 @@ class Comparison:
         etcd = etcd_cluster.measure_lone(self._folder, self._options.writes)
         self._add_row("one write until final on all nodes, median, ms",
                       (1e3 * self._lone().seconds, 1e3 * etcd.seconds), "etcd", 10)
+        if self._before:
+            old = self._before[DEFAULT].measure_lone(self._options.writes)
+            self._add_row("  the same", (1e3 * self._lone().seconds, 1e3 * old.seconds), "before", 1)
 
     def _compare_cpu(self) -> None:
         old = self._default[1].measure_lone(min(SLOW_WRITES, self._options.writes))
@@ -65,17 +76,25 @@ class Comparison:
                       (1e3 * self._lone().cpu_seconds, 1e3 * old.cpu_seconds), "version 1", 0.01)
         self.notes.append(f"In version 1, a lone write is final after {old.seconds:.1f} s.")
 
-    def _compare_rate(self, name: str, result: Throughput, target: float) -> None:
+    def _compare_rate(self, name: str, result: Throughput, target: float, parameters: tuple[str, ...],
+                      read_model: str) -> None:
         etcd = self._etcd_rate()
+        loop_us = statistics.mean(result.loop_us)
         self._add_row(f"writes per second, {name}", (result.per_second, etcd.per_second), "etcd", target, True)
         self.notes += [f"CPU per write, {describe_cpu(*each)}." for each in (("etcd", etcd), (name, result))]
+        self._add_row("  µs per write in the loop of the average node", (loop_us, LOOP_US_MAX), "target", 1)
+        if self._before:
+            old = self._before[parameters].measure_throughput(self._options.transactions, read_model)
+            self._add_row("  the same", (loop_us, statistics.mean(old.loop_us)), "before", 1)
+            self._add_row("  writes per second", (result.per_second, old.per_second), "before", 1, True)
+            self.notes.append(f"CPU per write, {describe_cpu(f'{name}, before', old)}.")
 
     def _compare_tuned_rate(self) -> None:
-        self._compare_rate("tuned", self._tuned_rate(), 0.55)
+        self._compare_rate("tuned", self._tuned_rate(), 0.6, TUNED, "off")
 
     def _compare_default_rate(self) -> None:
         self._compare_rate("defaults with the read model",
-                           self._default[2].measure_throughput(self._options.transactions, "on"), 0.4)
+                           self._default[2].measure_throughput(self._options.transactions, "on"), 0.45, DEFAULT, "on")
 
     def _compare_load(self) -> None:
         rate = round(0.8 * self._tuned_rate().per_second)
@@ -96,7 +115,9 @@ class Comparison:
 def parse_options() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program")
-    parser.add_argument("--figures", nargs="+", choices=FIGURES, default=FIGURES, metavar="NAME",
+    parser.add_argument("--before", metavar="OLD_PROGRAM",
+                        help=f"also measure this program, and by default only: {', '.join(FIGURES_WITH_BEFORE)}")
+    parser.add_argument("--figures", nargs="+", choices=FIGURES, metavar="NAME",
                         help=f"measure only some of: {', '.join(FIGURES)}")
     parser.add_argument("--writes", type=int, default=15, help="number of lone writes (default: 15)")
     parser.add_argument("--transactions", type=int, default=80_000, help="writes under load (default: 80000)")
@@ -104,8 +125,10 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--folder", type=pathlib.Path,
                         help="existing folder on the disk to measure (default: that of the program)")
     options = parser.parse_args()
-    if not shutil.which(options.program):
-        parser.error(f"{options.program} is not a program.")
+    options.figures = options.figures or (FIGURES_WITH_BEFORE if options.before else FIGURES)
+    for program in filter(None, (options.program, options.before)):
+        if not shutil.which(program):
+            parser.error(f"{program} is not a program.")
     if options.writes < 1 or options.disk_seconds < 1 or options.transactions < 1_000:
         parser.error("--writes and --disk-seconds must be at least 1, and --transactions at least 1000.")
     if not shutil.which("etcd"):

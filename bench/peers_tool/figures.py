@@ -23,6 +23,7 @@ class Throughput(NamedTuple):
     per_second: float
     server_us: float  # CPU of all servers for one write
     generator_us: float
+    loop_us: tuple[float, ...] = ()  # for one write on each node of jotchain; the first one leads
 
 
 def read_cpu_seconds(pids: list[int]) -> float:

@@ -81,7 +81,8 @@ class Network:
         rate = min(FLOOD_RATE, count)
         result = self._run_load([*self._prepare(rate, count // rate, read_model), f"--pending-max={PENDING_MAX}"])
         seconds = result["seconds_until_all_final"] + (result["read_model_lag_seconds"] or 0)
-        return Throughput(result["final"] / seconds, NODES * result["cpu_us"], result["tool_cpu_us"])
+        return Throughput(result["final"] / seconds, NODES * result["cpu_us"], result["tool_cpu_us"],
+                          tuple(node["threads_us"]["loop"] for node in result["nodes"]))
 
     def measure_steady_load(self, rate: int, count: int) -> SteadyLoad:
         result = self._run_load(self._prepare(rate, max(1, count // rate), "off"))
