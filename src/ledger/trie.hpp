@@ -50,10 +50,22 @@ class Trie {
     [[nodiscard]] Trie put(const base::Hash& key, Value value) const {
         return Trie{insert(root_, 0, std::make_shared<const Leaf>(key, std::move(value)))};
     }
-    /// Gives the same result as `put` for each leaf in turn, but copies each inner node only once.
+    struct Change {
+        base::Hash key;
+        std::shared_ptr<const Leaf> leaf;  // with this key; null erases the key
+    };
+    /// Gives the same result as `put` or `erase` for each change in turn, but copies each inner
+    /// node only once.
+    [[nodiscard]] Trie with(std::vector<Change> changes) const {
+        std::ranges::stable_sort(changes, {}, &Change::key);
+        return Trie{change_sorted(root_, 0, changes)};
+    }
     [[nodiscard]] Trie put_all(std::vector<Leaf> leaves) const {
-        std::ranges::stable_sort(leaves, {}, &Leaf::first);
-        return Trie{insert_sorted(root_, 0, leaves)};
+        std::vector<Change> changes;
+        changes.reserve(leaves.size());
+        for (auto& [key, value] : leaves)
+            changes.push_back({key, std::make_shared<const Leaf>(key, std::move(value))});
+        return with(std::move(changes));
     }
     [[nodiscard]] Trie erase(const base::Hash& key) const { return Trie{remove(root_, 0, key)}; }
     [[nodiscard]] Hash root_hash() const { return hash_of(root_); }
@@ -125,15 +137,22 @@ class Trie {
         return is_right ? make_node(child(node, depth, false), std::move(changed))
                         : make_node(std::move(changed), child(node, depth, true));
     }
-    static NodePtr insert_sorted(const NodePtr& node, std::size_t depth, std::span<Leaf> leaves) {
-        if (leaves.empty()) return node;
-        if (leaves.front().first == leaves.back().first)
-            return insert(node, depth, std::make_shared<const Leaf>(std::move(leaves.back())));
-        const auto middle = std::ranges::partition_point(
-            leaves, [&](const Leaf& leaf) { return !bit(leaf.first, depth); });
-        auto left = insert_sorted(child(node, depth, false), depth + 1, {leaves.begin(), middle});
-        auto right = insert_sorted(child(node, depth, true), depth + 1, {middle, leaves.end()});
+    /// Returns the subtree with these two sides, which may be null.
+    static NodePtr join(NodePtr left, NodePtr right) {
+        if (left == nullptr && (right == nullptr || right->is_leaf())) return right;
+        if (right == nullptr && left->is_leaf()) return left;
         return make_node(std::move(left), std::move(right));
+    }
+    static NodePtr change_sorted(const NodePtr& node, std::size_t depth,
+                                 std::span<Change> changes) {
+        if (changes.empty()) return node;
+        if (auto& [key, leaf] = changes.back(); changes.front().key == key)
+            return leaf ? insert(node, depth, std::move(leaf)) : remove(node, depth, key);
+        const auto middle = std::ranges::partition_point(
+            changes, [&](const Change& change) { return !bit(change.key, depth); });
+        auto left = change_sorted(child(node, depth, false), depth + 1, {changes.begin(), middle});
+        auto right = change_sorted(child(node, depth, true), depth + 1, {middle, changes.end()});
+        return join(std::move(left), std::move(right));
     }
     static NodePtr remove(const NodePtr& node, std::size_t depth, const base::Hash& key) {
         if (node == nullptr) return node;
@@ -142,11 +161,7 @@ class Trie {
         const NodePtr& old = right ? node->right : node->left;
         NodePtr side = remove(old, depth + 1, key);
         if (side == old) return node;
-        NodePtr other = right ? node->left : node->right;
-        if (side == nullptr && other != nullptr && other->is_leaf()) return other;
-        if (other == nullptr && side != nullptr && side->is_leaf()) return side;
-        return right ? make_node(std::move(other), std::move(side))
-                     : make_node(std::move(side), std::move(other));
+        return right ? join(node->left, std::move(side)) : join(std::move(side), node->right);
     }
     static void visit_all(const TreeNode* node, const Visitor& visit) {
         if (node == nullptr) return;

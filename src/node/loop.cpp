@@ -381,7 +381,10 @@ bool Loop::handle_message(engine::Scheduler::From from) {
 
 /// The loop verifies the first token itself, so a lone one waits for no other thread.  Meanwhile
 /// the verifiers begin with those behind it.
-void Loop::verify_ahead() {
+void Loop::verify_ahead(const std::string& token) {
+    // The queue can drop commands.
+    if (next_tokens_ && next_tokens_->id(next_token_).hash != base::sha256(token))
+        next_tokens_.reset();
     if (next_tokens_) {
         driver_.finish_verifying(*next_tokens_, next_token_++);
         if (next_token_ < next_tokens_->size()) return;
@@ -393,7 +396,8 @@ void Loop::verify_ahead() {
 }
 
 void Loop::handle(ApiCommand command) {
-    if (std::holds_alternative<api::SubmitToken>(command.command)) verify_ahead();
+    if (const auto* submit = std::get_if<api::SubmitToken>(&command.command))
+        verify_ahead(submit->token);
     const auto ticket = next_ticket_++;
     tickets_.emplace(ticket, std::move(command.respond));
     driver_.handle(

@@ -89,7 +89,7 @@ class Loop final : engine::Host {
 
     void handle(ApiCommand command);
     /// Call this before each submitted token.
-    void verify_ahead();
+    void verify_ahead(const std::string& token);
     void handle(const WakeUp&) {}  // it only wakes the loop
     void handle(const miner::Solution& solution);
     void handle(wire::SwarmEvent event);

@@ -82,8 +82,9 @@ Pool::Outcome Pool::add_deferred(std::string_view token, const base::EntryId& id
     const auto sender = cache.wallets.find_by_key(tip_->state, (*tx)->jws.kid);
     if (sender == nullptr || !may_defer(**tx, *sender, now))
         return insert(token, id, now, cache, true);
-    const auto* pending_seq = next_seq_.find(sender->id.hash);
-    const auto seq = pending_seq ? *pending_seq : ledger::last_seq(tip_->state, sender->id).seq + 1;
+    const auto queue = wallets_.find(sender->id);
+    const auto seq = 1 + (queue == wallets_.end() ? ledger::last_seq(tip_->state, sender->id).seq
+                                                  : queue->second.rbegin()->first);
     if ((*tx)->seq > seq) return Refusal{Fault::seq_gap};
     if ((*tx)->seq < seq && tip_->find_entry(id) != nullptr) return Refusal{Fault::seq_used};
     if ((*tx)->seq < seq) return insert(token, id, now, cache, true);
@@ -154,8 +155,7 @@ bool Pool::execute(Arrival& arrival, base::Time now, ledger::ValidationCache& ca
     gas_ += result.receipt->gas - std::exchange(pending.gas, result.receipt->gas);
     pending.digests = {};
     pending.digests.apply(pending.id, result.receipt->digests, now);
-    pending_ = pending_.put((*tx)->id.hash, std::move(pending));
-    arrival.transaction = pending_.find((*tx)->id.hash);
+    arrival.transaction = pending_.put((*tx)->id.hash, std::move(pending));
     arrival.execution = commit(**tx, std::move(result), cache);
     return true;
 }
@@ -254,13 +254,12 @@ Pool::Arrival& Pool::append(PendingTransaction transaction,
     if (empty()) pending_since_ = now;
     if (empty() || transaction.exp < first_expiry_) first_expiry_ = transaction.exp;
     wallets_[transaction.wallet].emplace(transaction.seq, id);
-    next_seq_ = next_seq_.put(transaction.wallet.hash, transaction.seq + 1);
+    next_seq_.put(transaction.wallet.hash, transaction.seq + 1);
     bytes_.add(transaction.account, transaction.wallet, transaction.token.size());
     gas_ += transaction.gas;
     transaction.arrival = next_arrival_;
-    pending_ = pending_.put(id.hash, std::move(transaction));
     auto& arrival = arrivals_.try_emplace(arrivals_.end(), next_arrival_++)->second;
-    arrival = {pending_.find(id.hash), std::move(execution), now};
+    arrival = {pending_.put(id.hash, std::move(transaction)), std::move(execution), now};
     by_id_.emplace(id, &arrival);
     return arrival;
 }
@@ -269,10 +268,10 @@ void Pool::erase(const base::EntryId& id) {
     auto& arrival = *by_id_.extract(id).mapped();
     const auto& transaction = *arrival.transaction;
     end_deferral(arrival);
-    arrivals_.erase(transaction.arrival);
     bytes_.remove(transaction.account, transaction.wallet, transaction.token.size());
     gas_ -= transaction.gas;
-    pending_ = pending_.erase(id.hash);
+    pending_.erase(id.hash);
+    arrivals_.erase(std::uint64_t{transaction.arrival});
 }
 
 base::RuleResult<void> Pool::check_wallet_limit(const base::WalletId& wallet) const {
@@ -307,10 +306,12 @@ bool Pool::make_space(const base::WalletId& account, std::size_t token_bytes) {
 void Pool::remove_newest(const base::WalletId& wallet) {
     auto& queue = wallets_.at(wallet);
     const auto newest = std::prev(queue.end());
-    const auto& removed = *pending_.find(newest->second.hash);
+    const auto& removed = *find(newest->second);
     displaced_.push_back({removed.token, Refusal{Fault::pool_full}});
-    next_seq_ =
-        queue.size() == 1 ? next_seq_.erase(wallet.hash) : next_seq_.put(wallet.hash, removed.seq);
+    if (queue.size() == 1)
+        next_seq_.erase(wallet.hash);
+    else
+        next_seq_.put(wallet.hash, removed.seq);
     erase(newest->second);
     queue.erase(newest);
     if (queue.empty()) wallets_.erase(wallet);
@@ -350,7 +351,7 @@ bool Pool::remove_mined() {
         while (!queue.empty() && tip_->find_entry(queue.begin()->second) != nullptr)
             erase(queue.extract(queue.begin()).mapped());
         if (queue.empty()) {
-            next_seq_ = next_seq_.erase(wallet.hash);
+            next_seq_.erase(wallet.hash);
             next = wallets_.erase(next);
             continue;
         }
@@ -372,7 +373,6 @@ bool Pool::repeat_executed(base::Time now, ledger::ValidationCache& cache) {
 
 std::vector<RemovedTransaction> Pool::rebuild(const std::vector<std::string>& reverted,
                                               base::Time now, ledger::ValidationCache& cache) {
-    const auto old_pending = pending_;  // owns the transactions of `old_arrivals`
     auto old_arrivals = std::exchange(arrivals_, {});
     clear();
     std::vector<RemovedTransaction> removed;
@@ -474,7 +474,7 @@ std::vector<std::string> Pool::transactions_for_next_block(std::int64_t gas_max)
 
 const PendingTransaction* Pool::find(const base::EntryId& id) const {
     const auto found = by_id_.find(id);
-    return found == by_id_.end() ? nullptr : found->second->transaction;
+    return found == by_id_.end() ? nullptr : found->second->transaction.get();
 }
 
 }  // namespace engine

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "base/id_map.hpp"
+#include "engine/transactions/batched_trie.hpp"
 #include "engine/transactions/failed_transactions.hpp"
 #include "engine/transactions/lost_transactions.hpp"
 #include "engine/transactions/recorded_execution.hpp"
@@ -117,7 +118,7 @@ class Pool {
     std::vector<RemovedTransaction> take_displaced();
     /// Returns null if the transaction is not pending.
     [[nodiscard]] const PendingTransaction* find(const base::EntryId& id) const;
-    [[nodiscard]] const ledger::Trie<PendingTransaction>& all() const { return pending_; }
+    [[nodiscard]] const ledger::Trie<PendingTransaction>& all() const { return pending_.read(); }
     [[nodiscard]] std::size_t size() const { return arrivals_.size(); }
     [[nodiscard]] bool empty() const { return arrivals_.empty(); }
     /// A number that increases with each transaction that is added.
@@ -135,13 +136,15 @@ class Pool {
     /// later.
     [[nodiscard]] base::Time time_needed(base::Time now) const;
     /// Returns the next free `seq` of each wallet that has pending transactions.
-    [[nodiscard]] const ledger::Trie<std::int64_t>& next_seq_by_wallet() const { return next_seq_; }
+    [[nodiscard]] const ledger::Trie<std::int64_t>& next_seq_by_wallet() const {
+        return next_seq_.read();
+    }
     /// Returns how often the pool has executed a transaction.
     [[nodiscard]] std::int64_t executions() const { return executions_; }
 
   private:
     struct Arrival {
-        const PendingTransaction* transaction = nullptr;  // in `pending_`
+        std::shared_ptr<const PendingTransaction> transaction;  // in `pending_`
         std::optional<RecordedExecution> execution;
         base::Time since;  // a new tip does not change it
         bool is_deferred = false;
@@ -205,11 +208,11 @@ class Pool {
     chain::ValidBlockPtr tip_;
     std::unique_ptr<ledger::State> tip_state_;  // has a fixed address, to which `state_` refers
     std::unique_ptr<ledger::Overlay> state_;    // after the tip and the executed transactions
-    ledger::Trie<PendingTransaction> pending_;
+    BatchedTrie<PendingTransaction> pending_;
     std::map<std::uint64_t, Arrival> arrivals_;
-    base::EntryIdMap<Arrival*> by_id_;  // is faster than `pending_`
+    base::EntryIdMap<Arrival*> by_id_;
     std::map<base::WalletId, std::map<std::int64_t, base::EntryId>> wallets_;  // by seq
-    ledger::Trie<std::int64_t> next_seq_;                                      // by wallet id
+    BatchedTrie<std::int64_t> next_seq_;                                       // by wallet id
     base::Time first_expiry_;  // no pending transaction expires earlier
     std::int64_t executions_ = 0;
     std::size_t transactions_max_;
