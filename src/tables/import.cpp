@@ -183,11 +183,12 @@ void Import::refuse_outdated_rows(DryRunner& runner, bool is_preview) {
 }
 
 void Import::recognise_sent_rows(const RowList& rows) {
-    std::set<std::string> ids;
-    for (const auto* row : rows)
-        for (const auto& sent : journal_.find(*row)) ids.insert(sent.transaction);
+    std::vector<std::string> ids;
+    for (std::set<std::string> seen; const auto* row : rows)
+        for (const auto& sent : journal_.find(*row))
+            if (seen.insert(sent.transaction).second) ids.push_back(sent.transaction);
     std::map<std::string, std::int64_t> heights;
-    for (const auto& [id, found] : request_applied(url_, std::vector(ids.begin(), ids.end())))
+    for (const auto& [id, found] : request_applied(url_, ids))
         heights[id] = number_of(found, "height");
     for (auto* row : rows) {
         if (row->only_assigns) continue;
@@ -251,12 +252,11 @@ void Import::wait_until_all_final() {
         const auto seconds = settings_.wait_seconds;
         return wait_until_final(url_, wait_for_block(url_, id, seconds), seconds);
     };
-    // The others are final with the last one, unless blocks are replaced.
-    wait_for(std::ranges::max_element(rows_, {}, [](const ImportRow& row) {
-                 return row.receipt.height;
-             })->receipt.transaction);
-    const auto ids = std::views::keys(transactions);
-    const auto applied = request_applied(url_, std::vector(ids.begin(), ids.end()));
+    const auto keys = std::views::keys(transactions);
+    std::vector<std::string> ids{keys.begin(), keys.end()};
+    std::ranges::sort(ids, {}, [&](const auto& id) { return transactions[id][0]->receipt.height; });
+    wait_for(ids.back());  // the others are then final too, unless blocks are replaced
+    const auto applied = request_applied(url_, ids);
     for (const auto& [id, rows] : transactions) {
         const auto known = applied.find(id);
         const bool is_final = known != applied.end() && flag_of(known->second, "final");

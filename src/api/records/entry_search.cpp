@@ -123,21 +123,26 @@ Outcome list_applied(const NodeRequest& request) {
     if (!ids || ids->empty() || ids->size() > kAppliedIdsMax)
         return bad_request("The parameter `id` must be given 1 to " +
                            std::to_string(kAppliedIdsMax) + " times.");
-    LimitedBlocks blocks{*view.tip};
-    base::Json::Array applied;
+    std::vector<chain::EntryPosition> places;
     for (const auto& text : *ids) {
         const auto id = base::id_from_hex<base::EntryId>(text);
         if (!id) return refused({base::Fault::bad_hex, "expected the id of a transaction"});
-        const auto* place = view.tip->find_entry(*id);
-        const auto* block = place == nullptr ? nullptr : blocks.read(place->height);
+        if (const auto* place = view.tip->find_entry(*id)) places.push_back(*place);
+    }
+    // In this order, each block is read once.
+    std::ranges::stable_sort(places, {}, &chain::EntryPosition::height);
+    LimitedBlocks blocks{*view.tip};
+    base::Json::Array applied;
+    for (const auto& place : places) {
+        const auto* block = blocks.read(place.height);
         if (block == nullptr) continue;
-        const auto& receipt = block->receipts.at(static_cast<std::size_t>(place->index));
+        const auto& receipt = block->receipts.at(static_cast<std::size_t>(place.index));
         if (!ledger::is_transaction(receipt) || receipt.status != contract::Status::applied)
             continue;
         applied.push_back(base::Json::object({{"block", block->id().hex()},
-                                              {"final", place->height <= view.final->height()},
-                                              {"height", place->height.value},
-                                              {"id", text},
+                                              {"final", place.height <= view.final->height()},
+                                              {"height", place.height.value},
+                                              {"id", receipt.id.hex()},
                                               {"shared", is_shared(view, *block)}}));
     }
     return json_response(base::Json::object({{"transactions", std::move(applied)}}));

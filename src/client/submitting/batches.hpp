@@ -34,8 +34,8 @@ class BatchSender {
 };
 
 /// Returns, by their ids, the transactions that recent blocks have applied.  Each has the members
-/// that `decide_outcome` reads, and `block` and `height`.  The caller must ask for the others
-/// alone.
+/// that `decide_outcome` reads, and `block` and `height`.  The node reads few blocks for one
+/// request, so the ids should have the order of the chain.  Ask for each of the others alone.
 std::map<std::string, base::Json> request_applied(const std::string& url,
                                                   std::span<const std::string> ids);
 

@@ -71,7 +71,7 @@ def test_few_requests_are_enough() -> None:
     payments.expect("--final", new=ROWS)
     assert payments.paid() == TOTAL and all(row["block"] for row in payments.results())
     assert (payments.count_requests(BATCHES), payments.count_requests("/v1/tokens")) == (1, 0)
-    # It waits only for the last transaction, and for the first one in the block of that.
+    # It waits only for the last transaction, and for one in the block of that.
     assert len({path.partition("?")[0] for path, _, _ in payments.relay.requests if "/transactions/" in path}) <= 2
 
 
