@@ -11,14 +11,15 @@ jot_module(templates PURE     USES base)
 jot_module(contract  PURE HOT USES base oisc)
 jot_module(ledger    PURE HOT USES base jose contract                TESTS_USE chain testnet)
 jot_module(chain     PURE HOT USES base jose ledger                  TESTS_USE contract testnet)
-jot_module(chain_store PURE HOT USES base jose contract ledger chain disk
+jot_module(hash_index PURE HOT USES base ledger disk)
+jot_module(chain_store PURE HOT USES base jose contract ledger chain disk hash_index
                          TESTS_USE testnet)
 jot_module(testnet   PURE TESTING USES base jose ledger chain)
 jot_module(vouchers  PURE     USES base jose chain disk              TESTS_USE ledger testnet LINKS OpenSSL::Crypto)
 jot_module(lang      PURE     USES base oisc contract)
 jot_module(registers PURE     USES base contract ledger lang)
 jot_module(workbench PURE     USES base contract registers lang)
-jot_module(private_data PURE  USES base jose contract ledger chain wire
+jot_module(private_data PURE  USES base jose contract ledger chain wire disk hash_index
                          TESTS_USE testnet lang)
 jot_module(engine    PURE HOT USES base contract ledger chain wire private_data
                          TESTS_USE testnet disk chain_store)

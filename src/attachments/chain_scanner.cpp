@@ -19,9 +19,9 @@ std::optional<base::ValueId> find_secret(const chain::ValidBlock& tip, base::Hei
                                          const ledger::Receipt& receipt,
                                          const ledger::RecordKey& record,
                                          const std::string& digest) {
-    if (const auto* id = tip.digests.find_id(record, digest, height)) return *id;
+    if (const auto id = tip.digests.find_id(record, digest, height)) return id;
     const auto id = ledger::value_id(receipt.id, digest);  // the same block may have moved it
-    return tip.digests.find(id) != nullptr ? std::optional{id} : std::nullopt;
+    return tip.digests.find(id) ? std::optional{id} : std::nullopt;
 }
 
 }  // namespace

@@ -105,10 +105,9 @@ TEST_F(Scanning, follows_a_reorganisation_and_a_pin_of_another_chain) {
 TEST_F(Scanning, reads_the_records_of_a_snapshot) {
     const auto old = attach_on(start, "bob", 7);
     const auto next = attach_on(old, "alice", 8);
-    const auto snapshot = chain::copy_block(*old, nullptr, old->state);
-    snapshot->archive = std::make_shared<EmptyArchive>(old->height());
-    const auto tip = chain::copy_block(*next, snapshot, next->state);
-    tip->archive = snapshot->archive;
+    const auto snapshot = chain::copy_block(
+        *old, {old->id(), old->state, std::make_shared<EmptyArchive>(old->height()), old->digests});
+    const auto tip = chain::copy_block(*next, snapshot);
     EXPECT_THAT(scan(snapshot, snapshot), ElementsAre(Pair(7, false)));
     EXPECT_THAT(scan(tip, tip), ElementsAre(Pair(8, false)));
     EXPECT_FALSE(scanner.position()) << "The whole chain must be read when it has arrived.";

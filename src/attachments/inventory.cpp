@@ -146,8 +146,8 @@ bool Inventory::expire(const chain::ValidBlock& final) {
 bool Inventory::erase_private(const chain::ValidBlock& tip, const chain::ValidBlock& final) {
     const auto secrets = index_.list_due_secrets(now_);
     for (const auto& secret : secrets) {
-        const auto* value = tip.digests.find(secret.id);
-        if (value == nullptr || !value->removed) {
+        const auto value = tip.digests.find(secret.id);
+        if (!value || !value->removed) {
             index_.postpone(secret, kNever);
         } else if (!private_data::must_delete(secret.id, {}, tip, final, {now_})) {
             const auto left = value->removed->seconds + tip.params().private_keep_seconds - now_;

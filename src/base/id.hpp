@@ -36,7 +36,7 @@ using EntryId = Id<struct EntryKind>;      // SHA-256 of a transaction's (or vot
 using KeyId = Id<struct KeyKind>;          // RFC 7638 thumbprint of a public key
 using WalletId = Id<struct WalletKind>;    // thumbprint of a wallet's first key
 using TorrentId = Id<struct TorrentKind>;  // v2 info-hash (BEP 52)
-using ValueId = Id<struct ValueKind>;      // of a private value (ledger/digests.hpp)
+using ValueId = Id<struct ValueKind>;      // of a private value
 /// The id of a network is the id of its block 0.
 using NetworkId = BlockId;
 

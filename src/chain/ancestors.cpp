@@ -111,11 +111,18 @@ bool ValidBlock::contains(const BlockSummary& block) const {
     return block.height() <= height() && id_at(block.height()) == block.id();
 }
 
-std::shared_ptr<ValidBlock> copy_block(const ValidBlock& block, ValidBlockPtr parent,
-                                       ledger::State state) {
-    auto copy = std::make_shared<ValidBlock>(block, std::move(parent), std::move(state));
+ValidBlockPtr copy_block(const ValidBlock& block, const SavedBlock& saved) {
+    auto copy = std::make_shared<ValidBlock>(block, nullptr, saved.state);
+    copy->archive = saved.archive;
     copy->entries = block.entries;
-    copy->digests = block.digests;
+    copy->digests = saved.digests;
+    return copy;
+}
+
+ValidBlockPtr copy_block(const ValidBlock& block, const ValidBlockPtr& parent) {
+    auto copy = std::make_shared<ValidBlock>(block, parent, block.state.moved_onto(parent->state));
+    copy->entries = block.entries;
+    copy->digests = block.digests.moved_onto(parent->digests);
     return copy;
 }
 

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "chain/block_summary.hpp"
+#include "ledger/private_values/digest_index.hpp"
 
 namespace chain {
 
@@ -41,6 +42,7 @@ struct SavedBlock {
     base::BlockId id;
     ledger::State state;  // after the block; it reads only files
     std::shared_ptr<const Archive> archive;
+    ledger::DigestIndex digests;  // after the block; it reads only files
 };
 
 }  // namespace chain

@@ -67,16 +67,13 @@ void Chain::use_saved(const SavedBlock& saved) {
         if (block->height() > oldest->height()) later.push_back(block);
     });
     std::ranges::sort(later, {}, [](const auto& block) { return block->height(); });
-    const auto root = copy_block(*oldest, nullptr, saved.state);
-    root->archive = saved.archive;
+    const auto root = copy_block(*oldest, saved);
     auto moved = ledger::Trie<ValidBlockPtr>{}.put(genesis_->id().hash, genesis_);
     moved = moved.put(saved.id.hash, root);
     for (auto& block : later) {
         // Blocks of abandoned branches stay as they are.  Votes for them reveal a conflict.
-        if (block->contains(*oldest)) {
-            const auto& parent = *moved.find(block->header().prev.hash);
-            block = copy_block(*block, parent, block->state.moved_onto(parent->state));
-        }
+        if (block->contains(*oldest))
+            block = copy_block(*block, *moved.find(block->header().prev.hash));
         moved = moved.put(block->id().hash, block);
     }
     blocks_ = std::move(moved);

@@ -58,10 +58,10 @@ struct ValidBlock : ExecutedBlock {
     }
 };
 
-/// Returns the same block with another copy of its parent, or with none, and another copy of its
-/// state.
-std::shared_ptr<ValidBlock> copy_block(const ValidBlock& block, ValidBlockPtr parent,
-                                       ledger::State state);
+/// Returns the same block without a parent, which reads its state and its ancestors from the disk.
+ValidBlockPtr copy_block(const ValidBlock& block, const SavedBlock& saved);
+/// Returns the same block on another copy of its parent.
+ValidBlockPtr copy_block(const ValidBlock& block, const ValidBlockPtr& parent);
 
 /// The newest block that both chains contain.  It may be in the memory of only one of them.
 /// Requires: both chains begin with the same block 0, and their saved blocks do not conflict.

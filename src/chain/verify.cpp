@@ -108,9 +108,7 @@ base::RuleResult<FileSummary> verify_file(std::string_view text, base::Time now,
         add_to_summary(summary, *added);
         if (ancestors == Ancestors::in_memory) continue;
         archive->add(block, lines);
-        const auto without_parent = copy_block(block, nullptr, block.state);
-        without_parent->archive = archive;
-        summary.tip = without_parent;
+        summary.tip = copy_block(block, {block.id(), block.state, archive, block.digests});
     }
     return summary;
 }

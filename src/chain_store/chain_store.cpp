@@ -27,7 +27,9 @@ OpenedChain open_or_discard(const StoreFolder& folder, const base::NetworkId& ne
     };
     if (!folder.path.empty()) folder.disk.create_folder(folder.path);
     try {
-        if (auto saved = SavedChain::open(folder, options)) {
+        if (SavedChain::has_older_format(folder)) {
+            report("An older version of jotchain has saved the state.", false);
+        } else if (auto saved = SavedChain::open(folder, options)) {
             auto newest = saved->read_newest_block();
             if (newest->network != network)
                 report("The saved state belongs to another network.", false);

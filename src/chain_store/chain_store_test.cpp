@@ -5,6 +5,7 @@
 
 #include "chain/proof_token.hpp"
 #include "chain_store/chain_store_fixture.hpp"
+#include "chain_store/derived_file.hpp"
 #include "chain_store/id_index.hpp"
 
 namespace chain_store {
@@ -61,8 +62,8 @@ TEST_F(StoredChain, answers_like_a_chain_in_memory_before_and_after_a_restart) {
             chain::prove(tip, example.at(0), example.at(20), {{"notes", "k"}}).value() ==
             chain::prove(expected, example.at(0), example.at(20), {{"notes", "k"}}).value());
         const auto& change = example.at(5).receipts[0].digests.at(0);
-        const auto* value = tip.digests.find_id(change.record, change.digest, {5});
-        ASSERT_NE(value, nullptr);
+        const auto value = tip.digests.find_id(change.record, change.digest, {5});
+        ASSERT_TRUE(value.has_value());
         EXPECT_EQ(tip.digests.find(*value)->removed, example.at(6).header().iat);
     }
 }
@@ -215,6 +216,14 @@ TEST_F(StoredChain, rebuilds_if_a_file_that_the_start_needs_is_damaged) {
         node.expect_example();
         node.expect_intact();
     }
+}
+
+TEST_F(StoredChain, rebuilds_a_state_of_an_older_format_without_a_warning) {
+    fill();
+    disk::replace_file(disk, "state/saved", with_sum(raw_bytes(std::int64_t{1})));
+    StoringNode node{disk, example};
+    EXPECT_FALSE(node.store.take_repairs().at(0).is_damage);
+    node.expect_example();
 }
 
 TEST_F(StoredChain, writes_the_final_blocks_to_a_log_that_was_deleted) {

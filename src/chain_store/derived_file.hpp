@@ -8,9 +8,11 @@
 #include <string>
 #include <string_view>
 #include <type_traits>
+#include <utility>
 
 #include "chain_store/findings.hpp"
 #include "disk/disk.hpp"
+#include "ledger/checked_bytes.hpp"
 
 namespace chain_store {
 
@@ -27,6 +29,11 @@ struct StoreFolder {
     [[nodiscard]] std::string segments() const { return disk::join(path, "segments"); }
     [[nodiscard]] std::string segment(std::int64_t number) const {
         return disk::join(segments(), base::segment_name(number));
+    }
+    /// Returns a reporter that adds the damage of a derived file to the findings.
+    [[nodiscard]] ledger::DamageReporter reporter_for(std::string file) const {
+        return {std::move(file),
+                [found = findings](const std::string& damaged) { found->add_damage({damaged}); }};
     }
 };
 

@@ -14,7 +14,6 @@ namespace {
 
 constexpr std::string_view kRowsName = "index";
 constexpr std::string_view kReceiptsName = "receipts";
-constexpr std::string_view kDigestsName = "digests";
 constexpr std::string_view kEarlierName = "earlier";
 
 // A start reads this much, so that clients that have waited during a restart find their entries.
@@ -25,7 +24,7 @@ constexpr std::uint64_t kRestoredBytesMax = 4 << 20;
 
 void FinalBlocks::create(const StoreFolder& folder,
                          const std::vector<chain::BlockSummary>& earlier) {
-    for (const auto name : {kRowsName, kReceiptsName, kDigestsName, IdIndex::kName})
+    for (const auto name : {kRowsName, kReceiptsName, DigestFile::kName, IdIndex::kName})
         static_cast<void>(folder.disk.create(folder.derived(name)));
     // This also syncs the names of the other files.
     disk::replace_file(folder.disk, folder.derived(kEarlierName),
@@ -39,12 +38,13 @@ FinalBlocks::FinalBlocks(const StoreFolder& folder, base::Height first, base::He
       last_{committed.value},
       index_{folder, kRowsName},
       receipts_{folder, kReceiptsName},
-      digests_{folder, kDigestsName},
+      digests_{folder},
       ids_{folder},
       segments_{folder} {
     drop_uncommitted();
     ids_.open(count());
     extend_ids();
+    commit(committed);
 }
 
 void FinalBlocks::append(const chain::ExecutedBlock& block, std::string_view digests) {
@@ -58,15 +58,19 @@ void FinalBlocks::append(const chain::ExecutedBlock& block, std::string_view dig
     row.next_segment = segments_.growing_number();
     row.summary = receipts_.append(encode_summary(block));
     row.results = receipts_.append(encode_results(*block.body));
-    const std::uint64_t size = digests.size();
-    row.digests = digests_.append(size == 0 ? "" : with_sum(raw_bytes(size)) + with_sum(digests));
+    row.digests = digests_.append(digests);
     index_.append(with_sum(raw_bytes(row)));
 }
 
 void FinalBlocks::sync() {
     extend_ids();
     segments_.sync();
-    for (auto* file : {&receipts_, &digests_, &index_}) file->sync();
+    for (auto* file : {&receipts_, &digests_.file(), &index_}) file->sync();
+}
+
+void FinalBlocks::commit(base::Height height) {
+    last_ = height.value;
+    digests_.commit(last_row().digests.end());
 }
 
 void FinalBlocks::extend_ids() {
@@ -79,7 +83,7 @@ void FinalBlocks::drop_uncommitted() {
     const auto last = last_row();
     index_.truncate(count() * kRowStride);
     receipts_.truncate(last.results.end());
-    digests_.truncate(last.digests.end());
+    digests_.file().truncate(last.digests.end());
     segments_.continue_at(last.next_segment,
                           last.next_segment == last.segment ? last.text.end() : 0);
 }
@@ -104,11 +108,12 @@ bool FinalBlocks::check_next_part() {
             ids_.check_table(position / IdIndex::kTableBlocks);
         const auto row = read_row(position);
         bytes += receipts_.read(row.summary).size() + receipts_.read(row.results).size() +
-                 digests_.read(row.digests).size() + row.text.size;
+                 digests_.file().read(row.digests).size() + row.text.size;
         // Otherwise each block of a missing segment would end a step.
         if (!folder_.findings->is_damaged(folder_.segment(row.segment)))
             static_cast<void>(text_of(row));
     }
+    if (!digests_.check_next_part()) return false;
     next_to_check_ = 0;
     return true;
 }
@@ -214,19 +219,6 @@ chain::RecentEntries FinalBlocks::read_recent_entries() const {
         entries.add(
             {summary(height), std::make_shared<chain::BlockBody>(results_of(row_at(height)))});
     return entries;
-}
-
-ledger::DigestIndex FinalBlocks::read_digests() const {
-    ledger::DigestIndex index;
-    std::uint64_t offset = 0;
-    const auto next = [&](std::uint64_t size) {
-        return digests_.read_with_sum(std::exchange(offset, offset + size + sizeof(ShortSum)),
-                                      size);
-    };
-    const auto end = last_row().digests.end();
-    while (offset < end)
-        index.restore(next(from_raw_bytes<std::uint64_t>(next(sizeof(std::uint64_t)))));
-    return index;
 }
 
 }  // namespace chain_store

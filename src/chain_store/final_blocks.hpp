@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "chain_store/block_cache.hpp"
+#include "chain_store/digest_file.hpp"
 #include "chain_store/id_index.hpp"
 #include "chain_store/segment_files.hpp"
 
@@ -27,7 +28,7 @@ class FinalBlocks {
     void append(const chain::ExecutedBlock& block, std::string_view digests);
     void sync();
     /// Lets readers see the blocks up to this height.
-    void commit(base::Height height) { last_ = height.value; }
+    void commit(base::Height height);
     void drop_uncommitted();
     /// Moves the committed segments that are complete to `segments/`.
     void publish_segments();
@@ -42,9 +43,9 @@ class FinalBlocks {
     [[nodiscard]] chain::BlockSummary summary(base::Height height) const;
     [[nodiscard]] std::string text(base::Height height) const { return text_of(row_at(height)); }
     [[nodiscard]] chain::ExecutedBlock block(base::Height height) const;
-    /// These return the members of the last block's ValidBlock.
+    /// These return the members of the last block's ValidBlock.  Only the writer may call them.
     [[nodiscard]] chain::RecentEntries read_recent_entries() const;
-    [[nodiscard]] ledger::DigestIndex read_digests() const;
+    [[nodiscard]] ledger::DigestIndex digests() const { return digests_.committed(); }
 
   private:
     /// A record of the file `index`.
@@ -78,7 +79,7 @@ class FinalBlocks {
     std::atomic<std::int64_t> last_;
     DerivedFile index_;
     DerivedFile receipts_;
-    DerivedFile digests_;
+    DigestFile digests_;
     IdIndex ids_;
     SegmentFiles segments_;
     mutable BlockCache cache_;

@@ -66,9 +66,7 @@ bool HistoryStore::write_base_step(std::int64_t free_bytes) {
 
 void HistoryStore::use(const chain::SavedBlock& saved) {
     JOT_ASSERT(saved.id == last_->id());
-    auto copy = chain::copy_block(*last_, nullptr, saved.state);
-    copy->archive = saved.archive;
-    last_ = std::move(copy);
+    last_ = chain::copy_block(*last_, saved);
 }
 
 }  // namespace chain_store

@@ -91,6 +91,12 @@ std::unique_ptr<SavedChain> SavedChain::open(const StoreFolder& folder,
     return std::make_unique<SavedChain>(folder, read_save_point(folder), options);
 }
 
+bool SavedChain::has_older_format(const StoreFolder& folder) {
+    const auto bytes =
+        disk::read_file(folder.disk, folder.derived(kSavePointName), ledger::kPageBytes);
+    return parse_saved_format(bytes.value_or("")).value_or(kSavedFormat) < kSavedFormat;
+}
+
 void SavedChain::create(const StoreFolder& folder, const chain::ValidBlock& genesis) {
     write_first_block(folder, genesis, {});
     Generations::create(folder.disk, folder.derived(), genesis.id(), genesis.state);
@@ -120,10 +126,7 @@ SavedChain::SavedChain(const StoreFolder& folder, const SavePoint& point,
       generations_{folder.disk,
                    folder.derived(),
                    point.last,
-                   {options.base_changes,
-                    [findings = folder.findings](const std::string& path) {
-                        findings->add_damage({path});
-                    }}},
+                   {options.base_changes, folder.reporter_for({}).on_damage}},
       appended_{point.last} {}
 
 void SavedChain::save(const chain::ValidBlock& final, std::uint64_t log_offset) {
@@ -154,7 +157,7 @@ void SavedChain::append_up_to(const chain::ValidBlock& final) {
         const auto* block = final.ancestor(height);
         JOT_ASSERT(block != nullptr && block->header().prev == previous);
         previous = block->id();
-        blocks_->append(*block, block->digests.encode_last_block(block->receipts));
+        blocks_->append(*block, block->digests.encode_last_block());
         const bool is_checkpoint = height.value % block->params().checkpoint_interval == 0;
         generations_.append(height, block->id(), is_checkpoint, block->state);
         appended_ = std::max(appended_, height);
@@ -166,7 +169,7 @@ chain::SavedBlock SavedChain::newest() const {
     auto state = states->state(point_.last);
     JOT_ASSERT(state.has_value());
     return {blocks_->id(point_.last), std::move(*state),
-            std::make_shared<SavedArchive>(blocks_, states)};
+            std::make_shared<SavedArchive>(blocks_, states), blocks_->digests()};
 }
 
 chain::ValidBlockPtr SavedChain::read_newest_block() const {
@@ -179,7 +182,7 @@ chain::ValidBlockPtr SavedChain::read_newest_block() const {
         folder_.findings->throw_damage({folder_.derived(kSavePointName)});
     block->archive = saved.archive;
     block->entries = blocks_->read_recent_entries();
-    block->digests = blocks_->read_digests();
+    block->digests = saved.digests;
     return block;
 }
 

@@ -24,6 +24,7 @@ class SavedChain {
   public:
     /// Returns null if nothing is saved.  Throws ledger::DamagedFile.
     static std::unique_ptr<SavedChain> open(const StoreFolder& folder, const StoreOptions& options);
+    [[nodiscard]] static bool has_older_format(const StoreFolder& folder);
     /// These replace the files in `state/` by a chain of one block.
     static void create(const StoreFolder& folder, const chain::ValidBlock& genesis);
     static void create(const StoreFolder& folder, const SnapshotStart& snapshot);

@@ -51,6 +51,8 @@ class File {
 
     /// Appends all bytes or, if it throws, none.
     virtual void append(std::string_view bytes) = 0;
+    /// Replaces bytes that the file has.  If it throws, some of them may be replaced.
+    virtual void overwrite(std::uint64_t offset, std::string_view bytes) = 0;
     /// Requires: `size` is not more than the current size.
     virtual void truncate(std::uint64_t size) = 0;
     virtual void sync() = 0;

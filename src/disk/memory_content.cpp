@@ -17,11 +17,11 @@ Mapping MemoryContent::map(std::uint64_t bytes_max, std::uint64_t growth_max) {
     return data;
 }
 
-void MemoryContent::append(std::string_view bytes) {
+void MemoryContent::write(std::uint64_t offset, std::string_view bytes) {
     if (bytes.empty()) return;
-    update_mappings(bytes_.size(), bytes);
-    unsynced_.push_back({bytes_.size(), std::string{bytes}});
-    bytes_ += bytes;
+    update_mappings(offset, bytes);
+    unsynced_.push_back({offset, std::string{bytes}});
+    bytes_.replace(offset, bytes.size(), bytes);
 }
 
 void MemoryContent::truncate(std::uint64_t size) {

@@ -16,7 +16,8 @@ class MemoryContent {
     [[nodiscard]] const std::string& bytes() const { return bytes_; }
     [[nodiscard]] Mapping map(std::uint64_t bytes_max, std::uint64_t growth_max);
 
-    void append(std::string_view bytes);
+    /// Requires: the offset is not behind the end.
+    void write(std::uint64_t offset, std::string_view bytes);
     void truncate(std::uint64_t size);
     void sync();
     void damage(std::uint64_t offset);

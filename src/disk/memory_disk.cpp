@@ -28,7 +28,12 @@ class MemoryDisk::OpenFile final : public File {
     void append(std::string_view bytes) override {
         disk_.count_write();
         if (bytes.size() > disk_.free_bytes()) throw NoSpace{path_};
-        content_->append(bytes);
+        content_->write(size(), bytes);
+    }
+    void overwrite(std::uint64_t offset, std::string_view bytes) override {
+        JOT_ASSERT(offset + bytes.size() <= size());
+        disk_.count_write();
+        content_->write(offset, bytes);
     }
     void truncate(std::uint64_t size) override {
         disk_.count_write();

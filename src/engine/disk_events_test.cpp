@@ -238,7 +238,8 @@ TEST_F(DiskEvents, offers_restored_segments_without_sharing_them_again) {
     const auto node = nodes.add_node();
     nodes.handle(node, SegmentsRestored{{*chain::find_segment(block(16), 0)}});
     const auto effects =
-        nodes.handle(node, BlockSaved{{block(16).id(), nodes.saved->state, nodes.saved->archive}});
+        nodes.handle(node, BlockSaved{{block(16).id(), nodes.saved->state, nodes.saved->archive,
+                                       nodes.saved->digests}});
     EXPECT_FALSE(has_effect<ShareFile>(effects));
     EXPECT_EQ(nodes.view(node).files, std::vector{nodes.view(first).files.at(0)});
 }

@@ -160,7 +160,7 @@ class TestNode final : public Host {
         keep(effect);
     }
     void apply(const StoreBlock& effect) override { keep(effect); }
-    void apply(StorePrivate effect) override { keep(std::move(effect)); }
+    void apply(StorePrivate effect) override { keep(effect); }
     void apply(PublishView effect) override {
         view_ = effect.view;
         keep(std::move(effect));

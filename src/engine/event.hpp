@@ -235,11 +235,9 @@ struct StoreBlock {
     /// false if another StoreBlock follows before anyone can learn of this block.
     bool must_sync = true;
 };
-/// Change the file of private values, as private_data::Writes describes it.  The changes must be on
-/// the disk before the next effect is performed.
-struct StorePrivate {
-    std::vector<std::pair<base::Hash, std::optional<std::string>>> writes;
-};
+/// Call private_data::Store::write.  The changes must be on the disk before the next effect is
+/// performed.
+struct StorePrivate {};
 /// Add a transaction that has entered the pool to the pending ones on the disk.  It must be there
 /// before a later Reply with an Acceptance is sent.
 struct StorePending {

@@ -9,8 +9,8 @@
 
 #include "contract/contract.hpp"
 #include "jose/jws.hpp"
-#include "ledger/digests.hpp"
 #include "ledger/params.hpp"
+#include "ledger/private_values/digests.hpp"
 #include "ledger/state.hpp"
 #include "ledger/tx.hpp"
 

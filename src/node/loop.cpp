@@ -76,11 +76,11 @@ engine::Options Loop::engine_options() {
         if (const auto fork = pinned_.read_fork()) to.further_pins.push_back(*fork);
     }
     if (key && options.data_keys != nullptr) {
+        private_file_ = std::make_unique<PrivateFile>(
+            options, node_.disk, node_.random_bytes, [this] { note_progress(); }, node_.log);
         to.exchange = exchange_ = std::make_shared<private_data::Exchange>(
-            *key, options.data_keys, node_.random_bytes, options.alone);
+            *key, private_file_->store(), options.data_keys, node_.random_bytes, options.alone);
         exchange_->set_deposit_limit(options.deposit_limit << 20);
-        private_file_ = std::make_unique<PrivateFile>(options.home, options.data_keys,
-                                                      node_.random_bytes, *exchange_, node_.log);
         update_circumstances();
     }
     if (to.saved != nullptr && to.saved->first_height().value > 0) {
@@ -109,6 +109,7 @@ void Loop::run() {
         if (is_ending()) return;
         if (pinned_.is_new()) return take_new_pin();
         serve();
+        if (private_file_) write_if_space([this] { private_file_->store().close(); });
         if (!fork_) return storage_.prepare_stop();
         leave_chain(*fork_);
         write_when_possible([this] { pinned_.write_fork(*fork_); });
@@ -500,8 +501,8 @@ void Loop::apply(const engine::StoreSecondCopy& what) {
     refresh_info();
 }
 
-void Loop::apply(engine::StorePrivate what) {
-    write_when_possible([&] { private_file_->write(what.writes); });
+void Loop::apply(engine::StorePrivate) {
+    write_when_possible([this] { private_file_->write(); });
 }
 
 void Loop::apply(engine::ForwardHistory answer) {

@@ -30,6 +30,7 @@
 #include "node/storage/segment_repair.hpp"
 #include "node/storage/storage.hpp"
 #include "node/verifier_threads.hpp"
+#include "private_data/exchange.hpp"
 
 namespace node {
 
@@ -128,8 +129,8 @@ class Loop final : engine::Host {
     SegmentRepair segment_repair_;
     BaseSeeds base_seeds_{node_.options.home, network_.torrents(), node_.log};
     std::optional<HistoryValidation> history_;          // set if the store is provisional
-    std::shared_ptr<private_data::Exchange> exchange_;  // null if the node keeps no private values
-    std::unique_ptr<PrivateFile> private_file_;         // likewise
+    std::unique_ptr<PrivateFile> private_file_;         // null if the node keeps no private values
+    std::shared_ptr<private_data::Exchange> exchange_;  // likewise
     PendingFile pending_file_{node_.dir, node_.disk};
     LostFile lost_file_{node_.dir};
     AbandonedFile abandoned_file_{node_.dir, [this] { note_progress(); }};

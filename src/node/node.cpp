@@ -25,7 +25,7 @@ namespace fs = std::filesystem;
 struct Node::Impl {
     struct LoopDamage {
         std::string message;
-        bool needs_rebuild = true;  // false if only segments are damaged
+        bool needs_rebuild = true;  // false if `state/` is intact
     };
 
     Options options;
@@ -131,6 +131,8 @@ struct Node::Impl {
                 log.write("stopped", "stopped");
                 api.remove_key_file();
             }
+        } catch (const private_data::DamagedIndex& error) {
+            return LoopDamage{error.what(), false};
         } catch (const ledger::DamagedFile& error) {
             const auto files = store.damage();
             const auto is_derived = [](const auto& file) { return !file.segment; };

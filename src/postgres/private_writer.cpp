@@ -122,12 +122,13 @@ void PrivateWriter::compare(const ledger::RecordKey& key, const engine::View& vi
     for (const auto found : contract::find_digests(text)) {
         const std::string digest{found};
         // A record that has only a copy of the digest has no right to the value.
-        const auto* id = final.digests.find_id(key, digest);
-        if (id == nullptr || after.contains(digest)) continue;
+        const auto id = final.digests.find_id(key, digest);
+        if (!id || after.contains(digest)) continue;
         if (!ledger::may_read(*wallet_, *final.digests.find(*id))) continue;
         if (!before.contains(digest)) {
-            const auto* stored = snapshot.is_current ? snapshot.values.find(id->hash) : nullptr;
-            if (stored == nullptr) {
+            const auto stored =
+                snapshot.is_current ? snapshot.values.read_disclosure(*id) : std::nullopt;
+            if (!stored) {
                 incomplete_.insert(key);
                 continue;
             }
@@ -135,7 +136,7 @@ void PrivateWriter::compare(const ledger::RecordKey& key, const engine::View& vi
                 append_copy_text(changes.added, *column);
                 changes.added += '\t';
             }
-            const auto disclosure = contract::parse_disclosure(stored->disclosure);
+            const auto disclosure = contract::parse_disclosure(*stored);
             append_copy_text(changes.added, base::write_json(disclosure->value));
             changes.added += '\n';
         }

@@ -22,20 +22,6 @@ inline constexpr std::int64_t kAskKeeperSeconds = kConfirmedSeconds / 4;
 /// At this age, it also offers the value to other members.
 inline constexpr std::int64_t kAskOthersSeconds = kConfirmedSeconds / 2;
 
-/// A copy of a value that the node of another member has confirmed.
-struct Copy {
-    /// The numbers are in `private.log`.
-    enum class Kind : std::uint8_t {
-        reader = 0,   // the keeper may read the value
-        sender = 1,   // the keeper may not read it, but a client has submitted it there
-        deposit = 2,  // the keeper cannot decrypt it
-    };
-    Kind kind = Kind::reader;
-    base::WalletId keeper;
-    base::Time confirmed;
-    wire::ReaderId opener = {};  // of a deposit: the node on which the count relies
-};
-
 /// Decides which copies count in one situation.
 class CopyCheck {
   public:

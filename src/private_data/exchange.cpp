@@ -17,6 +17,7 @@ namespace {
 constexpr int kCopiesMax = 3;    // members to which a new value is pushed
 constexpr int kOpenGetsMax = 2;  // for one peer; the same number of forwarded ones
 constexpr std::int64_t kAnswerSeconds = 30;
+constexpr std::size_t kItemsPerSweep = 2'000;
 constexpr int kValueDepthMax = 24;
 /// After this time, a node that has started would have reached any better informed member.
 constexpr std::int64_t kCatchUpSeconds = 30;
@@ -64,20 +65,14 @@ base::Time time_of_receipt(const Situation& situation) {
 
 }  // namespace
 
-Exchange::Exchange(const base::KeyId& key, std::shared_ptr<const jose::DataKeys> keys,
+Exchange::Exchange(const base::KeyId& key, Store& store, std::shared_ptr<const jose::DataKeys> keys,
                    jose::RandomBytes random_bytes, bool alone)
     : key_{key},
       keys_{std::move(keys)},
       random_bytes_{std::move(random_bytes)},
       own_id_{reader_id(key, jose::agreement_jwk(keys_->agreement))},
+      store_{store},
       is_current_{alone} {}
-
-void Exchange::restore(const base::Hash& key, const base::Json& saved) {
-    if (saved.find("disclosure")) values_.restore({key}, saved);
-    if (saved.find("confirmations")) values_.restore_confirmations(saved);
-    if (saved.find("deposit")) deposits_.restore(saved);
-    if (saved.find("token")) readers_.restore(saved);
-}
 
 // Pushing new values.
 
@@ -89,10 +84,10 @@ Output Exchange::submit(std::uint64_t ticket, const std::string& token,
     std::map<ValueId, int> copies;
     for (const auto& disclosure : disclosures) {
         const auto id = ledger::value_id(tx, disclosure.digest);
-        const bool is_used = situation.find_used(id, tx) != nullptr;
-        values_.add(id, {{tx, time_of_receipt(situation)}, disclosure.text, {}, is_used},
-                    output_.writes);
-        if (values_.only_here().contains(id)) submission.ids.push_back(id);
+        if (const auto stored = values_.find(id); !stored || !store_.read(*stored))
+            values_.add(id, {tx, time_of_receipt(situation)}, disclosure.text, {},
+                        situation.find_used(id, tx).has_value());
+        if (values_.needs_copy(id)) submission.ids.push_back(id);
     }
     const auto push = [&](std::vector<ValueId> ids, CopyCheck* check) {
         for (const auto& [peer, member] : situation.members) {
@@ -119,26 +114,31 @@ wire::PutPrivate Exchange::pack(std::span<const ValueId> ids, const ledger::Wall
                                 CopyCheck* check, const Situation& situation) {
     ItemList list;
     for (const auto& id : ids) {
-        const auto& stored = *values_.find(id);
-        const auto* value = situation.find_used(id, stored.origin.transaction);
-        if (value == nullptr) continue;
+        const auto stored = values_.find(id);
+        const auto value =
+            stored ? situation.find_used(id, stored->origin.transaction) : std::nullopt;
+        if (!value) continue;
+        const bool is_reader = may_give(member, *value, situation);
+        const auto disclosure = is_reader || check ? store_.read(*stored) : std::nullopt;
+        if (!disclosure) continue;
         std::vector<PrivateItem> items;
-        if (may_give(member, *value, situation))
-            items.push_back({id, value->transaction, {}, stored.disclosure});
-        else if (check != nullptr)
+        if (is_reader)
+            items.push_back({id, value->transaction, {}, *disclosure});
+        else
             for (const auto* reader : check->recipients(*value))
-                if (auto item = encrypt(id, *reader)) items.push_back(std::move(*item));
+                if (auto item = encrypt(*stored, *disclosure, *reader))
+                    items.push_back(std::move(*item));
         if (!list.add(items)) break;
     }
     return {list.take()};
 }
 
-std::optional<PrivateItem> Exchange::encrypt(const ValueId& id, const Readers::Reader& reader) {
-    const auto& stored = *values_.find(id);
+std::optional<PrivateItem> Exchange::encrypt(const Item& stored, const std::string& disclosure,
+                                             const Readers::Reader& reader) {
     ++output_.key_agreements;
-    auto jwe = jose::encrypt_for(stored.disclosure, reader.jwk, random_bytes_);
+    auto jwe = jose::encrypt_for(disclosure, reader.jwk, random_bytes_);
     if (!jwe) return std::nullopt;
-    return PrivateItem{id, stored.origin.transaction, reader.id, std::move(*jwe)};
+    return PrivateItem{stored.id, stored.origin.transaction, reader.id, std::move(*jwe)};
 }
 
 void Exchange::put(PeerId to, wire::PutPrivate message) {
@@ -150,31 +150,29 @@ void Exchange::put(PeerId to, wire::PutPrivate message) {
 }
 
 std::vector<ValueId> Exchange::take_due(const Situation& situation) {
-    const auto& due = values_.due();
     std::vector<ValueId> ids;
     std::set<ValueId> seen;
     for (const auto& submission : submissions_)
         for (const auto& id : submission.ids) {
             const bool is_late =
                 situation.now.seconds > submission.deadline.seconds - kHandOverSeconds + 1;
-            if (seen.insert(id).second && is_late && due.contains(id)) ids.push_back(id);
+            if (seen.insert(id).second && is_late && values_.needs_copy(id)) ids.push_back(id);
         }
-    auto next = due.upper_bound(last_repeated_);
-    for (; next != due.end() && ids.size() < wire::kPrivateItemsMax; ++next)
-        if (!seen.contains(last_repeated_ = *next)) ids.push_back(*next);
-    if (next == due.end()) last_repeated_ = {};
+    ids.resize(std::min(ids.size(), wire::kPrivateItemsMax));
+    for (const auto& id : values_.take_due(wire::kPrivateItemsMax - ids.size()))
+        if (!seen.contains(id)) ids.push_back(id);
     return ids;
 }
 
 bool Exchange::suits(const ValueId& id, const ledger::Wallet& member, std::span<const PeerId> idle,
                      CopyCheck& check, const Situation& situation) const {
-    const auto& stored = *values_.find(id);
-    const auto* value = situation.find_used(id, stored.origin.transaction);
-    if (value == nullptr) return false;
-    const auto& copy = stored.copy;
+    const auto stored = values_.find(id);
+    const auto value = stored ? situation.find_used(id, stored->origin.transaction) : std::nullopt;
+    if (!value) return false;
+    const auto& copy = stored->copy;
     const auto age = copy ? situation.now.seconds - copy->confirmed.seconds : 0;
-    // A change of the keeper costs a write.
-    if (copy && !stored.is_only_here && age < kAskOthersSeconds && copy->keeper != member.id)
+    // The keeper has the value already, and another member would have to store it.
+    if (copy && !stored->is_only_here && age < kAskOthersSeconds && copy->keeper != member.id)
         return false;
     if (may_give(member, *value, situation)) return true;
     const auto is_reader = [&](PeerId peer) {
@@ -192,7 +190,7 @@ void Exchange::repeat_hand_over(CopyCheck& check, const Situation& situation) {
     std::vector<PeerId> idle;
     for (const auto& [id, peer] : peers_)
         if (peer.open_puts == 0 && !peer.refusals.pauses(situation.now)) idle.push_back(id);
-    if (values_.due().empty() || idle.empty() || !is_current_) return;
+    if (!values_.has_due() || idle.empty() || !is_current_) return;
     const auto due = take_due(situation);
     std::ranges::rotate(idle, std::ranges::find(idle, choose(idle)));
     for (const auto to : idle) {
@@ -208,9 +206,9 @@ void Exchange::repeat_hand_over(CopyCheck& check, const Situation& situation) {
 void Exchange::on(PeerId from, const wire::PutPrivate& message, const Situation& situation) {
     const auto& depositor = situation.members.at(from).wallet->id;
     const auto deposit = [&](const PrivateItem& item) {
-        const auto* value = situation.find_used(item.id, item.transaction);
+        const auto value = situation.find_used(item.id, item.transaction);
         return value && value->transaction == item.transaction &&
-               deposits_.add(item, depositor, time_of_receipt(situation), output_.writes);
+               deposits_.add(item, depositor, time_of_receipt(situation));
     };
     // A value is confirmed only with all its deposits, because the sender relies on one of them.
     std::map<ValueId, bool> is_stored;
@@ -224,15 +222,16 @@ void Exchange::on(PeerId from, const wire::PutPrivate& message, const Situation&
 }
 
 bool Exchange::accept(PeerId from, const PrivateItem& item, const Situation& situation) {
-    const auto* value = situation.find_used(item.id, item.transaction);
+    const auto value = situation.find_used(item.id, item.transaction);
     const auto own = own_wallet(situation);
     if (!value || !own || !may_read(*own, *value)) return false;
     // Only a peer that has the value can send it in plain form.
     const auto& sender = *situation.members.at(from).wallet;
     const Copy copy{may_read(sender, *value) ? Copy::Kind::reader : Copy::Kind::sender, sender.id,
                     situation.now};
-    if (const auto* stored = values_.find(item.id)) {
-        if (item.text == stored->disclosure) values_.confirm(item.id, copy, true, output_.writes);
+    const auto stored = values_.find(item.id);
+    if (const auto known = stored ? store_.read(*stored) : std::nullopt) {
+        if (item.text == *known) values_.confirm(*stored, copy, true);
         return true;
     }
     auto text = item.text;
@@ -245,12 +244,8 @@ bool Exchange::accept(PeerId from, const PrivateItem& item, const Situation& sit
     if (!disclosure || disclosure->digest != value->digest ||
         contract::depth_of(disclosure->value) > kValueDepthMax)
         return false;
-    values_.add(item.id,
-                {{value->transaction, time_of_receipt(situation)},
-                 std::move(text),
-                 is_encrypted(item) ? std::nullopt : std::optional{copy},
-                 is_encrypted(item)},
-                output_.writes);
+    values_.add(item.id, {value->transaction, time_of_receipt(situation)}, text,
+                is_encrypted(item) ? std::nullopt : std::optional{copy}, is_encrypted(item));
     missing_.remove(item.id);
     return true;
 }
@@ -265,14 +260,15 @@ void Exchange::on(PeerId from, const wire::PrivateStored& message, const Situati
     for (const auto& id : message.ids) {
         const auto deposit = peer.deposited.extract(id);
         if (deposit) peer.refusals.clear();
-        const auto* stored = values_.find(id);
-        const auto* value = stored ? situation.find_used(id, stored->origin.transaction) : nullptr;
+        const auto stored = values_.find(id);
+        const auto value =
+            stored ? situation.find_used(id, stored->origin.transaction) : std::nullopt;
         // Anyone can compute the ids, so only a member that can have the value may confirm it.
-        if (value == nullptr || (!deposit && !may_give(keeper, *value, situation))) continue;
+        if (!value || (!deposit && !may_give(keeper, *value, situation))) continue;
         const auto copy =
             deposit ? Copy{Copy::Kind::deposit, keeper.id, situation.now, deposit.mapped()}
                     : Copy{Copy::Kind::reader, keeper.id, situation.now};
-        values_.confirm(id, copy, !deposit || check.counts(copy, *value), output_.writes);
+        values_.confirm(*stored, copy, !deposit || check.counts(copy, *value));
     }
 }
 
@@ -292,13 +288,14 @@ void Exchange::note_refusal(PeerId from, const Situation& situation) {
 // Pulling missing values.
 
 void Exchange::read_new_blocks(const Situation& situation) {
-    if (started_) missing_.update(situation.tip, own_wallet(situation).get(), values_);
+    if (started_) missing_.update(situation.tip, own_wallet(situation));
 }
 
 void Exchange::request_missing(const Situation& situation) {
-    missing_.update(situation.tip, own_wallet(situation).get(), values_);
+    missing_.update(situation.tip, own_wallet(situation));
+    missing_.continue_search();
     while (const auto* first = missing_.first_due(situation.now)) {
-        const auto& value = *situation.tip->digests.find(*first);
+        const auto value = situation.tip->digests.find(*first).value();
         std::vector<PeerId> peers;
         std::vector<PeerId> readers;
         for (const auto& [id, member] : situation.members) {
@@ -328,19 +325,20 @@ void Exchange::on(PeerId from, const wire::GetPrivate& message, const Situation&
     ItemList list;
     wire::GetPrivate rest{{}, message.reader, Route::forwarded};
     for (const auto& id : message.ids) {
-        const auto* value = situation.find_used(id);
+        const auto value = situation.find_used(id);
         if (!is_current_ || !value || !asker || !may_read(*asker, *value)) continue;
         std::vector<PrivateItem> items;
         // Its depositor has chosen who opens a deposit, so it needs no confirmation of this node.
-        if (const auto* stored = values_.find(id); !stored) {
+        const auto stored = values_.find(id);
+        if (const auto disclosure = stored ? store_.read(*stored) : std::nullopt; !disclosure) {
             items = deposits_.find(id, message.reader);
             // A deposit can be false.  If this node may read the value, it asks for it itself.
             if (!missing_.contains(id)) rest.ids.push_back(id);
         } else if (!may_give(*asker, *value, situation)) {
             continue;
         } else if (is_direct) {
-            items.push_back({id, value->transaction, {}, stored->disclosure});
-        } else if (auto item = encrypt(id, *reader)) {
+            items.push_back({id, value->transaction, {}, *disclosure});
+        } else if (auto item = encrypt(*stored, *disclosure, *reader)) {
             items.push_back(std::move(*item));
         }
         list.add(items);
@@ -387,7 +385,7 @@ void Exchange::on(PeerId from, const wire::PrivateItems& message, const Situatio
 void Exchange::on(PeerId from, const wire::PrivateStatus& message, const Situation& situation) {
     deleted_by_members_[situation.members.at(from).wallet->id] =
         std::min(message.deleted, situation.tip->height());
-    for (const auto& token : message.readers) readers_.add(token, situation, output_.writes);
+    for (const auto& token : message.readers) readers_.add(token, situation);
 }
 
 void Exchange::update_peers(const Situation& situation) {
@@ -410,8 +408,9 @@ void Exchange::update_peers(const Situation& situation) {
             peer.askers.clear();
             peer.last_answer = situation.now;
         }
-        std::erase_if(peer.deposited,
-                      [&](const auto& value) { return !values_.due().contains(value.first); });
+        std::erase_if(peer.deposited, [&](const auto& value) {
+            return !values_.is_due(value.first, situation.now);
+        });
         if (!knows_wallets) continue;
         has_new_member = has_new_member || is_new;
         wire::PrivateStatus status{values_.deleted_up_to(), readers_.take_newer(peer.sent_readers)};
@@ -422,14 +421,28 @@ void Exchange::update_peers(const Situation& situation) {
     if (has_new_member) missing_.ask_again();
 }
 
+void Exchange::sweep(CopyCheck& check, const Situation& situation) {
+    const auto count = store_.totals().values;
+    if (!next_swept_) values_.begin_sweep(situation);
+    for (const auto& item : store_.items().list(next_swept_, kItemsPerSweep)) switch (item.kind) {
+            case Item::Kind::value: values_.sweep(item, situation, circumstances_, check); break;
+            case Item::Kind::deposit: deposits_.sweep(item, situation); break;
+            case Item::Kind::token: break;
+        }
+    if (!next_swept_) values_.end_sweep();
+    output_.deleted_values = count - store_.totals().values;
+    store_.tick();
+    if (std::exchange(damaged_lines_, store_.damaged_lines()) != store_.damaged_lines())
+        missing_.search_again();
+}
+
 void Exchange::count_shortfall() {
-    const auto& only_here = values_.only_here();
     std::set<ValueId> in_hand_over;
     for (const auto& submission : submissions_)
         for (const auto& id : submission.ids)
-            if (only_here.contains(id)) in_hand_over.insert(id);
-    const bool has_shortfall =
-        only_here.size() > in_hand_over.size() && readers_.has_other_node_than(own_id_);
+            if (values_.needs_copy(id)) in_hand_over.insert(id);
+    const bool has_shortfall = store_.totals().need_copy > std::ssize(in_hand_over) &&
+                               readers_.has_other_node_than(own_id_);
     shortfall_seconds_ = has_shortfall ? shortfall_seconds_ + 1 : 0;
 }
 
@@ -437,19 +450,16 @@ Output Exchange::tick(const Situation& situation) {
     const base::Time clock{time_of_receipt(situation).seconds + situation.clock_jump};
     if (!started_) {
         started_ = clock;
-        const bool is_empty = values_.count() + deposits_.count() == 0;
+        const bool is_empty = store_.totals().values + store_.totals().deposits == 0;
         is_current_ = is_current_ || is_empty || !readers_.has_other_than(own_id_);
         for (const auto& reader : readers_.all(situation))
             if (reader.id != own_id_) deleted_by_members_[reader.wallet->id] = {};
     }
     started_ = std::min(*started_, clock);  // the clock may have been set back
     is_current_ = is_current_ || situation.final->header().iat > *started_;
-    const auto count = values_.count();
-    readers_.add(own_token_, situation, output_.writes);
+    readers_.add(own_token_, situation);
     auto check = copy_check(situation);
-    values_.sweep(situation, circumstances_, check, output_.writes);
-    output_.deleted_values = count - values_.count();
-    deposits_.sweep(situation, output_.writes);
+    sweep(check, situation);
     if (const auto own = own_wallet(situation); own && !own->revoked) {
         is_current_ = is_current_ || is_confirmed_by_member(*own, *started_, situation);
         update_peers(situation);
@@ -488,7 +498,7 @@ Output Exchange::finish(const Situation& situation) {
         auto answer = submission.answer;
         answer.is_saved = true;
         for (const auto& id : submission.ids)
-            if (const auto* stored = values_.find(id); stored && stored->is_only_here) {
+            if (const auto stored = values_.find(id); stored && stored->is_only_here) {
                 if (!stored->copy && situation.now < submission.deadline) return false;
                 answer.is_saved = false;
             }
@@ -500,12 +510,14 @@ Output Exchange::finish(const Situation& situation) {
         if (const auto peer = peers_.find(id);
             peer != peers_.end() && peer->second.refusals.is_full())
             full_keepers.push_back(member.wallet->id);
-    snapshot_ = std::make_shared<const Snapshot>(
-        Snapshot{key_, values_.all(), values_.count(), values_.cleared(), missing_.count(),
-                 std::ssize(values_.only_here()), deposits_.count(), is_current_,
-                 values_.deleted_up_to(), deleted_by_members_,
-                 shortfall_seconds_ > kHandOverSeconds, circumstances_, values_.restricted(),
-                 values_.count_since_backup(), deposits_.describe_use(), std::move(full_keepers)});
+    const auto& totals = store_.totals();
+    snapshot_ = std::make_shared<const Snapshot>(Snapshot{
+        key_, store_.items(), totals.values, values_.cleared(), missing_.count(), totals.need_copy,
+        totals.deposits, is_current_, values_.deleted_up_to(), deleted_by_members_,
+        shortfall_seconds_ > kHandOverSeconds, circumstances_, values_.restricted(),
+        store_.need_copy_since(), deposits_.describe_use(), std::move(full_keepers)});
+    output_.writes_store = store_.needs_write();
+    output_.writes_lines = store_.has_new_lines();
     return std::exchange(output_, {});
 }
 

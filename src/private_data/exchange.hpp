@@ -34,7 +34,8 @@ inline constexpr std::int64_t kHandOverSeconds = 8;
 
 /// What the engine must do, in the order of these members.
 struct Output {
-    Writes writes;
+    bool writes_store = false;  // it must call Store::write
+    bool writes_lines = false;  // and that call waits for the disk
     std::vector<std::pair<wire::PeerId, wire::Message>> messages;
     struct Answer {
         std::uint64_t ticket = 0;
@@ -47,20 +48,19 @@ struct Output {
 };
 
 /// Makes all decisions about private values.  Pure, except for the source of random bytes.
+/// It reads the store, but its changes reach the disk only when the engine's host writes them.
 class Exchange {
   public:
     /// `key` is that of the node's wallet.  With `alone`, the node shows its values without waiting
-    /// for another member.
-    Exchange(const base::KeyId& key, std::shared_ptr<const jose::DataKeys> keys,
+    /// for another member.  The store must outlive the exchange.
+    Exchange(const base::KeyId& key, Store& store, std::shared_ptr<const jose::DataKeys> keys,
              jose::RandomBytes random_bytes, bool alone = false);
 
-    /// Takes an entry of Output::writes from before the start.
-    void restore(const base::Hash& key, const base::Json& saved);
     /// Takes the `reader+jwt` of this node.
     void set_token(std::string token) { own_token_ = std::move(token); }
     void set_circumstances(const Circumstances& circumstances) {
         circumstances_ = circumstances;
-        values_.set_backup_time(circumstances.backup_time);
+        store_.count_since(circumstances.backup_time);
     }
     /// Sets how many bytes of deposits this node keeps for one wallet.
     void set_deposit_limit(std::int64_t bytes) { deposits_.set_limit(bytes); }
@@ -111,7 +111,8 @@ class Exchange {
     /// deposits of the others.
     wire::PutPrivate pack(std::span<const ValueId> ids, const ledger::Wallet& member,
                           CopyCheck* check, const Situation& situation);
-    std::optional<wire::PrivateItem> encrypt(const ValueId& id, const Readers::Reader& reader);
+    std::optional<wire::PrivateItem> encrypt(const Item& stored, const std::string& disclosure,
+                                             const Readers::Reader& reader);
     void put(wire::PeerId to, wire::PutPrivate message);
     void repeat_hand_over(CopyCheck& check, const Situation& situation);
     /// Returns the next values that need a confirmation, those of waiting clients first.
@@ -135,6 +136,7 @@ class Exchange {
         return own ? own->id : base::WalletId{};
     }
     void note_refusal(wire::PeerId from, const Situation& situation);
+    void sweep(CopyCheck& check, const Situation& situation);
     void count_shortfall();
     void forward(wire::PeerId from, wire::GetPrivate request, const Situation& situation);
     void request_missing(const Situation& situation);
@@ -150,17 +152,19 @@ class Exchange {
     std::string own_token_;
     Circumstances circumstances_;
 
-    Values values_;
-    Deposits deposits_;
-    Readers readers_;
+    Store& store_;
+    Values values_{store_};
+    Deposits deposits_{store_};
+    std::optional<base::Hash> next_swept_;
+    std::int64_t damaged_lines_ = 0;  // at the last tick
+    Readers readers_{store_};
     std::optional<std::uint64_t> readers_revision_;  // at the last tick
     base::Height readers_height_;                    // of the tip when this revision was new
-    MissingValues missing_;
+    MissingValues missing_{values_};
 
     std::map<wire::PeerId, Peer> peers_;
     std::map<base::WalletId, base::Height> deleted_by_members_;
     std::vector<Submission> submissions_;
-    ValueId last_repeated_;
     std::int64_t shortfall_seconds_ = 0;  // see Snapshot::lacks_copies
     std::optional<base::Time> started_;
     bool is_current_;

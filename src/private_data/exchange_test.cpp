@@ -5,6 +5,7 @@
 
 #include "chain/test_network.hpp"
 #include "lang/compiler.hpp"
+#include "private_data/store_fixture.hpp"
 #include "private_data/submission.hpp"
 
 namespace private_data {
@@ -32,10 +33,13 @@ struct PrivateData : testing::Test {
         std::string wallet;
         wire::PeerId id;
         std::set<Node*> peers = {};
-        std::map<base::Hash, std::string> disk = {};
+        disk::MemoryDisk disk{0};
+        std::optional<Store> store = {};
         std::unique_ptr<Exchange> exchange = {};
         chain::ValidBlockPtr old_tip = {};  // set while the node lags behind
         std::shared_ptr<const Snapshot> operator->() const { return exchange->snapshot(); }
+        std::string log() { return disk::read_file(disk, kLogFile, SIZE_MAX).value(); }
+        bool has(const ValueId& value) { return log().contains(value.hex()); }
     };
 
     PrivateData() {
@@ -70,11 +74,10 @@ struct PrivateData : testing::Test {
 
     void start(Node& node) {
         const std::string key(32, node.wallet[0]);
-        const std::shared_ptr<const jose::DataKeys> keys{
-            new jose::DataKeys{jose::Secret{key}, jose::Secret{key}}};
-        node.exchange = std::make_unique<Exchange>(net.key(node.wallet).id(), keys, random);
-        for (const auto& [id, text] : node.disk)
-            node.exchange->restore(id, *base::parse_json(text));
+        node.exchange.reset();
+        node.store.emplace(open_test_store(node.disk, {}, key[0]));
+        node.exchange = std::make_unique<Exchange>(net.key(node.wallet).id(), *node.store,
+                                                   make_test_keys(key[0]), random);
         node.exchange->set_token(reader_token(node.wallet, key, now));
         run(1);
     }
@@ -108,10 +111,7 @@ struct PrivateData : testing::Test {
         return result;
     }
     void apply_output(Node& node, const Output& output) {
-        for (const auto& [key, text] : output.writes) {
-            node.disk.erase(key);
-            if (text) node.disk[key] = *text;
-        }
+        if (output.writes_store) node.store->write();
         for (const auto& answer : output.answers) is_saved = answer.is_saved;
         for (const auto& [to, message] : output.messages) {
             auto& peer = *nodes.at(to.value);
@@ -162,7 +162,7 @@ TEST_F(PrivateData, a_value_is_saved_when_a_second_reader_has_it) {
     connect(founder, bob);
     const auto id = submit(founder);
     EXPECT_EQ(is_saved, true);
-    EXPECT_TRUE(alice.disk.contains(id.hash));
+    EXPECT_TRUE(alice.has(id));
     run(10);
     EXPECT_EQ(have_seen, std::set<std::string>{"alice"});
     EXPECT_EQ(bob->deposits, 0);
@@ -251,7 +251,7 @@ TEST_F(PrivateData, the_copy_of_a_member_that_has_lost_its_role_is_replaced_by_a
 TEST_F(PrivateData, confirmations_survive_a_restart_although_the_values_are_not_written_again) {
     connect(founder, alice);
     const auto id = submit(founder);
-    const auto line = founder.disk.at(id.hash);
+    const auto line = founder->values.find_value(id)->line;
     for (int round = 0; round < 8; ++round) {
         now.seconds += kAskKeeperSeconds;
         run(3);
@@ -259,14 +259,14 @@ TEST_F(PrivateData, confirmations_survive_a_restart_although_the_values_are_not_
     disconnect(alice);
     start(founder);
     EXPECT_EQ(founder->only_here, 0);
-    EXPECT_EQ(founder.disk.at(id.hash), line);
+    EXPECT_EQ(founder->values.find_value(id)->line.offset, line.offset);
 }
 
 TEST_F(PrivateData, a_member_without_the_role_forwards_the_request_of_a_new_reader) {
     connect(founder, alice);
     submit(founder);
     disconnect(alice);
-    alice.disk.clear();
+    alice.disk.remove(kLogFile);
     start(alice);
     connect(founder, bob);
     connect(alice, bob);
@@ -306,14 +306,15 @@ TEST_F(PrivateData, a_copied_digest_and_one_from_the_arguments_open_nothing) {
 TEST_F(PrivateData, a_false_value_and_a_deposit_without_a_transaction_are_not_stored) {
     const auto id = submit(founder);
     connect(alice, bob);
-    const auto disk = alice.disk;
+    run(10);
+    const auto log = alice.log();
     const std::vector<wire::PrivateItem> items{
         {id, {}, {}, contract::make_disclosure(random(16), "Eve").text},
         {{base::sha256("unknown")}, {}, {base::sha256("reader")}, "a.b.c.d.e"}};
     apply_output(alice, alice.exchange->receive(bob.id, wire::PutPrivate{items}, situation(alice)));
     apply_output(alice,
                  alice.exchange->receive(bob.id, wire::PrivateItems{items}, situation(alice)));
-    EXPECT_EQ(alice.disk, disk);
+    EXPECT_EQ(alice.log(), log);
     EXPECT_EQ(alice->missing, 1);
 }
 
@@ -334,7 +335,7 @@ TEST_F(PrivateData, a_value_is_deleted_when_its_removal_is_final_and_seven_days_
     EXPECT_EQ(founder->deleted_up_to, before->height());
     final = nullptr;
     run(2);
-    EXPECT_FALSE(founder.disk.contains(id.hash) || alice.disk.contains(id.hash));
+    EXPECT_FALSE(founder.has(id) || alice.has(id));
     EXPECT_EQ(founder->deleted_by_members.at({net.key("alice").id().hash}),
               net.chain->tip()->height());
 }
@@ -448,11 +449,44 @@ TEST_F(PrivateData, blocks_that_are_saved_between_two_ticks_do_not_restart_the_s
         final = net.chain->tip();
         alice.old_tip = nullptr;
         alice.exchange->read_new_blocks(situation(alice));
-        alice.old_tip = chain::copy_block(*final, nullptr, final->state);
+        alice.old_tip =
+            chain::copy_block(*final, {final->id(), final->state, nullptr, final->digests});
         run(1);
     }
     EXPECT_EQ(alice->missing, 1);
     EXPECT_LE(requests, 1);
+}
+
+TEST_F(PrivateData, a_damaged_value_is_fetched_again_without_a_restart) {
+    connect(founder, alice);
+    const auto id = submit(founder);
+    alice.disk.damage(kLogFile, alice->values.find_value(id)->line.offset + 100);
+    run(2);
+    EXPECT_EQ(alice.store->damaged_lines(), 1);
+    EXPECT_EQ(alice->values.read_disclosure(id), name.text);
+}
+
+TEST_F(PrivateData, values_that_nobody_delivers_do_not_stop_the_search_for_the_others) {
+    constexpr std::size_t kKept = 8;
+    std::set<ValueId> ids;
+    auto tip = chain::copy_block(*net.chain->tip(), net.chain->tip()->parent);
+    for (int i = 0; i < 30; ++i) {
+        const base::EntryId transaction{base::sha256(std::to_string(i))};
+        const ledger::DigestChange change{{}, {"students", std::to_string(i)}, name.digest};
+        std::const_pointer_cast<chain::ValidBlock>(tip)->digests.apply(transaction, {&change, 1},
+                                                                       now);
+        ids.insert(ledger::value_id(transaction, name.digest));
+    }
+    const Values values{*alice.store};
+    MissingValues missing{values, kKept};
+    missing.update(tip, alice.exchange->own_wallet(situation(alice)));
+    std::set<ValueId> asked;
+    for (int second = 0; second < 200; ++second, ++now.seconds) {
+        missing.continue_search();
+        ASSERT_LE(missing.count(), kKept);
+        for (const auto& id : missing.take_due(now)) asked.insert(id);
+    }
+    EXPECT_EQ(asked, ids);
 }
 
 TEST_F(PrivateData, a_submission_needs_exactly_the_disclosures_of_its_new_digests) {
@@ -469,21 +503,24 @@ TEST_F(PrivateData, a_submission_needs_exactly_the_disclosures_of_its_new_digest
 
 // Threat: deposit-flood
 TEST_F(PrivateData, each_wallet_has_its_own_limits_for_deposits_and_reader_tokens) {
-    Deposits deposits;
-    Writes writes;
+    constexpr std::int64_t kLimit = 1 << 20;
+    auto& store = *founder.store;
+    Deposits deposits{store};
+    deposits.set_limit(kLimit);
     const auto add = [&](const char* wallet) {
-        writes.clear();
         return deposits.add({{base::sha256(random(32))}, {}, {}, std::string(20'000, 'x')},
-                            {base::sha256(wallet)}, now, writes);
+                            {base::sha256(wallet)}, now);
     };
-    while (add("malicious")) ASSERT_LE(deposits.count() * 20'000 * 4 / 3, kDepositBytesMax);
+    while (add("malicious")) ASSERT_LE(store.totals().deposits * 20'000 * 4 / 3, kLimit);
     EXPECT_TRUE(add("honest"));
 
-    Readers readers;
+    disk::MemoryDisk disk;
+    auto empty = open_test_store(disk);
+    Readers readers{empty};
     for (int i = 0; i < 10; ++i)
-        readers.add(reader_token("bob", random(32), now), situation(alice), writes);
-    readers.add(reader_token("carol", random(32), now), situation(alice), writes);
-    readers.add(reader_token("alice", random(32), {now.seconds + kDay}), situation(alice), writes);
+        readers.add(reader_token("bob", random(32), now), situation(alice));
+    readers.add(reader_token("carol", random(32), now), situation(alice));
+    readers.add(reader_token("alice", random(32), {now.seconds + kDay}), situation(alice));
     EXPECT_EQ(std::ssize(readers.all(situation(alice))), kReadersPerWallet);
     now.seconds += kReaderLifetimeMax;
     EXPECT_TRUE(readers.all(situation(alice)).empty());

@@ -7,35 +7,64 @@
 
 namespace private_data {
 
-void MissingValues::update(const chain::ValidBlockPtr& tip, const ledger::Wallet* own,
-                           const Values& values) {
-    const auto check = [&](const ValueId& id) {
-        const auto* value = tip->digests.find(id);
-        if (!own || !value || value->removed || !may_read(*own, *value) || values.find(id))
-            remove(id);
-        else if (missing_.emplace(id, Schedule{}).second)
-            queue_.emplace(base::Time{}, id);
-    };
+namespace {
+
+constexpr int kAttemptsPerDoubling = 8;
+
+}  // namespace
+
+void MissingValues::check(const ValueId& id) {
+    const auto value = own_ && !values_.find(id) ? tip_->digests.find(id) : std::nullopt;
+    if (!value || value->removed || !may_read(*own_, *value))
+        remove(id);
+    else if (missing_.size() == max_ && !missing_.contains(id))
+        needs_search_ = true;
+    else if (missing_.emplace(id, Schedule{}).second)
+        queue_.emplace(base::Time{}, id);
+}
+
+void MissingValues::update(const chain::ValidBlockPtr& tip,
+                           std::shared_ptr<const ledger::Wallet> own) {
     const auto old_tip = std::exchange(tip_, tip);
-    const auto rights = ledger::reading_rights(own);
+    if (own && readable_collections(*own).empty()) own = nullptr;
+    const bool has_same_rights = reading_rights(own.get()) == reading_rights(own_.get());
+    own_ = std::move(own);
     const auto fork = old_tip ? chain::common_ancestor(*old_tip, *tip).height() : base::Height{};
     const auto is_in_memory = [&](const chain::ValidBlockPtr& end) {
         return end && (end->height() == fork || end->ancestor(fork.next()) != nullptr);
     };
-    if (std::exchange(rights_, rights) != rights || !is_in_memory(old_tip) || !is_in_memory(tip)) {
+    if (!own_ || !has_same_rights || !is_in_memory(old_tip) || !is_in_memory(tip)) {
         missing_.clear();
         queue_.clear();
-        tip->digests.values().for_each([&](const base::Hash& id, const auto&) { check({id}); });
+        next_searched_.reset();
+        needs_search_ = own_ != nullptr;
         return;
     }
     const auto check_record = [&](const ledger::DigestChange& change) {
         for (const auto* end : {old_tip.get(), tip.get()})
-            if (const auto* id = end->digests.find_id(change.record, change.digest)) check(*id);
+            if (const auto id = end->digests.find_id(change.record, change.digest)) check(*id);
     };
     for (const auto* block : {old_tip.get(), tip.get()})
         for (; block != nullptr && block->height() > fork; block = block->parent.get())
             for (const auto& receipt : block->receipts)
                 std::ranges::for_each(receipt.digests, check_record);
+}
+
+void MissingValues::continue_search() {
+    if (!next_searched_ && std::exchange(needs_search_, false)) next_searched_ = ValueId{};
+    if (!next_searched_) return;
+    const auto step = max_ / 4;
+    // Values that nobody delivers must not keep the others out.
+    for (auto at = missing_.begin(); missing_.size() + step > max_ && at != missing_.end();)
+        if (const auto& [id, schedule] = *at++; schedule.attempts > kAttemptsPerDoubling) {
+            remove(ValueId{id});
+            needs_search_ = true;
+        }
+    if (missing_.size() + step > max_) return;
+    auto ids = tip_->digests.list_values(*next_searched_, step + 1);
+    next_searched_ = ids.size() > step ? std::optional{ids.back()} : std::nullopt;
+    ids.resize(std::min(ids.size(), step));
+    for (const auto& id : ids) check(id);
 }
 
 void MissingValues::remove(const ValueId& id) {
@@ -55,7 +84,6 @@ const ValueId* MissingValues::first_due(base::Time now) const {
 }
 
 std::vector<ValueId> MissingValues::take_due(base::Time now) {
-    constexpr int kAttemptsPerDoubling = 8;
     constexpr int kDoublingsMax = 7;
     std::vector<ValueId> ids;
     while (ids.size() < wire::kPrivateItemsMax && first_due(now)) {

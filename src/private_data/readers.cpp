@@ -41,11 +41,12 @@ std::optional<Readers::Token> Readers::parse(const std::string& text) {
     return Token{std::move(*jws), *payload, *iat, *exp};
 }
 
-void Readers::restore(const Json& saved) {
-    if (auto token = parse(*saved.find("token")->string())) put(std::move(*token));
+Readers::Readers(Store& store) : store_{store} {
+    for (const auto& item : store.items().find_group(token_key({})))
+        if (auto token = parse(store.read(item).value_or(""))) put(std::move(*token));
 }
 
-void Readers::add(const std::string& text, const Situation& situation, Writes& writes) {
+void Readers::add(const std::string& text, const Situation& situation) {
     auto token = parse(text);
     const auto now = situation.now.seconds;
     if (!token || token->iat > now || token->exp < now ||
@@ -57,10 +58,10 @@ void Readers::add(const std::string& text, const Situation& situation, Writes& w
     if (!wallet || wallet->revoked || !situation.cache.verifier.verify(token->jws, wallet->key))
         return;
     if (replaced) {
-        writes.emplace_back(replaced->id().hash, std::nullopt);
+        if (const auto item = store_.items().find(token_key(replaced->id()))) store_.erase(*item);
         tokens_.erase(replaced->id());
     }
-    writes.emplace_back(token->id().hash, base::write_json(Json::object({{"token", text}})));
+    store_.add(Content::of_token(token->id(), text));
     put(std::move(*token));
 }
 

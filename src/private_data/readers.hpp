@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "private_data/situation.hpp"
+#include "private_data/store.hpp"
 #include "wire/messages.hpp"
 
 namespace private_data {
@@ -24,11 +25,11 @@ wire::ReaderId reader_id(const base::KeyId& signer, const base::Json& jwk);
 /// The encryption keys of the nodes of members, also of those that are not connected.
 class Readers {
   public:
-    /// Takes what `add` has written before a restart.
-    void restore(const base::Json& saved);
+    /// Reads the tokens in the store.
+    explicit Readers(Store& store);
     /// Ignores a token that is not valid.  Members pass new tokens on, so a token replaces another
     /// one only if it is an hour younger.
-    void add(const std::string& token, const Situation& situation, Writes& writes);
+    void add(const std::string& token, const Situation& situation);
 
     struct Reader {
         wire::ReaderId id;
@@ -65,6 +66,7 @@ class Readers {
     [[nodiscard]] const Token* find_replaced(const Token& token) const;
     void put(Token token);
 
+    Store& store_;
     std::map<wire::ReaderId, Token> tokens_;
     std::uint64_t revision_ = 0;
 };

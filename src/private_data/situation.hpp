@@ -4,9 +4,6 @@
 #include <map>
 #include <memory>
 #include <optional>
-#include <string>
-#include <utility>
-#include <vector>
 
 #include "base/id.hpp"
 #include "chain/valid_block.hpp"
@@ -33,17 +30,20 @@ struct Situation {
     std::function<const ledger::DigestIndex*(const base::EntryId&)> find_pending;
     std::int64_t clock_jump = 0;  // by which the clock is ahead of `now`: see engine::ClockGuard
 
-    /// Returns null unless a record has the value, now or after its pending transaction.
-    [[nodiscard]] const ledger::PrivateValue* find_used(
+    /// Returns nullopt unless a record has the value, now or after its pending transaction.
+    [[nodiscard]] std::optional<ledger::PrivateValue> find_used(
         const ValueId& id, const base::EntryId& transaction = {}) const {
-        const auto* value = tip->digests.find(id);
+        return if_used(tip->digests.find(id), id, transaction);
+    }
+    /// The same, given what the chain knows about the value.
+    [[nodiscard]] std::optional<ledger::PrivateValue> if_used(
+        std::optional<ledger::PrivateValue> value, const ValueId& id,
+        const base::EntryId& transaction) const {
         if (const auto* pending = value ? nullptr : find_pending(transaction))
             value = pending->find(id);
-        return value && !value->removed ? value : nullptr;
+        if (value && value->removed) value.reset();
+        return value;
     }
 };
-
-/// What the node must write to its encrypted file: for each key a JSON text, or nullopt to delete.
-using Writes = std::vector<std::pair<base::Hash, std::optional<std::string>>>;
 
 }  // namespace private_data

@@ -11,11 +11,12 @@ namespace private_data {
 /// The private values of a node at one moment.  It is immutable, so all threads may read it.
 struct Snapshot {
     base::KeyId key;  // of the node's wallet
-    ledger::Trie<StoredValue> values;
+    StoredItems values;
     std::int64_t count = 0;
     std::int64_t cleared = 0;  // and not yet deleted
-    std::int64_t missing = 0;
-    std::int64_t only_here = 0;  // see Values::only_here
+    std::int64_t missing = 0;  // at most MissingValues::kMax
+    std::int64_t only_here =
+        0;  // values of records and pending transactions without a copy that counts
     std::int64_t deposits = 0;
     /// While this is false, the node may run from an old backup, and must show no values.
     bool is_current = false;
@@ -26,7 +27,7 @@ struct Snapshot {
     bool lacks_copies = false;
     Circumstances circumstances;
     RestrictedCopies restricted = {};
-    std::int64_t since_backup = 0;  // see Values::count_since_backup
+    std::int64_t since_backup = 0;  // how many of them the last backup lacks
     DepositUse deposit_use = {};
     std::vector<base::WalletId> full_keepers = {};  // connected members that refuse our deposits
 };

@@ -29,12 +29,10 @@ base::RuleResult<void> check_submission(const ledger::Transaction& tx,
     if (matched.size() < disclosures.size())
         return base::Refusal{base::Fault::bad_disclosure,
                              "it matches no private argument of the transaction"};
-    base::RuleResult<void> result;
-    written.values().for_each([&](const base::Hash&, const ledger::PrivateValue& value) {
-        if (!matched.contains(value.digest))
-            result = base::Refusal{base::Fault::missing_disclosure, "digest " + value.digest};
-    });
-    return result;
+    for (const auto& id : written.list_values({}, SIZE_MAX))
+        if (const auto digest = written.find(id).value().digest; !matched.contains(digest))
+            return base::Refusal{base::Fault::missing_disclosure, "digest " + digest};
+    return {};
 }
 
 base::RuleResult<void> check_receiver(const base::Json& action, const contract::Function& function,

@@ -4,6 +4,7 @@
 
 #include "contract/disclosure.hpp"
 #include "ledger/apply.hpp"
+#include "ledger/private_values/digest_index.hpp"
 
 namespace private_data {
 

@@ -1,47 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "private_data/values.hpp"
 
+#include <algorithm>
+#include <utility>
+
 #include "ledger/limits.hpp"
 
 namespace private_data {
 
-using base::Json;
-
 namespace {
 
-constexpr int kValuesPerSweep = 2'000;
+constexpr std::size_t kDueValuesMax = 16'384;
 /// After this time, no block can contain a transaction that was valid before.
 constexpr std::int64_t kUnusedSeconds = ledger::kTxLifetimeMax + 60 * 60;
 
-constexpr std::int64_t kSaveConfirmationsSeconds = 60 * 60;
-
-/// `only_here` is for older programs.
-std::string saved_text(const StoredValue& value) {
-    auto saved = Json::object({{"disclosure", value.disclosure},
-                               {"only_here", value.is_only_here},
-                               {"received", value.origin.received.seconds},
-                               {"transaction", value.origin.transaction.hex()}});
-    if (const auto& copy = value.copy)
-        saved.set("copy", Json::object({{"confirmed", copy->confirmed.seconds},
-                                        {"keeper", copy->keeper.hex()},
-                                        {"kind", static_cast<std::int64_t>(copy->kind)},
-                                        {"opener", copy->opener.hex()}}));
-    return base::write_json(saved);
-}
-
-std::optional<Copy> read_copy(const Json* saved) {
-    if (saved == nullptr) return std::nullopt;
-    return Copy{static_cast<Copy::Kind>(*saved->find("kind")->integer()),
-                *base::id_from_hex<base::WalletId>(*saved->find("keeper")->string()),
-                {*saved->find("confirmed")->integer()},
-                *base::id_from_hex<wire::ReaderId>(*saved->find("opener")->string())};
-}
-
-void set_member(std::set<ValueId>& ids, const ValueId& id, bool is_member) {
-    if (is_member)
-        ids.insert(id);
-    else
-        ids.erase(id);
+bool has_old_copy(const Item& value, base::Time now) {
+    return value.copy && now.seconds >= value.copy->confirmed.seconds + kAskKeeperSeconds;
 }
 
 /// A shorter time counts only when its change is final.
@@ -75,8 +49,8 @@ bool must_delete(const ValueId& id, const Origin& origin, const chain::ValidBloc
     // After a start from a snapshot, the index lacks the values of older records.
     if (tip.first_height().value > 0) return false;
     const auto limit = deletion_limit(tip, final, now);
-    if (tip.digests.find(id) != nullptr) {
-        const auto* value = final.digests.find(id);
+    if (const auto newest = tip.digests.find(id)) {
+        const auto value = newest->removed ? final.digests.find(id) : std::nullopt;
         return value && value->removed && *value->removed <= limit;
     }
     // No record has had the value: its transaction has failed, has not stored it, or was lost.
@@ -86,30 +60,14 @@ bool must_delete(const ValueId& id, const Origin& origin, const chain::ValidBloc
     return origin.received.seconds + kUnusedSeconds < std::min(final.header().iat, limit).seconds;
 }
 
-void Values::restore(const ValueId& id, const Json& saved) {
-    const auto copy = read_copy(saved.find("copy"));
-    put(id, {{*base::id_from_hex<base::EntryId>(*saved.find("transaction")->string()),
-              {*saved.find("received")->integer()}},
-             *saved.find("disclosure")->string(),
-             copy,
-             !copy || *saved.find("only_here")->boolean()});
+void Values::add(const ValueId& id, const Origin& origin, const std::string& disclosure,
+                 const std::optional<Copy>& copy, bool needs_copy) {
+    store_.add(Content::of_value(id, origin, disclosure, copy, needs_copy));
+    set_due(id, needs_copy);
 }
 
-void Values::restore_confirmations(const Json& saved) {
-    for (const auto& entry : *saved.find("confirmations")->array())
-        saved_oldest_[*base::id_from_hex<base::WalletId>(*entry.find("keeper")->string())] = {
-            *entry.find("oldest")->integer()};
-}
-
-void Values::add(const ValueId& id, StoredValue value, Writes& writes) {
-    if (ids_.contains(id)) return;
-    writes.emplace_back(id.hash, saved_text(value));
-    put(id, std::move(value));
-}
-
-void Values::confirm(const ValueId& id, const Copy& copy, bool counts, Writes& writes) {
-    auto value = *find(id);
-    const auto old = std::exchange(value.copy, copy);
+void Values::confirm(const Item& value, const Copy& copy, bool counts) {
+    const auto& old = value.copy;
     const bool is_same =
         old && old->kind == copy.kind && old->keeper == copy.keeper && old->opener == copy.opener;
     if (old && !is_same && !value.is_only_here) {
@@ -118,105 +76,84 @@ void Values::confirm(const ValueId& id, const Copy& copy, bool counts, Writes& w
             copy.keeper == old->keeper || copy.kind < old->kind;
         if (!counts || !is_better) return;
     }
-    value.is_only_here = !counts;
-    if (!is_same) writes.emplace_back(id.hash, saved_text(value));
-    put(id, std::move(value));
+    auto confirmed = value;
+    confirmed.copy = copy;
+    confirmed.is_only_here = confirmed.needs_copy = !counts;
+    store_.update(value, confirmed);
+    set_due(value.id, !counts);
 }
 
-void Values::put(const ValueId& id, StoredValue value) {
-    ids_.insert(id);
-    set_only_here(id, value.origin.received, value.is_only_here);
-    set_member(due_, id, value.is_only_here);
-    values_ = values_.put(id.hash, std::move(value));
+bool Values::needs_copy(const ValueId& id) const {
+    const auto value = find(id);
+    return value && value->needs_copy;
 }
 
-void Values::check_copy(const ValueId& id, const Situation& situation, CopyCheck& check,
-                        Writes& writes) {
-    const auto& stored = *find(id);
-    const auto* used = situation.find_used(id, stored.origin.transaction);
-    auto copy = stored.copy;
-    if (const auto saved = copy ? saved_oldest_.find(copy->keeper) : saved_oldest_.end();
-        saved != saved_oldest_.end())
-        copy->confirmed = std::max(copy->confirmed, saved->second);
-    const bool is_old =
-        copy && situation.now.seconds >= copy->confirmed.seconds + kAskKeeperSeconds;
-    // No node confirms a value that is not used, so its copy would stay the oldest one.
-    const bool forgets_copy = is_old && used == nullptr;
-    if (forgets_copy) copy.reset();
-    const bool is_only_here = !copy || (used ? !check.counts(*copy, *used) : stored.is_only_here);
-    if (forgets_copy || is_only_here != stored.is_only_here ||
-        (copy && copy->confirmed != stored.copy->confirmed)) {
-        StoredValue changed{stored.origin, stored.disclosure, copy, is_only_here};
-        if (forgets_copy) writes.emplace_back(id.hash, saved_text(changed));
-        put(id, std::move(changed));
-    }
-    set_only_here(id, find(id)->origin.received, used != nullptr && is_only_here);
-    set_member(due_, id, used != nullptr && (is_only_here || is_old));
-    if (used != nullptr && !used->organisations.empty()) {
-        auto& counts = restricted_in_sweep_;
-        auto& saved =
-            copy && check.needs_backup(*copy) ? counts.need_backup : counts.with_second_node;
-        ++(is_only_here ? counts.only_here : saved);
-    }
-    if (!copy) return;
-    auto& oldest = oldest_in_sweep_.try_emplace(copy->keeper, copy->confirmed).first->second;
-    oldest = std::min(oldest, copy->confirmed);
+bool Values::is_due(const ValueId& id, base::Time now) const {
+    const auto value = find(id);
+    return value && (value->needs_copy || has_old_copy(*value, now));
 }
 
-void Values::set_only_here(const ValueId& id, base::Time received, bool is_only_here) {
-    set_member(only_here_, id, is_only_here);
-    set_member(since_backup_, id, is_only_here && backup_time_ && received >= *backup_time_);
+void Values::set_due(const ValueId& id, bool is_due) {
+    if (!is_due)
+        due_.erase(id);
+    else if (due_.size() < kDueValuesMax)
+        due_.insert(id);
 }
 
-void Values::set_backup_time(std::optional<base::Time> time) {
-    if (std::exchange(backup_time_, time) == time) return;
-    since_backup_.clear();
-    for (const auto& id : only_here_)
-        if (time && find(id)->origin.received >= *time) since_backup_.insert(id);
+std::vector<ValueId> Values::take_due(std::size_t max) {
+    // Otherwise values that no member can take would keep all others out of the set.
+    const bool makes_room = due_.size() > kDueValuesMax / 2;
+    std::vector<ValueId> ids;
+    auto next = due_.upper_bound(last_taken_);
+    for (; next != due_.end() && ids.size() < max;
+         next = makes_room ? due_.erase(next) : std::next(next))
+        ids.push_back(*next);
+    last_taken_ = next == due_.end() || ids.empty() ? ValueId{} : ids.back();
+    return ids;
 }
 
-void Values::save_confirmations(Writes& writes) {
-    auto oldest = std::exchange(oldest_in_sweep_, {});
-    const auto has_advanced = [this](const auto& entry) {
-        const auto saved = saved_oldest_.try_emplace(entry.first, entry.second).first;
-        return entry.second.seconds >= saved->second.seconds + kSaveConfirmationsSeconds;
-    };
-    if (std::ranges::none_of(oldest, has_advanced)) return;
-    Json::Array list;
-    for (const auto& [keeper, time] : oldest)
-        list.push_back(Json::object({{"keeper", keeper.hex()}, {"oldest", time.seconds}}));
-    writes.emplace_back(base::sha256("confirmations"),
-                        base::write_json(Json::object({{"confirmations", std::move(list)}})));
-    saved_oldest_ = std::move(oldest);
+void Values::check_copy(const Item& value, const std::optional<ledger::PrivateValue>& used,
+                        base::Time now, CopyCheck& check) {
+    auto checked = value;
+    const auto& copy = checked.copy;
+    const bool is_old = has_old_copy(value, now);
+    if (is_old && !used) checked.copy.reset();  // No node confirms a value that is not used.
+    checked.is_only_here = !copy || (used ? !check.counts(*copy, *used) : value.is_only_here);
+    checked.needs_copy = used && checked.is_only_here;
+    store_.update(value, checked);
+    set_due(value.id, used && (checked.is_only_here || is_old));
+    if (!used || used->organisations.empty()) return;
+    auto& counts = restricted_in_sweep_;
+    auto& saved = copy && check.needs_backup(*copy) ? counts.need_backup : counts.with_second_node;
+    ++(checked.is_only_here ? counts.only_here : saved);
 }
 
-void Values::sweep(const Situation& situation, const Circumstances& circumstances, CopyCheck& check,
-                   Writes& writes) {
-    const auto& tip = *situation.tip;
+void Values::begin_sweep(const Situation& situation) {
     const auto& final = *situation.final;
-    if (next_swept_ == ValueId{} && tip.first_height().value == 0)
-        sweep_height_ =
-            last_block_until(final, deletion_limit(tip, final, situation.now), sweep_height_);
-    auto next = ids_.lower_bound(next_swept_);
-    for (int left = kValuesPerSweep; left > 0 && next != ids_.end(); --left) {
-        const auto id = *next++;
-        if (circumstances.keeps(id, tip) ||
-            !must_delete(id, find(id)->origin, tip, final, situation.now)) {
-            if (const auto* value = tip.digests.find(id); value && value->removed)
-                ++cleared_in_sweep_;
-            check_copy(id, situation, check, writes);
-            continue;
-        }
-        writes.emplace_back(id.hash, std::nullopt);
-        values_ = values_.erase(id.hash);
-        for (auto* ids : {&only_here_, &since_backup_, &due_, &ids_}) ids->erase(id);
+    if (situation.tip->first_height().value == 0)
+        sweep_height_ = last_block_until(
+            final, deletion_limit(*situation.tip, final, situation.now), sweep_height_);
+}
+
+void Values::sweep(const Item& value, const Situation& situation,
+                   const Circumstances& circumstances, CopyCheck& check) {
+    const auto& tip = *situation.tip;
+    auto known = tip.digests.find(value.id);
+    if ((!known || known->removed) && !circumstances.keeps(value.id, tip) &&
+        must_delete(value.id, value.origin, tip, *situation.final, situation.now)) {
+        store_.erase(value);
+        due_.erase(value.id);
+        return;
     }
-    next_swept_ = next == ids_.end() ? ValueId{} : *next;
-    if (next != ids_.end()) return;
+    if (known && known->removed) ++cleared_in_sweep_;
+    check_copy(value, situation.if_used(std::move(known), value.id, value.origin.transaction),
+               situation.now, check);
+}
+
+void Values::end_sweep() {
     deleted_up_to_ = sweep_height_;
     cleared_ = std::exchange(cleared_in_sweep_, 0);
     restricted_ = std::exchange(restricted_in_sweep_, {});
-    save_confirmations(writes);
 }
 
 }  // namespace private_data

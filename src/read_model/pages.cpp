@@ -141,7 +141,7 @@ class PageReader {
     [[nodiscard]] std::string version_of(std::int64_t record) const {
         const auto index = static_cast<std::size_t>(record - collection_.first_record());
         return std::to_string(record) + '@' +
-               std::to_string(collection_.private_terms->at(index).height.value);
+               std::to_string(collection_.private_terms->records().at(index).height.value);
     }
 
     using PrivateOrder = std::vector<std::pair<std::string_view, std::int64_t>>;  // key and record
@@ -159,7 +159,8 @@ class PageReader {
 
     RecordPage sort_private_terms() {
         PrivateOrder records;
-        for (auto id = collection_.first_record(); const auto& terms : *collection_.private_terms) {
+        for (auto id = collection_.first_record();
+             const auto& terms : collection_.private_terms->records()) {
             if (terms.exists && is_selected(id))
                 records.emplace_back(collection_.visible(terms).sort_key(member_), id);
             ++id;

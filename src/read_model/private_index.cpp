@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "read_model/private_index.hpp"
 
+#include <algorithm>
+
 #include "contract/disclosure.hpp"
+#include "ledger/base_format.hpp"
 #include "private_data/snapshot.hpp"
 #include "read_model/record_index.hpp"
 #include "read_model/schema.hpp"
@@ -25,24 +28,38 @@ struct PrivateLoader {
     registers::CollectionDescription description = read_description(database, collection);
     std::int64_t first = collection * kRecordsPerCollection;
 
-    void load_new_records() {
-        auto row = database.query("SELECT id FROM records WHERE id >= ? AND id < ? ORDER BY id",
-                                  {first + std::ssize(records), first + kRecordsPerCollection});
-        while (row.next()) records.push_back(read(row.integer(0)));
-    }
-
-    /// Loads the records again that either branch has changed, and those that lacked a value.
-    void reload_above(base::Height fork) {
-        for (auto record = first; auto& terms : records) {
-            if (terms.height > fork || terms.lacks_values) terms = read(record);
-            ++record;
+    /// Notes the records that either branch has changed, and those that lacked a value.
+    void note_changes_above(base::Height fork) {
+        auto& [loaded, outdated, is_complete] = records;
+        for (std::uint32_t number = 0; const auto& terms : loaded) {
+            if (terms.height > fork || terms.lacks_values) outdated.push_back(number);
+            ++number;
         }
         auto row = database.query(
             "SELECT record FROM versions NOT INDEXED WHERE record >= ? AND record < ? AND id >= "
             "(SELECT first_version FROM blocks WHERE height = ?)",
-            {first, first + std::ssize(records), fork.next().value});
-        while (row.next())
-            records[static_cast<std::size_t>(row.integer(0) - first)] = read(row.integer(0));
+            {first, first + std::ssize(loaded), fork.next().value});
+        while (row.next()) outdated.push_back(static_cast<std::uint32_t>(row.integer(0) - first));
+        std::ranges::sort(outdated);
+        outdated.erase(std::ranges::unique(outdated).begin(), outdated.end());
+    }
+
+    /// Lowers `budget` by the number of records that it reads.
+    void load(std::size_t& budget) {
+        auto& [loaded, outdated, is_complete] = records;
+        is_complete = false;
+        for (; !outdated.empty(); outdated.pop_back(), --budget) {
+            if (budget == 0) return;
+            loaded[outdated.back()] = read(first + outdated.back());
+        }
+        outdated.shrink_to_fit();
+        auto row = database.query("SELECT id FROM records WHERE id >= ? AND id < ? ORDER BY id",
+                                  {first + std::ssize(loaded), first + kRecordsPerCollection});
+        for (; row.next(); --budget) {
+            if (budget == 0) return;
+            loaded.push_back(read(row.integer(0)));
+        }
+        is_complete = true;
     }
 
     PrivateTerms read(std::int64_t record) {
@@ -57,36 +74,36 @@ struct PrivateLoader {
         const auto revealed = contract::reveal(
             parse_members(row.view(1), description),
             [&](const std::string& digest) { return std::optional{open(key, digest, terms)}; });
-        for (std::size_t at = 0; at < terms.words.size(); ++at)
-            if (terms.words[at] == ' ')
-                terms.beginnings |= bits_of_beginning(std::string_view{terms.words}.substr(at + 1));
-        terms.words += ' ';
+        for (std::size_t at = 0; at < terms.text.size(); ++at)
+            if (terms.text[at] == ' ')
+                terms.beginnings |= bits_of_beginning(std::string_view{terms.text}.substr(at + 1));
+        terms.text += ' ';
+        terms.word_bytes = static_cast<std::uint32_t>(terms.text.size());
         for (const auto& [member, properties] : members) {
             const auto* value = revealed.find(member);
             if (value == nullptr || !properties.is_private) continue;
-            terms.sort_keys.emplace_back(member,
-                                         sort_key_of(value, description.type_of(member).kind));
+            terms.add_sort_key(member, sort_key_of(value, description.type_of(member).kind));
             if (const auto* items = value->array())
-                for (const auto& item : *items)
-                    terms.sort_keys.emplace_back(member, sort_key_of(&item));
+                for (const auto& item : *items) terms.add_sort_key(member, sort_key_of(&item));
         }
+        terms.text.shrink_to_fit();
         return terms;
     }
 
     /// Returns null if the node does not have the value.
     base::Json open(const ledger::RecordKey& key, const std::string& digest, PrivateTerms& terms) {
-        const auto* id = tip.digests.find_id(key, digest, height);
-        if (id == nullptr) return {};
-        const auto& found = *tip.digests.find(*id);
+        const auto id = tip.digests.find_id(key, digest, height);
+        if (!id) return {};
+        const auto found = tip.digests.find(*id).value();
         const auto& readers = found.organisations;
         if (!readers.empty() && !readers.contains(organisation)) return {};
-        const auto* stored = view.private_values->values.find(id->hash);
-        terms.lacks_values |= stored == nullptr;
-        if (stored == nullptr) return {};
+        const auto stored = view.private_values->values.read_disclosure(*id);
+        terms.lacks_values |= !stored;
+        if (!stored) return {};
         (readers.empty() ? terms.has_common : terms.has_own) = true;
         if (!readers.empty() && !found.first_collections.contains(name)) terms.moved.push_back(*id);
-        auto value = contract::parse_disclosure(stored->disclosure)->value;
-        append_words(value, terms.words);
+        auto value = contract::parse_disclosure(*stored)->value;
+        append_words(value, terms.text);
         return value;
     }
 };
@@ -102,15 +119,34 @@ std::uint64_t bits_of_beginning(std::string_view word) {
                            : first | std::uint64_t{1} << (32 + (7 * byte(0) + byte(1)) % 32);
 }
 
+void PrivateTerms::add_sort_key(std::string_view member, std::string_view key) {
+    for (const auto part : {member, key})
+        text.append(ledger::stored_bytes(static_cast<std::uint32_t>(part.size()))).append(part);
+}
+
+std::optional<std::string_view> PrivateTerms::find_sort_key(
+    std::string_view member, const std::function<bool(std::string_view)>& accepts) const {
+    auto rest = std::string_view{text}.substr(word_bytes);
+    const auto take = [&rest] {
+        const auto part =
+            rest.substr(sizeof(std::uint32_t), ledger::stored_value<std::uint32_t>(rest));
+        rest.remove_prefix(sizeof(std::uint32_t) + part.size());
+        return part;
+    };
+    while (!rest.empty()) {
+        const auto name = take();
+        if (const auto key = take(); name == member && accepts(key)) return key;
+    }
+    return std::nullopt;
+}
+
 std::string_view PrivateTerms::sort_key(std::string_view member) const {
     static const auto kMissing = sort_key_of(nullptr);
-    for (const auto& [name, key] : sort_keys)
-        if (name == member) return key;
-    return kMissing;
+    return find_sort_key(member, [](std::string_view) { return true; }).value_or(kMissing);
 }
 
 void PrivateIndex::update(Database& database, const chain::ValidBlock& tip, base::Height height,
-                          const engine::View& view) {
+                          const engine::View& view, std::size_t records_max) {
     const auto* values = view.private_values.get();
     if (values == nullptr || !values->is_current) {
         *this = {};
@@ -118,7 +154,8 @@ void PrivateIndex::update(Database& database, const chain::ValidBlock& tip, base
     }
     const std::pair counts{values->count, values->missing};
     const ledger::Checkpoint block{height, tip.id_at(height)};
-    if (block == block_ && counts == values_) return;
+    const bool has_changed = block != block_ || counts != values_;
+    if (!has_changed && is_complete()) return;
     const bool continues =
         block_ && block_->height <= height && tip.id_at(block_->height) == block_->id;
     std::string members;
@@ -139,12 +176,17 @@ void PrivateIndex::update(Database& database, const chain::ValidBlock& tip, base
         PrivateLoader loader{
             database, tip,         height,           view,
             id,       row.text(1), collections_[id], std::string{wallet->organisation()}};
-        if (block_) loader.reload_above(continues ? block_->height : final_);
-        loader.load_new_records();
+        if (block_ && has_changed) loader.note_changes_above(continues ? block_->height : final_);
+        loader.load(records_max);
     }
     block_ = block;
     final_ = std::min(height, tip.finality.final);
     values_ = counts;
+}
+
+bool PrivateIndex::is_complete() const {
+    return std::ranges::all_of(collections_,
+                               [](const auto& entry) { return entry.second.is_complete; });
 }
 
 const PrivateCollection* PrivateIndex::find(std::int64_t collection) const {

@@ -2,6 +2,8 @@
 // Search and sorting for private values.  They never enter the file, because SQLite keeps deleted
 // words in its full-text index and its write-ahead log.  Queries scan them in memory instead.
 #pragma once
+#include <deque>
+#include <functional>
 #include <map>
 #include <vector>
 
@@ -15,31 +17,54 @@ std::uint64_t bits_of_beginning(std::string_view word);
 
 /// What the private values of one record contribute.
 struct PrivateTerms {
-    base::Height height{-1};  // of its last change
+    base::Height height{-1};       // of its last change
+    std::uint64_t beginnings = 0;  // the bits of all words; a search skips most records by them
+    std::uint32_t word_bytes = 0;
     bool exists = false;
     bool lacks_values = false;
     bool has_common = false;  // a value that is not restricted to organisations
     bool has_own = false;     // a value that is
     /// The restricted values that a contract has moved here.  Other roles open them.
     std::vector<ledger::ValueId> moved;
-    std::uint64_t beginnings = 0;  // the bits of all words; a search skips most records by them
-    std::string words;             // each between spaces
-    /// With the name of the member.  The keys of the items of a list follow that of the list.
-    std::vector<std::pair<std::string, std::string>> sort_keys;
+    std::string text;  // the words, and then the sort keys
 
+    /// Each word is between spaces.
+    [[nodiscard]] std::string_view words() const { return {text.data(), word_bytes}; }
+    /// Requires: the words are complete.
+    void add_sort_key(std::string_view member, std::string_view key);
+    /// Returns the first key of the member that `accepts`, if there is one.  The keys of the items
+    /// of a list follow that of the list.
+    [[nodiscard]] std::optional<std::string_view> find_sort_key(
+        std::string_view member, const std::function<bool(std::string_view)>& accepts) const;
     [[nodiscard]] std::string_view sort_key(std::string_view member) const;
 };
-/// By the number of the record within its collection.
-using PrivateCollection = std::vector<PrivateTerms>;
+
+/// A query has needed private terms that are not all in memory yet.
+struct PrivateTermsMissing {};
+
+struct PrivateCollection {
+    /// By the number of the record within its collection.
+    std::deque<PrivateTerms> loaded;
+    std::vector<std::uint32_t> outdated;  // the numbers of those that must be loaded again
+    bool is_complete = false;
+
+    /// Throws PrivateTermsMissing.
+    [[nodiscard]] const std::deque<PrivateTerms>& records() const {
+        if (!is_complete) throw PrivateTermsMissing{};
+        return loaded;
+    }
+};
 
 /// The terms of all current records whose private values this node may show.  Only one thread may
 /// use it.  After an exception, or for a new file, it must be replaced by an empty one.
 class PrivateIndex {
   public:
-    /// Reads what has changed.  Requires: the newest block in `database` is the one at `height` in
-    /// the chain of `tip`.
+    /// Reads what has changed, but at most `records_max` records.  Requires: the newest block in
+    /// `database` is the one at `height` in the chain of `tip`.
     void update(Database& database, const chain::ValidBlock& tip, base::Height height,
-                const engine::View& view);
+                const engine::View& view, std::size_t records_max = 2'000);
+    /// Returns false if `update` has more to read.
+    [[nodiscard]] bool is_complete() const;
     /// Returns null if the node may not read the collection.
     [[nodiscard]] const PrivateCollection* find(std::int64_t collection) const;
 

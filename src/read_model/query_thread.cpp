@@ -70,17 +70,23 @@ void QueryThread::run(const std::stop_token& stop) {
     // Validation and members come first if the processor is busy.
     if (clients_ == Clients::anonymous) setpriority(PRIO_PROCESS, static_cast<id_t>(gettid()), 5);
     while (!stop.stop_requested()) {
-        if (auto job = pop(stop))
+        if (auto job = pop(stop)) {
             job->respond(answer(*job, stop));
-        else if (clients_ == Clients::signed_in && follower_.view()->private_values)
+            is_loading_ = !private_index_.is_complete();
+        } else if (clients_ == Clients::signed_in && follower_.view()->private_values) {
             // Fills the private index after the start, and removes erased values from it.
-            try_query({[](api::Queries&, const engine::View&) { return api::Response{}; }}, {0});
+            is_loading_ =
+                try_query({[](api::Queries&, const engine::View&) { return api::Response{}; }},
+                          {0}) &&
+                !private_index_.is_complete();
+        }
     }
 }
 
 std::optional<QueryThread::Job> QueryThread::pop(const std::stop_token& stop) {
     std::unique_lock lock{mutex_};
-    if (!has_jobs_.wait_for(lock, stop, seconds{2}, [&] { return !jobs_.empty(); }))
+    if (!has_jobs_.wait_for(lock, stop, seconds{std::exchange(is_loading_, false) ? 0 : 2},
+                            [&] { return !jobs_.empty(); }))
         return std::nullopt;
     auto next = jobs_.upper_bound(last_client_);
     if (next == jobs_.end()) next = jobs_.begin();
@@ -93,7 +99,13 @@ std::optional<QueryThread::Job> QueryThread::pop(const std::stop_token& stop) {
 
 api::Response QueryThread::answer(Job& job, const std::stop_token& stop) {
     while (follower_.wait(job.ticket, job.deadline, stop)) {
-        if (auto response = try_query(job.query, job.height)) return std::move(*response);
+        try {
+            if (auto response = try_query(job.query, job.height)) return std::move(*response);
+        } catch (const PrivateTermsMissing&) {  // Each attempt loads more of them.
+            if (steady_clock::now() < job.deadline && !stop.stop_requested()) continue;
+            return try_later(job.query,
+                             "The node is still reading the private values for search and order.");
+        }
         const auto newest = follower_.last_ticket();
         if (std::exchange(job.ticket, newest) == newest) break;
     }

@@ -38,6 +38,7 @@ class QueryThread {
     Follower& follower_;
     const Clients clients_;
     PrivateIndex private_index_;   // empty for anonymous clients
+    bool is_loading_ = false;      // the index has more to read, so the thread must not wait
     std::int64_t generation_ = 0;  // of the file to which the index belongs
 
     std::mutex mutex_;  // guards the jobs

@@ -12,6 +12,7 @@
 #include "contract/disclosure.hpp"
 #include "lang/compiler.hpp"
 #include "private_data/snapshot.hpp"
+#include "private_data/store_fixture.hpp"
 #include "read_model/reader.hpp"
 #include "read_model/selection.hpp"
 #include "read_model/terms.hpp"
@@ -70,14 +71,14 @@ struct Lists : testing::Test {
                 net.tx("founder",
                        {net.network(), ++seq, {chain::kStart}, {chain::kStart + 600}, actions}));
             for (const auto& disclosure : unsent) {
-                private_data::StoredValue stored;
-                stored.disclosure = disclosure.text;
                 const auto id = ledger::value_id({base::sha256(tokens.back())}, disclosure.digest);
-                values.values = values.values.put(id.hash, stored);
-                ++values.count;
+                store.add(private_data::Content::of_value(id, {}, disclosure.text, {}, true));
             }
         }
         unsent.clear();
+        store.write();
+        values.values = store.items();
+        values.count = store.totals().values;
         tip = net.add(net.block_on(tip, tokens)).value();
         ASSERT_EQ(tip->receipts.size(), tokens.size());
     }
@@ -95,7 +96,7 @@ struct Lists : testing::Test {
         try {
             Database database{path, Database::Mode::read};
             ASSERT_EQ(begin_reading(database), tip->id());
-            index.update(database, *tip, tip->height(), *view());
+            index.update(database, *tip, tip->height(), *view(), records_per_update);
             Reader reader{database, *tip, tip->height(), index};
             use(reader);
         } catch (const SortKeysMissing& missing) {
@@ -138,7 +139,10 @@ struct Lists : testing::Test {
     chain::TestNetwork net;
     chain::ValidBlockPtr tip = net.chain->tip();
     std::vector<contract::Disclosure> unsent;
+    disk::MemoryDisk disk;
+    private_data::Store store = private_data::open_test_store(disk);
     private_data::Snapshot values;
+    std::size_t records_per_update = SIZE_MAX;
     std::optional<Writer> writer;
     PrivateIndex index;
 };
@@ -368,6 +372,23 @@ TEST_F(Lists, use_private_values_when_they_arrive_and_only_while_the_node_may_re
     EXPECT_EQ(list({.collection = "people", .search = "zoe"}), Texts{});
     mine({{net.set_roles("founder", {"admin", "miner", "witness"})}});
     EXPECT_EQ(search_privately("zoe"), Texts{});
+}
+
+TEST_F(Lists, answer_other_queries_while_private_values_are_still_read) {
+    records_per_update = 1;
+    const auto count_attempts = [this](const char* word, const Texts& expected) {
+        for (int attempts = 1;; ++attempts) try {
+                EXPECT_EQ(search_privately(word), expected);
+                return attempts;
+            } catch (const PrivateTermsMissing&) {
+                EXPECT_FALSE(index.is_complete());
+            }
+    };
+    mine({{put("a", "Oslo", 1, "Zoë"), put("b", "Oslo", 1, "Yan"), put("c", "Oslo", 1, "Zoe")}});
+    EXPECT_EQ(list({.collection = "people", .reads_private = true}), (Texts{"a", "b", "c"}));
+    EXPECT_EQ(count_attempts("zoe", {"a", "c"}), 2);
+    mine({{put("a", "Oslo", 1, "Yan"), put("b", "Oslo", 1, "Zoe")}});
+    EXPECT_EQ(count_attempts("zoe", {"b", "c"}), 2);
 }
 
 // Threat: costly-query

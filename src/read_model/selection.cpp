@@ -37,7 +37,7 @@ RecordIds intersect(const Selection& selected, RecordIds ids) {
 
 RecordIds scan_private(const Collection& collection, const Selection& selected,
                        const auto& matches) {
-    const auto& records = *collection.private_terms;
+    const auto& records = collection.private_terms->records();
     const auto first = collection.first_record();
     RecordIds ids;
     if (selected) {
@@ -78,9 +78,8 @@ RecordIds apply_filter(const Collection& collection, Selection selected, const F
     if (collection.is_private(filter.member))
         return scan_private(collection, selected, [&](const PrivateTerms& terms) {
             if (!is_items(filter.index)) return filter.accepts(terms.sort_key(filter.member));
-            return std::ranges::any_of(terms.sort_keys, [&](const auto& sort_key) {
-                return sort_key.first == filter.member && filter.accepts(sort_key.second);
-            });
+            const auto accepts = [&](std::string_view key) { return filter.accepts(key); };
+            return terms.find_sort_key(filter.member, accepts).has_value();
         });
     if (!selected || std::ssize(*selected) * kSortKeysPerRecord >= count)
         return intersect(selected, read_ranges(collection, filter));
@@ -107,7 +106,7 @@ RecordIds find_word(const Collection& collection, const Selection& selected,
     const auto wanted = (is_substring ? "" : " ") + word + (is_whole ? " " : "");
     const auto bits = is_substring ? 0 : bits_of_beginning(word);
     return unite(ids, scan_private(collection, selected, [&](const PrivateTerms& terms) {
-                     return (terms.beginnings & bits) == bits && terms.words.contains(wanted);
+                     return (terms.beginnings & bits) == bits && terms.words().contains(wanted);
                  }));
 }
 

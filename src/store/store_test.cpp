@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "store/data_dir.hpp"
-#include "store/erasable_log.hpp"
 #include "store/sector_file.hpp"
 
 namespace store {
@@ -52,41 +51,6 @@ TEST_F(Store, a_sector_file_is_overwritten_only_where_a_crash_cannot_tear_it) {
     std::filesystem::remove(path);
     file.write("5");
     EXPECT_EQ(read_file(path, 1), "5");
-}
-
-TEST_F(Store, an_erasable_log_keeps_no_old_text_and_survives_a_crash_at_each_byte) {
-    using Texts = std::map<base::Hash, std::string>;
-    const auto path = folder + "/private.log";
-    const auto open_and_write = [&](const std::vector<ErasableLog::Change>& changes) {
-        Texts texts;
-        ErasableLog log{path, [&](const base::Hash& key, std::string_view text) {
-                            texts[key] = text;
-                            return true;
-                        }};
-        EXPECT_EQ(log.damaged_lines(), 0);
-        log.compact();
-        log.write(changes);
-        return texts;
-    };
-    const auto a = base::sha256("a");
-    const auto b = base::sha256("b");
-    open_and_write({{a, "old"}, {b, "gone"}});
-    const auto before = *read_file(path, 1'000);
-    open_and_write({{a, "new"}, {b, std::nullopt}});
-    const auto after = *read_file(path, 1'000);
-    EXPECT_FALSE(after.contains("old") || after.contains("gone"));
-    EXPECT_EQ(open_and_write({}), (Texts{{a, "new"}}));
-
-    const auto appended = before + after.substr(before.size());
-    for (std::size_t at = 0; at < after.size(); ++at) {
-        const bool was_appending = at >= before.size();
-        write_file(path,
-                   was_appending ? appended.substr(0, at)
-                                 : after.substr(0, at) + appended.substr(at),
-                   0600);
-        open_and_write({{b, "next"}});
-        EXPECT_EQ(open_and_write({}), (Texts{{a, was_appending ? "old" : "new"}, {b, "next"}}));
-    }
 }
 
 TEST_F(Store, a_data_directory_cannot_be_locked_twice) {

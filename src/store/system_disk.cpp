@@ -76,18 +76,16 @@ class SystemFile final : public disk::File {
     }
 
     void append(std::string_view bytes) override {
-        const auto old_size = static_cast<off_t>(size());
-        for (auto at = old_size; !bytes.empty();) {
-            const auto written = ::pwrite(fd_, bytes.data(), bytes.size(), at);
-            if (written < 0 && errno == EINTR) continue;
-            if (written < 0) {
-                const int error = errno;
-                if (at != old_size && ::ftruncate(fd_, old_size) != 0) exit_after_disk_error(path_);
-                throw_disk_error(path_, error);
-            }
-            at += written;
-            bytes.remove_prefix(static_cast<std::size_t>(written));
-        }
+        const auto old_size = size();
+        const int error = write_at(old_size, bytes);
+        if (error == 0) return;
+        if (size() != old_size && ::ftruncate(fd_, static_cast<off_t>(old_size)) != 0)
+            exit_after_disk_error(path_);
+        throw_disk_error(path_, error);
+    }
+
+    void overwrite(std::uint64_t offset, std::string_view bytes) override {
+        if (const int error = write_at(offset, bytes); error != 0) throw_disk_error(path_, error);
     }
 
     void truncate(std::uint64_t size) override {
@@ -101,6 +99,18 @@ class SystemFile final : public disk::File {
     }
 
   private:
+    /// Returns the number of the error, or 0.
+    [[nodiscard]] int write_at(std::uint64_t offset, std::string_view bytes) const {
+        for (auto at = static_cast<off_t>(offset); !bytes.empty();) {
+            const auto written = ::pwrite(fd_, bytes.data(), bytes.size(), at);
+            if (written < 0 && errno == EINTR) continue;
+            if (written < 0) return errno;
+            at += written;
+            bytes.remove_prefix(static_cast<std::size_t>(written));
+        }
+        return 0;
+    }
+
     int fd_;
     std::string path_;
 };

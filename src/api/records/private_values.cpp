@@ -38,22 +38,22 @@ std::optional<Response> refuse_unready(const engine::View& view) {
 }
 
 /// Returns the stored value unless it must be deleted.
-const private_data::StoredValue* find_stored(const engine::View& view, const ledger::ValueId& id) {
-    const auto* stored = view.private_values->values.find(id.hash);
-    if (stored == nullptr || view.private_values->circumstances.keeps(id, *view.tip)) return stored;
+std::optional<private_data::Item> find_stored(const engine::View& view, const ledger::ValueId& id) {
+    const auto stored = view.private_values->values.find_value(id);
+    if (!stored || view.private_values->circumstances.keeps(id, *view.tip)) return stored;
     const base::Time clock{view.now.seconds + view.clock_jump};
-    return must_delete(id, stored->origin, *view.tip, *view.final, clock) ? nullptr : stored;
+    return must_delete(id, stored->origin, *view.tip, *view.final, clock) ? std::nullopt : stored;
 }
 
-std::vector<const private_data::StoredValue*> values_of_token(const engine::View& view,
-                                                              const std::string& token) {
-    std::vector<const private_data::StoredValue*> values;
+std::vector<private_data::Item> values_of_token(const engine::View& view,
+                                                const std::string& token) {
+    std::vector<private_data::Item> values;
     const base::EntryId id{base::sha256(token)};
     const auto payload = base::write_json(payload_of(token).value_or(Json{}));
     for (const auto digest : contract::find_digests(payload))
-        if (const auto* stored = find_stored(view, ledger::value_id(id, digest));
-            stored && std::ranges::count(values, stored) == 0)
-            values.push_back(stored);
+        if (const auto stored = find_stored(view, ledger::value_id(id, digest));
+            stored && std::ranges::count(values, stored->id, &private_data::Item::id) == 0)
+            values.push_back(*stored);
     return values;
 }
 
@@ -140,9 +140,13 @@ bool PrivateReader::reads_own() const {
 }
 
 bool PrivateReader::may_show(const ledger::ValueId& id) const {
-    const auto* value = view_.tip->digests.find(id);
-    return value != nullptr && may_read(*node_, *value) && may_give(node_->id, *caller_, *value) &&
-           (value->organisations.empty() || reads_own());
+    const auto value = view_.tip->digests.find(id);
+    return value && may_show_value(*value);
+}
+
+bool PrivateReader::may_show_value(const ledger::PrivateValue& value) const {
+    return may_read(*node_, value) && may_give(node_->id, *caller_, value) &&
+           (value.organisations.empty() || reads_own());
 }
 
 void PrivateReader::add(const ledger::Record& record, const chain::ValidBlock& tip,
@@ -158,13 +162,13 @@ void PrivateReader::add_version(const ledger::RecordKey& key, const RecordVersio
     for (const auto digest : contract::find_digests(*version.text)) {
         // A later transaction in the same block may have replaced the value.
         const auto written = ledger::value_id(*transaction, digest);
-        const auto* id = tip.digests.find_id(key, digest, version.height);
-        if (id == nullptr) id = tip.digests.find_id(key, digest, {version.height.value - 1});
-        add_item(digest, id ? id : &written);
+        auto id = tip.digests.find_id(key, digest, version.height);
+        if (!id) id = tip.digests.find_id(key, digest, {version.height.value - 1});
+        add_item(digest, id.value_or(written));
     }
 }
 
-void PrivateReader::add_item(std::string_view digest, const ledger::ValueId* id) {
+void PrivateReader::add_item(std::string_view digest, const std::optional<ledger::ValueId>& id) {
     if (!base::base64url_decode(digest)) return;
     const auto item = describe(id);
     // Another record of the collection may have a copy of the digest.
@@ -185,15 +189,15 @@ Json PrivateReader::reveal(const Json& record) const {
     });
 }
 
-Json PrivateReader::describe(const ledger::ValueId* id) const {
-    const auto* value = id ? view_.tip->digests.find(*id) : nullptr;
-    if (value == nullptr)
-        return Json::object({{"by", "the contract"}, {"missing", "not_delivered"}});
-    const bool is_allowed = may_show(*id);
+Json PrivateReader::describe(const std::optional<ledger::ValueId>& id) const {
+    const auto value = id ? view_.tip->digests.find(*id) : std::nullopt;
+    if (!value) return Json::object({{"by", "the contract"}, {"missing", "not_delivered"}});
+    const bool is_allowed = may_show_value(*value);
     auto item = Json::object({{"missing", "deleted"}});
-    if (const auto* stored = is_allowed ? find_stored(view_, *id) : nullptr)
-        item = Json::object({{"disclosure", stored->disclosure},
-                             {"value", contract::parse_disclosure(stored->disclosure)->value}});
+    const auto stored = is_allowed ? find_stored(view_, *id) : std::nullopt;
+    if (const auto text = stored ? view_.private_values->values.read(*stored) : std::nullopt)
+        item = Json::object(
+            {{"disclosure", *text}, {"value", contract::parse_disclosure(*text)->value}});
     else if (!value->removed && is_allowed)
         item = Json::object({{"by", ledger::find_wallet(view_.tip->state, value->sender)->name},
                              {"missing", "not_delivered"}});
@@ -232,8 +236,9 @@ Outcome get_disclosures(const NodeRequest& request) {
     if (!request.http.caller.has_api_key && request.http.caller.wallet != (*lost)->wallet)
         return problem(403, "Forbidden", "Only its sender may read the values of a transaction.");
     Json::Array disclosures;
-    for (const auto* value : values_of_token(view, (*lost)->token))
-        disclosures.emplace_back(value->disclosure);
+    for (const auto& value : values_of_token(view, (*lost)->token))
+        if (auto text = view.private_values->values.read(value))
+            disclosures.emplace_back(std::move(*text));
     return private_response(Json::object({{"disclosures", std::move(disclosures)}}));
 }
 
@@ -241,13 +246,11 @@ std::optional<std::string> copies_of(const engine::View& view, const std::string
     if (view.private_values == nullptr) return std::nullopt;
     const auto values = values_of_token(view, token);
     if (values.empty()) return std::nullopt;
-    const auto lacks_copy = [&](const private_data::StoredValue* stored) {
-        if (!stored->is_only_here) return false;
+    const auto lacks_copy = [&](const private_data::Item& stored) {
+        if (!stored.is_only_here) return false;
         // No node accepts a copy of a replaced value, so nobody should wait for one.
-        const auto digest = contract::parse_disclosure(stored->disclosure)->digest;
-        const auto* value =
-            view.final->digests.find(ledger::value_id(stored->origin.transaction, digest));
-        return value == nullptr || !value->removed;
+        const auto value = view.final->digests.find(stored.id);
+        return !value || !value->removed;
     };
     return std::ranges::any_of(values, lacks_copy) ? "only_here" : "saved";
 }

@@ -35,8 +35,9 @@ class PrivateReader {
     [[nodiscard]] base::Json reveal(const base::Json& record) const;
 
   private:
-    void add_item(std::string_view digest, const ledger::ValueId* id);
-    [[nodiscard]] base::Json describe(const ledger::ValueId* id) const;
+    [[nodiscard]] bool may_show_value(const ledger::PrivateValue& value) const;
+    void add_item(std::string_view digest, const std::optional<ledger::ValueId>& id);
+    [[nodiscard]] base::Json describe(const std::optional<ledger::ValueId>& id) const;
 
     const engine::View& view_;
     std::string collection_;

@@ -93,13 +93,13 @@ private_data::Situation PrivateValues::situation() const {
     return result;
 }
 
-void PrivateValues::add_effects(private_data::Output output) {
+void PrivateValues::add_effects(const private_data::Output& output) {
     // What these cost, as a number of signatures.
     constexpr std::int64_t kKeyAgreement = 4;
     constexpr std::int64_t kWrite = 25;
     outbox_.work().signatures +=
-        kKeyAgreement * output.key_agreements + (output.writes.empty() ? 0 : kWrite);
-    if (!output.writes.empty()) outbox_.add(StorePrivate{std::move(output.writes)});
+        kKeyAgreement * output.key_agreements + (output.writes_lines ? kWrite : 0);
+    if (output.writes_store) outbox_.add(StorePrivate{});
     if (output.deleted_values > 0)
         outbox_.log("deleted private values: " + std::to_string(output.deleted_values));
     for (const auto& [peer, message] : output.messages) outbox_.send(peer, message);

@@ -47,7 +47,7 @@ class PrivateValues : public Handler {
 
   private:
     [[nodiscard]] private_data::Situation situation() const;
-    void add_effects(private_data::Output output);
+    void add_effects(const private_data::Output& output);
 
     const Connections& connections_;
     const Pool& pool_;

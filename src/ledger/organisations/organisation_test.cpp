@@ -216,20 +216,10 @@ TEST_F(RestrictedValues, get_no_reader_when_a_contract_moves_them) {
         {DigestChange::Kind::moved, {"canteen", "k"}, value.digest, from},
         {DigestChange::Kind::removed, from, value.digest}};
     index.apply({}, move, net.next_time());
-    const auto& moved = *index.find(value_id(value.transaction, value.digest));
+    const auto moved = *index.find(value_id(value.transaction, value.digest));
     EXPECT_TRUE(moved.collections.contains("canteen"));
     EXPECT_FALSE(may_read(wallet("bob"), moved));
     EXPECT_TRUE(may_read(wallet("carol"), moved));
-}
-
-TEST_F(RestrictedValues, keep_their_organisations_on_the_disk) {
-    const auto value = keep("bob", {"beta"});
-    const auto& tip = *net.chain->tip();
-    DigestIndex restored;
-    restored.restore(tip.digests.encode_last_block(tip.receipts));
-    const auto& read = *restored.find(value_id(value.transaction, value.digest));
-    EXPECT_EQ(read.organisations, value.organisations);
-    EXPECT_TRUE(may_read(wallet("dave"), read));
 }
 
 // Threat: majority-against-organisation

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/files/private_file.hpp"
 
+#include <filesystem>
 #include <fstream>
-#include "node/options.hpp"
+#include <utility>
+
 #include "store/file_names.hpp"
 
 namespace node {
@@ -13,49 +15,37 @@ std::optional<base::Time> read_backup_time(const std::string& home) {
     return file >> time.seconds ? std::optional{time} : std::nullopt;
 }
 
-PrivateFile::PrivateFile(const std::string& home, std::shared_ptr<const jose::DataKeys> keys,
-                         jose::RandomBytes random_bytes, private_data::Exchange& exchange,
-                         logging::Logger& log)
-    : keys_{std::move(keys)}, random_bytes_{std::move(random_bytes)} {
-    const auto path = home + "/private.log";
-    std::int64_t intact = 0;
-    std::int64_t complete = 0;
-    const auto read = [&](const base::Hash& key, std::string_view jwe) {
-        // A power failure can leave zeros in a new line, and spaces in a deleted one.  Such a line
-        // says nothing about the key.
-        if (jwe.contains('\0') || jwe.contains(' ')) return false;
-        ++complete;
-        const auto entry = base::parse_json(jose::decrypt_directly(jwe, keys_->store).value_or(""));
-        // The JWE repeats the key of its line, so that nobody can exchange two values in the file.
-        if (!entry || !base::has_members(*entry, {"content", "key"}) ||
-            *entry->find("key") != base::Json{base::hex(key)})
-            return false;
-        exchange.restore(key, *entry->find("content"));
-        ++intact;
-        return true;
-    };
-    file_ = std::make_unique<store::ErasableLog>(path, read);
-    const auto damaged = file_->damaged_lines();
-    if (complete - intact > intact)
-        throw StartupError{
-            "The key in " + home + "/private.jwe does not decrypt " + path +
-            ". Restore both files from the same backup. Or move private.log to another directory: "
-            "the node then gets the private values from other members."};
-    if (damaged > 0)
-        log.write("damaged",
-                  path + " had damaged lines: " + std::to_string(damaged) +
-                      ". The node asks other members for the values that it lacks.",
-                  base::Json::object(), logging::Level::warning);
-    file_->compact();
+PrivateFile::PrivateFile(const Options& options, disk::Disk& disk, jose::RandomBytes random_bytes,
+                         std::function<void()> note_progress, const logging::Logger& log) try
+    : path_{options.home + '/' + private_data::kLogFile},
+      log_{log},
+      store_{disk,
+             options.data_keys,
+             std::move(random_bytes),
+             {.note_progress = std::move(note_progress)}} {
+    using std::filesystem::perms;
+    std::filesystem::permissions(path_, perms::owner_read | perms::owner_write);
+    log_damage();
+} catch (const private_data::WrongKey&) {
+    throw StartupError{
+        "The key in " + options.home + "/private.jwe does not decrypt " + options.home +
+        "/private.log. Restore both files from the same backup. Or move private.log to another "
+        "directory: the node then gets the private values from other members."};
 }
 
-void PrivateFile::write(private_data::Writes writes) {
-    for (auto& [key, text] : writes)
-        if (text)
-            text = jose::encrypt_directly(R"({"content":)" + *text + R"(,"key":")" +
-                                              base::hex(key) + R"("})",
-                                          keys_->store, random_bytes_);
-    file_->write(writes);
+void PrivateFile::write() {
+    store_.write();
+    log_damage();
+}
+
+void PrivateFile::log_damage() {
+    const auto lines =
+        store_.damaged_lines() - std::exchange(logged_lines_, store_.damaged_lines());
+    if (lines > 0)
+        log_.write("damaged",
+                   path_ + " had damaged lines: " + std::to_string(lines) +
+                       ". The node asks other members for the values that it lacks.",
+                   base::Json::object(), logging::Level::warning);
 }
 
 }  // namespace node

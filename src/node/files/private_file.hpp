@@ -1,34 +1,37 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
-#include <memory>
+#include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 
 #include "log/logger.hpp"
-#include "private_data/exchange.hpp"
-#include "store/erasable_log.hpp"
+#include "node/options.hpp"
+#include "private_data/store.hpp"
 
 namespace node {
 
 /// Returns when the last backup has begun.  Its mark lacks that time if a restore has written it.
 std::optional<base::Time> read_backup_time(const std::string& home);
 
-/// The file `private.log`, with one JWE for each private value, deposit and reader token.
+/// The store of private values in the data directory.  It tells the operator about damage.
 class PrivateFile {
   public:
-    /// Gives the content to the exchange.  Throws StartupError if the file was written with another
-    /// key, and std::system_error.
-    PrivateFile(const std::string& home, std::shared_ptr<const jose::DataKeys> keys,
-                jose::RandomBytes random_bytes, private_data::Exchange& exchange,
-                logging::Logger& log);
+    /// Throws StartupError if the file was written with another key, and std::system_error.
+    PrivateFile(const Options& options, disk::Disk& disk, jose::RandomBytes random_bytes,
+                std::function<void()> note_progress, const logging::Logger& log);
 
+    [[nodiscard]] private_data::Store& store() { return store_; }
     /// Returns when the changes are on the disk.
-    void write(private_data::Writes writes);
+    void write();
 
   private:
-    std::shared_ptr<const jose::DataKeys> keys_;
-    jose::RandomBytes random_bytes_;
-    std::unique_ptr<store::ErasableLog> file_;
+    void log_damage();
+
+    std::string path_;
+    const logging::Logger& log_;
+    private_data::Store store_;
+    std::int64_t logged_lines_ = 0;
 };
 
 }  // namespace node

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+// The file of a run has its entries, its mark, zeros, and two numbers that end a page: how many
+// entries there are, and the size of the mark.  Then the checksums of all these pages follow.
+#pragma once
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <string_view>
+
+#include "base/hash.hpp"
+#include "disk/disk.hpp"
+#include "ledger/checked_bytes.hpp"
+
+namespace hash_index {
+
+struct Entry {
+    base::Hash key;
+    std::string_view value;  // empty if the key was erased
+};
+
+/// An immutable file with entries in the order of their keys.  Any thread may read it.  All
+/// functions throw ledger::DamagedFile.
+class Run {
+  public:
+    Run(disk::Disk& disk, const ledger::DamageReporter& file, std::size_t value_bytes);
+
+    [[nodiscard]] std::uint64_t size() const { return count_; }
+    /// The value is valid as long as the run.
+    [[nodiscard]] Entry at(std::uint64_t position) const;
+    /// Returns the position of the first key that is not below `key`.
+    [[nodiscard]] std::uint64_t lower_bound(const base::Hash& key) const;
+    [[nodiscard]] const std::string& mark() const { return mark_; }
+    /// Compares about 1 MiB with its checksums.  Returns the next offset, or 0 at the end.
+    [[nodiscard]] std::uint64_t check_part(std::uint64_t offset) const;
+
+  private:
+    [[nodiscard]] base::Hash key_at(std::uint64_t position) const;
+
+    std::size_t entry_bytes_;
+    ledger::CheckedBytes bytes_;
+    std::uint64_t count_ = 0;
+    std::string mark_;
+};
+
+/// Writes PATH.new, and renames it when it is complete.  It cannot continue after an exception.
+class RunWriter {
+  public:
+    RunWriter(disk::Disk& disk, std::string path, std::size_t value_bytes);
+
+    /// Requires: the keys rise.
+    void add(const Entry& entry);
+    /// Returns when the run and its name are on the disk.
+    void finish(std::string_view mark);
+
+  private:
+    void write_pages();
+
+    disk::Disk& disk_;
+    std::string path_;
+    std::size_t value_bytes_;
+    std::unique_ptr<disk::File> file_;
+    std::string unwritten_;
+    std::string sums_;
+    std::uint64_t count_ = 0;
+};
+
+}  // namespace hash_index

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "private_data/store.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace private_data {
+
+namespace {
+
+/// A crash loses the confirmations of at most this many seconds.
+constexpr int kTicksPerSave = 5;
+constexpr std::size_t kLinesCheckedPerTick = 128;
+constexpr std::size_t kItemsCountedPerTick = 32'768;
+
+}  // namespace
+
+std::optional<std::string> Store::read(const Item& item) {
+    const auto line = log_.read(item.line);
+    if (auto text = items().decrypt(item, line)) return text;
+    // After a crash, the index can still have a line that was erased.
+    if (!line.starts_with(' ') && !line.ends_with(' ')) ++damaged_lines_;
+    erase(item);
+    return std::nullopt;
+}
+
+void Store::add(const Content& content) {
+    auto item = content.describe().value();
+    item.line = log_.append(content.encrypt(*keys_, random_bytes_));
+    is_sealed_ = false;
+    put(item);
+}
+
+void Store::put(const Item& item) {
+    if (const auto old = items().find(item.key)) erase(*old);
+    index_.put(item.key, item.encode());
+    count(item, 1);
+}
+
+void Store::update(const Item& before, const Item& after) {
+    const auto encoded = after.encode();
+    if (encoded == before.encode()) return;
+    index_.put(after.key, encoded);
+    count(before, -1);
+    count(after, 1);
+}
+
+void Store::erase(const Item& item) {
+    log_.erase(item.line);
+    is_sealed_ = false;
+    index_.erase(item.key);
+    count(item, -1);
+}
+
+void Store::count(const Item& item, std::int64_t sign) {
+    totals_.add(item, sign);
+    if (item.needs_copy && since_ && item.origin.received >= *since_ &&
+        (!next_counted_ || item.key < *next_counted_))
+        need_copy_since_ += sign;
+}
+
+void Store::count_since(std::optional<base::Time> time) {
+    if (std::exchange(since_, time) == time) return;
+    need_copy_since_ = 0;
+    next_counted_ = time && totals_.need_copy > 0 ? std::optional{base::Hash{}} : std::nullopt;
+    continue_count();
+}
+
+void Store::continue_count() {
+    constexpr std::size_t kPart = 1'024;
+    for (std::size_t done = 0; next_counted_ && done < kItemsCountedPerTick; done += kPart)
+        for (const auto& item : items().list(next_counted_, kPart))
+            if (item.needs_copy && item.origin.received >= *since_) ++need_copy_since_;
+}
+
+void Store::check_some_lines() {
+    for (const auto& item : items().list(next_checked_, kLinesCheckedPerTick)) read(item);
+}
+
+void Store::tick() {
+    ticks_since_save_ = std::min(ticks_since_save_ + 1, kTicksPerSave);
+    continue_count();
+    check_some_lines();
+    index_.check_next_part();
+}
+
+bool Store::is_save_due() const {
+    return index_.unsaved() > 0 &&
+           (ticks_since_save_ == kTicksPerSave || index_.unsaved() >= options_.unsaved_max);
+}
+
+void Store::write() {
+    log_.write();
+    if (is_save_due()) save();
+}
+
+void Store::close() {
+    log_.write();
+    if (index_.unsaved() > 0) save();
+}
+
+}  // namespace private_data

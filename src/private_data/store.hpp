@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+// The private values, deposits and reader tokens of a node, on its disk.
+//
+// `private.log` is the truth, and the only file that has a value.  So a backup copies one file, and
+// overwriting one line deletes a value without a trace.  `private_index/` says where each line is.
+// It also has the latest confirmation of each copy, which would otherwise rewrite every value four
+// times a day.  A start reads only the lines behind the last save of the index.  If the index is
+// lost, the node reads all lines, and asks the other members to confirm their copies again.
+//
+// An operator or an older program can replace the log.  So each save adds a random *seal* to the
+// log, as a line that counts as erased, and the index is used only if the log has its seal.
+#pragma once
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <stdexcept>
+#include <string>
+
+#include "hash_index/index.hpp"
+#include "ledger/state.hpp"
+#include "private_data/stored_items.hpp"
+
+namespace private_data {
+
+inline constexpr const char* kLogFile = "private.log";
+inline constexpr const char* kIndexFolder = "private_index";
+
+/// The key does not decrypt the log.  Nothing in the log was changed.
+class WrongKey : public std::runtime_error {
+  public:
+    WrongKey() : runtime_error{"The key does not decrypt the private values."} {}
+};
+
+/// A file of the index was damaged, and is removed.  The next Store makes it again.
+class DamagedIndex : public ledger::DamagedFile {
+  public:
+    explicit DamagedIndex(const std::string& path)
+        : DamagedFile{"The file " + path + " is damaged."} {}
+};
+
+/// One thread may call it.  Changes count at once, but reach the disk only with `write`.
+class Store {
+  public:
+    struct Options {
+        std::size_t unsaved_max = 8'192;  // changes of the index, which take 3 MiB of memory
+        std::function<void()> note_progress = [] {};  // is called during a long start
+    };
+    /// Throws WrongKey.  Removes the erased lines if they are more than half of the log.
+    Store(disk::Disk& disk, std::shared_ptr<const jose::DataKeys> keys,
+          jose::RandomBytes random_bytes, Options options);
+
+    /// Other threads can read the lines of these items after `write`.
+    [[nodiscard]] StoredItems items() const { return {index_.version(), log_.file(), keys_}; }
+    [[nodiscard]] const Totals& totals() const { return totals_; }
+    /// If the line is damaged, erases the item and returns nullopt.
+    std::optional<std::string> read(const Item& item);
+    /// How many items were lost because of damage, since the store was opened.
+    [[nodiscard]] std::int64_t damaged_lines() const { return damaged_lines_; }
+
+    /// Replaces the item with the same key, if there is one.
+    void add(const Content& content);
+    /// Changes what the index says about an item, but not its line.
+    void update(const Item& before, const Item& after);
+    void erase(const Item& item);
+
+    /// Begins to count the values that need a copy and were received since this time.
+    void count_since(std::optional<base::Time> time);
+    /// With many values, the count is complete only after some ticks.
+    [[nodiscard]] std::int64_t need_copy_since() const { return need_copy_since_; }
+    /// Looks for damage in a part of the files, and lets the next `write` save the index if that is
+    /// due.  Call it every second.
+    void tick();
+
+    [[nodiscard]] bool has_new_lines() const { return log_.has_changes(); }
+    [[nodiscard]] bool needs_write() const { return log_.has_changes() || is_save_due(); }
+    /// Returns when the lines are on the disk.  If the disk was full, the call can be repeated.
+    void write();
+    /// Also saves the index, so that the next start loses no confirmation.
+    void close();
+
+  private:
+    [[nodiscard]] bool is_save_due() const;
+    void count(const Item& item, std::int64_t sign);
+    void put(const Item& item);
+    void continue_count();
+    void check_some_lines();
+
+    // These are in store_files.cpp.
+    [[nodiscard]] static hash_index::Index open_index(disk::Disk& disk);
+    [[nodiscard]] std::optional<std::uint64_t> load_mark();
+    void require_key() const;
+    void read_lines(std::uint64_t offset);
+    void compact();
+    void add_seal();
+    [[nodiscard]] std::string hash_seal() const;
+    void save_index(std::uint64_t indexed_bytes);
+    void save();
+
+    disk::Disk& disk_;
+    std::shared_ptr<const jose::DataKeys> keys_;
+    jose::RandomBytes random_bytes_;
+    Options options_;
+    ErasableLog log_;
+    hash_index::Index index_;
+    Totals totals_;
+    Line seal_;
+    bool is_sealed_ = false;  // the log has not changed since its last seal
+    int ticks_since_save_ = 0;
+    std::int64_t damaged_lines_ = 0;
+    std::optional<base::Hash> next_checked_;
+
+    std::optional<base::Time> since_;
+    std::int64_t need_copy_since_ = 0;
+    std::optional<base::Hash> next_counted_;  // nullopt if the count includes all keys
+};
+
+}  // namespace private_data

@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+// How a Store opens its files, and keeps the index in step with the log.
+#include <algorithm>
+#include <utility>
+
+#include "private_data/store.hpp"
+
+namespace private_data {
+
+using base::Json;
+
+namespace {
+
+constexpr std::string_view kSealPrefix = " seal ";
+
+Json json_of(std::uint64_t number) { return static_cast<std::int64_t>(number); }
+
+}  // namespace
+
+Store::Store(disk::Disk& disk, std::shared_ptr<const jose::DataKeys> keys,
+             jose::RandomBytes random_bytes, Options options)
+    : disk_{disk},
+      keys_{std::move(keys)},
+      random_bytes_{std::move(random_bytes)},
+      options_{std::move(options)},
+      log_{disk, kLogFile},
+      index_{open_index(disk)} {
+    disk_.remove(std::string{kLogFile} + ".new");
+    const auto indexed_bytes = load_mark();
+    if (!indexed_bytes) {
+        require_key();
+        index_.clear();
+    }
+    read_lines(indexed_bytes.value_or(0));
+    check_some_lines();
+    const auto used = static_cast<std::uint64_t>(totals_.bytes);
+    log_.write();
+    if (log_.size() > 2 * used && disk_.free_bytes() > 2 * used) compact();
+}
+
+hash_index::Index Store::open_index(disk::Disk& disk) {
+    const auto on_damage = [&disk](const std::string& path) {
+        disk.remove(path);
+        throw DamagedIndex{path};
+    };
+    disk.create_folder(kIndexFolder);
+    for (;;) {
+        try {
+            return {disk, {disk::join(kIndexFolder, "run"), on_damage}, Item::kEncodedBytes};
+        } catch (const DamagedIndex&) {  // The runs before this one are still of use.
+        }
+    }
+}
+
+/// Returns how many bytes of the log the index covers, or nullopt if it belongs to another log.
+std::optional<std::uint64_t> Store::load_mark() {
+    const auto mark = base::parse_json(index_.mark());
+    if (!mark) return std::nullopt;
+    const auto number = [&](const char* name) {
+        return static_cast<std::uint64_t>(*mark->find(name)->integer());
+    };
+    seal_ = {number("seal_offset"), number("seal_length")};
+    if (std::max(seal_.end(), number("indexed")) > log_.size() ||
+        *mark->find("seal") != Json{hash_seal()})
+        return std::nullopt;
+    totals_ = Totals::from_json(*mark->find("totals"));
+    return number("indexed");
+}
+
+/// The hash includes the key, so that an index that fits also proves the key.
+std::string Store::hash_seal() const {
+    return base::hex(base::sha256_of({log_.read(seal_), keys_->store.bytes}));
+}
+
+void Store::require_key() const {
+    constexpr int kSampleLines = 1'000;
+    int intact = 0;
+    int unreadable = 0;
+    log_.for_each(0, [&](const Line&, std::string_view text) {
+        // A power failure can leave zeros in a new line, and spaces in an erased one.  Such a line
+        // says nothing about the key.
+        if (!text.contains('\0') && std::ranges::count(text, ' ') == 1)
+            ++(Content::decrypt(text, *keys_) ? intact : unreadable);
+        options_.note_progress();
+        return intact + unreadable < kSampleLines;
+    });
+    if (unreadable > intact) throw WrongKey{};
+}
+
+void Store::read_lines(std::uint64_t offset) {
+    const auto end = log_.for_each(offset, [this](const Line&, std::string_view) {
+        options_.note_progress();
+        return true;
+    });
+    log_.truncate(end);
+    log_.for_each(offset, [&](const Line& line, std::string_view text) {
+        if (text.starts_with(kSealPrefix) || text.find_first_not_of(' ') == text.npos) return true;
+        const auto content = Content::decrypt(text, *keys_);
+        if (auto item = content ? content->describe() : std::nullopt) {
+            item->line = line;
+            put(*item);
+        } else {
+            if (!content && !text.starts_with(' ') && !text.ends_with(' ')) ++damaged_lines_;
+            log_.erase(line);
+        }
+        if (index_.unsaved() >= options_.unsaved_max) {
+            add_seal();
+            save_index(line.end());
+        }
+        options_.note_progress();
+        return line.end() < end;
+    });
+}
+
+/// The saves in between have no mark, so a crash makes the next start read all lines.
+void Store::compact() {
+    const auto path = std::string{kLogFile} + ".new";
+    ErasableLog compacted{disk_, path};
+    const auto old = items();
+    std::optional<base::Hash> next;
+    do {
+        for (auto item : old.list(next, options_.unsaved_max)) {
+            item.line = compacted.append(log_.read(item.line));
+            index_.put(item.key, item.encode());
+        }
+        compacted.write();
+        if (next) index_.save("");
+        options_.note_progress();
+    } while (next);
+    disk_.rename(path, kLogFile);
+    log_ = ErasableLog{disk_, kLogFile};
+    is_sealed_ = false;
+    save();
+}
+
+void Store::add_seal() {
+    constexpr std::size_t kSealBytes = 12;
+    if (!std::exchange(is_sealed_, true))
+        seal_ = log_.append(std::string{kSealPrefix} + base::hex(random_bytes_(kSealBytes)));
+    log_.write();
+}
+
+void Store::save_index(std::uint64_t indexed_bytes) {
+    index_.save(base::write_json(Json::object({{"indexed", json_of(indexed_bytes)},
+                                               {"seal", hash_seal()},
+                                               {"seal_length", json_of(seal_.length)},
+                                               {"seal_offset", json_of(seal_.offset)},
+                                               {"totals", totals_.to_json()}})));
+}
+
+void Store::save() {
+    ticks_since_save_ = 0;
+    add_seal();
+    save_index(log_.size());
+}
+
+}  // namespace private_data

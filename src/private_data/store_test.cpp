@@ -1,0 +1,201 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "private_data/store.hpp"
+
+#include <gtest/gtest.h>
+
+#include <random>
+
+#include "private_data/store_fixture.hpp"
+
+namespace private_data {
+
+namespace {
+
+using Texts = std::map<base::ValueId, std::string>;
+
+struct PrivateStore : testing::Test {
+    PrivateStore() { open(); }
+
+    void open(char key = 'k') {
+        store.reset();
+        lines_read = 0;
+        store.emplace(open_test_store(disk, {8, [this] { ++lines_read; }}, key));
+    }
+    static base::ValueId id_of(std::uint64_t number) {
+        return {base::sha256(std::to_string(number))};
+    }
+    void add(std::uint64_t number, const std::string& text) {
+        const base::Time received{static_cast<std::int64_t>(number)};
+        store->add(Content::of_value(id_of(number), {{}, received}, text, {}, true));
+        model[id_of(number)] = text;
+    }
+    void fill(std::uint64_t count) {
+        for (std::uint64_t number = 0; number < count; ++number) {
+            add(number, "value " + std::to_string(number));
+            store->write();
+        }
+    }
+    void erase(std::uint64_t number) {
+        if (const auto item = store->items().find_value(id_of(number))) store->erase(*item);
+        model.erase(id_of(number));
+    }
+    void confirm(std::uint64_t number) {
+        const auto before = store->items().find_value(id_of(number)).value();
+        auto after = before;
+        after.copy = Copy{Copy::Kind::reader, {}, {77}};
+        after.is_only_here = after.needs_copy = false;
+        store->update(before, after);
+    }
+    Texts read_index() {
+        Texts texts;
+        std::optional<base::Hash> next;
+        for (const auto& item : store->items().list(next, SIZE_MAX))
+            if (const auto text = store->read(item)) texts[item.id] = *text;
+        store->write();
+        EXPECT_EQ(store->totals().values, std::ssize(texts));
+        return texts;
+    }
+    std::string log() { return disk::read_file(disk, kLogFile, SIZE_MAX).value(); }
+    /// Returns what somebody with the key finds in the file.  All other lines must be blank.
+    Texts read_log() {
+        Texts texts;
+        ErasableLog{disk, kLogFile}.for_each(0, [&](const Line&, std::string_view line) {
+            if (const auto content = Content::decrypt(line, *make_test_keys('k')))
+                EXPECT_TRUE(texts.emplace(base::ValueId{content->key}, content->text()).second);
+            else
+                EXPECT_TRUE(line.starts_with(" seal ") || line.find_first_not_of(' ') == line.npos);
+            return true;
+        });
+        return texts;
+    }
+
+    disk::MemoryDisk disk{0};
+    std::optional<Store> store;
+    Texts model;
+    int lines_read = 0;
+};
+
+}  // namespace
+
+// Threat: deleted-value, lost-values
+TEST_F(PrivateStore, keeps_each_written_value_and_no_erased_one_if_the_power_fails_at_any_time) {
+    std::mt19937_64 random{1};
+    const auto choose = [&](std::uint64_t bound) { return random() % bound; };
+    for (int round = 0; round < 200; ++round) {
+        auto written = model;
+        if (round % 10 == 9) disk.remove(kIndexFolder);  // as after an upgrade
+        disk.cut_power_after(choose(60));
+        try {
+            for (open();; written = model) {
+                for (int change = 0; change < 3; ++change)
+                    if (const auto number = (choose(10) * 3) + static_cast<unsigned>(change);
+                        choose(3) == 0)
+                        erase(number);
+                    else
+                        add(number, std::to_string(random()));
+                store->write();
+            }
+        } catch (const disk::PowerCut&) {
+            round % 2 == 0 ? disk.restart(choose) : disk.restart_process();
+        }
+        open();
+        auto found = read_index();
+        ASSERT_EQ(found, read_log());
+        for (std::uint64_t number = 0; number < 30; ++number) {
+            const auto text_in = [&](const Texts& texts) {
+                return texts.contains(id_of(number)) ? texts.at(id_of(number)) : "";
+            };
+            ASSERT_TRUE(text_in(found) == text_in(written) || text_in(found) == text_in(model));
+        }
+        model = std::move(found);
+    }
+}
+
+TEST_F(PrivateStore, reads_only_the_last_lines_at_a_start_and_keeps_confirmations) {
+    fill(300);
+    confirm(5);
+    store->close();
+    add(300, "after the last save");
+    store->write();
+    open();
+    EXPECT_LT(lines_read, 5);
+    EXPECT_EQ(store->totals().need_copy, 300);
+    EXPECT_EQ(store->items().find_value(id_of(5))->copy->confirmed, base::Time{77});
+    EXPECT_EQ(read_index(), model);
+}
+
+TEST_F(PrivateStore, removes_erased_lines_at_a_start_if_they_are_half_of_the_file) {
+    fill(60);
+    confirm(59);
+    for (std::uint64_t number = 0; number < 40; ++number) erase(number);
+    store->close();
+    open();
+    EXPECT_FALSE(log().contains("  "));
+    open();
+    EXPECT_EQ(store->totals().need_copy, 19);
+    EXPECT_EQ(read_index(), model);
+}
+
+// Threat: deleted-value
+TEST_F(PrivateStore, makes_its_index_again_for_an_older_copy_of_the_log) {
+    fill(20);
+    store->close();
+    const auto old_log = log();
+    const auto old_model = model;
+    erase(3);
+    store->close();
+    disk::replace_file(disk, kLogFile, old_log + std::string(100, ' ') + '\n');
+    open();
+    EXPECT_EQ(read_index(), old_model) << "Otherwise no sweep would find the value again.";
+}
+
+TEST_F(PrivateStore, refuses_another_key_and_changes_nothing) {
+    fill(20);
+    store->close();
+    const auto before = log();
+    EXPECT_THROW(open('x'), WrongKey);
+    EXPECT_EQ(log(), before);
+    open();
+    EXPECT_LT(lines_read, 5);
+}
+
+TEST_F(PrivateStore, finds_a_damaged_line_and_a_damaged_index_in_the_background) {
+    fill(300);
+    store->close();
+    disk.damage(kLogFile, store->items().find_value(id_of(7))->line.offset + 100);
+    model.erase(id_of(7));
+    for (int second = 0; second < 3; ++second) store->tick();
+    EXPECT_EQ(store->damaged_lines(), 1);
+    EXPECT_EQ(read_index(), model);
+
+    disk.damage(disk::join(kIndexFolder, disk.list(kIndexFolder).front()), 10);
+    const auto run_a_minute = [this] {
+        for (int second = 0; second < 60; ++second) store->tick();
+    };
+    EXPECT_THROW(run_a_minute(), DamagedIndex);
+    open();
+    EXPECT_EQ(read_index(), model);
+}
+
+TEST_F(PrivateStore, counts_the_values_without_a_copy_since_a_backup) {
+    fill(20);
+    store->count_since(base::Time{15});
+    EXPECT_EQ(store->need_copy_since(), 5);
+    confirm(3);
+    confirm(16);
+    erase(17);
+    add(30, "new");
+    EXPECT_EQ(store->need_copy_since(), 4);
+}
+
+TEST_F(PrivateStore, repeats_a_write_that_a_full_disk_has_refused) {
+    fill(7);
+    disk.set_capacity(disk.used_bytes());
+    add(0, "replaced");
+    EXPECT_THROW(store->write(), disk::NoSpace);
+    disk.set_capacity(SIZE_MAX);
+    store->write();
+    EXPECT_EQ(read_log(), model);
+}
+
+}  // namespace private_data
