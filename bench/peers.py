@@ -126,8 +126,8 @@ def parse_options() -> argparse.Namespace:
                         help="existing folder on the disk to measure (default: that of the program)")
     options = parser.parse_args()
     options.figures = options.figures or (FIGURES_WITH_BEFORE if options.before else FIGURES)
-    for program in filter(None, (options.program, options.before)):
-        if not shutil.which(program):
+    for program in options.program, options.before:
+        if program and not shutil.which(program):
             parser.error(f"{program} is not a program.")
     if options.writes < 1 or options.disk_seconds < 1 or options.transactions < 1_000:
         parser.error("--writes and --disk-seconds must be at least 1, and --transactions at least 1000.")

@@ -28,6 +28,12 @@ def measures_a_network():
     assert {len(token) for token in (PREPARED / "tokens.txt").read_text().split()} == {1_024}
 
 
+def loses_nothing_in_a_burst():
+    """Many transactions arrive together, so the verifier threads get those of clients and of the peer."""
+    result = json.loads(load(f"--folder={FOLDER / 'burst'}", "--nodes=2", "--wallets=10", "--rate=1000", "--json").stdout)
+    assert (result["final"], result["failures"]) == (1_000, []), result
+
+
 def measures_version_1():
     result = json.loads(load(f"--folder={FOLDER / 'first'}", "--nodes=1", "--wallets=1", "--protocol-version=1", "--json").stdout)
     assert (result["settings"]["protocol_version"], result["final"]) == (1, 20), result
@@ -58,6 +64,7 @@ def stops_its_nodes(signal_number, code):
 
 
 measures_a_network()
+loses_nothing_in_a_burst()
 measures_version_1()
 refuses_folders_that_do_not_fit()
 fails_if_the_nodes_refuse()
