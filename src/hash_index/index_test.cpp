@@ -115,8 +115,8 @@ TEST_F(HashIndex, finds_damage_in_a_page_that_has_matched_before) {
     ASSERT_EQ(read_all(index->version()), model);
     while (!index->check_next_part()) continue;
     disk.damage("runs-0-0", 5'000);
-    EXPECT_THROW(index->check_next_part(), ledger::DamagedFile);
     EXPECT_THROW(read_all(index->version()), ledger::DamagedFile);
+    EXPECT_THROW(index->check_next_part(), ledger::DamagedFile);
     EXPECT_TRUE(index->check_next_part());
 }
 

@@ -39,7 +39,8 @@ double fraction_of(const base::Hash& key) {
 }  // namespace
 
 Run::Run(disk::Disk& disk, const ledger::DamageReporter& file, std::size_t value_bytes)
-    : entry_bytes_{sizeof(base::Hash) + value_bytes}, bytes_{map_run(disk, file)} {
+    : entry_bytes_{sizeof(base::Hash) + value_bytes + sizeof(ledger::Checksum)},
+      bytes_{map_run(disk, file)} {
     const auto end = ledger::read_stored<RunEnd>(bytes_, bytes_.size() - sizeof(RunEnd));
     count_ = end.count;
     mark_ = bytes_.read(count_ * entry_bytes_, end.mark_bytes);
@@ -50,7 +51,9 @@ base::Hash Run::key_at(std::uint64_t position) const {
 }
 
 Entry Run::at(std::uint64_t position) const {
-    const auto bytes = bytes_.read(position * entry_bytes_, entry_bytes_);
+    const auto summed = bytes_.read(position * entry_bytes_, entry_bytes_);
+    const auto bytes = summed.substr(0, entry_bytes_ - sizeof(ledger::Checksum));
+    if (!summed.ends_with(ledger::stored_bytes(ledger::checksum_of(bytes)))) bytes_.report_damage();
     const auto value = bytes.substr(sizeof(base::Hash));
     return {ledger::stored_value<base::Hash>(bytes),
             value.find_first_not_of('\0') == value.npos ? std::string_view{} : value};
@@ -78,6 +81,9 @@ std::uint64_t Run::lower_bound(const base::Hash& key) const {
             above = fraction_of(found);
         }
     }
+    // If the neighbours are intact, no damaged key has misled the search.
+    if (low > 0) static_cast<void>(at(low - 1));
+    if (low < count_) static_cast<void>(at(low));
     return low;
 }
 
@@ -95,8 +101,11 @@ RunWriter::RunWriter(disk::Disk& disk, std::string path, std::size_t value_bytes
       file_{disk.create(path_ + ".new")} {}
 
 void RunWriter::add(const Entry& entry) {
+    const auto begin = unwritten_.size();
     unwritten_.append(base::view(entry.key)).append(entry.value);
     unwritten_.append(value_bytes_ - entry.value.size(), '\0');
+    unwritten_ +=
+        ledger::stored_bytes(ledger::checksum_of(std::string_view{unwritten_}.substr(begin)));
     ++count_;
     if (unwritten_.size() < 4 * kPartBytes) return;
     write_pages();

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // The file of a run has its entries, its mark, zeros, and two numbers that end a page: how many
 // entries there are, and the size of the mark.  Then the checksums of all these pages follow.
+//
+// A page is compared only at its first use, but the system can read it from the disk again later.
+// So each entry also ends with a checksum: a wrong one could make its owner erase something else.
 #pragma once
 #include <cstdint>
 #include <memory>

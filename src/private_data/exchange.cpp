@@ -21,6 +21,8 @@ constexpr std::size_t kItemsPerSweep = 2'000;
 constexpr int kValueDepthMax = 24;
 /// After this time, a node that has started would have reached any better informed member.
 constexpr std::int64_t kCatchUpSeconds = 30;
+/// A node usually needs less time to connect to another member.
+constexpr std::int64_t kConnectTicks = 6;
 
 /// Collects the items of one message.
 class ItemList {
@@ -441,9 +443,12 @@ void Exchange::count_shortfall() {
     for (const auto& submission : submissions_)
         for (const auto& id : submission.ids)
             if (values_.needs_copy(id)) in_hand_over.insert(id);
-    const bool has_shortfall = store_.totals().need_copy > std::ssize(in_hand_over) &&
-                               readers_.has_other_node_than(own_id_);
-    shortfall_seconds_ = has_shortfall ? shortfall_seconds_ + 1 : 0;
+    const auto shortfall = store_.totals().need_copy - std::ssize(in_hand_over);
+    // After a restore, members need some time to confirm the copies that they have.
+    const bool is_falling =
+        shortfall < std::exchange(shortfall_, shortfall) && shortfall_seconds_ <= kHandOverSeconds;
+    const bool lasts = shortfall > 0 && !is_falling && readers_.has_other_node_than(own_id_);
+    shortfall_seconds_ = lasts ? shortfall_seconds_ + 1 : 0;
 }
 
 Output Exchange::tick(const Situation& situation) {
@@ -455,6 +460,7 @@ Output Exchange::tick(const Situation& situation) {
         for (const auto& reader : readers_.all(situation))
             if (reader.id != own_id_) deleted_by_members_[reader.wallet->id] = {};
     }
+    ++ticks_;
     started_ = std::min(*started_, clock);  // the clock may have been set back
     is_current_ = is_current_ || situation.final->header().iat > *started_;
     readers_.add(own_token_, situation);
@@ -511,11 +517,12 @@ Output Exchange::finish(const Situation& situation) {
             peer != peers_.end() && peer->second.refusals.is_full())
             full_keepers.push_back(member.wallet->id);
     const auto& totals = store_.totals();
-    snapshot_ = std::make_shared<const Snapshot>(Snapshot{
-        key_, store_.items(), totals.values, values_.cleared(), missing_.count(), totals.need_copy,
-        totals.deposits, is_current_, values_.deleted_up_to(), deleted_by_members_,
-        shortfall_seconds_ > kHandOverSeconds, circumstances_, values_.restricted(),
-        store_.need_copy_since(), deposits_.describe_use(), std::move(full_keepers)});
+    snapshot_ = std::make_shared<const Snapshot>(
+        Snapshot{key_, store_.items(), totals.values, values_.cleared(), missing_.count(),
+                 totals.need_copy, totals.deposits, is_current_, values_.deleted_up_to(),
+                 deleted_by_members_, shortfall_seconds_ > kHandOverSeconds && totals.need_copy > 0,
+                 circumstances_, values_.restricted(), store_.need_copy_since(),
+                 deposits_.describe_use(), std::move(full_keepers), ticks_ <= kConnectTicks});
     output_.writes_store = store_.needs_write();
     output_.writes_lines = store_.has_new_lines();
     return std::exchange(output_, {});

@@ -166,6 +166,8 @@ class Exchange {
     std::map<base::WalletId, base::Height> deleted_by_members_;
     std::vector<Submission> submissions_;
     std::int64_t shortfall_seconds_ = 0;  // see Snapshot::lacks_copies
+    std::int64_t shortfall_ = 0;          // at the last tick
+    std::int64_t ticks_ = 0;
     std::optional<base::Time> started_;
     bool is_current_;
     Output output_;

@@ -30,6 +30,7 @@ struct Snapshot {
     std::int64_t since_backup = 0;  // how many of them the last backup lacks
     DepositUse deposit_use = {};
     std::vector<base::WalletId> full_keepers = {};  // connected members that refuse our deposits
+    bool has_just_started = false;                  // so clients should wait until it is current
 };
 
 }  // namespace private_data

@@ -36,7 +36,7 @@ class WrongKey : public std::runtime_error {
 class DamagedIndex : public ledger::DamagedFile {
   public:
     explicit DamagedIndex(const std::string& path)
-        : DamagedFile{"The file " + path + " is damaged."} {}
+        : DamagedFile{"The file " + path + " is damaged. It has no values, and is made again."} {}
 };
 
 /// One thread may call it.  Changes count at once, but reach the disk only with `write`.

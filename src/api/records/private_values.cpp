@@ -30,11 +30,14 @@ std::optional<Response> refuse_unready(const engine::View& view) {
                        "This node has no private values, because it runs without a wallet. Start "
                        "it with --member.");
     if (view.private_values->is_current) return std::nullopt;
-    return problem(kPrivateValuesBehind,
-                   "This node shows private values when it has caught up with another member, "
-                   "because some may have been deleted while it was stopped. If there is no other "
-                   "member any more, start it with --alone. After a restore, it can then show "
-                   "values that were deleted.");
+    auto response =
+        problem(kPrivateValuesBehind,
+                "This node shows private values when it has caught up with another member, "
+                "because some may have been deleted while it was stopped. If there is no other "
+                "member any more, start it with --alone. After a restore, it can then show "
+                "values that were deleted.");
+    if (view.private_values->has_just_started) response.headers.emplace_back("Retry-After", "1");
+    return response;
 }
 
 /// Returns the stored value unless it must be deleted.
