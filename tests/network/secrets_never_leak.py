@@ -15,7 +15,7 @@ import urllib.parse
 import urllib.request
 
 from netns import nodes  # moves this test into its own namespaces
-from harness import ENV, FOLDER, JOTCHAIN, QUICK_DEMO, Node, fetch, student, wait_for
+from harness import ENV, FOLDER, JOTCHAIN, QUICK_DEMO, Node, fetch, read_files, student, wait_for
 from encoding import from_base64url
 from jwe import decrypt_key_file, decrypt_private_log
 from netns.leaks import Capture, find_leaks
@@ -41,9 +41,9 @@ def command(*arguments, env=ENV, fails=False):
 
 
 def collect_files(moment):
-    for path in FOLDER.rglob("*"):
-        if path.is_file() and path.name != "passphrase":
-            seen[f"{path.relative_to(FOLDER)} {moment}"] = path.read_bytes()
+    for path, content in read_files(FOLDER).items():
+        if path.name != "passphrase":
+            seen[f"{path.relative_to(FOLDER)} {moment}"] = content
 
 
 class DemoNode(Node):

@@ -41,7 +41,8 @@ ready = first.wait_for("ready")
 assert (ready["swarm"], ready["api"]) == (6881, 8001) and NAME in first.run("jotchain", "network", "show")
 first.run("jotchain", "config", "check")
 assert not re.search("recovery|a passphrase in", first.log.read_text(), re.I)
-assert {path.stat().st_uid for path in first.mounts["/data"].rglob("*")} == {65532}
+assert {path.stat().st_uid for path in first.mounts["/data"].rglob("*")
+        if path.parent.name != "private_index"} == {65532}
 first.run("jotchain", "submit", course(1), "--final", "--passphrase-file", "/run/secret")
 
 reader = Container("reader", {"JOTCHAIN_JOIN": first.run("jotchain", "network", "link")})

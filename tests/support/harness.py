@@ -1,6 +1,7 @@
 """Starts real nodes for functional tests, each with its own data directory and free ports."""
 import atexit
 import base64
+import contextlib
 import ctypes
 import functools
 import hashlib
@@ -110,6 +111,16 @@ def read_events(log, offset=0):
     """Returns the events in the log of a node, from this byte on.  Ignores a line that is not complete yet."""
     lines = pathlib.Path(log).read_bytes()[offset:].split(b"\n")[:-1]
     return [json.loads(line) for line in lines if line.startswith(b"{")]
+
+
+def read_files(folder):
+    """Returns the content of each file by its path.  Running nodes may rename and delete files meanwhile."""
+    contents = {}
+    for path in (pathlib.Path(parent, name) for parent, _, names in os.walk(folder) for name in names):
+        with contextlib.suppress(FileNotFoundError):
+            if path.is_file():
+                contents[path] = path.read_bytes()
+    return contents
 
 
 def is_running(pid):

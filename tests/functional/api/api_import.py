@@ -9,7 +9,7 @@ import socket
 import zipfile
 
 from cases import run_tests
-from harness import FOLDER, Node, fetch, student, wait_for
+from harness import FOLDER, Node, fetch, read_files, student, wait_for
 from previews import request_preview
 from signin import Wallet, call
 
@@ -66,8 +66,8 @@ def test_rows() -> None:
     for token in CLERK, reader.log_in(node, scope="sessions"):
         rows = request_preview(node, token, "register_student", text, check=True).rows
         assert rows[0]["status"] == "corrected" and "John Doe" not in json.dumps(rows)
-    for file in pathlib.Path(node.log.name), *(path for path in node.home.rglob("*") if path.is_file()):
-        assert not any(word in file.read_bytes() for word in (b"Xanthippe", b"Quokka")), file
+    for file, content in (read_files(node.home) | {"log": pathlib.Path(node.log.name).read_bytes()}).items():
+        assert not any(word in content for word in (b"Xanthippe", b"Quokka")), file
 
 
 def test_questions_and_refusals() -> None:

@@ -7,7 +7,7 @@ import signal
 import stat
 import subprocess
 
-from harness import TESTS, api_description, course, fetch, jotchain, student, wait_for, wait_until_idle
+from harness import TESTS, api_description, course, fetch, jotchain, read_files, student, wait_for, wait_until_idle
 from signin import Wallet, call, create_network_with
 
 alice = Wallet("alice")
@@ -82,7 +82,7 @@ for method, path in api_description().operations.keys() - {("GET", "/metrics")}:
         status = call(node, re.sub(r"\{\w+\}", "1", path), other, {} if method == "POST" else None)[0]
         return status != 429 and status
     assert wait_for("the budget of the token", answer) == 403, path
-assert not [path for path in node.home.rglob("*") if path.is_file() and secret.encode() in path.read_bytes()]
+assert not [path for path, content in read_files(node.home).items() if secret.encode() in content]
 
 # Each token has its own budget.  Strangers with the same address cannot use it up.
 node.kill(signal.SIGKILL)

@@ -2,7 +2,6 @@
 PyJWT verifies all tokens, sha256sum computes the printed hash, and aria2c downloads a segment."""
 import atexit
 import base64
-import contextlib
 import hashlib
 import json
 import os
@@ -13,7 +12,8 @@ import subprocess
 import jwt
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 from cryptography.hazmat.primitives.keywrap import aes_key_unwrap
-from harness import ENV, FOLDER, JOTCHAIN, QUICK_DEMO, cache_passphrase_keys, download_with_aria2, use_private_network
+from harness import (ENV, FOLDER, JOTCHAIN, QUICK_DEMO, cache_passphrase_keys, download_with_aria2, read_files,
+                     use_private_network)
 
 cache_passphrase_keys()
 
@@ -114,10 +114,7 @@ def check_no_private_key(folder, output):
             number = b64(secret)
             forbidden += [secret, number.hex(), base64.b64encode(number).decode().rstrip("=")]
     places = {"the output": output.encode()}
-    for path in (folder / parent / name for parent, _, names in os.walk(folder) for name in names):
-        with contextlib.suppress(FileNotFoundError):  # The running nodes rename and delete files.
-            if path.is_file() and path.name != "wallet.jwe":
-                places[str(path)] = path.read_bytes()
+    places |= {str(path): content for path, content in read_files(folder).items() if path.name != "wallet.jwe"}
     assert len(places) > 20
     for place, content in places.items():
         for secret in forbidden:

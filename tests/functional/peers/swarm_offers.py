@@ -20,7 +20,7 @@ def files():
     """The files of the node, except those that it writes for its own blocks and peers."""
     return {str(path.relative_to(node.home)) for path in node.home.rglob("*")
             if path.name.removesuffix(".new") not in ("blocks.log", "votes.json", "peers.json", "protocol_version")
-            and not path.is_relative_to(node.home / "state")}
+            and path.parent.name not in ("state", "private_index") and path.name != "state"}
 
 
 def offer(*names, info_hash=None):

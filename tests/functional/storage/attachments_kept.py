@@ -11,7 +11,7 @@ import urllib.request
 
 from attached import (attach, download, operator, register_papers, request_file, send_file, stored_path, upload,
                       wait_for_files)
-from harness import FOLDER, Node, course, fetch, wait_for
+from harness import FOLDER, Node, course, fetch, read_files, wait_for
 from signin import Wallet, call
 
 MIB = 1 << 20
@@ -159,6 +159,5 @@ assert b"jotchain_attachments 5\n" in wait_for("the metrics", lambda: office.sta
                                                and fetch(office.api + "/metrics", headers=operator(office))[1])
 
 markers = [SECRET, b"diagnosis.pdf", *(report["secret"][name].encode() for name in ("key", "sha256"))]
-for path in FOLDER.rglob("*"):
-    with contextlib.suppress(FileNotFoundError, IsADirectoryError):
-        assert not any(marker in path.read_bytes() for marker in markers), path
+for path, content in read_files(FOLDER).items():
+    assert not any(marker in content for marker in markers), path
