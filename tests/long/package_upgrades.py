@@ -1,5 +1,5 @@
 """dpkg upgrades the package of each earlier release while two of its nodes run.  The nodes restart one after the other.
-They keep their blocks, saved state, wallets, private values and votes, and old and new nodes work together.
+They keep their blocks, wallets, private values and votes, and old and new nodes work together.
 
 package_upgrades.py /usr/bin/jotchain
 
@@ -44,19 +44,17 @@ def check_upgrade(old, new):
     def register(node, number):
         assert "final after" in node.cli("submit", "--final", student(number, f"Student {number}"))
 
-    def restart(node, deleting=None):
-        """Stops the node as systemd does.  It must continue from its saved state, and repair nothing."""
+    def restart(node, deleting=()):
+        """Stops the node as systemd does.  It must save its state again, and repair nothing."""
         head = wait_until_idle(nodes)
         saved = wait_for("a saved state", lambda: node.status()["storage"]["saved"])
         node.kill(signal.SIGTERM)
         assert node.process.returncode == 0
-        for path in node.home.glob(deleting) if deleting else ():
-            path.unlink()
-        base, offset = (node.home / "state/base-0").stat(), os.path.getsize(node.log.name)
+        run("rm", "-rf", *(path for pattern in deleting for path in node.home.glob(pattern)))
+        offset = os.path.getsize(node.log.name)
         node.start(port=node.port)
-        status = node.status()
-        assert status["storage"]["saved"] >= saved and status["storage"]["repairs"] == 0, status
-        assert (node.home / "state/base-0").stat().st_mtime_ns == base.st_mtime_ns
+        wait_for("the saved state", lambda: node.status()["storage"]["saved"] >= saved)
+        assert node.status()["storage"]["repairs"] == 0
         assert node.get(f"/v1/blocks/{head['height']}")["id"] == head["head"]
         assert not [event for event in node.events(offset) if event["event"] == "damaged"]
         harness.wait_for_peers(*nodes)
@@ -91,9 +89,9 @@ def check_upgrade(old, new):
     assert sorted(path.name for path in keys) == sorted(2 * ["private.jwe", "wallet.jwe", "wallet.recovery.jwe"]), keys
     assert all(path.read_bytes() == content for path, content in keys.items())
 
-    # Only the read model has a newer format, so the operator can go back after deleting it.
+    # Only derived files have newer formats, so the operator can go back after deleting them.
     install(old)
-    restart(first, deleting="read_model.db*")
+    restart(first, deleting=["read_model.db*", "state"])
     register(first, 4)
 
 
