@@ -91,7 +91,9 @@ def join(name: str, wallet: Wallet, source: harness.Node) -> harness.Node:
 
 
 def watch_newcomer(name: str, node: harness.Node, height: int, values: int) -> Figures:
-    find_api = functools.cache(lambda: node.wait_until_ready().api)
+    @functools.cache
+    def find_api() -> str:
+        return str(node.wait_until_ready().api)
 
     def has_caught_up() -> bool:
         try:
@@ -159,7 +161,8 @@ def main() -> None:
     before = measure("before", OPTIONS.before, 0) if OPTIONS.before else {}
     print(f"{f'{OPTIONS.records:,} records':42}{'now':>9}" + (f"{'before':>9}{'ratio':>7}" if before else ""))
     for name, figure in now.items():
-        print(f"{name:42}{figure:9.1f}" + (f"{before[name]:9.1f}{figure / before[name]:7.2f}" if name in before else ""))
+        compared = f"{before[name]:9.1f}{figure / before[name]:7.2f}" if name in before else ""
+        print(f"{name:42}{figure:9.1f}{compared}")
 
 
 main()

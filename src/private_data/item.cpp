@@ -21,7 +21,7 @@ struct EncodedItem {
     base::WalletId wallet;  // the keeper of the copy, or the depositor
     base::Hash other{};     // the opener of the copy, or the value in the deposit
     base::Time confirmed;
-    Item::Kind kind{};
+    Item::Kind kind = Item::Kind::value;
     Copy::Kind copy_kind{};
     std::uint16_t has_copy = 0;
     std::uint16_t is_only_here = 0;

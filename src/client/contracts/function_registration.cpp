@@ -94,7 +94,7 @@ std::vector<Json::Array> split_into_transactions(const std::string& url, const j
         auto together = transactions.empty() ? Json::Array{} : transactions.back();
         together.push_back(action);
         if (!transactions.empty() && fit_in_transaction(key, together, may_be_proposed, gas_max))
-            transactions.back() = std::move(together);
+            transactions.back().push_back(action);
         else
             transactions.emplace_back(1, action);
     }
