@@ -81,7 +81,8 @@ constexpr TypeSyntax kPythonSyntax{
 
 std::string to_camel_case(std::string_view name) {
     std::string result;
-    for (bool begins_word = true; const unsigned char c : name) {
+    for (bool begins_word = true; const char letter : name) {
+        const auto c = static_cast<unsigned char>(letter);
         const bool is_kept = c < 0x80 && std::isalnum(c) != 0;
         if (is_kept) result += static_cast<char>(begins_word ? std::toupper(c) : c);
         begins_word = !is_kept;

@@ -35,7 +35,7 @@ bool has_wider_limits(const Json& before, const Json& after) {
     const auto [low, high] = read_limits(after);
     const auto* allowed = loose::member_or_null(after, "enum").array();
     if (const auto* choices = loose::member_or_null(before, "enum").array())
-        return std::ranges::all_of(*choices, [&, low = low, high = high](const Json& choice) {
+        return std::ranges::all_of(*choices, [&](const Json& choice) {
             if (allowed != nullptr) return std::ranges::count(*allowed, choice) > 0;
             if (choice.string() == nullptr) return false;
             const auto length = static_cast<std::int64_t>(base::code_points(*choice.string()));
