@@ -14,11 +14,11 @@ jot_fuzz(base64url USES base)
 jot_fuzz(base_file USES ledger)
 jot_fuzz(block     USES chain)
 jot_fuzz(compiler  USES workbench)
-# Uses single files and not their modules, because `api` depends on most other modules.
+# Uses single files of `http`, because the server needs neither libcurl nor the logger.
 set(http_sources http/http_server.cpp http/detached_connection.cpp http/http_tls.cpp
-    http/addresses.cpp api/problems.cpp api/request.cpp)
+    http/addresses.cpp)
 list(TRANSFORM http_sources PREPEND ${PROJECT_SOURCE_DIR}/src/)
-jot_fuzz(http      USES base store OpenSSL::SSL SOURCES ${http_sources})
+jot_fuzz(http      USES base api store OpenSSL::SSL SOURCES ${http_sources})
 jot_fuzz(image     USES lang contract)
 jot_fuzz(json      USES base contract)
 jot_fuzz(magnet    USES wire)
