@@ -1,4 +1,4 @@
-"""SPEC section 3: a block is judged behind its parent."""
+"""SPEC section 3: validates a block against its parent."""
 from .blocks import check_work, work_hash
 from .encoding import Broken, grown, leaf_hash, list_root, need, peaks_root
 from .entries import apply_entry, receipt_line
