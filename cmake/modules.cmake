@@ -7,9 +7,18 @@ set(standard_headers <algorithm> <array> <chrono> <cstddef> <cstdint> <deque> <e
     <mutex> <optional> <ranges> <set> <span> <sstream> <string> <string_view> <utility> <variant> <vector>)
 file(WRITE ${CMAKE_BINARY_DIR}/empty.cpp "")
 set(hot $<$<CONFIG:Release>:-O3> $<$<CONFIG:RelWithDebInfo>:-O2>)
+# Declares a target for precompiled headers.  g++ recognises a header with `#pragma once` in them by its exact bytes.
+# So ccache must compare those, and not the output of the preprocessor, which a changed comment leaves the same.
+function(jot_pch_target name)
+    add_library(${name} OBJECT ${CMAKE_BINARY_DIR}/empty.cpp)
+    if(CCACHE)
+        set_property(TARGET ${name} PROPERTY CXX_COMPILER_LAUNCHER
+            ${CMAKE_COMMAND} -E env CCACHE_DEPEND=1 CCACHE_NAMESPACE=exact ${CMAKE_CXX_COMPILER_LAUNCHER})
+    endif()
+endfunction()
 if(JOT_PCH)
     foreach(pch jot_pch jot_hot_pch)  # g++ crashes if the headers were compiled with another -O
-        add_library(${pch} OBJECT ${CMAKE_BINARY_DIR}/empty.cpp)
+        jot_pch_target(${pch})
         target_precompile_headers(${pch} PRIVATE ${standard_headers})
     endforeach()
     if(CMAKE_UNITY_BUILD)  # not while developing: each change to these headers would compile everything again
@@ -21,7 +30,7 @@ if(JOT_PCH)
     target_compile_options(jot_hot_pch PRIVATE ${hot})
 endif()
 if(JOT_TESTS)
-    add_library(jot_test_pch OBJECT ${CMAKE_BINARY_DIR}/empty.cpp)
+    jot_pch_target(jot_test_pch)
     target_link_libraries(jot_test_pch PRIVATE GTest::gtest_main GTest::gmock)
     target_precompile_headers(jot_test_pch PRIVATE ${standard_headers} <gtest/gtest.h> <gmock/gmock.h>)
     target_compile_options(jot_test_pch PRIVATE -O0)
