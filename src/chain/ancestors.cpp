@@ -61,10 +61,9 @@ ValidBlock::ValidBlock(const ExecutedBlock& executed, ValidBlockPtr parent_block
 }
 
 ValidBlock::~ValidBlock() {
-    // An ancestor without another owner can be changed, because nothing else can read it.
-    ValidBlockPtr next = std::move(parent);
-    while (next != nullptr && next.use_count() == 1)
-        next = std::move(const_cast<ValidBlock&>(*next).parent);
+    // The copy keeps the next ancestor alive, so each destructor ends at once.  Moving it would
+    // race with the last read of another thread, because `use_count` does not synchronise.
+    while (parent.use_count() == 1) parent = ValidBlockPtr{parent->parent};
 }
 
 const ValidBlock* ValidBlock::ancestor(base::Height wanted) const {

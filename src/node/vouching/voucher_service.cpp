@@ -47,9 +47,9 @@ VoucherService::VoucherService(const VoucherSettings& settings, const std::strin
         log_.write("vouchers_not_shared", "The node cannot exchange vouchers: " + problem,
                    base::Json::object(), logging::Level::warning);
     };
+    channel_.open(kVoucherService, [this] { exchange_.wake(); });
     exchange_.start(
         {"vouchers", [this](const std::stop_token&) { return talk_to_members(); }, warn});
-    channel_.open(kVoucherService, [this] { exchange_.wake(); });
 }
 
 VoucherService::~VoucherService() {
