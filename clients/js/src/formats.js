@@ -8,6 +8,10 @@ function isDate(text) {
   return new Date(text).toJSON()?.startsWith(text) ?? false;
 }
 
+/** @param {string} text */
+const isInstant = (text) =>
+  isDate(text.slice(0, 10)) && /^T([01]\d|2[0-3])(:[0-5]\d){2}Z$/.test(text.slice(10));
+
 /** @param {string} text @param {number} decimals */
 function isDecimal(text, decimals) {
   const pattern = `^(?!-[0.]*$)-?(0|[1-9]\\d{0,${17 - decimals}})\\.\\d{${decimals}}$`;
@@ -20,6 +24,8 @@ function isDecimal(text, decimals) {
  */
 export function findFormatMismatch(format, text) {
   if (format === "date" && !isDate(text)) return "must be a date such as 2027-03-01";
+  if (format === "instant" && !isInstant(text))
+    return "must be a time in UTC such as 2027-03-01T14:30:00Z";
   const decimals = Number(/^decimal:([1-9])$/.exec(format)?.[1]);
   if (decimals && !isDecimal(text, decimals))
     return `must be a number such as 12.${"5".padEnd(decimals, "0")}, with at most 18 digits`;

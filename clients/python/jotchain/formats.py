@@ -11,6 +11,10 @@ def _is_date(text: str) -> bool:
         return False
 
 
+def _is_instant(text: str) -> bool:
+    return _is_date(text[:10]) and bool(re.fullmatch("T([01][0-9]|2[0-3])(:[0-5][0-9]){2}Z", text[10:]))
+
+
 def _is_decimal(text: str, decimals: int) -> bool:
     return bool(re.fullmatch(rf"(?!-[0.]*$)-?(0|[1-9][0-9]{{0,{17 - decimals}}})\.[0-9]{{{decimals}}}", text))
 
@@ -23,6 +27,8 @@ def find_format_mismatch(name: str, text: str) -> str | None:
     """Returns the reason if the text does not have the format.  The node checks unknown formats."""
     if name == "date" and not _is_date(text):
         return "must be a date such as 2027-03-01"
+    if name == "instant" and not _is_instant(text):
+        return "must be a time in UTC such as 2027-03-01T14:30:00Z"
     if (decimal := re.fullmatch("decimal:([1-9])", name)) and not _is_decimal(text, int(decimal[1])):
         return f"must be a number such as 12.{'5':0<{decimal[1]}}, with at most 18 digits"
     if (name == "key" or name.startswith("ref:")) and not _is_key(text):
