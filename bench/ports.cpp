@@ -130,6 +130,11 @@ std::vector<Case> small_cases() {
     add(KEY, {{Json{Json::Array(1, "\x7F")}, Y}},
         always({{Y, KEY}}));  // the smallest that is hashed
     add(ROLE, {{Json{std::string(64, 'r')}, Y}}, always({{Y, ROLE}}));
+    add(INSTANT, {{"2028-12-31T23:59:59Z", Y}}, always({{Y, INSTANT}}));
+    add(MKINSTANT, {{1'861'919'999, Y}}, always({{Y, MKINSTANT}}));
+    add(HASORG, {{"alpha", Y}}, always({{Y, HASORG}}));
+    const auto erasure = Json::object({{"members", Json::Array{"name"}}, {"owner", "alpha"}});
+    add(ERASE, {{"things", X}, {"k1", Y}, {erasure, PTR}}, always({{PTR, ERASE}}));
     add(WALLET, {{Json{kWallet}, Y}}, always({{Y, WALLET}}));
     add(HAS, {{"things", X}}, [](int i) { return Moves{{Json{key(i)}, HAS}}; });
     add(GET, {{"things", X}}, [](int i) { return Moves{{Json{key(i)}, GET}}; });
@@ -255,6 +260,7 @@ int main(int argc, char** argv) {
     RecordDiff diff;
     for (int i = 0; i < kRecords; ++i) diff[{"things", "k" + std::to_string(i)}] = "1";
     diff[{"wallets", kWallet}] = wallet_record();
+    diff[{"roles", "organisation.alpha"}] = R"({"name":"Alpha","staff":1})";
     const auto records = ledger::State{}.with(diff);
     auto cases = small_cases();
     for (const std::size_t size : {64, 1'024, 16'384, 65'536})

@@ -433,6 +433,8 @@ constexpr std::array kEndpoints{
              "Lists the versions of a record with their private values."},
     Endpoint{"GET", "/v1/private/{collection}/{key}", get_private_record, reader,
              "Returns a record with its private values."},
+    Endpoint{"POST", "/v1/disclosures", find_disclosures, reader,
+             "Returns private values that records had at given heights.", "application/json"},
     Endpoint{"GET", "/v1/disclosures/{transaction}", get_disclosures, reader,
              "Returns the private values of a lost transaction to its sender."},
     Endpoint{"GET", "/v1/collections", list_collections, anyone,

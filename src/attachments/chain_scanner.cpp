@@ -24,6 +24,14 @@ std::optional<base::ValueId> find_secret(const chain::ValidBlock& tip, base::Hei
     return tip.digests.find(id) ? std::optional{id} : std::nullopt;
 }
 
+void add_removed_digests(const chain::ValidBlock& tip, const ledger::DigestChange& change,
+                         std::vector<std::string>& digests) {
+    if (change.kind == ledger::DigestChange::Kind::removed) digests.push_back(change.digest);
+    if (change.kind != ledger::DigestChange::Kind::erased) return;
+    for (const auto& id : tip.digests.list_kept(change.record, change.member))
+        digests.push_back(tip.digests.find(id).value().digest);
+}
+
 }  // namespace
 
 Findings ChainScanner::scan(const chain::ValidBlock& tip, const chain::ValidBlock& final) {
@@ -81,8 +89,7 @@ void ChainScanner::scan_block(const chain::ValidBlock& tip, base::Height height,
     for (const auto& receipt : block.receipts) {
         work_left_ -= std::ssize(receipt.changes);
         for (const auto& change : receipt.digests)
-            if (is_final && change.kind == ledger::DigestChange::Kind::removed)
-                findings.removed_digests.push_back(change.digest);
+            if (is_final) add_removed_digests(tip, change, findings.removed_digests);
         for (const auto& [record, text] : receipt.changes) {
             if (!text) continue;
             for (auto& value : find_file_values(*text)) {

@@ -149,6 +149,8 @@ bool Inventory::erase_private(const chain::ValidBlock& tip, const chain::ValidBl
         const auto value = tip.digests.find(secret.id);
         if (!value || !value->removed) {
             index_.postpone(secret, kNever);
+        } else if (value->removed->seconds > now_) {
+            index_.postpone(secret, value->removed->seconds);  // an erasure makes it due again
         } else if (!private_data::must_delete(secret.id, {}, tip, final, {now_})) {
             const auto left = value->removed->seconds + tip.params().private_keep_seconds - now_;
             index_.postpone(secret, now_ + std::clamp<std::int64_t>(left, 1, kHourSeconds));

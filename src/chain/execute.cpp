@@ -3,6 +3,7 @@
 #include "chain/prepared_entries.hpp"
 #include "chain/valid_block.hpp"
 #include "ledger/limits.hpp"
+#include "ledger/trails/block_trails.hpp"
 #include "ledger/usage.hpp"
 
 namespace chain {
@@ -59,11 +60,17 @@ base::RuleResult<ExecutionResult> execute(const ValidBlockPtr& parent, base::Tim
                                           ledger::ValidationCache& cache,
                                           PreparedEntries* prepared) {
     const auto& params = parent->params();
-    const ledger::TxContext context{
+    ledger::TxContext context{
         parent->network, parent->height().next(), time,
         params,          parent->state,           next_difficulty(header_parent(*parent), params)};
     ledger::Overlay changes{&parent->state};
     ledger::activate_planned_rules(changes, context.height, time);
+    ledger::BlockTrails trails{parent->state, context.height, time};
+    if (ledger::has_trails(parent->rules.version)) {
+        trails.begin(parent->id(), parent->header().iat, parent->token.jws.signature, changes,
+                     cache);
+        context.trails = &trails;
+    }
     ExecutionResult result;
     if (on_fault == OnFault::stop) result.receipts.reserve(entries.size());
     BlockSpace space{params};
@@ -94,6 +101,7 @@ base::RuleResult<ExecutionResult> execute(const ValidBlockPtr& parent, base::Tim
         result.receipts.push_back(std::move(*receipt));
     }
     if (usage != usage_before) ledger::write_usage(changes, usage);
+    trails.finish(changes, result.receipts);
     ledger::update_witnesses(changes, context.height, params);
     result.receipts_root = receipts_root_of(result.receipts);
     result.state = parent->state.with(changes.diff());

@@ -5,6 +5,7 @@
 #include <array>
 #include <bit>
 #include <concepts>
+#include <map>
 #include <tuple>
 #include <type_traits>
 #include <utility>
@@ -55,23 +56,41 @@ auto stored_members(MaybeConst<chain::BlockBody> auto& body) {
 }
 auto stored_members(MaybeConst<ledger::Receipt> auto& receipt) {
     auto& [id, status, gas, action, pc, message, trap, events, digests, changes, sender,
-           first_action, actions, has_read_block] = receipt;  // only the pool needs the last one
+           first_action, actions, has_read_block, authorship, trails] = receipt;
+    // Only the pool needs has_read_block.
     return std::tie(id.hash, status, gas, action, pc, message, trap, events, digests, changes,
-                    sender.hash, first_action, actions);
+                    sender.hash, first_action, actions, authorship, trails);
+}
+auto stored_members(MaybeConst<ledger::Authorship> auto& authorship) {
+    auto& [actions, proposer, approvals, secret] = authorship;
+    return std::tie(actions, proposer, approvals, secret);
+}
+auto stored_members(MaybeConst<ledger::ActionChanges> auto& action) {
+    auto& [name, reason, records, erasures] = action;
+    return std::tie(name, reason, records, erasures);
+}
+auto stored_members(MaybeConst<contract::Erasure> auto& erasure) {
+    auto& [record, owner, members] = erasure;
+    return std::tie(record, owner, members);
+}
+auto stored_members(MaybeConst<ledger::TrailHead> auto& head) {
+    auto& [count, link] = head;
+    return std::tie(count, link);
 }
 auto stored_members(MaybeConst<contract::Event> auto& event) {
     auto& [action, text, data] = event;
     return std::tie(action, text, data);
 }
 auto stored_members(MaybeConst<ledger::DigestChange> auto& change) {
-    auto& [kind, record, digest, from] = change;
-    return std::tie(kind, record, digest, from);
+    auto& [kind, record, digest, from, member] = change;
+    return std::tie(kind, record, digest, from, member);
 }
 auto stored_members(MaybeConst<ledger::RecordKey> auto& record) {
     auto& [collection, key] = record;
     return std::tie(collection, key);
 }
 auto stored_members(MaybeConst<base::KeyId> auto& id) { return std::tie(id.hash); }
+auto stored_members(MaybeConst<base::WalletId> auto& id) { return std::tie(id.hash); }
 auto stored_members(MaybeConst<base::TorrentId> auto& id) { return std::tie(id.hash); }
 
 using ParamNumbers = std::array<std::int64_t, 18>;
@@ -122,11 +141,12 @@ class MemberEncoder {
         put(list.size());
         put(list.peaks());
     }
-    void put(const ledger::RecordDiff& diff) {
-        put(diff.size());
-        for (const auto& [key, text] : diff) {
+    template <class Key, class Value, class Order>
+    void put(const std::map<Key, Value, Order>& map) {
+        put(map.size());
+        for (const auto& [key, value] : map) {
             put(key);
-            put(text);
+            put(value);
         }
     }
 
@@ -211,9 +231,9 @@ class MemberDecoder {
         const auto size = next_number();
         list = {next<std::vector<base::Hash>>(), size};
     }
-    void get(ledger::RecordDiff& diff) {
-        for (auto count = next_number(); count > 0 && !has_failed_; --count)
-            get(diff[next<ledger::RecordKey>()]);
+    template <class Key, class Value, class Order>
+    void get(std::map<Key, Value, Order>& map) {
+        for (auto count = next_number(); count > 0 && !has_failed_; --count) get(map[next<Key>()]);
     }
 
     std::string_view rest_;

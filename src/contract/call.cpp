@@ -52,6 +52,7 @@ CallResult run(const Function& function, const Call& call, const RecordView& rec
             result.pc = 0;
             result.events = std::move(ports.events);
             result.diff = std::move(ports.diff);
+            result.erasures = std::move(ports.erasures);
             break;
         case oisc::Halt::refused:
             result.status = Status::refused;

@@ -79,6 +79,17 @@ class RecordView {
 /// The new texts of changed records, and nullopt for deleted ones.
 using RecordDiff = std::map<RecordKey, std::optional<std::string>>;
 
+inline constexpr std::size_t kErasedMembersMax = 256;
+inline constexpr std::size_t kErasedMemberBytesMax = 64;
+
+/// A use of the port ERASE: the record gives up the earlier private values of these members.
+struct Erasure {
+    RecordKey record;
+    std::string owner;  // a name, or empty
+    std::vector<std::string> members;
+    bool operator==(const Erasure&) const = default;
+};
+
 struct Event {
     int action = 0;  // index within its transaction
     std::string text;
@@ -111,6 +122,7 @@ struct CallResult {
     RecordDiff diff;  // empty unless the status is `applied`
     /// The program has read the height or the time, so its result may differ in another block.
     bool has_read_block = false;
+    std::vector<Erasure> erasures = {};  // empty unless the status is `applied`
 };
 
 /// Runs the program of a function.  The result depends only on the arguments, so it is the same on

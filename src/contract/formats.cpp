@@ -65,6 +65,28 @@ std::optional<std::string> write_date(std::int64_t days) {
     return fmt::format("{:04}-{:02}-{:02}", year, month, days - days_before_month(year, month) + 1);
 }
 
+std::optional<std::int64_t> parse_instant(std::string_view text) {
+    if (text.size() != 20 || text[10] != 'T' || text[13] != ':' || text[16] != ':' ||
+        text[19] != 'Z')
+        return std::nullopt;
+    const auto day = parse_date(text.substr(0, 10));
+    const auto hour = read_digits(text.substr(11, 2));
+    const auto minute = read_digits(text.substr(14, 2));
+    const auto second = read_digits(text.substr(17, 2));
+    if (!day || std::min({hour, minute, second}) < 0 || hour > 23 || minute > 59 || second > 59)
+        return std::nullopt;
+    return (*day * kSecondsPerDay) + (hour * 3'600) + (minute * 60) + second;
+}
+
+std::optional<std::string> write_instant(std::int64_t seconds) {
+    const auto in_day = ((seconds % kSecondsPerDay) + kSecondsPerDay) % kSecondsPerDay;
+    const auto day =
+        write_date((seconds / kSecondsPerDay) - (seconds % kSecondsPerDay < 0 ? 1 : 0));
+    if (!day) return std::nullopt;
+    return fmt::format("{}T{:02}:{:02}:{:02}Z", *day, in_day / 3'600, in_day / 60 % 60,
+                       in_day % 60);
+}
+
 std::int64_t power_of_ten(int exponent) {
     std::int64_t power = 1;
     for (; exponent > 0; --exponent) power *= 10;
@@ -123,6 +145,8 @@ std::optional<Format> Format::parse(std::string_view name) {
     if (name == "text") return Format{Kind::text};
     if (name == "date") return Format{Kind::date};
     if (name == "key") return Format{Kind::key};
+    if (name == "instant") return Format{Kind::instant};
+    if (name == "organisation") return Format{Kind::organisation};
     const auto argument = name.substr(name.find(':') + 1);
     if (name.starts_with("ref:") && is_name(argument))
         return Format{Kind::ref, 0, std::string{argument}};
@@ -140,6 +164,9 @@ std::string Format::find_error(std::string_view value) const {
     switch (kind) {
         case Kind::text: break;
         case Kind::date: return parse_date(value) ? "" : "must be a date such as 2027-03-01";
+        case Kind::instant:
+            return parse_instant(value) ? "" : "must be a time such as 2027-03-01T09:30:00Z";
+        case Kind::organisation: return is_name(value) ? "" : "must be the id of an organisation";
         case Kind::decimal:
             if (parse_decimal(value, decimals)) break;
             return fmt::format("must be a number such as 12.{:0<{}}, with at most {} digits", 5,

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Strings with a meaning: dates, decimals and keys (SPEC 5, Formats).  Each value has exactly one
-// spelling, so equal values are equal strings.
+// Strings with a meaning: dates, instants, decimals and keys (SPEC 5, Formats).  Each value has
+// exactly one spelling, so equal values are equal strings.
 #pragma once
 #include <cstddef>
 #include <cstdint>
@@ -22,6 +22,10 @@ inline constexpr std::int64_t kSecondsPerDay = 86'400;
 std::optional<std::int64_t> parse_date(std::string_view text);
 std::optional<std::string> write_date(std::int64_t days);
 
+/// Converts `YYYY-MM-DDTHH:MM:SSZ` to the seconds since 1970-01-01 00:00 UTC, and back.
+std::optional<std::int64_t> parse_instant(std::string_view text);
+std::optional<std::string> write_instant(std::int64_t seconds);
+
 /// Converts a number with exactly `decimals` digits after the point to the units of its last digit,
 /// and back: "-1.50" is -150.  Both refuse `decimals` that are not from 1 to 17.
 std::optional<std::int64_t> parse_decimal(std::string_view text, std::int64_t decimals);
@@ -39,7 +43,7 @@ std::string key_of_parts(const base::Json& parts);
 
 /// The keyword `format` of a schema.
 struct Format {
-    enum class Kind { text, date, decimal, key, ref };
+    enum class Kind { text, date, decimal, key, ref, instant, organisation };
     Kind kind = Kind::text;
     int decimals = 0;             // of a decimal
     std::string collection = {};  // of a ref
@@ -47,6 +51,10 @@ struct Format {
     static std::optional<Format> parse(std::string_view name);
     /// Returns nullopt if the schema has no valid format.
     static std::optional<Format> of_schema(const base::Json& schema);
+    /// The first protocol version that has this format.
+    [[nodiscard]] std::int64_t first_version() const {
+        return kind == Kind::instant || kind == Kind::organisation ? 3 : 2;
+    }
     /// Returns what the value must be, or an empty text if it has this format.
     [[nodiscard]] std::string find_error(std::string_view value) const;
 };

@@ -90,7 +90,7 @@ base::RuleResult<Function> parse_function(const Json& payload, const Limits& lim
     function.roles = std::move(*roles);
     for (const auto& collection : function.collections)
         if (is_protocol_collection(collection)) return Refusal{Fault::reserved_name, collection};
-    auto params = Schema::parse(*payload.find("params"), limits.port_list_max >= 2);
+    auto params = Schema::parse(*payload.find("params"), limits.port_list_max);
     if (!params) return params.error();
     if (const auto* type = params->document().find("type")->string(); *type != "object")
         return Refusal{Fault::bad_schema, "/: the type must be object"};

@@ -104,6 +104,8 @@ inline Records sample_records() {
     records.texts[{"secret", "a"}] = "1";
     records.texts[{"wallets", kRegisteredWallet}] = R"({"name":"bob","roles":["revoked"]})";
     records.texts[{"wallets", kRevokedWallet}] = R"({"name":"eve","revoked":7,"roles":[]})";
+    records.texts[{"roles", "organisation.alpha"}] = R"({"name":",\"suspended\":7","staff":1})";
+    records.texts[{"roles", "organisation.beta"}] = R"({"name":"Beta","staff":1,"suspended":7})";
     return records;
 }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Ports that convert dates and decimals between strings and words, and make keys.  Their price is
-// already paid.
+// Ports that convert dates, instants and decimals between strings and words, and make keys.  Their
+// price is already paid.
 #include <utility>
 
 #include "contract/formats.hpp"
@@ -26,6 +26,19 @@ PortAnswer PortHandler::make_quantity(Port port, Word v) {
         return set_result_value(Json{std::move(*text)});
     return trap(is_date ? "a date is in the years 1 to 9999"
                         : "a decimal has at most 18 digits, of which 1 to 17 are decimals");
+}
+
+PortAnswer PortHandler::read_instant(Word v) {
+    const auto* const text = find_string(v);
+    if (text == nullptr) return PortAnswer::trapped;
+    const auto seconds = parse_instant(*text);
+    return seconds ? set_result(*seconds) : trap_on(v, "is not an instant");
+}
+
+PortAnswer PortHandler::make_instant(Word v) {
+    auto text = write_instant(v);
+    if (!text) return trap("an instant is in the years 1 to 9999");
+    return set_result_value(Json{std::move(*text)});
 }
 
 PortAnswer PortHandler::make_key(Word v) {

@@ -149,6 +149,8 @@ PortAnswer PortHandler::run_port(const PortRow& row, Word v, std::int64_t& gas) 
         case Port::DECIMAL: return read_quantity(row.port, v);
         case Port::MKDATE:
         case Port::MKDECIMAL: return make_quantity(row.port, v);
+        case Port::INSTANT: return read_instant(v);
+        case Port::MKINSTANT: return make_instant(v);
         case Port::SCALE: return scale(v);
         case Port::KEY: return make_key(v);
         case Port::PUSH: return append_item(v);
@@ -159,9 +161,11 @@ PortAnswer PortHandler::run_port(const PortRow& row, Word v, std::int64_t& gas) 
         case Port::GET:
         case Port::PUT:
         case Port::HAS:
+        case Port::ERASE:
         case Port::DEL: return access_record(row, v, gas);
         case Port::ROLE: return check_role(v);
         case Port::WALLET: return check_wallet(v);
+        case Port::HASORG: return check_organisation(v);
         case Port::EMIT: return emit(v);
         case Port::FAIL: return refuse(v);
         case Port::R:

@@ -88,6 +88,7 @@ class PortHandler {
     std::optional<std::pair<Word, const char*>> trap_subject;
     std::vector<Event> events;
     RecordDiff diff;
+    std::vector<Erasure> erasures;
     bool has_read_block = false;  // the program has read HEIGHT or TIME
 
   private:
@@ -133,6 +134,8 @@ class PortHandler {
     oisc::PortAnswer remove_member(Word v);
     oisc::PortAnswer read_quantity(Port port, Word v);
     oisc::PortAnswer make_quantity(Port port, Word v);
+    oisc::PortAnswer read_instant(Word v);
+    oisc::PortAnswer make_instant(Word v);
     oisc::PortAnswer make_key(Word v);
     oisc::PortAnswer append_item(Word v);
     oisc::PortAnswer concatenate(Word v);
@@ -141,6 +144,7 @@ class PortHandler {
     oisc::PortAnswer hash(Word v);
     oisc::PortAnswer check_role(Word v);
     oisc::PortAnswer check_wallet(Word v);
+    oisc::PortAnswer check_organisation(Word v);
     oisc::PortAnswer emit(Word v);
     oisc::PortAnswer refuse(Word v);
 
@@ -148,6 +152,7 @@ class PortHandler {
     oisc::PortAnswer access_record(const PortRow& row, Word v, std::int64_t& gas);
     oisc::PortAnswer get_record(const PortRow& row, std::string_view text, std::int64_t& gas);
     oisc::PortAnswer put_record(Word v);
+    oisc::PortAnswer erase_earlier_values(Word v);
 
     const Function& function_;
     const Call& call_;

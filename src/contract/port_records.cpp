@@ -26,22 +26,23 @@ bool has_digest_twice(std::string_view record) {
 
 PortAnswer PortHandler::access_record(const PortRow& row, Word v, std::int64_t& gas) {
     const auto* collection = values_.find_string(x_);
-    const auto* key = values_.find_string(row.port == Port::PUT ? y_ : v);
+    const Word key_handle = row.port == Port::PUT || row.port == Port::ERASE ? y_ : v;
+    const auto* key = values_.find_string(key_handle);
     if (collection == nullptr) return trap("the name of the collection is not a string");
-    if (key == nullptr)
-        return trap_on(row.port == Port::PUT ? y_ : v, "is not a string", "the record key ");
+    if (key == nullptr) return trap_on(key_handle, "is not a string", "the record key ");
     if (!is_record_key(*key))
         return trap("the record key does not have 1 to 128 bytes, or has control characters");
     if (!std::ranges::binary_search(function_.collections, *collection))
         return trap("the function does not declare this collection");
     if (std::ranges::binary_search(function_.hidden, *collection))
         return trap("another contract owns this collection, and does not share it");
-    if ((row.port == Port::PUT || row.port == Port::DEL) &&
+    if (row.port != Port::GET && row.port != Port::HAS &&
         std::ranges::binary_search(function_.read_only, *collection))
         return trap("only the contract that owns this collection can change it");
     record_key_.collection = *collection;
     record_key_.key = *key;
     if (row.port == Port::PUT) return put_record(v);
+    if (row.port == Port::ERASE) return erase_earlier_values(v);
     const auto record = find_record();
     const bool existed = record.has_value();
     if (existed && row.port == Port::GET) return get_record(row, *record, gas);
@@ -61,6 +62,17 @@ PortAnswer PortHandler::check_wallet(Word v) {
     // record would take ten times as long.
     constexpr std::string_view kRevoked = R"(","revoked":)";
     return set_result(record && !record->contains(kRevoked) ? 1 : 0);
+}
+
+PortAnswer PortHandler::check_organisation(Word v) {
+    const std::string* const id = find_string(v);
+    if (id == nullptr) return PortAnswer::trapped;
+    if (!is_name(*id)) return set_result(0);
+    const auto record = records_.get({"roles", "organisation." + *id});
+    if (!record) return set_result(0);
+    // `suspended` is the last member, and the price does not cover reading a long record.
+    const auto last_member = record->substr(record->rfind(','));
+    return set_result(last_member.starts_with(R"(,"suspended":)") ? 0 : 1);
 }
 
 std::optional<std::string_view> PortHandler::find_record() const {
@@ -89,6 +101,26 @@ PortAnswer PortHandler::put_record(Word v) {
                     " bytes");
     if (has_digest_twice(text)) return trap("the record has the same private value twice");
     diff.insert_or_assign(std::move(record_key_), std::move(text));
+    return PortAnswer::ok;
+}
+
+PortAnswer PortHandler::erase_earlier_values(Word v) {
+    const Json* value = find_value(v);
+    if (value == nullptr) return PortAnswer::trapped;
+    if (!base::has_members(*value, {"members", "owner"}))
+        return trap("an erasure has exactly the members `members` and `owner`");
+    const auto* owner = value->find("owner")->string();
+    if (owner == nullptr || !(owner->empty() || is_name(*owner)))
+        return trap("the owner of an erasure is neither a name nor empty");
+    const auto* members = value->find("members")->array();
+    const auto is_member = [](const Json& name) {
+        return name.string() != nullptr && name.string()->size() <= kErasedMemberBytesMax;
+    };
+    if (members == nullptr || members->empty() || members->size() > kErasedMembersMax ||
+        !std::ranges::all_of(*members, is_member))
+        return trap("an erasure names 1 to 256 members of at most 64 bytes");
+    auto& erasure = erasures.emplace_back(Erasure{record_key_, *owner, {}});
+    for (const Json& name : *members) erasure.members.push_back(*name.string());
     return PortAnswer::ok;
 }
 

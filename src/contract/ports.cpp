@@ -33,6 +33,11 @@ constexpr PortRow from_list_2(PortRow row) {
     return row;
 }
 
+constexpr PortRow from_list_3(PortRow row) {
+    row.first_list = 3;
+    return row;
+}
+
 /// The row of a port, or an empty row for an address that is not in `Port`.  The switch has no
 /// `default`, so that a port without a row does not compile.  If a later list changes a port, this
 /// function also needs the number of the list.
@@ -154,6 +159,20 @@ constexpr PortRow describe(Port port) {
         case KEY:
             return from_list_2({port, "KEY", write, gas(200, 20, written_v),
                                 "R = the record key for the array v"});
+        case ERASE:
+            return from_list_3(
+                {port, "ERASE", write, gas(4000, 64, written_v),
+                 "record Y of collection X gives up the earlier values that v names"});
+        case INSTANT:
+            return from_list_3({port, "INSTANT", write, gas(30),
+                                "R = seconds from 1970-01-01 00:00 UTC to the instant v"});
+        case MKINSTANT:
+            return from_list_3({port, "MKINSTANT", write, gas(120),
+                                "R = the instant v seconds after 1970-01-01 00:00 UTC"});
+        case HASORG:
+            return from_list_3(
+                {port, "HASORG", write, gas(1000),
+                 "R = 1 if v is the id of an organisation that is not suspended, otherwise 0"});
     }
     return {};
 }

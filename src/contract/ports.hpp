@@ -65,6 +65,10 @@ enum class Port : std::int64_t {
     SCALE = -58,
     UNSET = -59,
     KEY = -60,
+    ERASE = -61,
+    INSTANT = -62,
+    MKINSTANT = -63,
+    HASORG = -64,
 };
 
 /// How a program can use a port: it reads operand A and writes operand B.

@@ -6,6 +6,7 @@
 
 #include "contract/format_ports_fixture.hpp"
 #include "contract/moves_fixture.hpp"
+#include "contract/trail_ports_fixture.hpp"
 
 namespace contract {
 
@@ -264,7 +265,7 @@ inline PortCases all_port_cases() {
     PortCases all = context_port_cases(std::string(43, 'A'));
     for (const auto& cases :
          {number_port_cases(), value_port_cases(), record_port_cases(), date_port_cases(),
-          decimal_port_cases(), scale_port_cases(), key_port_cases()})
+          decimal_port_cases(), scale_port_cases(), key_port_cases(), trail_port_cases()})
         all.insert(all.end(), cases.begin(), cases.end());
     return all;
 }

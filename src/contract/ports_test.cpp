@@ -44,7 +44,7 @@ TEST(Ports, have_the_expected_results) {
 
 TEST(Ports, trap_on_invalid_operands) {
     for (const auto& cases : {context_port_traps(), number_port_traps(), value_port_traps(),
-                              record_port_traps(), format_port_traps()})
+                              record_port_traps(), format_port_traps(), trail_port_traps()})
         for (const auto& c : cases) {
             const auto result = run(c.moves);
             EXPECT_EQ(result.status, Status::trapped) << c.name;

@@ -65,10 +65,11 @@ Refusal bad(const std::string& at, std::string_view reason) {
     return {Fault::bad_schema, (at.empty() ? "/" : at) + ": " + std::string{reason}};
 }
 
-base::RuleResult<void> check_schema(const Json& schema, const std::string& at, bool allows_formats);
+base::RuleResult<void> check_schema(const Json& schema, const std::string& at,
+                                    std::int64_t version);
 
 base::RuleResult<void> check_object_schema(const Json& schema, const std::string& at,
-                                           bool allows_formats) {
+                                           std::int64_t version) {
     const Json* additional = schema.find("additionalProperties");
     if (additional == nullptr || additional->boolean() == nullptr || *additional->boolean())
         return bad(at, "additionalProperties must be false");
@@ -77,8 +78,8 @@ base::RuleResult<void> check_object_schema(const Json& schema, const std::string
         return bad(at, "properties must be an object");
     if (properties != nullptr)
         for (const auto& [name, property] : *properties->members())
-            if (auto result = check_schema(property, json_pointer_step(at + "/properties", name),
-                                           allows_formats);
+            if (auto result =
+                    check_schema(property, json_pointer_step(at + "/properties", name), version);
                 !result)
                 return result;
     const Json* required = schema.find("required");
@@ -93,7 +94,7 @@ base::RuleResult<void> check_object_schema(const Json& schema, const std::string
 }
 
 base::RuleResult<void> check_schema(const Json& schema, const std::string& at,
-                                    bool allows_formats) {
+                                    std::int64_t version) {
     if (schema.members() == nullptr) return bad(at, "a schema must be an object");
     const Json* type = schema.find("type");
     if (type == nullptr || type->string() == nullptr ||
@@ -102,7 +103,7 @@ base::RuleResult<void> check_schema(const Json& schema, const std::string& at,
     for (const auto& member : *schema.members()) {
         if (member.name == "type") continue;
         const auto keyword = std::ranges::find(kKeywords, member.name, &Keyword::name);
-        if (keyword == kKeywords.end() || (member.name == "format" && !allows_formats))
+        if (keyword == kKeywords.end() || (member.name == "format" && version < 2))
             return bad(at, "keyword " + member.name + " is not supported");
         if (!keyword->type.empty() && keyword->type != *type->string())
             return bad(at,
@@ -122,14 +123,19 @@ base::RuleResult<void> check_schema(const Json& schema, const std::string& at,
         n != nullptr &&
         (n->array() == nullptr || n->array()->empty() || n->array()->size() > kEnumMax))
         return bad(at, "enum must be an array of 1 to 64 values");
-    if (schema.find("format") != nullptr && !Format::of_schema(schema))
-        return bad(at, "format must be date, decimal:N, key, ref:COLLECTION or text");
-    if (*type->string() == "object") return check_object_schema(schema, at, allows_formats);
+    const auto format = Format::of_schema(schema);
+    if (schema.find("format") != nullptr && !format)
+        return bad(at,
+                   "format must be date, decimal:N, instant, key, organisation, ref:COLLECTION or "
+                   "text");
+    if (format && format->first_version() > version)
+        return bad(at, "this format needs protocol version 3");
+    if (*type->string() == "object") return check_object_schema(schema, at, version);
     if (*type->string() != "array") return {};
     const Json* items = schema.find("items");
     // Without a schema for its items, an array could contain any value.
     return items == nullptr ? bad(at, "items is missing")
-                            : check_schema(*items, at + "/items", allows_formats);
+                            : check_schema(*items, at + "/items", version);
 }
 
 constexpr std::array<const char*, 3> kMinimums{"minItems", "minLength", "minimum"};
@@ -137,9 +143,8 @@ constexpr std::array<const char*, 3> kMaximums{"maxItems", "maxLength", "maximum
 
 }  // namespace
 
-base::RuleResult<Schema> Schema::parse(const Json& document, bool allows_formats) {
-    if (const auto result = check_schema(document, "", allows_formats); !result)
-        return result.error();
+base::RuleResult<Schema> Schema::parse(const Json& document, std::int64_t version) {
+    if (const auto result = check_schema(document, "", version); !result) return result.error();
     Schema schema;
     schema.document_ = document;
     schema.root_ = compile(document);

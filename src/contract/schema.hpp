@@ -18,8 +18,10 @@ class Schema {
   public:
     Schema() = default;
     /// Refuses other schemas with `bad_schema` and a JSON pointer to the part that is wrong.
-    /// Protocol version 1 has no formats.
-    static base::RuleResult<Schema> parse(const base::Json& document, bool allows_formats = true);
+    /// The protocol version decides which formats exist.
+    static base::RuleResult<Schema> parse(
+        const base::Json& document,
+        std::int64_t version = std::numeric_limits<std::int64_t>::max());
     /// Refuses a value that does not match with `bad_arguments`, a JSON pointer to the first part
     /// that is wrong, and the reason.  Ignores the member `ignored` of the outermost object.
     [[nodiscard]] base::RuleResult<void> check(const base::Json& value,

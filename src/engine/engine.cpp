@@ -40,6 +40,7 @@ Engine::Engine(Options options, chain::ValidBlockPtr genesis)
       file_transfers_{context_, connections_, updates_, files_, sync_},
       requests_{context_, files_} {
     cache_.verifiers = options.verifiers;
+    cache_.beat = options.beat;
 }
 
 void Engine::set_time(const Event& event, base::Time clock, std::optional<std::int64_t> uptime) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <cstdint>
+#include <functional>
 #include <limits>
 #include <memory>
 #include <optional>
@@ -45,6 +46,7 @@ struct Options {
     std::vector<ledger::Checkpoint> further_pins = {};                          // see PinFork
     std::optional<base::Time> held_time = std::nullopt;                         // see ClockGuard
     std::int64_t unfinal_bytes_max = std::numeric_limits<std::int64_t>::max();  // see UnfinalMemory
+    std::function<void()> beat = {};  // see ledger::ValidationCache
 };
 
 /// Makes all decisions of a node: events in, effects out.  Pure: it uses no clock, disk, network,

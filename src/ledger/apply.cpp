@@ -14,6 +14,7 @@
 #include "ledger/functions.hpp"
 #include "ledger/limits.hpp"
 #include "ledger/protocol.hpp"
+#include "ledger/trails/block_trails.hpp"
 #include "ledger/unsigned_tx.hpp"
 
 namespace ledger {
@@ -106,6 +107,7 @@ void fail(Receipt& receipt, int action, contract::CallResult result) {
     receipt.trap = std::move(result.trap);
     receipt.events.clear();
     receipt.digests.clear();
+    receipt.authorship = {};
 }
 
 /// Executes the actions in order, up to the first that fails.
@@ -116,8 +118,12 @@ base::RuleResult<void> execute_actions(const Transaction& tx, const Wallet& send
     for (std::size_t i = 0; i < actions.size(); ++i) {
         if (const auto* protocol = actions[i].protocol) {
             if (needs_approval(tx.actions[i], context, changes)) return Fault::needs_approval;
-            const auto applied = protocol->apply(tx.actions[i], context, changes, cache);
+            Overlay own{&changes};
+            const auto applied = protocol->apply(tx.actions[i], context, own, cache);
             if (!applied) return applied;
+            if (!receipt.authorship.proposer)
+                receipt.authorship.add(tx.actions[i], changes, own.diff());
+            changes.apply(std::move(own).take_diff());
             continue;
         }
         const auto& function = *actions[i].function;
@@ -135,6 +141,8 @@ base::RuleResult<void> execute_actions(const Transaction& tx, const Wallet& send
         }
         find_digest_changes(tx.actions[i], changes, result.diff, receipt.digests,
                             organisations_of_values(tx.actions[i], function, sender, changes));
+        add_erasures(result.erasures, sender, receipt.digests);
+        receipt.authorship.add(tx.actions[i], changes, result.diff, std::move(result.erasures));
         changes.apply(std::move(result.diff));
         for (auto& event : result.events) {
             event.action = static_cast<int>(i);
@@ -160,11 +168,17 @@ Json to_json(const Receipt& receipt) {
         json.set("pc", receipt.pc);
     }
     if (receipt.status == Status::refused) json.set("message", receipt.message);
+    if (!receipt.trails.empty()) {
+        auto trails = Json::object({});
+        for (const auto& [name, head] : receipt.trails) trails.set(name, head.to_json());
+        json.set("trails", std::move(trails));
+    }
     return json;
 }
 
 std::string receipt_line(const Receipt& receipt) {
-    if (receipt.status != Status::applied) return base::write_json(to_json(receipt));
+    if (receipt.status != Status::applied || !receipt.trails.empty())
+        return base::write_json(to_json(receipt));
     // The usual receipt is written directly, because `to_json` copies the data of all events.
     std::string line{R"({"events":[)"};
     for (const auto& event : receipt.events) {
@@ -231,13 +245,16 @@ base::RuleResult<Receipt> apply_unsigned_tx(const Transaction& tx, const TxConte
         actions.push_back(std::move(*checked));
     }
     if (receipt.gas > context.params.tx_gas_max) return Fault::fixed_gas;
+    context.authorship = &receipt.authorship;
     Overlay tx_changes{&changes};
     const auto executed =
         execute_actions(tx, *sender, actions, context, tx_changes, receipt, cache);
     if (!executed) return executed.error();
     if (receipt.status == Status::applied) receipt.changes = std::move(tx_changes).take_diff();
-    changes.apply(receipt.changes);
     receipt.sender = sender->id;
+    receipt.authorship.secret = tx.secret;
+    if (context.trails != nullptr) context.trails->add(receipt, changes);
+    changes.apply(receipt.changes);
     receipt.first_action = *tx.actions.front().find("action")->string();
     receipt.actions = static_cast<int>(tx.actions.size());
     put_last_seq(changes, sender->id, {tx.seq, context.height.value});

@@ -12,10 +12,13 @@
 #include "ledger/params.hpp"
 #include "ledger/private_values/digests.hpp"
 #include "ledger/state.hpp"
+#include "ledger/trails/authorship.hpp"
+#include "ledger/trails/head.hpp"
 #include "ledger/tx.hpp"
 
 namespace ledger {
 
+class BlockTrails;
 class TxVerifiers;
 
 /// A decoded function, and the texts of the records from which it was read.  If a state has the
@@ -37,6 +40,9 @@ struct ValidationCache {
     RecentLookups<std::string, contract::Function> recent_functions;
     WalletCache wallets;
     TxVerifiers* verifiers = nullptr;  // if it is null, the caller's thread verifies everything
+    /// The heads of the seeds, by the ids of the last blocks without trails.
+    std::map<base::BlockId, TrailHeads> seeds;
+    std::function<void()> beat;  // if it is set, work that can take many seconds calls it often
 };
 /// Calls State::check_files_again, and makes the cache read wallets and functions again.
 bool check_files_again(const State& state, ValidationCache& cache);
@@ -52,12 +58,14 @@ struct TxContext {
     /// The state before the block.  Keys, roles and functions are read from it; everything else is
     /// read from the state that includes the entries before this one.
     const State& before;
-    std::int64_t difficulty = 1;  // of the block
+    std::int64_t difficulty = 1;    // of the block
+    BlockTrails* trails = nullptr;  // null outside a block, and before protocol version 3
 
     // The transaction.  apply_tx() sets these members.
     base::EntryId transaction = {};
     base::WalletId sender = {};
     bool is_only_action = false;
+    Authorship* authorship = nullptr;  // an action that applies a change fills it
 };
 
 /// The result of executing an entry.
@@ -79,6 +87,10 @@ struct Receipt {
     int actions = 0;  // how many the transaction has
     /// See contract::CallResult.  Receipts on the disk do not keep this member.
     bool has_read_block = false;
+    Authorship authorship = {};
+
+    /// Part of the line: the trails whose last entry in the block is from this transaction.
+    TrailHeads trails = {};
 };
 
 /// Returns false for the receipt of a vote.  Only votes use no gas.

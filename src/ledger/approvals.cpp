@@ -93,17 +93,23 @@ bool has_ended(const Change& change, base::Time time) {
     return time.seconds - change.iat.seconds > kChangeSeconds;
 }
 
-base::RuleResult<void> apply_all(const Json::Array& actions, const TxContext& context,
-                                 Overlay& changes, ValidationCache& cache) {
-    for (const Json& action : actions) {
+/// Returns which action has changed what.  `changes` are incomplete after a refusal.
+base::RuleResult<Authorship> apply_all(const Change& change, const TxContext& context,
+                                       Overlay& changes, ValidationCache& cache) {
+    const auto version = rules_at(context.before, context.height).version;
+    Authorship authorship{{}, change.proposer, valid_approvals(change, changes, version)};
+    for (const Json& action : change.actions) {
         const auto& name = *action.find("action")->string();
-        const auto applied = find_protocol_action(name)->apply(action, context, changes, cache);
+        Overlay own{&changes};
+        const auto applied = find_protocol_action(name)->apply(action, context, own, cache);
         if (!applied) {
             const auto& why = applied.error();
             return Refusal{why.fault, why.detail.empty() ? name : name + ": " + why.detail};
         }
+        authorship.add(action, changes, own.diff());
+        changes.apply(std::move(own).take_diff());
     }
-    return {};
+    return authorship;
 }
 
 /// Returns true if more than half of the current admins have approved.
@@ -194,9 +200,10 @@ base::RuleResult<void> propose_change(const Json& arguments, const TxContext& co
     if (version >= 2) change.admins = wallets_with_role(changes, "admin");
     add_approval(change, context.sender, changes, version);
     Overlay attempt{&changes};
-    if (const auto applied = apply_all(change.actions, context, attempt, cache); !applied)
-        return applied;
+    auto applied = apply_all(change, context, attempt, cache);
+    if (!applied) return applied.error();
     if (is_approved(change, changes, version)) {
+        if (context.authorship != nullptr) *context.authorship = std::move(*applied);
         changes.apply(attempt.diff());
         return {};
     }
@@ -232,7 +239,10 @@ base::RuleResult<void> approve_change(const Json& arguments, const TxContext& co
         return {};
     }
     remove_change(changes, id, change.proposer);
-    return apply_all(change.actions, context, changes, cache);
+    auto applied = apply_all(change, context, changes, cache);
+    if (!applied) return applied.error();
+    if (context.authorship != nullptr) *context.authorship = std::move(*applied);
+    return {};
 }
 
 base::RuleResult<void> withdraw_change(const Json& arguments, const TxContext& context,

@@ -69,6 +69,7 @@ base::RuleResult<Transaction> parse_tx(std::string_view token) {
     if (integer_from(*payload, "seq", 1) == nullptr) return Refusal{Fault::payload_value, "seq"};
     auto actions = parse_actions(*payload->find("actions"));
     if (!actions) return actions.error();
+    const auto secret = base::sha256(jws->signature);
     return Transaction{token.size(),
                        {base::sha256(token)},
                        std::move(*jws),
@@ -76,7 +77,8 @@ base::RuleResult<Transaction> parse_tx(std::string_view token) {
                        *integer_from(*payload, "seq", 1),
                        {*integer_from(*payload, "iat", 0)},
                        {*integer_from(*payload, "exp", 0)},
-                       std::move(*actions)};
+                       std::move(*actions),
+                       secret};
 }
 
 base::Result<VerifiedTx> VerifiedTx::verify(Transaction tx, const jose::PublicKey& key,

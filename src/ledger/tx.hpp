@@ -25,6 +25,7 @@ struct Transaction {
     base::Time iat;
     base::Time exp;
     std::vector<base::Json> actions;  // each {"action": NAME, …}
+    base::Hash secret = {};           // the hash of its signature, for the salts of trails
 };
 
 /// Parses a token.  Refuses with rules of chapters 1 and 2.

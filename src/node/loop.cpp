@@ -61,6 +61,7 @@ engine::Options Loop::engine_options() {
     const auto& network = first_blocks_.genesis->id();
     const auto key = node_.signers.key_id();
     engine::Options to;
+    to.beat = [this] { note_progress(); };
     to.saved = storage_.take_saved();
     to.pauses.set(Pause::unvalidated_history, true);
     to.pauses.set(Pause::second_copy, second_copy_.exists());

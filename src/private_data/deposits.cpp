@@ -5,21 +5,26 @@
 
 namespace private_data {
 
-bool Deposits::add(const wire::PrivateItem& item, const base::WalletId& from, base::Time now) {
+bool Deposits::add(const wire::PrivateItem& item, const base::WalletId& from, base::Time now,
+                   bool is_kept) {
     const auto old = store_.items().find(deposit_key(item.id, item.reader, from));
     if (old && store_.read(*old)) {
         if (now.seconds < old->origin.received.seconds + kDepositSeconds / 2) return true;
         store_.erase(*old);
     }
-    const auto& deposited = store_.totals().deposited_bytes;
     const auto line_bytes = (std::ssize(item.text) * 4 / 3) + 768;
-    if ((deposited.contains(from) ? deposited.at(from) : 0) + line_bytes > limit_) return false;
+    if (bytes_of(from) + line_bytes > (is_kept ? kept_limit() : limit_)) return false;
     store_.add(Content::of_deposit(item, from, now));
     return true;
 }
 
 void Deposits::sweep(const Item& deposit, const Situation& situation) {
-    if (situation.now.seconds >= deposit.origin.received.seconds + kDepositSeconds ||
+    const auto is_kept = [&] {
+        const auto value = situation.find_used(deposit.id);
+        return value && value->removed;
+    };
+    if ((bytes_of(deposit.depositor) > kept_limit() && is_kept()) ||
+        situation.now.seconds >= deposit.origin.received.seconds + kDepositSeconds ||
         must_delete(deposit.id, deposit.origin, *situation.tip, *situation.final, situation.now))
         store_.erase(deposit);
 }
@@ -30,6 +35,11 @@ std::vector<wire::PrivateItem> Deposits::find(const ValueId& id, const wire::Rea
         if (auto jwe = store_.read(deposit))
             items.push_back({id, deposit.origin.transaction, reader, std::move(*jwe)});
     return items;
+}
+
+std::int64_t Deposits::bytes_of(const base::WalletId& wallet) const {
+    const auto& deposited = store_.totals().deposited_bytes;
+    return deposited.contains(wallet) ? deposited.at(wallet) : 0;
 }
 
 DepositUse Deposits::describe_use() const {

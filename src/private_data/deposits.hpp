@@ -25,8 +25,9 @@ class Deposits {
     explicit Deposits(Store& store) : store_{store} {}
 
     /// Returns false if the wallet has reached its limit.  A repeated deposit stays longer.
-    bool add(const wire::PrivateItem& item, const base::WalletId& from, base::Time now);
-    /// Deletes a deposit if its time has come.
+    bool add(const wire::PrivateItem& item, const base::WalletId& from, base::Time now,
+             bool is_kept = false);
+    /// Deletes a deposit if its time has come, or if current values need its space.
     void sweep(const Item& deposit, const Situation& situation);
 
     [[nodiscard]] std::vector<wire::PrivateItem> find(const ValueId& id,
@@ -35,6 +36,10 @@ class Deposits {
     [[nodiscard]] DepositUse describe_use() const;
 
   private:
+    [[nodiscard]] std::int64_t bytes_of(const base::WalletId& wallet) const;
+    /// Earlier values, which a record only keeps, leave a quarter of the limit to current ones.
+    [[nodiscard]] std::int64_t kept_limit() const { return limit_ / 4 * 3; }
+
     Store& store_;
     std::int64_t limit_ = kDepositBytesMax;
 };

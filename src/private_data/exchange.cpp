@@ -210,7 +210,8 @@ void Exchange::on(PeerId from, const wire::PutPrivate& message, const Situation&
     const auto deposit = [&](const PrivateItem& item) {
         const auto value = situation.find_used(item.id, item.transaction);
         return value && value->transaction == item.transaction &&
-               deposits_.add(item, depositor, time_of_receipt(situation));
+               deposits_.add(item, depositor, time_of_receipt(situation),
+                             value->removed.has_value());
     };
     // A value is confirmed only with all its deposits, because the sender relies on one of them.
     std::map<ValueId, bool> is_stored;
@@ -313,8 +314,10 @@ void Exchange::request_missing(const Situation& situation) {
         std::erase_if(peers, [&](PeerId id) { return peers_[id].open_gets == kOpenGetsMax; });
         if (peers.empty()) return;
         const auto to = choose(peers);
+        auto ids = missing_.take_due(situation.now);
+        if (ids.empty()) return;
         ++peers_[to].open_gets;
-        send(to, wire::GetPrivate{missing_.take_due(situation.now), own_id_, Route::direct});
+        send(to, wire::GetPrivate{std::move(ids), own_id_, Route::direct});
     }
 }
 

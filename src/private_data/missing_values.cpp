@@ -15,7 +15,7 @@ constexpr int kAttemptsPerDoubling = 8;
 
 void MissingValues::check(const ValueId& id) {
     const auto value = own_ && !values_.find(id) ? tip_->digests.find(id) : std::nullopt;
-    if (!value || value->removed || !may_read(*own_, *value))
+    if (!value || value->is_removed_at(tip_->header().iat) || !may_read(*own_, *value))
         remove(id);
     else if (missing_.size() == max_ && !missing_.contains(id))
         needs_search_ = true;
@@ -40,14 +40,19 @@ void MissingValues::update(const chain::ValidBlockPtr& tip,
         needs_search_ = own_ != nullptr;
         return;
     }
-    const auto check_record = [&](const ledger::DigestChange& change) {
+    const auto check_change = [&](const ledger::DigestChange& change, const base::EntryId& tx) {
+        using enum ledger::DigestChange::Kind;
+        // A record can keep a value that it has at neither end.
+        if (change.kind == written || change.kind == reason)
+            check(ledger::value_id(tx, change.digest));
+        if (change.kind != moved && change.kind != removed) return;
         for (const auto* end : {old_tip.get(), tip.get()})
             if (const auto id = end->digests.find_id(change.record, change.digest)) check(*id);
     };
     for (const auto* block : {old_tip.get(), tip.get()})
         for (; block != nullptr && block->height() > fork; block = block->parent.get())
             for (const auto& receipt : block->receipts)
-                std::ranges::for_each(receipt.digests, check_record);
+                for (const auto& change : receipt.digests) check_change(change, receipt.id);
 }
 
 void MissingValues::continue_search() {
@@ -87,7 +92,10 @@ std::vector<ValueId> MissingValues::take_due(base::Time now) {
     constexpr int kDoublingsMax = 7;
     std::vector<ValueId> ids;
     while (ids.size() < wire::kPrivateItemsMax && first_due(now)) {
-        const auto id = queue_.extract(queue_.begin()).value().second;
+        const auto id = queue_.begin()->second;
+        if (missing_.at(id).attempts > 0) check(id);  // a kept value may have ended since
+        if (!missing_.contains(id)) continue;
+        queue_.erase(queue_.begin());
         auto& schedule = missing_.at(id);
         const auto doublings = std::min(schedule.attempts++ / kAttemptsPerDoubling, kDoublingsMax);
         schedule.due = {now.seconds + (2 << doublings)};

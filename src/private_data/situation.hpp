@@ -30,7 +30,8 @@ struct Situation {
     std::function<const ledger::DigestIndex*(const base::EntryId&)> find_pending;
     std::int64_t clock_jump = 0;  // by which the clock is ahead of `now`: see engine::ClockGuard
 
-    /// Returns nullopt unless a record has the value, now or after its pending transaction.
+    /// Returns nullopt unless a record has or keeps the value, now or after its pending
+    /// transaction.
     [[nodiscard]] std::optional<ledger::PrivateValue> find_used(
         const ValueId& id, const base::EntryId& transaction = {}) const {
         return if_used(tip->digests.find(id), id, transaction);
@@ -41,7 +42,7 @@ struct Situation {
         const base::EntryId& transaction) const {
         if (const auto* pending = value ? nullptr : find_pending(transaction))
             value = pending->find(id);
-        if (value && value->removed) value.reset();
+        if (value && value->is_removed_at(tip->header().iat)) value.reset();
         return value;
     }
 };

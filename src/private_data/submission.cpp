@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "private_data/submission.hpp"
 
+#include <algorithm>
 #include <set>
 #include <string>
 
@@ -29,9 +30,16 @@ base::RuleResult<void> check_submission(const ledger::Transaction& tx,
     if (matched.size() < disclosures.size())
         return base::Refusal{base::Fault::bad_disclosure,
                              "it matches no private argument of the transaction"};
-    for (const auto& id : written.list_values({}, SIZE_MAX))
-        if (const auto digest = written.find(id).value().digest; !matched.contains(digest))
-            return base::Refusal{base::Fault::missing_disclosure, "digest " + digest};
+    for (const auto& id : written.list_values({}, SIZE_MAX)) {
+        const auto value = written.find(id).value();
+        if (!matched.contains(value.digest))
+            return base::Refusal{base::Fault::missing_disclosure, "digest " + value.digest};
+        // A pending transaction keeps only reasons.  A contract that requires one sees its digest.
+        const auto given =
+            std::ranges::find(disclosures, value.digest, &contract::Disclosure::digest);
+        if (!value.kept_until.empty() && given->value == base::Json{})
+            return base::Refusal{base::Fault::bad_arguments, "/reason must not be null"};
+    }
     return {};
 }
 

@@ -50,8 +50,9 @@ bool must_delete(const ValueId& id, const Origin& origin, const chain::ValidBloc
     if (tip.first_height().value > 0) return false;
     const auto limit = deletion_limit(tip, final, now);
     if (const auto newest = tip.digests.find(id)) {
-        const auto value = newest->removed ? final.digests.find(id) : std::nullopt;
-        return value && value->removed && *value->removed <= limit;
+        const auto value =
+            newest->is_removed_at(tip.header().iat) ? final.digests.find(id) : std::nullopt;
+        return value && value->is_removed_at(std::min(limit, final.header().iat));
     }
     // No record has had the value: its transaction has failed, has not stored it, or was lost.
     if (const auto* entry = final.find_entry(origin.transaction))
@@ -139,13 +140,16 @@ void Values::sweep(const Item& value, const Situation& situation,
                    const Circumstances& circumstances, CopyCheck& check) {
     const auto& tip = *situation.tip;
     auto known = tip.digests.find(value.id);
-    if ((!known || known->removed) && !circumstances.keeps(value.id, tip) &&
+    const bool is_removed = known && known->is_removed_at(tip.header().iat);
+    if ((!known || is_removed) && !circumstances.keeps(value.id, tip) &&
         must_delete(value.id, value.origin, tip, *situation.final, situation.now)) {
         store_.erase(value);
         due_.erase(value.id);
         return;
     }
-    if (known && known->removed) ++cleared_in_sweep_;
+    if (is_removed) ++cleared_in_sweep_;
+    if (known && known->removed && known->is_erased_by_others)
+        ++restricted_in_sweep_.erased_by_others;
     check_copy(value, situation.if_used(std::move(known), value.id, value.origin.transaction),
                situation.now, check);
 }

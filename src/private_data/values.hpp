@@ -33,6 +33,7 @@ struct RestrictedCopies {
     std::int64_t with_second_node = 0;
     std::int64_t need_backup = 0;  // only the key of this node opens their deposit
     std::int64_t only_here = 0;
+    std::int64_t erased_by_others = 0;  // and not yet deleted; they also count above while kept
 };
 
 /// The private values that this node has in plain form.

@@ -8,6 +8,7 @@
 #include "api/records/documents.hpp"
 #include "api/records/old_blocks.hpp"
 #include "api/status/history_status.hpp"
+#include "base/loose_json.hpp"
 #include "contract/disclosure.hpp"
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/organisations/organisation.hpp"
@@ -58,6 +59,19 @@ std::vector<private_data::Item> values_of_token(const engine::View& view,
             stored && std::ranges::count(values, stored->id, &private_data::Item::id) == 0)
             values.push_back(*stored);
     return values;
+}
+
+/// Finds the value of a digest that a transaction of this block has left in a record, or has given
+/// as its reason.
+std::optional<ledger::ValueId> find_value_id(const chain::ValidBlock& tip,
+                                             const ledger::RecordKey& key, std::string_view digest,
+                                             base::Height height,
+                                             const std::optional<base::EntryId>& transaction) {
+    auto id = tip.digests.find_id(key, digest, height);
+    if (id || !transaction) return id;
+    // A later transaction in the same block may have replaced the value.
+    id = tip.digests.find_id(key, digest, {height.value - 1});
+    return id.value_or(ledger::value_id(*transaction, digest));
 }
 
 /// The text of the record is empty if it does not exist.
@@ -162,13 +176,14 @@ void PrivateReader::add_version(const ledger::RecordKey& key, const RecordVersio
                                 const chain::ValidBlock& tip) {
     const auto transaction = base::id_from_hex<base::EntryId>(version.transaction);
     if (!transaction) return;
-    for (const auto digest : contract::find_digests(*version.text)) {
-        // A later transaction in the same block may have replaced the value.
-        const auto written = ledger::value_id(*transaction, digest);
-        auto id = tip.digests.find_id(key, digest, version.height);
-        if (!id) id = tip.digests.find_id(key, digest, {version.height.value - 1});
-        add_item(digest, id.value_or(written));
-    }
+    for (const auto digest : contract::find_digests(*version.text))
+        add_item(digest, find_value_id(tip, key, digest, version.height, *transaction));
+}
+
+Json PrivateReader::describe_value(const ledger::RecordKey& key, const std::string& digest,
+                                   base::Height height,
+                                   const std::optional<base::EntryId>& transaction) const {
+    return describe(find_value_id(*view_.tip, key, digest, height, transaction));
 }
 
 void PrivateReader::add_item(std::string_view digest, const std::optional<ledger::ValueId>& id) {
@@ -201,7 +216,7 @@ Json PrivateReader::describe(const std::optional<ledger::ValueId>& id) const {
     if (const auto text = stored ? view_.private_values->values.read(*stored) : std::nullopt)
         item = Json::object(
             {{"disclosure", *text}, {"value", contract::parse_disclosure(*text)->value}});
-    else if (!value->removed && is_allowed)
+    else if (!value->is_removed_at(view_.tip->header().iat) && is_allowed)
         item = Json::object({{"by", ledger::find_wallet(view_.tip->state, value->sender)->name},
                              {"missing", "not_delivered"}});
     else if (!is_allowed && (!value->organisations.empty() || !reads_common()))
@@ -226,6 +241,40 @@ Outcome get_private_record(const NodeRequest& request) {
     return Query{.answer =
                      std::bind_front(answer_old_private_record, request.http.caller, key, height),
                  .without_read_model = refuse_old_state(height, "Ask a node with a read model.")};
+}
+
+Outcome find_disclosures(const NodeRequest& request) {
+    constexpr std::size_t kValuesMax = 1'000;
+    constexpr std::size_t kAnswerBytes = 4 << 20;
+    const auto body = base::parse_json(request.http.body).value_or(Json{});
+    const bool has_form = base::has_members(body, {"collection", "values"});
+    const auto* collection = has_form ? body.find("collection")->string() : nullptr;
+    const auto* values = has_form ? body.find("values")->array() : nullptr;
+    if (collection == nullptr || values == nullptr || values->size() > kValuesMax)
+        return bad_request(
+            "The body must have `collection`, and a list of at most 1,000 `values`.");
+    const PrivateReader reader{request.view, request.http.caller, *collection};
+    if (auto refusal = reader.refuse()) return std::move(*refusal);
+    Json::Array items;
+    for (std::size_t bytes = 0; items.size() < values->size() && bytes < kAnswerBytes;) {
+        const Json& value = (*values)[items.size()];
+        const bool is_object =
+            base::has_members(value, {"digest", "height", "key"}, {"transaction"});
+        const auto* digest = is_object ? value.find("digest")->string() : nullptr;
+        const auto* height = is_object ? value.find("height")->integer() : nullptr;
+        const auto* key = is_object ? value.find("key")->string() : nullptr;
+        const auto transaction =
+            base::id_from_hex<base::EntryId>(base::loose::text_or_empty(value, "transaction"));
+        if (!digest || !height || !key || (value.find("transaction") && !transaction))
+            return bad_request(
+                "Each of `values` must have `digest`, `height` and `key`, and may have the id of a "
+                "`transaction`.");
+        items.push_back(
+            reader.describe_value({*collection, *key}, *digest, {*height},
+                                  transaction ? std::optional{*transaction} : std::nullopt));
+        bytes += 2 * base::loose::text_or_empty(items.back(), "disclosure").size();
+    }
+    return private_response(Json::object({{"items", std::move(items)}}));
 }
 
 Outcome get_disclosures(const NodeRequest& request) {
@@ -253,7 +302,7 @@ std::optional<std::string> copies_of(const engine::View& view, const std::string
         if (!stored.is_only_here) return false;
         // No node accepts a copy of a replaced value, so nobody should wait for one.
         const auto value = view.final->digests.find(stored.id);
-        return !value || !value->removed;
+        return !value || !value->is_removed_at(view.final->header().iat);
     };
     return std::ranges::any_of(values, lacks_copy) ? "only_here" : "saved";
 }

@@ -29,6 +29,11 @@ class PrivateReader {
     /// Adds the values of a version in the chain of `tip`.  Requires: it is not a deletion.
     void add_version(const ledger::RecordKey& key, const RecordVersion& version,
                      const chain::ValidBlock& tip);
+    /// Returns the item for a digest that the record had after this block, or that this transaction
+    /// of the block has brought.
+    [[nodiscard]] base::Json describe_value(const ledger::RecordKey& key, const std::string& digest,
+                                            base::Height height,
+                                            const std::optional<base::EntryId>& transaction) const;
     /// The member `private` of a response.
     [[nodiscard]] base::Json items() const;
     /// Replaces the digests of a record by the values that were added.
@@ -48,6 +53,7 @@ class PrivateReader {
 
 // Handlers of endpoints with Access::reader.  They check the roles.
 Outcome get_private_record(const NodeRequest& request);
+Outcome find_disclosures(const NodeRequest& request);
 Outcome get_disclosures(const NodeRequest& request);
 
 /// Returns "saved" or "only_here", or nullopt if the node has no private values of the transaction.

@@ -54,6 +54,14 @@ std::vector<std::string> organisation_advice(const engine::View& view, const Nod
             "Otherwise a manager should revoke the wallet.",
             base::quote_json(wallet.name), base::text(manager), organisation.id, number));
     }
+    if (const auto erased =
+            view.private_values ? view.private_values->restricted.erased_by_others : 0;
+        erased > 0)
+        sentences.push_back(fmt::format(
+            "A wallet outside {} has erased earlier private values of it: {} on this node. Nodes "
+            "keep them for at least a week after the erasure. `jotchain change-log` shows who did "
+            "it, and `jotchain statement` saves the values.",
+            organisation.id, erased));
     if (classify_copies(view) == "once" && view.private_values->full_keepers.empty())
         sentences.push_back(fmt::format(
             "Private values of {} exist only once, on this node. Run a second node of the "

@@ -52,7 +52,7 @@ class DigestIndex {
     /// Reads the result of `encode_last_block`.  Throws DamagedFile if the bytes end too early.
     static void for_each_entry(std::string_view bytes, const EntryVisitor& visit);
 
-    /// Returns nullopt if no record has ever had the value.
+    /// Returns nullopt if no record has ever had or kept the value.
     [[nodiscard]] std::optional<PrivateValue> find(const ValueId& id) const;
     /// Returns nullopt if the record does not have the digest, or has only a copy of it.
     [[nodiscard]] std::optional<ValueId> find_id(const RecordKey& record,
@@ -60,6 +60,9 @@ class DigestIndex {
     /// The same for the record as it was after the block at this height.
     [[nodiscard]] std::optional<ValueId> find_id(const RecordKey& record, std::string_view digest,
                                                  base::Height height) const;
+    /// Returns the values that the record has ever kept of this member, also erased ones.
+    [[nodiscard]] std::vector<ValueId> list_kept(const RecordKey& record,
+                                                 std::string_view member) const;
     /// Returns the first `max` ids that are not below `from`, in order.
     [[nodiscard]] std::vector<ValueId> list_values(const ValueId& from, std::size_t max) const;
 
@@ -68,7 +71,7 @@ class DigestIndex {
     using Entries = std::vector<Trie<std::string>::Leaf>;
 
     [[nodiscard]] std::string find_entry(const base::Hash& key) const;
-    void add_entries(std::shared_ptr<const Entries> entries);
+    void add_entries(std::shared_ptr<const Entries> added);
 
     std::shared_ptr<const SavedDigests> saved_;  // may be null
     Trie<std::string> unsaved_;

@@ -8,6 +8,8 @@
 #include "contract/disclosure.hpp"
 #include "ledger/organisations/organisation.hpp"
 #include "ledger/organisations/record_lists.hpp"
+#include "ledger/trails/authorship.hpp"
+#include "ledger/trails/head.hpp"
 
 namespace ledger {
 
@@ -20,6 +22,36 @@ std::set<std::string_view> digests_in(std::optional<std::string_view> json) {
     for (const auto digest : contract::find_digests(json.value_or("")))
         if (digest.size() == contract::kDigestLength) digests.insert(digest);
     return digests;
+}
+
+/// Returns the member of each digest of a record.  One without an entry is in no member.
+std::map<std::string, std::string, std::less<>> find_members(std::string_view record) {
+    std::map<std::string, std::string, std::less<>> members;
+    const auto json = *base::parse_json(record);
+    if (json.members() == nullptr) return members;
+    for (const auto& [name, value] : *json.members()) {
+        if (value.array() == nullptr && value.members() == nullptr) continue;
+        const auto text = base::write_json(value);
+        for (const auto digest : contract::find_digests(text))
+            members.emplace(digest, name.substr(0, contract::kErasedMemberBytesMax));
+    }
+    return members;
+}
+
+void add_new_value(const DigestChange& change, const std::set<std::string>& organisations,
+                   std::vector<DigestChange>& changes) {
+    changes.push_back(change);
+    for (const auto& id : organisations)
+        changes.push_back(
+            {DigestChange::Kind::restricted, change.record, change.digest, organisation_key(id)});
+}
+
+/// Returns an empty text unless the action has a private reason that nodes keep.
+std::string_view find_private_reason(const base::Json& action, const contract::RecordView& state) {
+    const auto* reason = find_reason(action);
+    if (reason == nullptr || reason->array() == nullptr || !state.get(trails_beginning_key()))
+        return {};
+    return *reason->array()->front().find("...")->string();
 }
 
 }  // namespace
@@ -48,27 +80,44 @@ void find_digest_changes(const base::Json& action, const contract::RecordView& b
                          const std::set<std::string>& organisations) {
     using enum DigestChange::Kind;
     std::multimap<std::string_view, const RecordKey*> gained;
-    std::multimap<std::string_view, const RecordKey*> lost;
+    std::multimap<std::string_view, DigestChange> lost;
     for (const auto& [record, text] : diff) {
-        auto old = digests_in(before.get(record));
+        const auto old_text = before.get(record);
+        auto old = digests_in(old_text);
         for (const auto digest : digests_in(text))
             if (old.erase(digest) == 0) gained.emplace(digest, &record);
-        for (const auto digest : old) lost.emplace(digest, &record);
+        if (old.empty()) continue;
+        auto members = find_members(*old_text);
+        for (const auto digest : old) {
+            const std::string name{digest};
+            lost.emplace(digest, DigestChange{removed, record, name, {}, members[name]});
+        }
     }
     const auto arguments = gained.empty() ? "" : base::write_json(action);
     const auto given = digests_in(arguments);
     for (const auto& [digest, record] : gained) {
         if (given.contains(digest)) {
-            changes.push_back({written, *record, std::string{digest}});
-            for (const auto& id : organisations)
-                changes.push_back({restricted, *record, std::string{digest}, organisation_key(id)});
+            add_new_value({written, *record, std::string{digest}}, organisations, changes);
         } else if (lost.contains(digest)) {
-            changes.push_back(
-                {moved, *record, std::string{digest}, *lost.lower_bound(digest)->second});
+            auto& source = lost.lower_bound(digest)->second;
+            changes.push_back({moved, *record, std::string{digest}, source.record});
+            source.from = *record;
         }
     }
-    for (const auto& [digest, record] : lost)
-        changes.push_back({removed, *record, std::string{digest}});
+    if (const auto digest = find_private_reason(action, before);
+        !digest.empty() && !gained.contains(digest))
+        for (const auto& [record, text] : diff)
+            if (before.get(record) != text)
+                add_new_value({reason, record, std::string{digest}}, organisations, changes);
+    for (auto& [digest, change] : lost) changes.push_back(std::move(change));
+}
+
+void add_erasures(std::span<const contract::Erasure> erasures, const Wallet& sender,
+                  std::vector<DigestChange>& changes) {
+    for (const auto& erasure : erasures)
+        for (const auto& member : erasure.members)
+            changes.push_back({DigestChange::Kind::erased, erasure.record, "",
+                               organisation_key(sender.organisation()), member});
 }
 
 bool may_read(const Wallet& wallet, std::string_view collection) {

@@ -10,6 +10,7 @@
 // All nodes derive this from the blocks, but no root hash depends on it.
 #pragma once
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <set>
 #include <span>
@@ -28,15 +29,20 @@ ValueId value_id(const base::EntryId& transaction, std::string_view digest);
 /// What one call of a contract did with one digest in one record.
 struct DigestChange {
     enum class Kind : std::uint8_t {
-        written,  // it comes from the arguments
-        moved,    // the call has removed it from the record `from`
-        removed,
+        written,     // it comes from the arguments
+        moved,       // the call has removed it from the record `from`
+        removed,     // if the call has moved it, `from` is the record that has it now
         restricted,  // follows `written`: the organisation with the record `from` may read it
+        reason,      // it is the argument `reason`, and no record has got it
+        /// The record gives up the earlier values of `member`.  There is no digest, and `from` is
+        /// the record of the sender's organisation.
+        erased,
     };
     Kind kind = Kind::written;
     RecordKey record;
     std::string digest;
     RecordKey from = {};
+    std::string member = {};  // of the record, for `removed` and `erased`
 };
 
 /// Returns the organisations that may read the private values of a call: that of the sender, and
@@ -53,19 +59,28 @@ std::set<std::string> organisations_of_values(const base::Json& action,
 void find_digest_changes(const base::Json& action, const contract::RecordView& before,
                          const RecordDiff& diff, std::vector<DigestChange>& changes,
                          const std::set<std::string>& organisations = {});
+/// Appends the changes of the port ERASE.
+void add_erasures(std::span<const contract::Erasure> erasures, const Wallet& sender,
+                  std::vector<DigestChange>& changes);
 
 /// What the ledger knows about a private value.
 struct PrivateValue {
     base::EntryId transaction;
     std::string digest;
-    /// How many records of each collection have it.  After its removal, the last collection.
+    /// How many records of each collection have or keep it.  After its removal, the last one.
     std::map<std::string, int> collections = {};
-    std::optional<base::Time> removed = {};    // time of the block since which no record has it
+    /// It is set once no record has the value.  It lies in the future while a record keeps it.
+    std::optional<base::Time> removed = {};
     base::WalletId sender = {};                // of the transaction
     std::set<std::string> organisations = {};  // that may read it; empty: it is not restricted
     /// If it is restricted: the collections into which its transaction wrote it.  Their roles open
     /// it, wherever a contract moves it.
     std::set<std::string> first_collections = {};
+    std::multiset<base::Time> kept_until = {};  // for each record that keeps it
+    bool is_erased_by_others = false;           // by a wallet of none of its organisations
+
+    /// `time` is that of a block.  A clock could be wrong.
+    [[nodiscard]] bool is_removed_at(base::Time time) const { return removed && *removed <= time; }
 };
 
 /// Returns true if the wallet is not revoked and has the role `reads_COLLECTION`.  That opens the
