@@ -46,8 +46,8 @@ void fill(const std::string& path, std::int64_t size) {
                  "INSERT INTO records SELECT ? + i, 1, printf('C%07d', i) FROM n",
                  {size, kRecordsPerCollection});
     database.run(
-        R"(INSERT INTO versions SELECT NULL, id, 0, printf('{"id":"%s","instrument":"A%d",)"
-        R"("revision":1,"state":"issued","valid_until":"%s"}', key, id % 1000, )"
+        R"(INSERT INTO versions SELECT NULL, id, 0, NULL, printf('{"id":"%s",)"
+        R"("instrument":"A%d","revision":1,"state":"issued","valid_until":"%s"}', key, id % 1000, )"
         "date(id * 7919 % ? * 86400, 'unixepoch')) FROM records NOT INDEXED",
         {kDays});
     database.run("INSERT INTO sort_keys SELECT (SELECT id FROM members WHERE name = ''), "

@@ -17,6 +17,7 @@
 #include "api/openapi.hpp"
 #include "api/problems.hpp"
 #include "api/records/attached_files.hpp"
+#include "api/records/change_log.hpp"
 #include "api/records/documents.hpp"
 #include "api/records/entry_search.hpp"
 #include "api/records/keys.hpp"
@@ -24,6 +25,7 @@
 #include "api/records/old_blocks.hpp"
 #include "api/records/private_values.hpp"
 #include "api/records/proofs.hpp"
+#include "api/records/trails.hpp"
 #include "api/respond.hpp"
 #include "api/status/health.hpp"
 #include "api/status/protocol_switch.hpp"
@@ -448,6 +450,12 @@ constexpr std::array kEndpoints{
              "Lists the transactions in blocks, newest first."},
     Endpoint{"GET", "/v1/history/{collection}/{key}", list_versions, anyone,
              "Lists the versions of a record, newest first."},
+    Endpoint{"GET", "/v1/change-log", list_change_log, anyone,
+             "Lists the changes of a period with their authors and reasons, newest first."},
+    Endpoint{"GET", "/v1/change-log/private", list_private_change_log, reader,
+             "Lists the changes of a period with their private values and reasons."},
+    Endpoint{"GET", "/v1/trails/{collection}", get_trail, anyone,
+             "Returns the final entries of a trail, as lines of a label and a body."},
     Endpoint{
         "GET", "/v1/proofs", get_proof, anyone,
         "Returns one proof for several records: what they contain, or that they do not exist."},

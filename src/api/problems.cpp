@@ -54,7 +54,8 @@ std::vector<ProblemType> list_problem_types() {
                       kNotIndexed,       kIndexBehind,         kStateNotKept,
                       kStopsNetwork,     kMembersOnly,         kFileUnknown,
                       kFileErased,       kFileFetching,        kFileKeyWrong,
-                      kFileQuota,        kFileUnclaimed,       kUnknownPosition};
+                      kFileQuota,        kFileUnclaimed,       kUnknownPosition,
+                      kNoTrails};
     for (const auto& [status, code] : kCodesByStatus) types.push_back({code, status, {}});
     for (const auto& rule : base::all_rules()) types.push_back(problem_type_of(rule));
     return types;

@@ -29,6 +29,7 @@ inline constexpr ProblemType kTransactionFails{"transaction_fails", 422,
 inline constexpr ProblemType kPrivateValuesBehind{"private_values_behind", 503,
                                                   "Service Unavailable"};
 inline constexpr ProblemType kBeforeSnapshot{"before_snapshot", 409, "Before the snapshot"};
+inline constexpr ProblemType kNoTrails{"no_trails", 409, "The network has no trails"};
 inline constexpr ProblemType kNotIndexed{"not_indexed", 409, "Old transactions are not indexed"};
 inline constexpr ProblemType kIndexBehind{"index_behind", 503, "Service Unavailable"};
 inline constexpr ProblemType kStopsNetwork{"stops_network", 409, "The network would stop"};

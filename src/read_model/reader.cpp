@@ -4,10 +4,13 @@
 #include <algorithm>
 #include <ranges>
 
+#include "ledger/trails/entry.hpp"
+#include "read_model/change_log.hpp"
 #include "read_model/pages.hpp"
 #include "read_model/schema.hpp"
 #include "read_model/similar_keys.hpp"
 #include "read_model/terms.hpp"
+#include "read_model/trails.hpp"
 
 namespace read_model {
 
@@ -38,6 +41,10 @@ base::Height Reader::first_height() {
     return {*database_.find_integer("SELECT min(height) FROM blocks")};
 }
 
+std::int64_t Reader::find_collection(const std::string& name) {
+    return database_.find_integer("SELECT id FROM collections WHERE name = ?", {name}).value_or(0);
+}
+
 const chain::ExecutedBlock* Reader::read_block(base::Height height) {
     if (height.value < 0 || height > height_) throw DamagedFile{"a row belongs to no block"};
     return height < api::first_with_receipts(block_) ? nullptr : blocks_.read(height);
@@ -65,7 +72,8 @@ bool Reader::may_be_in_chain(const ledger::RecordKey& key, const api::RecordVers
     if (block == nullptr) return is_json_or_deleted(version.text);
     const auto* receipt = find_receipt(*block, version.position);
     return receipt && receipt->changes.contains(key) && receipt->changes.at(key) == version.text &&
-           base::text(receipt->sender) == version.wallet;
+           base::text(receipt->sender) == version.wallet &&
+           ledger::write_actions(receipt->authorship, key) == version.actions;
 }
 
 void Reader::check_rows(const std::string& collection, const api::RecordPage& page,
@@ -117,9 +125,7 @@ std::expected<api::RecordPage, std::string> Reader::list_records(const api::Reco
     if (at > height_)
         return std::unexpected{"There is no block " + std::to_string(query.at->value) +
                                " yet. The newest one is " + std::to_string(height_.value) + '.'};
-    const auto id =
-        database_.find_integer("SELECT id FROM collections WHERE name = ?", {query.collection})
-            .value_or(0);
+    const auto id = find_collection(query.collection);
     const auto* terms = query.reads_private || query.reads_own ? private_index_.find(id) : nullptr;
     const Collection collection{database_,     id, terms, query.reads_private, query.reads_own,
                                 query.may_read};
@@ -142,8 +148,9 @@ std::vector<api::RecordVersion> Reader::list_versions(const ledger::RecordKey& k
                                                       std::int64_t before, std::int64_t limit) {
     std::vector<api::RecordVersion> versions;
     auto row = database_.query(
-        "SELECT position, height, time, value, transaction_id, wallet, action FROM history "
-        "WHERE collection = ? AND key = ? AND position < ? ORDER BY position DESC LIMIT ?",
+        "SELECT position, height, time, value, transaction_id, wallet, action, actions, proposer, "
+        "approvals FROM history WHERE collection = ? AND key = ? AND position < ? ORDER BY "
+        "position DESC LIMIT ?",
         {key.collection, key.key, before, limit});
     while (row.next()) {
         versions.push_back({row.integer(0),
@@ -152,7 +159,10 @@ std::vector<api::RecordVersion> Reader::list_versions(const ledger::RecordKey& k
                             row.optional_text(3),
                             row.text(4),
                             row.text(5),
-                            row.text(6)});
+                            row.text(6),
+                            row.text(7),
+                            row.text(8),
+                            row.text(9)});
         if (!may_be_in_chain(key, versions.back()))
             throw DamagedFile{"a version of a record differs from the chain"};
     }
@@ -171,6 +181,28 @@ std::vector<api::TransactionRow> Reader::list_transactions(const api::Transactio
     for (auto offset = query.offset; std::ssize(transactions) < query.limit && row.next();)
         if (offset-- <= 0) transactions.push_back(read_transaction(row.integer(0)));
     return transactions;
+}
+
+base::Height Reader::find_height(base::Time time) {
+    // No block is older than its parent.
+    const auto heights = std::views::iota(first_height().value, height_.next().value);
+    const auto later = std::ranges::partition_point(heights, [&](std::int64_t height) {
+        return database_.find_integer("SELECT time FROM blocks WHERE height = ?", {height}) <=
+               time.seconds;
+    });
+    return {later == heights.end() ? height_.value : *later - 1};
+}
+
+api::ChangeLogPage Reader::list_logged_changes(const api::ChangeLogQuery& query) {
+    return read_change_log(database_, *this, query);
+}
+
+std::int64_t Reader::count_trail(const std::string& name, base::Height height) {
+    return count_trail_entries(database_, find_collection(name), height);
+}
+
+std::string Reader::read_trail(const api::TrailQuery& query) {
+    return read_trail_lines(database_, block_, find_collection(query.name), query);
 }
 
 api::TransactionRow Reader::read_transaction(std::int64_t position) {

@@ -30,8 +30,14 @@ class Reader final : public api::Queries {
     std::vector<api::RecordVersion> list_versions(const ledger::RecordKey& key, std::int64_t before,
                                                   std::int64_t limit) override;
     std::vector<api::TransactionRow> list_transactions(const api::TransactionQuery& query) override;
+    base::Height find_height(base::Time time) override;
+    api::ChangeLogPage list_logged_changes(const api::ChangeLogQuery& query) override;
+    std::int64_t count_trail(const std::string& name, base::Height height) override;
+    std::string read_trail(const api::TrailQuery& query) override;
 
   private:
+    /// Returns 0 if the file does not have the collection.
+    std::int64_t find_collection(const std::string& name);
     void check_rows(const std::string& collection, const api::RecordPage& page, base::Height at);
     bool may_be_in_chain(const ledger::RecordKey& key, const api::RecordVersion& version);
     bool may_be_text_after(base::Height height, const ledger::RecordKey& key,

@@ -11,7 +11,7 @@ namespace read_model {
 
 /// A file with an older version is made again.  Raise it when the schema changes.  A change of
 /// words or sort keys needs only another `terms_version`.
-inline constexpr std::int64_t kSchemaVersion = 5;
+inline constexpr std::int64_t kSchemaVersion = 6;
 inline constexpr std::int64_t kPositionsPerBlock = 1'000'000;
 inline constexpr std::int64_t kRecordsPerCollection = std::int64_t{1} << 40;
 /// Rows of `members` for one collection: two for its key, and the first 32 names in its records.
@@ -49,6 +49,9 @@ CREATE TABLE transactions (
     refusal       TEXT,              -- null: it was applied
     first_version INTEGER NOT NULL,
     changes       INTEGER NOT NULL,  -- how many versions it has written
+    secret        BLOB NOT NULL,     -- for the salts of its entries in trails
+    proposer      TEXT,              -- of the change that it has applied
+    approvals     TEXT,              -- JSON: the wallets that have approved that change
     events        TEXT NOT NULL,     -- JSON: [{"action":…,"data":…,"text":…},…]
     height        INTEGER AS (position / 1000000)
 );
@@ -85,9 +88,28 @@ CREATE TABLE versions (              -- the newest version of a record is the cu
     id       INTEGER PRIMARY KEY,
     record   INTEGER NOT NULL,
     position INTEGER NOT NULL,       -- of its transaction; index 999,999: there is none
+    actions  TEXT,                   -- JSON: [{"name":…,"reason":…},…], which have written it
     value    TEXT                    -- JSON; null: the record was deleted
 );
 CREATE INDEX versions_by_record ON versions (record, position);
+
+CREATE TABLE erasures (              -- of the earlier private values of a record
+    position   INTEGER NOT NULL,
+    number     INTEGER NOT NULL,     -- in its transaction, from 0
+    collection INTEGER NOT NULL,
+    key        TEXT NOT NULL,
+    owner      TEXT NOT NULL,
+    members    TEXT NOT NULL,        -- JSON: their names
+    actions    TEXT NOT NULL,        -- as in `versions`
+    PRIMARY KEY (position, number)
+) WITHOUT ROWID;
+
+CREATE TABLE trail_entries (         -- numbers the versions and erasures as the trails do
+    id       INTEGER PRIMARY KEY,    -- collection * 2^40 + number
+    position INTEGER NOT NULL,       -- for a seed, the first one of the first block with trails
+    version  INTEGER,
+    erasure  INTEGER                 -- its `number`, if there is no version
+);
 
 CREATE TABLE members (
     id         INTEGER PRIMARY KEY,
@@ -121,7 +143,8 @@ CREATE VIRTUAL TABLE search USING fts5 (
 );
 
 CREATE VIEW latest AS                -- like `current`, by number and with deleted records
-    SELECT records.id AS record, collection, key, value, position / 1000000 AS height
+    SELECT records.id AS record, collection, key, value, position / 1000000 AS height,
+           versions.id AS version
     FROM records CROSS JOIN versions ON versions.id =
         (SELECT id FROM versions WHERE record = records.id ORDER BY position DESC LIMIT 1);
 
@@ -132,7 +155,7 @@ CREATE VIEW current AS
 
 CREATE VIEW history AS
     SELECT collections.name AS collection, key, value, blocks.height, time, versions.position,
-           transactions.id AS transaction_id, wallet, action
+           transactions.id AS transaction_id, wallet, action, versions.actions, proposer, approvals
     FROM collections
     JOIN records ON records.collection = collections.id
     JOIN versions ON versions.record = records.id

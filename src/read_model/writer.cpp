@@ -7,6 +7,8 @@
 #include "api/records/lists.hpp"
 #include "api/records/old_blocks.hpp"
 #include "ledger/limits.hpp"
+#include "ledger/trails/entry.hpp"
+#include "ledger/trails/head.hpp"
 #include "read_model/schema.hpp"
 #include "read_model/terms.hpp"
 #include "text/normal_form.hpp"
@@ -33,7 +35,8 @@ std::size_t bytes_of_changes(const chain::ExecutedBlock& block) {
     return bytes;
 }
 
-bool has_records(const ledger::State& state, const std::string& name) {
+bool has_records_or_trail(const ledger::State& state, const std::string& name) {
+    if (state.get(ledger::trail_key(name))) return true;
     bool is_found = false;
     state.for_each_from({name, ""}, [&](auto collection, auto /*key*/, auto /*text*/) {
         is_found = collection == name;
@@ -94,7 +97,7 @@ void Writer::follow_contracts(const ledger::State& state) {
         const bool is_hidden = registers::CollectionDescription::parse(entry).is_hidden;
         if (is_hidden ? database_.find_integer("SELECT 1 FROM records WHERE collection = ?", {id})
                             .has_value()
-                      : was_hidden && has_records(state, name))
+                      : was_hidden && has_records_or_trail(state, name))
             throw DamagedFile{"a contract has changed which collections are hidden"};
         if (is_hidden) hidden_.insert(name);
         index_.describe(id, entry);
@@ -141,9 +144,11 @@ base::Height Writer::copy_first_state(const chain::ValidBlock& tip) {
 }
 
 base::Height Writer::add_blocks_above(base::Height height, const chain::ValidBlock& tip) {
+    const auto beginning = ledger::read_trails_beginning(tip.state);
     for (std::size_t bytes = 0; height < tip.height() && bytes < kCommitBytes;) {
         height = height.next();
         const auto block = tip.block_at(height);
+        trails_.begin_block(height, beginning);
         add_block(block);
         bytes += bytes_of_changes(block);
     }
@@ -186,6 +191,9 @@ void Writer::undo_above(base::Height height) {
         if (auto row = database_.query("SELECT key, value FROM latest WHERE record = ?", {record});
             row.next())
             index_.update(record, row.text(0), std::nullopt, row.optional_text(1));
+    trails_.undo_above(height);
+    database_.run("DELETE FROM erasures WHERE position >= ?",
+                  {height.next().value * kPositionsPerBlock});
     database_.run("DELETE FROM transactions WHERE position >= ?",
                   {height.next().value * kPositionsPerBlock});
     database_.run("DELETE FROM entries WHERE position >= ?",
@@ -219,26 +227,53 @@ void Writer::add_block(const chain::ExecutedBlock& block) {
 
 void Writer::add_transaction(std::int64_t position, const ledger::Receipt& receipt) {
     const auto first_version = next_version_;
-    add_changes(position, receipt.changes);
+    const auto& authorship = receipt.authorship;
+    add_changes(position, receipt.changes, &authorship);
+    add_erasures(position, authorship);
+    std::optional<std::string> proposer;
+    std::optional<std::string> approvals;
+    if (authorship.proposer) {
+        proposer = base::text(*authorship.proposer);
+        approvals = ledger::write_approvals(authorship);
+    }
     std::optional<std::string> refusal;
     if (receipt.status != contract::Status::applied)
         refusal = receipt.message.empty() ? api::failure_reason(receipt) : receipt.message;
-    database_.run("INSERT INTO transactions VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
-                  {position, receipt.id.hex(), base::text(receipt.sender), receipt.first_action,
-                   receipt.actions, text_or_null(refusal), first_version,
-                   next_version_ - first_version,
-                   base::write_json(*ledger::to_json(receipt).find("events"))});
+    database_.run(
+        "INSERT INTO transactions VALUES (?, ?, ?, ?, ?, ?, ?, ?, CAST(? AS BLOB), ?, ?, ?)",
+        {position, receipt.id.hex(), base::text(receipt.sender), receipt.first_action,
+         receipt.actions, text_or_null(refusal), first_version, next_version_ - first_version,
+         base::view(authorship.secret), text_or_null(proposer), text_or_null(approvals),
+         base::write_json(*ledger::to_json(receipt).find("events"))});
 }
 
-void Writer::add_changes(std::int64_t position, const ledger::RecordDiff& changes) {
+void Writer::add_changes(std::int64_t position, const ledger::RecordDiff& changes,
+                         const ledger::Authorship* authorship) {
     for (const auto& [key, text] : changes) {
         if (!api::is_in_read_model(key.collection) || hidden_.contains(key.collection)) continue;
         auto [record, before] = find_or_add_record(key);
         if (before == text) continue;
         index_.update(record, key.key, std::move(before), text);
-        database_.run("INSERT INTO versions VALUES (?, ?, ?, ?)",
-                      {next_version_++, record, position, text_or_null(text)});
+        std::optional<std::string> actions;
+        if (authorship != nullptr) actions = ledger::write_actions(*authorship, key);
+        if (authorship != nullptr && ledger::has_trail(key.collection, key.key))
+            trails_.add_version(record / kRecordsPerCollection, position, next_version_);
+        database_.run(
+            "INSERT INTO versions VALUES (?, ?, ?, ?, ?)",
+            {next_version_++, record, position, text_or_null(actions), text_or_null(text)});
     }
+}
+
+void Writer::add_erasures(std::int64_t position, const ledger::Authorship& authorship) {
+    for (std::int64_t number = 0; const auto& action : authorship.actions)
+        for (const auto& erasure : action.erasures) {
+            if (hidden_.contains(erasure.record.collection)) continue;
+            const auto collection = find_or_add_collection(erasure.record.collection).id;
+            database_.run("INSERT INTO erasures VALUES (?, ?, ?, ?, ?, ?, ?)",
+                          {position, number, collection, erasure.record.key, erasure.owner,
+                           ledger::write_erased(erasure), ledger::write_actions(action)});
+            trails_.add_erasure(collection, position, number++);
+        }
 }
 
 Writer::Collection& Writer::find_or_add_collection(const std::string& name) {

@@ -2,6 +2,7 @@
 #pragma once
 #include "chain/valid_block.hpp"
 #include "read_model/record_index.hpp"
+#include "read_model/trails.hpp"
 
 namespace read_model {
 
@@ -53,13 +54,17 @@ class Writer {
     void add_block_row(const chain::BlockSummary& block, std::int64_t first_version);
     void add_block(const chain::ExecutedBlock& block);
     void add_transaction(std::int64_t position, const ledger::Receipt& receipt);
-    void add_changes(std::int64_t position, const ledger::RecordDiff& changes);
+    /// `authorship` is null for the changes that no transaction has made.
+    void add_changes(std::int64_t position, const ledger::RecordDiff& changes,
+                     const ledger::Authorship* authorship = nullptr);
+    void add_erasures(std::int64_t position, const ledger::Authorship& authorship);
     Collection& find_or_add_collection(const std::string& name);
     CurrentRecord find_or_add_record(const ledger::RecordKey& key);
     std::optional<std::string> current_text(std::int64_t record);
 
     Database database_;
     RecordIndex index_{database_};
+    TrailWriter trails_{database_};
     std::map<std::string, Collection> collections_;
     std::optional<std::vector<std::string>>
         contracts_;                 // their records, as they were last followed

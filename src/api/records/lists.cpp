@@ -2,13 +2,14 @@
 #include "api/records/lists.hpp"
 
 #include <algorithm>
-#include <set>
 
 #include "api/handler_checks.hpp"
 #include "api/records/documents.hpp"
+#include "api/records/list_answers.hpp"
 #include "api/records/list_parameters.hpp"
 #include "api/records/private_values.hpp"
 #include "api/records/record_filters.hpp"
+#include "api/records/time_parameters.hpp"
 #include "base/nearest.hpp"
 #include "contract/formats.hpp"
 #include "private_data/snapshot.hpp"
@@ -25,45 +26,12 @@ constexpr std::int64_t kPageVersionsMax = 100;
 constexpr std::int64_t kPageTransactionsMax = 200;
 constexpr std::size_t kListKeysMax = 200;
 
-/// Adds the heights that every list has.
-Response list_response(Json list, base::Height height, const engine::View& view) {
-    list.set("final", view.final->height().value);
-    list.set("height", height.value);
-    return {
-        200, "application/json", base::write_json(list) + '\n', {{"Cache-Control", "no-store"}}};
-}
-
-/// Also says where the list begins, if the node has started from a snapshot.
-Response history_response(Json list, Queries& queries, const engine::View& view) {
-    if (const auto first = queries.first_height(); first.value > 0)
-        list.set("begins_at", first.value);
-    return list_response(std::move(list), queries.height(), view);
-}
-
-Outcome make_query(ListParameters& parameters, decltype(Query::answer) answer) {
-    const bool may_be_stale = parameters.take_flag("stale");
-    if (auto refusal = parameters.refuse()) return std::move(*refusal);
-    return Query{std::move(answer), may_be_stale};
-}
-
-void set_sender(Json& item, const std::string& wallet, const ledger::State& state) {
-    item.set("wallet", wallet);
-    const auto record = *base::parse_json(state.get({"wallets", wallet}).value_or("{}"));
-    item.set("name", record.find("name") ? *record.find("name") : Json{""});
-    if (const Json* organisation = record.find("organisation"))
-        item.set("organisation", *organisation);
-}
-
 /// Makes a query about the collection in the path.  `read` gets a PrivateReader if `is_private`.
 Outcome query_collection(
     const NodeRequest& request, ListParameters& parameters, bool is_private,
     std::function<Response(Queries&, const engine::View&, PrivateReader*)> read) {
     const auto& name = request.path.at("collection");
-    if (!is_in_read_model(name) ||
-        registers::describe_collection(request.view.tip->state, name).is_hidden)
-        return problem(404, "Not Found",
-                       "This collection has no list. Read /v1/state/" + name +
-                           (contract::is_protocol_collection(name) ? "." : "/KEY."));
+    if (auto refusal = refuse_unlisted(name, request.view.tip->state)) return std::move(*refusal);
     // Rights are checked against the view of the answer, which can be newer than that of the
     // request.
     return make_query(
@@ -82,6 +50,8 @@ struct RecordRequest {
     std::optional<std::string> view = {};
     std::optional<std::string> sort = {};
     std::optional<std::int64_t> today = {};  // of the reader
+    std::optional<registers::Moment> as_of = {};
+    std::optional<lang::UtcOffset> zone = {};
 };
 
 RecordRequest parse_record_request(ListParameters& parameters, const NodeRequest& request) {
@@ -97,20 +67,48 @@ RecordRequest parse_record_request(ListParameters& parameters, const NodeRequest
     query.limit = parameters.take_number("limit", 0, kPageRecordsMax).value_or(kPageRows);
     query.after = parameters.take("after").value_or("");
     query.offset = parameters.take_number("offset", 0, base::kJsonIntegerMax).value_or(0);
-    if (const auto at = parameters.take_number("at", 0, base::kJsonIntegerMax))
-        query.at = base::Height{*at};
-    if (query.at && (!sort.value_or("").empty() || !query.search.empty() || query.offset > 0))
+    const auto at = parameters.take("at");
+    const auto as_of = at ? registers::Moment::parse(*at) : std::nullopt;
+    if (const auto height = parse_number(at.value_or(""));
+        height && *height <= base::kJsonIntegerMax)
+        query.at = base::Height{*height};
+    else if (at && !as_of)
+        parameters.report(std::string{"`at` must be a height, "} + registers::kMomentForms + '.');
+    const auto zone = take_zone(parameters);
+    if (at && (!sort.value_or("").empty() || !query.search.empty() || query.offset > 0))
         parameters.report("`at` cannot be combined with `q`, `sort` or `offset`.");
-    return {std::move(query), request.http.caller, std::move(view), std::move(sort), today};
+    return {std::move(query),
+            request.http.caller,
+            std::move(view),
+            std::move(sort),
+            today,
+            as_of,
+            zone};
+}
+
+/// Sets the height of the query, and the day of its view.  Returns the member `as_of` of the list.
+std::expected<Json, std::string> apply_time(RecordRequest& request, Queries& queries,
+                                            const engine::View& view) {
+    const auto zone = choose_zone(request.zone, queries.block().state, {request.query.collection});
+    const auto time = request.as_of.value().last(zone);
+    const auto write = [&](base::Time one) {
+        return registers::write_local_time(one, zone) + ' ' + registers::name_time_zone(zone) + '.';
+    };
+    if (const auto now = std::max(view.now, view.tip->header().iat);
+        request.as_of->first(zone) > now)
+        return std::unexpected{"That is in the future. It is now " + write(now)};
+    if (const auto created = view.genesis->header().iat; time < created)
+        return std::unexpected{"The network did not exist then. It began on " + write(created)};
+    request.query.at = queries.find_height(time);
+    if (!request.today) request.today = zone.day_of(time);
+    return Json::object({{"time", time.seconds}, {"utc_offset", zone.minutes}});
 }
 
 /// Adds the conditions and the order of the view to the request.
 std::expected<void, std::string> apply_view(RecordRequest& request, const ledger::State& state,
                                             const engine::View& node) {
     auto& query = request.query;
-    Json::Array contracts;
-    for (const auto text : registers::list_contract_texts(state))
-        contracts.push_back(*base::parse_json(text));
+    const auto contracts = registers::read_contract_records(state);
     const auto view = ContractView::find(contracts, query.collection, request.view.value());
     if (!view) return std::unexpected{view.error()};
     std::optional<ledger::Wallet> caller;
@@ -128,6 +126,12 @@ std::expected<void, std::string> apply_view(RecordRequest& request, const ledger
 Response answer_records(RecordRequest request, Queries& queries, const engine::View& view,
                         PrivateReader* reader) {
     const auto& state = queries.block().state;
+    auto list = Json::object();
+    if (request.as_of) {
+        auto as_of = apply_time(request, queries, view);
+        if (!as_of) return bad_request(as_of.error());
+        list.set("as_of", std::move(*as_of));
+    }
     if (request.view)
         if (const auto applied = apply_view(request, state, view); !applied)
             return bad_request(applied.error());
@@ -151,7 +155,6 @@ Response answer_records(RecordRequest request, Queries& queries, const engine::V
             reader->add({{query.collection, key}, base::write_json(value)}, queries.block(), at);
         records.back().set("value", std::move(value));
     }
-    auto list = Json::object();
     list.set("records", std::move(records));
     if (!page->unknown_member.empty())
         list.set("warning", "No record has the member `" + page->unknown_member + "`.");
@@ -168,31 +171,10 @@ Outcome query_records(const NodeRequest& request, bool is_private) {
                             std::bind_front(answer_records, query));
 }
 
-/// A private value gets a new digest whenever it is written.  Only its readers can tell whether it
-/// has changed.
-Json::Array changed_members(const RecordVersion* older, const RecordVersion& newer,
-                            const PrivateReader* reader) {
-    const auto value_of = [&](const RecordVersion* version) {
-        const auto value = version && version->text ? *base::parse_json(*version->text) : Json{};
-        return reader ? reader->reveal(value) : value;
-    };
-    const auto before = value_of(older);
-    const auto after = value_of(&newer);
-    std::set<std::string> names;
-    for (const auto& [one, other] : {std::pair{&before, &after}, std::pair{&after, &before}})
-        if (const auto* members = one->members())
-            for (const auto& [name, value] : *members)
-                if (!other->find(name) || *other->find(name) != value) names.insert(name);
-    return {names.begin(), names.end()};
-}
-
 Json version_document(const RecordVersion& version, const ledger::State& state) {
-    auto item = Json::object({{"height", version.height.value}, {"iat", version.time.seconds}});
+    auto item = describe_authorship(version, state);
     if (version.text) item.set("value", *base::parse_json(*version.text));
-    if (version.transaction.empty()) return item;
-    item.set("action", version.action);
-    item.set("transaction", version.transaction);
-    set_sender(item, version.wallet, state);
+    if (!version.transaction.empty()) item.set("action", version.action);
     return item;
 }
 
@@ -201,7 +183,7 @@ Response answer_versions(const ledger::RecordKey& key, std::int64_t before, std:
     const auto& block = queries.block();
     const auto versions = queries.list_versions(key, before, limit + 1);
     for (const auto& version : versions)
-        if (reader && version.text) reader->add_version(key, version, block);
+        if (reader) add_private_values(*reader, key, version, block);
     Json::Array items;
     for (std::size_t i = 0; i < versions.size() && std::ssize(items) < limit; ++i) {
         const auto* older = i + 1 < versions.size() ? &versions[i + 1] : nullptr;

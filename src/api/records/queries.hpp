@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the API can ask the read model.  The module `read_model` answers.
 #pragma once
+#include <cstddef>
 #include <cstdint>
 #include <expected>
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -95,6 +97,47 @@ struct RecordVersion {
     std::optional<std::string> text;  // nullopt: the record was deleted
     /// These are empty if the protocol changed the record without a transaction.
     std::string transaction, wallet, action;
+    std::string actions = {};  // JSON, as in the body of an entry of a trail
+    /// These are empty unless the transaction has applied a change.  `approvals` is JSON.
+    std::string proposer = {}, approvals = {};
+};
+
+struct ChangeLogPosition {
+    std::int64_t position = INT64_MAX;  // of the transaction
+    std::int64_t index = 0;             // among its changes
+    auto operator<=>(const ChangeLogPosition&) const = default;
+};
+
+/// A change must meet all conditions.
+struct ChangeLogQuery {
+    base::Height first = {};
+    base::Height last = {};
+    std::set<std::string> collections = {};  // empty: any
+    std::string action = {};                 // empty: any
+    /// One of these wallets must have sent, proposed or approved it.
+    std::optional<std::set<std::string>> authors = {};
+    ChangeLogPosition before = {};
+    std::int64_t limit = 50;
+};
+
+struct LoggedChange {
+    ChangeLogPosition id;
+    ledger::RecordKey key;
+    RecordVersion version = {};  // that of an erasure has no text
+    std::optional<RecordVersion> older = {};
+    std::string erased = {};  // JSON: the names of the members; empty unless it is an erasure
+};
+
+struct ChangeLogPage {
+    std::vector<LoggedChange> changes;
+    std::optional<ChangeLogPosition> next;
+};
+
+struct TrailQuery {
+    std::string name;
+    std::int64_t after = 0;       // the number of an entry
+    std::int64_t until = 0;       // that of the last one
+    std::size_t bytes = 4 << 20;  // after which no further line begins
 };
 
 /// One snapshot of the read model.  Its functions throw if they take too long or the file fails.
@@ -123,6 +166,15 @@ class Queries {
                                                      std::int64_t before, std::int64_t limit) = 0;
     /// Newest first.
     virtual std::vector<TransactionRow> list_transactions(const TransactionQuery& query) = 0;
+    /// Returns the newest block that is not younger than this, or the height below `first_height`.
+    virtual base::Height find_height(base::Time time) = 0;
+    /// Newest first.  The page can be empty although more follow.
+    virtual ChangeLogPage list_logged_changes(const ChangeLogQuery& query) = 0;
+    /// Counts the entries of a trail up to this block.  Requires: `first_height` is 0.
+    virtual std::int64_t count_trail(const std::string& name, base::Height height) = 0;
+    /// Returns at least one line, unless the query names none.  Requires: trails have begun, and
+    /// `count_trail` has returned at least `until`.
+    virtual std::string read_trail(const TrailQuery& query) = 0;
 };
 
 /// A request that needs the read model.  The node calls `answer` on a thread of the read model,

@@ -1,0 +1,223 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/records/change_log.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <functional>
+#include <map>
+#include <utility>
+
+#include "api/handler_checks.hpp"
+#include "api/records/list_answers.hpp"
+#include "api/records/lists.hpp"
+#include "api/records/time_parameters.hpp"
+#include "base/base64url.hpp"
+#include "base/hash.hpp"
+#include "contract/disclosure.hpp"
+#include "ledger/organisations/organisation.hpp"
+
+namespace api {
+
+using base::Json;
+
+namespace {
+
+constexpr std::int64_t kLoggedChangesMax = 1'000;
+constexpr std::size_t kLoggedCollectionsMax = 64;
+
+struct ChangeLogRequest {
+    ChangeLogQuery query = {};
+    std::vector<std::string> collections = {};
+    std::optional<registers::Moment> from = {};
+    std::optional<registers::Moment> until = {};
+    std::optional<lang::UtcOffset> zone = {};
+    std::optional<std::string> wallet = {};
+    std::optional<std::string> organisation = {};
+    std::optional<Caller> reader = {};  // who asks for private values
+};
+
+std::string write_log_position(const ChangeLogPosition& id) {
+    return fmt::format("{}-{}", id.position, id.index);
+}
+
+std::optional<ChangeLogPosition> parse_log_position(std::string_view text) {
+    const auto dash = text.find('-');
+    if (dash == std::string_view::npos) return std::nullopt;
+    const auto position = parse_number(text.substr(0, dash));
+    const auto index = parse_number(text.substr(dash + 1));
+    return position && index ? std::optional{ChangeLogPosition{*position, *index}} : std::nullopt;
+}
+
+ChangeLogRequest parse_change_log_request(ListParameters& parameters) {
+    ChangeLogRequest request{.collections =
+                                 parameters.take_all("collection", kLoggedCollectionsMax),
+                             .from = take_moment(parameters, "from"),
+                             .until = take_moment(parameters, "until"),
+                             .zone = take_zone(parameters),
+                             .wallet = parameters.take("wallet"),
+                             .organisation = parameters.take("organisation")};
+    if (request.wallet && !base::id_from_text<base::WalletId>(*request.wallet))
+        parameters.report("`wallet` must be the id of a wallet.");
+    auto& query = request.query;
+    query.collections = {request.collections.begin(), request.collections.end()};
+    query.action = parameters.take("action").value_or("");
+    query.limit = parameters.take_number("limit", 1, kLoggedChangesMax).value_or(query.limit);
+    if (const auto after = parameters.take("after")) {
+        const auto position = parse_log_position(*after);
+        if (!position)
+            parameters.report("`after` must be the value of `next` in the previous page.");
+        query.before = position.value_or(query.before);
+    }
+    return request;
+}
+
+std::optional<Response> refuse_log_filters(const ChangeLogRequest& request,
+                                           const ledger::State& state) {
+    for (const auto& name : request.collections) {
+        if (auto refusal = refuse_unknown_collection(name, state)) return refusal;
+        if (auto refusal = refuse_unlisted(name, state)) return refusal;
+    }
+    if (const auto& id = request.organisation;
+        id && !(contract::is_name(*id) && ledger::find_organisation(state, *id)))
+        return not_found("There is no such organisation. GET /v1/organisations lists them.");
+    return std::nullopt;
+}
+
+std::optional<std::set<std::string>> list_authors(const ChangeLogRequest& request,
+                                                  const ledger::State& state) {
+    if (!request.organisation)
+        return request.wallet ? std::optional{std::set{*request.wallet}} : std::nullopt;
+    std::set<std::string> staff;
+    for (const auto& [record, text] : state.collection("wallets")) {
+        const auto wallet = *base::parse_json(text);
+        if (const auto* id = wallet.find("organisation");
+            id != nullptr && *id == Json{*request.organisation} &&
+            request.wallet.value_or(record.key) == record.key)
+            staff.insert(record.key);
+    }
+    return staff;
+}
+
+/// The private values of one page, which can have several collections.
+class LogReaders {
+  public:
+    LogReaders(const engine::View& view, const std::optional<Caller>& caller)
+        : view_{view}, caller_{caller} {}
+
+    /// Returns null if the change has no private values that the caller may read.
+    const PrivateReader* add(const LoggedChange& change, const chain::ValidBlock& tip) {
+        const auto& name = change.key.collection;
+        const auto& version = change.version;
+        const auto old_text = change.older ? change.older->text.value_or("") : "";
+        if (!caller_ || contract::is_protocol_collection(name) || refusals_.contains(name) ||
+            contract::find_digests(version.text.value_or("") + version.actions + old_text).empty())
+            return nullptr;
+        const auto [reader, is_new] = readers_.try_emplace(name, view_, *caller_, name);
+        if (auto refusal = is_new ? reader->second.refuse() : std::nullopt) {
+            refusals_.emplace(name, std::move(*refusal));
+            return nullptr;
+        }
+        add_private_values(reader->second, change.key, version, tip);
+        if (!old_text.empty()) reader->second.add_version(change.key, *change.older, tip);
+        return &reader->second;
+    }
+
+    /// Sets the members `private` and `unreadable`.  Returns a refusal that is not about rights.
+    std::optional<Response> finish(Json& list) const {
+        if (!caller_) return std::nullopt;
+        auto unreadable = Json::object();
+        for (const auto& [name, refusal] : refusals_) {
+            if (refusal.status != 403) return refusal;
+            unreadable.set(name, *base::parse_json(refusal.body)->find("detail"));
+        }
+        std::map<std::string, Json> items;
+        for (const auto& [name, reader] : readers_) {
+            const auto own = reader.items();
+            // A value that has moved is missing in one collection, and not in the other.
+            for (const auto& [digest, item] : *own.members())
+                if (item.find("value") != nullptr || !items.contains(digest)) items[digest] = item;
+        }
+        Json::Object members;
+        for (auto& [digest, item] : items) members.push_back({digest, std::move(item)});
+        list.set("private", *Json::object_of(std::move(members)));
+        list.set("unreadable", std::move(unreadable));
+        return std::nullopt;
+    }
+
+  private:
+    const engine::View& view_;
+    const std::optional<Caller>& caller_;
+    std::map<std::string, PrivateReader> readers_;  // by collection
+    std::map<std::string, Response> refusals_;
+};
+
+/// Replaces the long members of a wallet or a contract by their hashes.  That of a key is its
+/// thumbprint.
+Json read_logged_value(const std::string& collection, const std::string& text) {
+    auto value = *base::parse_json(text);
+    if (!contract::is_protocol_collection(collection)) return value;
+    for (const char* name : {"collections", "description", "jwk"})
+        if (const auto* member = value.find(name))
+            value.set(name, base::base64url(base::view(base::sha256(base::write_json(*member)))));
+    return value;
+}
+
+Json logged_change_document(const LoggedChange& change, const ledger::State& state,
+                            const PrivateReader* reader) {
+    const auto& [collection, key] = change.key;
+    const auto* older = change.older ? &*change.older : nullptr;
+    auto item = describe_authorship(change.version, state);
+    item.set("id", write_log_position(change.id));
+    item.set("collection", collection);
+    item.set("key", key);
+    item.set("changed", changed_members(older, change.version, reader));
+    if (older != nullptr && older->text)
+        item.set("before", read_logged_value(collection, *older->text));
+    if (change.version.text) item.set("after", read_logged_value(collection, *change.version.text));
+    if (!change.erased.empty())
+        item.set("erased", base::parse_json(change.erased).value_or(Json{}));
+    return item;
+}
+
+Response answer_change_log(ChangeLogRequest request, Queries& queries, const engine::View& view) {
+    const auto& block = queries.block();
+    if (auto refusal = refuse_log_filters(request, block.state)) return std::move(*refusal);
+    const auto zone = choose_zone(request.zone, block.state, request.collections);
+    if (request.from && request.until && request.until->last(zone) < request.from->first(zone))
+        return bad_request("The period ends before it begins.");
+    auto list = Json::object({{"utc_offset", zone.minutes}});
+    auto& query = request.query;
+    if (request.from)
+        query.first = queries.find_height({request.from->first(zone).seconds - 1}).next();
+    query.last = request.until ? queries.find_height(request.until->last(zone)) : queries.height();
+    query.authors = list_authors(request, block.state);
+    const auto page = queries.list_logged_changes(query);
+    LogReaders readers{view, request.reader};
+    Json::Array items;
+    for (const auto& change : page.changes)
+        items.push_back(logged_change_document(change, block.state, readers.add(change, block)));
+    list.set("changes", std::move(items));
+    if (page.next) list.set("next", write_log_position(*page.next));
+    if (auto refusal = readers.finish(list)) return std::move(*refusal);
+    return history_response(std::move(list), queries, view);
+}
+
+Outcome query_change_log(const NodeRequest& http, std::optional<Caller> reader) {
+    ListParameters parameters{http.http.query};
+    auto request = parse_change_log_request(parameters);
+    request.reader = std::move(reader);
+    return make_query(parameters, std::bind_front(answer_change_log, request));
+}
+
+}  // namespace
+
+Outcome list_change_log(const NodeRequest& request) {
+    return query_change_log(request, std::nullopt);
+}
+
+Outcome list_private_change_log(const NodeRequest& request) {
+    return query_change_log(request, request.http.caller);
+}
+
+}  // namespace api
