@@ -38,9 +38,9 @@ std::string write_selection(const RecordSelection& selection) {
         query += '&' + op + '.' + base::percent_encode(member) + '=' + base::percent_encode(value);
     if (!selection.view.empty()) query += "&view=" + base::percent_encode(selection.view);
     // Older nodes do not know this parameter.
-    if (const auto today = find_utc_offset().day_of(now());
+    if (const auto today = selection.today.value_or(find_utc_offset().day_of(now()));
         !selection.view.empty() && today != lang::UtcOffset{}.day_of(now()))
-        query += "&today=" + contract::write_date(today).value();
+        query += "&today=" + contract::write_date(today).value_or("");
     if (!selection.search.empty()) query += "&q=" + base::percent_encode(selection.search);
     if (!selection.sort.empty()) query += "&sort=" + base::percent_encode(selection.sort);
     if (selection.at) query += "&at=" + std::to_string(*selection.at);
@@ -124,7 +124,7 @@ class PagingProgress {
     static constexpr int kIdlePagesMax = 1'000;
 
     static std::string identify(const Json& item) {
-        const Json* key = item.find("key");
+        const Json* key = item.find(item.find("id") ? "id" : "key");
         return key ? base::write_json(*key) : base::hex(base::sha256(base::write_json(item)));
     }
 
@@ -323,6 +323,8 @@ std::int64_t RecordReader::read_history(const std::string& key,
         for (Json version : list_of(page.answer, "versions")) {
             if (const Json* value = version.find("value"); value && !skips_private_)
                 version.set("value", page.values.reveal(collection_.mark_erased(*value)));
+            if (const Json* actions = version.find("actions"); actions && !skips_private_)
+                version.set("actions", page.values.reveal(*actions));
             visit(std::move(version));
         }
         if (page.answer.find("begins_at")) begins_at = number_of(page.answer, "begins_at");

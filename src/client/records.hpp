@@ -53,6 +53,7 @@ struct RecordSelection {
     std::optional<std::int64_t> limit = {};  // for all pages together
     std::vector<Condition> conditions = {};
     std::string view = {};
+    std::optional<std::int64_t> today = {};  // for the view; by default that of this machine
 };
 
 inline constexpr const char* kWhereForms =
@@ -98,9 +99,9 @@ class RecordReader {
     /// earlier page comes last.  Throws UsageError if the selection names an unknown member, and
     /// RefusedError if it names a private one that the user cannot read.
     void read(const RecordSelection& selection, const std::function<void(ListedRecord)>& visit);
-    /// Calls `visit` for each version as `/v1/history` describes it, newest first.  Its `value` is
-    /// like that of ListedRecord, or has the digests after `skip_private_values`.
-    /// Returns the height of the snapshot at which the history begins, or 0.
+    /// Calls `visit` for each version as `/v1/history` describes it, newest first.  Its `value` and
+    /// its reasons are like the value of ListedRecord, or have the digests after
+    /// `skip_private_values`. Returns the height of the snapshot at which the history begins, or 0.
     std::int64_t read_history(const std::string& key, const std::function<void(base::Json)>& visit);
 
     [[nodiscard]] const ListedCollection& collection() const { return collection_; }

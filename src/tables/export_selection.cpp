@@ -72,8 +72,10 @@ ExportTable read_export_table(const CommonOptions& common, const ExportSelection
     RecordReader reader{common, request_collection(url, options.collection)};
     ExportTable table{reader.collection(), registers::CollectionDescription::parse(
                                                request_collection_entry(url, options.collection))};
-    RecordSelection selection{
-        .at = height, .conditions = parse_where_options(options.where), .view = options.view};
+    RecordSelection selection{.at = height,
+                              .conditions = parse_where_options(options.where),
+                              .view = options.view,
+                              .today = options.at ? options.at->day() : std::nullopt};
     if (!options.in.empty()) {
         selection.keys = read_linked_keys(common, options, selection);
         if (selection.keys.empty()) return table;

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "client/common_options.hpp"
+#include "client/history/as_of.hpp"
 #include "tables/export_table.hpp"
 
 namespace tables {
@@ -17,7 +18,7 @@ struct ExportSelection {
     std::string in;  // COLLECTION or COLLECTION.MEMBER
     std::vector<std::string> where;
     std::string view;
-    std::optional<std::int64_t> at;
+    std::optional<client::AsOf> at;
 };
 
 /// Returns the chosen records as they were after this block.

@@ -33,7 +33,14 @@ Json find_file_cell(const Json& file) {
     return name != nullptr ? *name : *details;
 }
 
-/// Returns the cell of a file or of a list of files, and nullopt for other values.
+std::vector<std::string> write_export_cells(const Json& row) {
+    std::vector<std::string> cells;
+    for (const Json& cell : *row.array()) cells.push_back(cell.is_null() ? "" : write_cell(cell));
+    return cells;
+}
+
+}  // namespace
+
 std::optional<Json> find_files_cell(const Json& value) {
     const auto is_file = [](const Json& one) {
         return one.find(contract::kFileRootMember) != nullptr;
@@ -50,14 +57,6 @@ std::optional<Json> find_files_cell(const Json& value) {
     }
     return names;
 }
-
-std::vector<std::string> write_export_cells(const Json& row) {
-    std::vector<std::string> cells;
-    for (const Json& cell : *row.array()) cells.push_back(cell.is_null() ? "" : write_cell(cell));
-    return cells;
-}
-
-}  // namespace
 
 sheets::NumberColumn make_number_column(const registers::MemberType& type) {
     if (type.kind->make_cell_format == nullptr) return {};

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -14,6 +15,10 @@ namespace tables {
 
 /// Dates and decimals become cells of these types where a spreadsheet program has them exactly.
 sheets::NumberColumn make_number_column(const registers::MemberType& type);
+
+/// Returns the cell of a file or of a list of files, which has only names.  Returns nullopt for
+/// other values.
+std::optional<base::Json> find_files_cell(const base::Json& value);
 
 /// The cells of an export, from the command or from the web application.
 struct ExportSheet {

@@ -101,7 +101,7 @@ api::Response write_workbook(std::string body) {
         return api::problem(413, "Payload Too Large",
                             "The rows have more than 3,000,000 cells. Export fewer, or use CSV.");
     const auto json = base::parse_json(std::exchange(body, {}));
-    if (!json || !base::has_members(*json, {"name", "rows"}, {"formats", "labels"}) ||
+    if (!json || !base::has_members(*json, {"name", "rows"}, {"at", "formats", "labels"}) ||
         !json->find("name")->string() || !json->find("rows")->array())
         return api::problem(400, "Bad Request",
                             R"(The body must be {"name":SHEET,"rows":[[CELL,…],…]}.)");
@@ -121,7 +121,9 @@ api::Response write_workbook(std::string body) {
         try {
             client::CommonOptions common;
             common.node_url = http::kInProcessUrl;
-            add_labels(sheet, common, *language->string());
+            const auto at =
+                json->find("at") ? std::optional{client::number_of(*json, "at")} : std::nullopt;
+            add_labels(sheet, common, *language->string(), at);
         } catch (const client::RefusedError& error) {
             return api::problem(409, "Conflict", error.what());
         }

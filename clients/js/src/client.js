@@ -188,6 +188,16 @@ export class Client {
   }
 
   /**
+   * Returns one page of the changes of a period, the newest first.  It can be short or empty
+   * although `next` leads to more.
+   * @param {T.ChangeLogOptions} options @returns {Promise<T.ChangeLogPage>}
+   */
+  async changeLog({private: isPrivate, signal, ...query} = {}) {
+    const path = isPrivate ? "/v1/change-log/private" : "/v1/change-log";
+    return revealAnswer(await this.request(path, {query, signal}));
+  }
+
+  /**
    * @param {T.PageOptions & {wallet?: string, refused?: boolean}} options
    * @returns {Promise<T.Page & {transactions: T.TransactionSummary[]}>}
    */

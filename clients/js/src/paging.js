@@ -34,7 +34,8 @@ async function* readPages(readPage, options, keys) {
     verify(!cursors.has(page.next) && idlePages < IDLE_PAGES_MAX,
       "The node repeats its pages, so the list would never end. Try again, or use another node.");
     cursors.add(page.next);
-    options = {...options, offset: undefined, after: page.next};
+    // Today's last block can change between two pages.
+    options = {...options, offset: undefined, after: page.next, ...page.as_of && {at: page.height}};
   }
 }
 

@@ -176,7 +176,11 @@ export type Filter = FilterValue | {
 };
 export interface PageOptions extends Abortable { limit?: number; after?: string; stale?: boolean }
 export interface ListOptions extends ReadOptions, PageOptions {
-  offset?: number; sort?: string; q?: string; key?: string[]; at?: number;
+  offset?: number; sort?: string; q?: string; key?: string[];
+  /** A height, a day such as 2027-03-31, or a time such as 2027-03-31T12:00:00Z. */
+  at?: number | string;
+  /** The time zone of that day, in minutes east of UTC.  The default is that of the contract. */
+  utc_offset?: number;
   where?: Record<string, Filter>;
   /** The name of a view of the contract. */
   view?: string;
@@ -190,6 +194,8 @@ export interface PrivateItem {
 }
 export interface Page {
   height: number; final: number; next?: string;
+  /** If `at` is a day or a time: the last second that the list includes, and its time zone. */
+  as_of?: {time: number; utc_offset: number};
   /** By digest, the organisations that a private value is for. */
   readers?: Record<string, string[]>;
   /** Says for the digest of each value that is still sealed why it is missing. */
@@ -199,6 +205,27 @@ export interface Row<T> { key: string; value: T; height: number }
 export interface Version<T> {
   height: number; iat: number; value?: T; transaction?: string; action?: string; wallet?: string;
   name?: string; organisation?: string; changed: string[]; from_snapshot?: boolean;
+  actions?: WritingAction[]; proposer?: Author; approvals?: Author[];
+}
+export interface Author { wallet: string; name: string; organisation?: string }
+/** A private reason that the caller cannot read is sealed. */
+export interface WritingAction { name: string; reason?: Json }
+export interface ChangeLogOptions extends ReadOptions, PageOptions {
+  /** Days such as 2027-03-31, or times such as 2027-03-31T12:00:00Z.  Both are included. */
+  from?: string; until?: string; utc_offset?: number;
+  collection?: string[]; wallet?: string; organisation?: string; action?: string;
+}
+export interface LoggedChange extends Author {
+  id: string; collection: string; key: string; height: number; iat: number; transaction: string;
+  before?: Json; after?: Json; changed: string[];
+  /** Only an erasure has this, and it has neither `before` nor `after`. */
+  erased?: string[];
+  actions: WritingAction[]; proposer?: Author; approvals?: Author[];
+}
+export interface ChangeLogPage extends Page {
+  changes: LoggedChange[]; utc_offset: number; begins_at?: number;
+  /** Says by collection why its private values are missing. */
+  unreadable?: Record<string, string>;
 }
 export interface Collection {
   name: string; count: number; protocol: boolean; members: {name: string; private: boolean}[];

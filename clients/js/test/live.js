@@ -93,6 +93,8 @@ const nextSeq = async () => (await client.member(alice.keyId)).next_seq;
   assert.equal(await client.record("students", "none"), undefined);
   const {versions} = await client.history("students", "S2", {private: true});
   assert.deepEqual([versions.length, versions[0].value.name], [2, "Yan Lee"]);
+  const {changes} = await client.changeLog({collection: ["students"], private: true});
+  assert.deepEqual(changes.filter(({key}) => key === "S2").map(({after}) => after), versions.map(({value}) => value));
   assert.equal((await client.transactions({wallet: alice.keyId})).transactions.length, 3);
   assert.equal((await client.collections()).find(({name}) => name === "students").count, 3);
   assert((await client.functions()).some(({name}) => name === "issue_grade"));

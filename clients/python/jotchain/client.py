@@ -124,6 +124,12 @@ class Client:
         path = api_path("private", collection, key, "history") if private else api_path("history", collection, key)
         return _iterate("versions", lambda query: reveal_answer(self.request(path, query)), options)
 
+    def change_log(self, *, private=False, since=None, **options):
+        """Yields the changes of a period with their authors and reasons, the newest first.  `since` is the parameter
+        `from` of the API, which is a keyword in Python."""
+        path = "/v1/change-log/private" if private else "/v1/change-log"
+        return _iterate("changes", lambda query: reveal_answer(self.request(path, query)), {"from": since, **options})
+
     def transactions(self, **options):
         return _iterate("transactions", lambda query: self.request("/v1/transactions", query), options)
 
@@ -233,7 +239,7 @@ def _iterate(member, read_page, query):
         heights.add(page.get("height"))
         idle_pages += 1
         for item in page[member]:
-            identity = str(item.get("key", item))
+            identity = str(item.get("id", item.get("key", item)))
             if identity not in seen:
                 seen.add(identity)
                 idle_pages = 0
@@ -244,3 +250,5 @@ def _iterate(member, read_page, query):
                "The node repeats its pages, so the list would never end. Try again, or use another node.")
         cursors.add(str(page["next"]))
         query = query | {"after": page["next"], "offset": None}
+        if "as_of" in page:
+            query["at"] = page["height"]  # Today's last block can change between two pages.

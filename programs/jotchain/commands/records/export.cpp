@@ -13,6 +13,7 @@
 #include "client/errors.hpp"
 #include "csv/table.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/cli/time_options.hpp"
 #include "store/data_dir.hpp"
 #include "tables/export_labels.hpp"
 #include "tables/export_selection.hpp"
@@ -29,6 +30,7 @@ namespace {
 struct TableExportOptions {
     CommonOptions common;
     tables::ExportSelection records;
+    AsOfOptions at;
     std::string columns;
     std::string sort;
     std::string out;
@@ -126,12 +128,15 @@ WrittenExport write_export(const TableExportOptions& options, ExportFormat forma
 void export_records(const TableExportOptions& options) {
     const auto format = choose_export_format(options);
     const auto url = node_url(options.common);
+    auto records = options.records;
+    records.at = options.at.request(url, records.collection);
     const auto last = number_of(get(url, "/v1/collections"), "height");
-    const auto height = options.records.at.value_or(last);
+    const auto as_of = records.at.value_or(AsOf{last});
+    const auto height = as_of.height;
     if (height > last)
         throw RefusedError{fmt::format("There is no block {}. The last one is {}.", height, last)};
     const auto block = request_block_id(url, height);
-    auto table = read_export_table(options.common, options.records, height);
+    auto table = read_export_table(options.common, records, height);
     if (request_block_id(url, height) != block)
         throw RefusedError{"Another chain has replaced blocks during the export. Run it again."};
     const auto sort = options.sort.empty() && !options.records.view.empty()
@@ -144,10 +149,12 @@ void export_records(const TableExportOptions& options) {
                         : "note: The export has no rows. Check the spelling and the "
                           "capitalisation in --where.");
     const auto [bytes, is_private] = write_export(options, format, table, height);
+    if (options.out.empty() && as_of.time)
+        print_error("note: These are the records as of " + as_of.describe() + '.');
     if (options.out.empty()) return print_export(bytes, is_private);
     tables::write_private_file(options.out, bytes);
-    print_error(fmt::format("{} has {} {} as of block {}.", options.out, table.size(),
-                            table.size() == 1 ? "record" : "records", height));
+    print_error(fmt::format("{} has {} {} as of {}.", options.out, table.size(),
+                            table.size() == 1 ? "record" : "records", as_of.describe()));
 }
 
 }  // namespace
@@ -170,8 +177,7 @@ void add_export(cli::CommandLine& line) {
                          "repeat the option.");
     command.add_text("--view NAME", options.records.view,
                      "only the records of this view of the contract, in its order");
-    command.add_number("--at HEIGHT", options.records.at, {0, base::kJsonIntegerMax},
-                       "the records after this block (default: the last block)");
+    options.at.add_to(command);
     command.add_text("--columns NAME,…", options.columns, "columns to write (default: all)");
     command.add_text("--sort COLUMN", options.sort,
                      "column to sort by; --sort=-COLUMN reverses the order (default: key)");

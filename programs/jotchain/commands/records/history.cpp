@@ -26,16 +26,6 @@ struct HistoryOptions {
     bool digests = false;
 };
 
-/// Shows the beginning of the id too, because two wallets can have the same name.
-std::string describe_version_author(const Json& version) {
-    if (!version.find("wallet")) return "the protocol";
-    return fmt::format(
-        "{} ({}){} with {}", version.find("name") ? text_of(version, "name") : "a wallet",
-        text_of(version, "wallet").substr(0, 8),
-        version.find("organisation") ? " of " + text_of(version, "organisation") : "",
-        text_of(version, "action"));
-}
-
 /// `older` is null for the first version.
 void print_record_version(const Json& version, const Json& older) {
     constexpr std::int64_t kEndOfYear9999 = 253'402'300'799;
@@ -48,6 +38,7 @@ void print_record_version(const Json& version, const Json& older) {
                                                                   describe_version_author(version));
     print(fmt::format("{}, block {}: {}", base::readable_time({time}), number_of(version, "height"),
                       what));
+    print_reasons(version);
     change.print_members();
 }
 
@@ -81,7 +72,7 @@ void show_history(const HistoryOptions& options) {
 void add_history(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "history",
-         .summary = "Show who changed a record, how and when.",
+         .summary = "Show who changed a record, how, when and why.",
          .details = "The newest change comes first. With --json, each line is a complete version "
                     "with the id of its transaction. To see private values, you need the role "
                     "reads_COLLECTION.",

@@ -3,6 +3,9 @@
 
 #include <algorithm>
 
+#include "client/client.hpp"
+#include "client/contract_source.hpp"
+#include "client/history/change_log.hpp"
 #include "contract/contract.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
@@ -48,6 +51,22 @@ void RecordChange::print_members() const {
             print_changed_member(name, earlier, &value);
     for (const auto& [name, value] : *old.members())
         if (!after->find(name)) print_changed_member(name, &value, nullptr);
+}
+
+std::string describe_version_author(const Json& version) {
+    if (!version.find("wallet")) return "the protocol";
+    const auto actions = client::join(client::list_action_names(version));
+    return client::describe_author(version) +
+           (version.find("organisation") ? " of " + client::text_of(version, "organisation") : "") +
+           (actions.empty() ? "" : " with " + actions);
+}
+
+// No line of a member begins with a capital letter.
+void print_reasons(const Json& version) {
+    for (const auto& reason : client::list_reasons(version))
+        print("  Reason: " + show_changed_value(reason));
+    if (const auto approvals = client::describe_approvals(version); !approvals.empty())
+        print("  Approval: " + approvals);
 }
 
 }  // namespace programs

@@ -21,4 +21,11 @@ struct RecordChange {
     void print_members() const;
 };
 
+// These two take a version of a history, or a change of the change log.
+
+/// Returns who has written it, and with which actions.
+std::string describe_version_author(const base::Json& version);
+/// Prints an indented line for each of its reasons, and one for its approvals.
+void print_reasons(const base::Json& version);
+
 }  // namespace programs

@@ -9,6 +9,7 @@
 #include "client/similar_keys.hpp"
 #include "contract/contract.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/cli/time_options.hpp"
 #include "registers/collection_description.hpp"
 
 namespace programs {
@@ -24,6 +25,7 @@ struct StateOptions {
     std::string key;
     RecordSelection selection;
     std::vector<std::string> where;
+    AsOfOptions at;
     bool digests = false;  // show records as they are in the ledger
 
     [[nodiscard]] bool has_selection() const {
@@ -68,8 +70,8 @@ void show_one_record(const std::string& url, const StateOptions& options) {
 }
 
 /// Prints one JSON object, with a line for each record in the order of the list.
-void show_record_list(const std::string& url, const StateOptions& options) {
-    auto selection = options.selection;
+void show_record_list(const std::string& url, const StateOptions& options,
+                      RecordSelection selection) {
     selection.conditions = parse_where_options(options.where);
     RecordReader reader{options.common, request_collection(url, options.collection)};
     if (options.digests) reader.skip_private_values();
@@ -86,16 +88,41 @@ void show_record_list(const std::string& url, const StateOptions& options) {
                 (selection.search.empty() ? "" : " The search has not included these values."));
 }
 
+void show_earlier_state(const std::string& url, const StateOptions& options) {
+    auto selection = options.selection;
+    if (options.collection.empty() || !selection.search.empty() || !selection.sort.empty())
+        throw UsageError{"--at needs a collection, and excludes --search and --sort. `jotchain "
+                         "export --at` can sort."};
+    const auto as_of = options.at.request(url, options.collection).value();
+    selection.at = as_of.height;
+    selection.today = as_of.day();
+    if (as_of.time) print_error("note: As of " + as_of.describe() + '.');
+    if (options.key.empty()) return show_record_list(url, options, selection);
+    selection.keys = {resolve_key(url, options.collection, options.key)};
+    RecordReader reader{options.common, request_collection(url, options.collection)};
+    if (options.digests) reader.skip_private_values();
+    std::optional<Json> found;
+    reader.read(selection, [&](const ListedRecord& record) {
+        found = options.digests ? record.stored : record.value;
+    });
+    if (!found)
+        throw RefusedError{"There was no record " + options.collection + '/' + options.key +
+                           " as of " + as_of.describe() + '.'};
+    print_json(*found);
+    if (!reader.note().empty()) print_error("note: " + reader.note());
+}
+
 void show_state(const StateOptions& options) {
     if (options.has_selection() && (options.collection.empty() || !options.key.empty()))
         throw UsageError{"--search, --sort, --view, --where and --limit need a collection without "
                          "a key, for example: jotchain state students --search zoe"};
     const auto url = node_url(options.common);
+    if (!options.at.text.empty()) return show_earlier_state(url, options);
     if (options.collection.empty()) return show_record_counts(url);
     if (!options.key.empty()) return show_one_record(url, options);
     if (contract::is_protocol_collection(options.collection) && !options.has_selection())
         return print_json(get(url, "/v1/state/" + options.collection));
-    show_record_list(url, options);
+    show_record_list(url, options, options.selection);
 }
 
 }  // namespace
@@ -126,6 +153,7 @@ void add_state(cli::CommandLine& line) {
                      "reverses the order (default: the bytes of the key)");
     command.add_number("--limit NUMBER", options.selection.limit, {1, 1'000'000'000},
                        "show at most this many records (default: all)");
+    options.at.add_to(command);
     command.add_flag(
         "--digests", options.digests,
         "show the digests of private values. With a key, show the record as the ledger contains "

@@ -1,0 +1,215 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "client/history/change_log.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "base/percent.hpp"
+#include "client/client.hpp"
+#include "client/contract_source.hpp"
+#include "client/history/as_of.hpp"
+#include "client/private_values.hpp"
+#include "client/records.hpp"
+#include "client/sign_in.hpp"
+#include "registers/period.hpp"
+
+namespace client {
+
+using base::Json;
+
+namespace {
+
+constexpr std::int64_t kChangesPerRequest = 1'000;
+
+std::string write_change_log_query(const ChangeLogSelection& selection) {
+    const auto limit = std::min(selection.limit.value_or(kChangesPerRequest), kChangesPerRequest);
+    auto query = "?limit=" + std::to_string(limit) + write_zone_parameter(selection.zone);
+    const auto add = [&query](const std::string& name, const std::string& value) {
+        if (!value.empty()) query += '&' + name + '=' + base::percent_encode(value);
+    };
+    for (const auto& name : selection.collections) add("collection", name);
+    add("from", selection.from);
+    add("until", selection.until);
+    add("wallet", selection.wallet);
+    add("organisation", selection.organisation);
+    add("action", selection.action);
+    return query;
+}
+
+class ChangeLogPages {
+  public:
+    ChangeLogPages(const CommonOptions& common, bool keeps_digests)
+        : common_{common}, keeps_digests_{keeps_digests} {
+        for (auto& collection : request_collections(node_url(common)))
+            collections_[collection.name] = collection;
+    }
+
+    Json request(const std::string& query) {
+        auto page = request_either(query);
+        summary.zone = read_zone(page);
+        values_ =
+            page.find("private") != nullptr ? PrivateValues::from_answer(page) : PrivateValues{};
+        if (values_.has_undelivered()) summary.notes.insert(kUndeliveredValuesNote);
+        if (const auto* unreadable = page.find("unreadable"))
+            for (const auto& member : members_of(*unreadable))
+                summary.notes.insert("The private values in " + member.name + " are not shown. " +
+                                     text_of(*unreadable, member.name));
+        if (page.find("begins_at") != nullptr)
+            summary.notes.insert(
+                fmt::format("The changes up to block {} are missing. The node has "
+                            "started from a snapshot and is still validating them.",
+                            number_of(page, "begins_at")));
+        return page;
+    }
+
+    /// Requires: the change is in the last page.
+    Json reveal(Json change) {
+        if (keeps_digests_) return change;
+        const auto& collection = collections_[text_of(change, "collection")];
+        for (const char* side : {"before", "after"})
+            if (const auto* value = change.find(side))
+                change.set(side, collection.mark_erased(*value));
+        return values_.reveal(change);
+    }
+
+    ChangeLogSummary summary;
+
+  private:
+    Json request_either(const std::string& query) {
+        const auto private_path = "/v1/change-log/private" + query;
+        if (is_signed_in_) return get_signed_in(common_, private_path);
+        auto page = get(node_url(common_), "/v1/change-log" + query);
+        const auto& changes = list_of(page, "changes");
+        const auto sealed = std::ranges::find_if(changes, has_digests);
+        if (sealed == changes.end() || keeps_digests_ || std::exchange(has_tried_, true))
+            return page;
+        const auto note = try_private_request(text_of(*sealed, "collection"),
+                                              [&] { page = get_signed_in(common_, private_path); });
+        is_signed_in_ = note.empty();
+        if (!note.empty()) summary.notes.insert(note);
+        return page;
+    }
+
+    const CommonOptions& common_;
+    bool keeps_digests_;
+    bool has_tried_ = false;  // to sign in
+    bool is_signed_in_ = false;
+    std::map<std::string, ListedCollection> collections_;
+    PrivateValues values_;
+};
+
+/// A value that cannot be shown becomes its reason in parentheses.
+Json make_log_cell(const Json* value) {
+    if (value == nullptr) return {};
+    const auto* missing = value->find("...");
+    return missing != nullptr && missing->string() != nullptr ? Json{'(' + *missing->string() + ')'}
+                                                              : *value;
+}
+
+/// A record that is no object has the member `value`, as in lists.
+const Json* find_logged_member(const Json* record, const std::string& name) {
+    if (record == nullptr) return nullptr;
+    return record->members() != nullptr && record->find("...") == nullptr ? record->find(name)
+                                                                          : record;
+}
+
+}  // namespace
+
+ChangeLogSummary read_change_log(
+    const CommonOptions& common, const ChangeLogSelection& selection,
+    const std::function<void(const Json& change, lang::UtcOffset zone)>& visit) {
+    ChangeLogPages pages{common, selection.keeps_digests};
+    auto left = selection.limit.value_or(INT64_MAX);
+    for_each_page([&](const std::string& after) {
+        auto page = pages.request(write_change_log_query(selection) + after);
+        for (const auto& change : list_of(page, "changes")) {
+            visit(pages.reveal(change), pages.summary.zone);
+            if (--left == 0) return Json{};
+        }
+        return page;
+    });
+    return pages.summary;
+}
+
+const char* name_kind_of_change(const Json& change) {
+    if (change.find("erased") != nullptr) return "erased";
+    if (change.find("after") == nullptr) return "deleted";
+    return change.find("before") != nullptr ? "changed" : "created";
+}
+
+std::string describe_author(const Json& author) {
+    return fmt::format("{} ({})",
+                       author.find("name") != nullptr ? text_of(author, "name") : "a wallet",
+                       text_of(author, "wallet").substr(0, 8));
+}
+
+std::vector<std::string> list_action_names(const Json& change) {
+    // An older node names only the first action of the transaction.
+    if (change.find("actions") == nullptr) return {text_of(change, "action")};
+    std::vector<std::string> names;
+    for (const auto& action : list_of(change, "actions"))
+        if (auto name = text_of(action, "name"); std::ranges::count(names, name) == 0)
+            names.push_back(std::move(name));
+    return names;
+}
+
+Json::Array list_reasons(const Json& change) {
+    Json::Array reasons;
+    if (change.find("actions") == nullptr) return reasons;
+    for (const auto& action : list_of(change, "actions"))
+        if (const auto* reason = action.find("reason");
+            reason != nullptr && std::ranges::count(reasons, *reason) == 0)
+            reasons.push_back(*reason);
+    return reasons;
+}
+
+std::string describe_approvals(const Json& change) {
+    if (change.find("proposer") == nullptr) return {};
+    std::vector<std::string> names;
+    for (const auto& admin : list_of(change, "approvals")) names.push_back(describe_author(admin));
+    return "proposed by " + describe_author(member_of(change, "proposer")) + ", approved by " +
+           join(names);
+}
+
+Json make_change_log_header(lang::UtcOffset zone) {
+    return Json::Array{"time (" + registers::name_time_zone(zone) + ')',
+                       "collection",
+                       "key",
+                       "change",
+                       "member",
+                       "old",
+                       "new",
+                       "person",
+                       "organisation",
+                       "action",
+                       "reason",
+                       "approvals",
+                       "block",
+                       "transaction"};
+}
+
+void add_change_log_rows(const Json& change, lang::UtcOffset zone, Json::Array& rows) {
+    const auto* before = change.find("before");
+    const auto* after = change.find("after");
+    auto members = texts_of(change, change.find("erased") != nullptr ? "erased" : "changed");
+    if (members.empty()) members.emplace_back();
+    std::vector<std::string> reasons;
+    for (const auto& reason : list_reasons(change)) {
+        const auto cell = make_log_cell(&reason);
+        reasons.push_back(cell.string() != nullptr ? *cell.string() : base::write_json(cell));
+    }
+    for (const auto& member : members)
+        rows.emplace_back(Json::Array{
+            registers::write_local_time({number_of(change, "iat")}, zone),
+            text_of(change, "collection"), text_of(change, "key"), name_kind_of_change(change),
+            member, make_log_cell(find_logged_member(before, member)),
+            make_log_cell(find_logged_member(after, member)), describe_author(change),
+            make_log_cell(change.find("organisation")), join(list_action_names(change)),
+            join(reasons, "; "), describe_approvals(change), number_of(change, "height"),
+            text_of(change, "transaction")});
+}
+
+}  // namespace client
