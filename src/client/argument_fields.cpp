@@ -261,6 +261,11 @@ ArgumentFields::ArgumentFields(std::string action, const Json& params,
     add_fields({{}, {}, params, true, false});
     std::ranges::stable_sort(fields_, {},
                              [](const ArgumentField& field) { return field.about.position; });
+    // If the record has a member of this name, its short path must keep its meaning.
+    const auto reason = std::ranges::find(fields_, kReasonArgument, &ArgumentField::path);
+    if (reason != fields_.end() &&
+        std::ranges::count(fields_, kReasonArgument, &ArgumentField::short_path) > 1)
+        reason->path.insert(0, "@");
 }
 
 ArgumentFields ArgumentFields::request(const std::string& url, const std::string& action) {

@@ -15,6 +15,9 @@
 
 namespace client {
 
+/// The argument that says why an action is called.
+inline constexpr const char* kReasonArgument = "reason";
+
 /// An argument, or a member of one, that the user gives as one text.
 struct ArgumentField {
     std::string path;                // course.id

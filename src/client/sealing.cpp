@@ -40,9 +40,10 @@ void refuse_arguments(const std::string& action, const std::string& mistake) {
     throw RefusedError{mistake + " `jotchain actions " + action + "` shows the fields."};
 }
 
-void seal_actions(const std::string& url, std::vector<Json>& actions,
-                  std::vector<contract::Disclosure>& disclosures) {
+std::vector<std::string> seal_actions(const std::string& url, std::vector<Json>& actions,
+                                      std::vector<contract::Disclosure>& disclosures) {
     std::map<std::string, ArgumentFields> functions;
+    std::vector<std::string> sign_offs;
     for (std::size_t i = 0; i < actions.size(); ++i) {
         Json& action = actions[i];
         const auto name = read_action_name(action);
@@ -61,7 +62,11 @@ void seal_actions(const std::string& url, std::vector<Json>& actions,
         if (const auto valid = schema.check(*sealed, "action"); !valid)
             throw RefusedError{valid.error()};
         action = std::move(*sealed);
+        if (functions.at(name).description().verb() == "sign")
+            sign_offs.push_back("You give this sign-off: " +
+                                functions.at(name).write_for_shell(action));
     }
+    return sign_offs;
 }
 
 std::set<std::string> find_reader_roles(const lang::File& contract) {

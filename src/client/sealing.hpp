@@ -17,8 +17,10 @@ namespace client {
 ///
 /// Throws RefusedError if an action is unknown or does not fit its schema.  The node would refuse
 /// it too, but then a private value under a mistyped name would already be in a signed token.
-void seal_actions(const std::string& url, std::vector<base::Json>& actions,
-                  std::vector<contract::Disclosure>& disclosures);
+///
+/// Returns a sentence for each action that gives a sign-off.
+std::vector<std::string> seal_actions(const std::string& url, std::vector<base::Json>& actions,
+                                      std::vector<contract::Disclosure>& disclosures);
 
 /// Returns the role `reads_COLLECTION` for each collection with private values.  Requires: the
 /// contract compiles.

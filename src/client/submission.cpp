@@ -9,6 +9,7 @@
 #include <chrono>
 #include <set>
 #include <thread>
+#include <utility>
 
 #include "base/hash.hpp"
 #include "client/client.hpp"
@@ -19,9 +20,11 @@
 #include "client/organisations/value_readers.hpp"
 #include "client/sealing.hpp"
 #include "client/transactions.hpp"
+#include "client/wallets/wallet_signer.hpp"
 #include "ledger/actions.hpp"
 #include "ledger/limits.hpp"
 #include "ledger/tx.hpp"
+#include "log/notes.hpp"
 #include "wallet/random.hpp"
 
 namespace client {
@@ -35,6 +38,13 @@ constexpr std::size_t kNonceCharacters = 24;  // of two bits each
 constexpr std::int64_t kBackdatedSeconds = 300;
 /// For how long a submission competes for a number, or waits until an earlier attempt is excluded.
 constexpr std::chrono::seconds kSubmissionTime{120};
+
+/// A sign-off says that a person has checked a record, so a wallet that is unlocked is not enough.
+void confirm_sign_offs(jose::Signer& signer, const std::vector<std::string>& sign_offs) {
+    for (const auto& sentence : sign_offs) logging::write_note("note: " + sentence);
+    if (auto* opened = dynamic_cast<WalletSigner*>(&signer); opened && !sign_offs.empty())
+        opened->require_passphrase();
+}
 
 class Submitter {
   public:
@@ -143,8 +153,9 @@ class Submitter {
     std::optional<Submission> send(const Json& wallet, std::int64_t seq) {
         auto sealed = actions_;
         auto disclosures = disclosures_;
-        seal_actions(url_, sealed, disclosures);
+        const auto sign_offs = seal_actions(url_, sealed, disclosures);
         if (!disclosures.empty()) check_receiving_node(url_, wallet, sealed);
+        if (!std::exchange(has_signed_, true)) confirm_sign_offs(signer_, sign_offs);
         const auto token = sign_unique(signer_, network_, seq, std::move(sealed));
         const SignedAttempt attempt{base::hex(base::sha256(token)), seq,
                                     now().seconds + ledger::kTxLifetimeMax, is_proposal_};
@@ -170,6 +181,7 @@ class Submitter {
     std::string wallet_;
     bool is_proposal_ = false;
     bool force_ = false;
+    bool has_signed_ = false;
     std::optional<AttemptLog> log_;
     std::set<std::string> excluded_;  // ids of attempts that can never apply
     std::chrono::steady_clock::time_point deadline_ =
@@ -192,8 +204,9 @@ std::string sign_transaction(jose::Signer& signer, const std::string& url,
                              std::vector<contract::Disclosure> disclosures) {
     const auto network = request_network_id(url);
     const auto wallet = get(url, "/v1/wallets/" + base::text(signer.key().id()));
-    seal_actions(url, actions, disclosures);
+    const auto sign_offs = seal_actions(url, actions, disclosures);
     if (!disclosures.empty()) check_receiving_node(url, wallet, actions);
+    confirm_sign_offs(signer, sign_offs);
     auto token = sign_unique(signer, network, number_of(wallet, "next_seq"), std::move(actions));
     return contract::write_sd_jwt({std::move(token), std::move(disclosures)});
 }

@@ -5,6 +5,7 @@
 #include <array>
 
 #include "client/files/file_arguments.hpp"
+#include "tables/registers/row_sealer.hpp"
 #include "templates/catalog.hpp"
 #include "text/spellings.hpp"
 
@@ -49,6 +50,8 @@ ColumnNames::ColumnNames(const client::ArgumentFields& fields) {
     const auto singulars = fields.description().singulars();
     for (const auto& field : fields.fields()) {
         if (client::takes_files(field)) continue;  // a cell has only the name of a file
+        // A column `Reason` of a table belongs to its records, and not to their correction.
+        if (fields.description().takes_record() && &field == find_reason_field(fields)) continue;
         add_field(field, singulars);
         if (field.steps.back() == "name" || field.steps.back() == "full_name")
             name_path_ = ++names == 1 ? field.path : "";

@@ -9,6 +9,7 @@
 
 #include "client/files/file_arguments.hpp"
 #include "registers/types/value_type.hpp"
+#include "tables/registers/row_sealer.hpp"
 #include "text/normal_form.hpp"
 #include "text/spellings.hpp"
 
@@ -141,6 +142,9 @@ ColumnNames::Meaning ImportColumns::find_meaning(std::size_t column) const {
     const auto& name = header_[column];
     auto meaning = names_.find(name);
     if (!is_export()) return meaning;
+    // `checked.by` is a part of a sign-off, and not the member `checked_by`.
+    for (const std::string_view part : {".at", ".by", ".meaning"})
+        if (name.ends_with(part) && fields_.find(name) == nullptr) return {};
     // A member can have the label `Revision`, and then its own column comes first.
     if (name == registers::kRevisionArgument) meaning.rank = std::min(meaning.rank, 1);
     // `Tool (Maker)` has the titles for the references in `Tool`, and is not the member `maker`.
@@ -283,7 +287,7 @@ void ImportColumns::check_matches() {
             question.remark.message = "Several columns match " + field.path + ". Choose one" +
                                       option + ", or join them with --join.";
         } else if (columns.empty() && field.is_required && !takes_files(field) &&
-                   !(field.is_private && is_export())) {
+                   !(field.is_private && is_export()) && &field != find_reason_field(fields_)) {
             const auto row = header_index_ == 0
                                  ? "The first row"
                                  : fmt::format("Row {}", rows_[header_index_].number());

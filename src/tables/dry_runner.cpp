@@ -16,6 +16,7 @@
 #include "ledger/limits.hpp"
 #include "registers/action_description.hpp"
 #include "store/api_key.hpp"
+#include "tables/batch.hpp"
 
 namespace tables {
 
@@ -99,11 +100,8 @@ void collect_plain_values(const Json& stored, const Json& shown,
 }  // namespace
 
 DryRunner::DryRunner(CommonOptions common, std::string wallet, jose::Signer* signer,
-                     contract::Schema schema)
-    : common_{std::move(common)},
-      signer_{signer},
-      wallet_{std::move(wallet)},
-      schema_{std::move(schema)} {}
+                     const RowSealer& sealer)
+    : common_{std::move(common)}, signer_{signer}, wallet_{std::move(wallet)}, sealer_{sealer} {}
 
 const registers::CollectionDescription& DryRunner::describe(const std::string& collection) {
     if (!descriptions_.contains(collection))
@@ -142,7 +140,7 @@ std::vector<ActionEffect> DryRunner::run(const Json::Array& actions) {
         }
         auto& part = parts.emplace_back();
         for (; next < actions.size() && part.actions.size() < actions_max_; ++next) {
-            auto sealed = SealedAction::seal(schema_, actions[next]);
+            auto sealed = sealer_.seal(actions[next]);
             if (!sealed) {
                 effects[next].refusal = std::move(sealed.error());
                 continue;

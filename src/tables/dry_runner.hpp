@@ -9,7 +9,7 @@
 #include "api/batch_limits.hpp"
 #include "client/records.hpp"
 #include "registers/collection_description.hpp"
-#include "tables/batch.hpp"
+#include "tables/registers/row_sealer.hpp"
 
 namespace tables {
 
@@ -31,7 +31,7 @@ class DryRunner {
   public:
     /// `signer` has the key of `wallet`.  It is null inside a node, where no login is needed.
     DryRunner(client::CommonOptions common, std::string wallet, jose::Signer* signer,
-              contract::Schema schema);
+              const RowSealer& sealer);
 
     /// Returns the effect of each action, with the private values that the user may read.  An
     /// action sees the changes of those before it, as far as they fit into one request.
@@ -55,7 +55,7 @@ class DryRunner {
     client::CommonOptions common_;
     jose::Signer* signer_;
     std::string wallet_;
-    contract::Schema schema_;
+    const RowSealer& sealer_;
     std::atomic<std::size_t> actions_max_ = api::kSeparateActionsMax;  // of a request
     std::map<std::string, registers::CollectionDescription> descriptions_;
     std::map<std::string, client::RecordReader> readers_;

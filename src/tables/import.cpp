@@ -65,6 +65,11 @@ void check_in_parts(auto checker, const RowList& rows, const RowProgress& progre
     }
 }
 
+bool has_reason_column(const ImportColumns& columns) {
+    const auto* field = find_reason_field(columns.fields());
+    return field != nullptr && !columns.columns_of(field->path).empty();
+}
+
 }  // namespace
 
 ArgumentFields request_import_fields(const std::string& url, const std::string& name) {
@@ -88,8 +93,10 @@ Import::Import(CommonOptions common, ImportSettings settings, const ImportFile& 
       url_{node_url(common_)},
       settings_{std::move(settings)},
       columns_{file.columns()},
+      sealer_{!has_reason_column(columns_)},
       journal_{std::move(journal)} {
     find_correction();
+    prepare_sealer();
     NormalTexts texts{url_};
     rows_ = file.read_rows(texts);
 }
@@ -109,6 +116,16 @@ void Import::find_correction() {
         const auto function = find(url_, "/v1/functions/" + name);
         if (function && member_of(*function, "params") == params) settings_.correction = name;
     }
+}
+
+void Import::prepare_sealer() {
+    sealer_.add_function(columns_.fields());
+    const auto& description = columns_.fields().description();
+    const auto correction = settings_.correction.empty() && description.verb() == "create"
+                                ? description.find_action(description.collection(), "update")
+                                : settings_.correction;
+    if (!correction.empty()) sealer_.add_function(ArgumentFields::request(url_, correction));
+    if (settings_.reason) sealer_.set_reason(*settings_.reason);
 }
 
 void Import::check(jose::Signer& signer, const RowProgress& progress) {
@@ -131,7 +148,7 @@ void Import::check_rows(const std::string& wallet, jose::Signer* signer,
     refuse_duplicates(&ImportRow::fingerprint);
 
     auto valid = select_rows(is_valid);
-    DryRunner runner{common_, wallet, signer, columns_.fields().schema()};
+    DryRunner runner{common_, wallet, signer, sealer_};
     if (columns_.fields().description().takes_record() && settings_.correction.empty()) {
         order_by_references(columns_.fields(), valid);
         check_in_parts(RegisterChecker{runner, columns_, url_}, valid, progress);
@@ -223,12 +240,22 @@ RowList Import::select_rows(const std::function<bool(const ImportRow&)>& conditi
     return selected;
 }
 
+std::optional<Import::ReasonUse> Import::find_reason_use() const {
+    for (const auto& row : rows_)
+        if (const auto* field = row.is_unsaved() ? sealer_.find_reason(row.action) : nullptr)
+            return ReasonUse{text_of(row.action, "action"), field};
+    return std::nullopt;
+}
+
 void Import::send(jose::Signer& signer, const RowProgress& progress) {
-    // The check compares the arguments with records, so it must not see the readers.
-    for (auto* row : settings_.readers.empty() ? RowList{} : select_rows(&ImportRow::is_unsaved)) {
-        add_further_readers(row->action, settings_.readers);
-        if (const auto sealed = SealedAction::seal(columns_.fields().schema(), row->action);
-            !sealed)
+    if (const auto use = find_reason_use(); use && use->field->is_required && !sealer_.has_reason())
+        throw UsageError{use->action + " needs a reason, so nothing was saved. Pass --reason."};
+    // The check compares the arguments with records, so it must not see the readers.  They and a
+    // reason can make a row too long.
+    const bool has_grown = !settings_.readers.empty() || sealer_.has_reason();
+    for (auto* row : has_grown ? select_rows(&ImportRow::is_unsaved) : RowList{}) {
+        if (!settings_.readers.empty()) add_further_readers(row->action, settings_.readers);
+        if (const auto sealed = sealer_.seal(row->action); !sealed)
             row->set_status(RowStatus::faulty, sealed.error());
     }
     auto unsaved = select_rows(&ImportRow::is_unsaved);
@@ -237,6 +264,7 @@ void Import::send(jose::Signer& signer, const RowProgress& progress) {
     journal_.keep_only(rows_);
     RowSender sender{{url_, settings_.action, columns_.fields().schema(), seq_,
                       settings_.wait_seconds, settings_.prints_warning},
+                     sealer_,
                      signer,
                      journal_};
     sender.send(unsaved, progress);

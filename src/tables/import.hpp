@@ -12,11 +12,13 @@
 //
 // Dry runs do not see pending transactions.  So the check first waits until the wallet has none.
 #pragma once
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "client/common_options.hpp"
 #include "tables/import_file.hpp"
+#include "tables/registers/row_sealer.hpp"
 #include "tables/row_sender.hpp"
 
 namespace tables {
@@ -30,7 +32,8 @@ struct ImportSettings {
     bool prints_warning = true;   // for example, that only one node has the values
     bool restores_erased = false;
     bool allows_revert = false;
-    std::vector<std::string> readers = {};  // further organisations for `private(owner)` values
+    std::vector<std::string> readers = {};   // further organisations for `private(owner)` values
+    std::optional<std::string> reason = {};  // for all rows whose action takes one
 };
 
 /// Returns the fields that the rows have for an action.  The name of a declared collection means
@@ -49,7 +52,16 @@ class Import {
     /// Is like `check`, for a node that checks the rows of its caller.  It does not wait for
     /// pending transactions, and `send` must not follow.
     void preview(const std::string& wallet, const RowProgress& progress);
+    /// An action of the rows that are to be saved, and its argument for the reason of the import.
+    struct ReasonUse {
+        std::string action;
+        const client::ArgumentField* field;
+    };
+    [[nodiscard]] std::optional<ReasonUse> find_reason_use() const;
+    /// Throws UsageError if the text is no valid reason.
+    void set_reason(const std::string& text) { sealer_.set_reason(text); }
     /// Saves the new and corrected rows.  Requires: `check` was called with the same wallet.
+    /// Throws UsageError if they need a reason, and the import has none.
     void send(jose::Signer& signer, const RowProgress& progress);
     void wait_until_all_final();
     /// Whether the rows were final when `send` returned.  It waits for that unless finality is
@@ -62,6 +74,7 @@ class Import {
 
   private:
     void find_correction();
+    void prepare_sealer();
     /// Signs in with `signer`, if the node needs that to show private values.
     void check_rows(const std::string& wallet, jose::Signer* signer, const RowProgress& progress);
     void recognise_sent_rows(const RowList& rows);
@@ -73,6 +86,7 @@ class Import {
     std::string url_;
     ImportSettings settings_;
     const ImportColumns& columns_;
+    RowSealer sealer_;
     ImportJournal journal_;
     std::vector<ImportRow> rows_;
     bool is_final_ = false;

@@ -11,6 +11,7 @@
 #include "client/files/file_arguments.hpp"
 #include "contract/disclosure.hpp"
 #include "registers/schema.hpp"
+#include "tables/registers/row_sealer.hpp"
 #include "tables/sheet_choice.hpp"
 #include "text/normal_form.hpp"
 
@@ -91,8 +92,10 @@ ImportFile::ImportFile(ChosenSheet chosen, const client::ArgumentFields& fields,
       header_index_{find_header(sheet_.rows, fields, choices_).index},
       columns_{fields, sheet_.rows, header_index_, choices_},
       layout_{sheet_, header_index_, columns_},
-      erasable_fields_{fields.action(), make_private_fields_optional(fields.schema().document()),
-                       fields.description()},
+      erasable_fields_{
+          fields.action(),
+          make_private_fields_optional(make_reason_optional(fields).schema().document()),
+          fields.description()},
       questions_{std::move(chosen.questions)},
       notes_{layout_.notes()} {
     if (size() > sheets::kRowsMax)

@@ -76,7 +76,7 @@ class ImportFile {
     std::size_t header_index_;
     ImportColumns columns_;
     SheetLayout layout_;
-    client::ArgumentFields erasable_fields_;  // no private field is required
+    client::ArgumentFields erasable_fields_;  // no private field and no reason is required
     std::vector<Source> sources_;             // of the fields that have a column
     std::vector<Question> questions_;
     std::vector<RowNote> notes_;

@@ -31,8 +31,10 @@ constexpr int kRoundsWithoutBlockMax = 3;
 
 }  // namespace
 
-RowSender::RowSender(Settings settings, jose::Signer& signer, ImportJournal& journal)
+RowSender::RowSender(Settings settings, const RowSealer& sealer, jose::Signer& signer,
+                     ImportJournal& journal)
     : settings_{std::move(settings)},
+      sealer_{sealer},
       signer_{signer},
       journal_{journal},
       batches_{settings_.url},
@@ -75,7 +77,7 @@ void RowSender::sign_next() {
     };
     for (auto* row : queue_) {
         if (batch.is_full() || find_lost(row) != find_lost(queue_.front())) break;
-        if (!batch.add(SealedAction::seal(settings_.schema, row->action).value(), row->gas)) break;
+        if (!batch.add(sealer_.seal(row->action).value(), row->gas)) break;
         next.rows.push_back(row);
     }
     const auto seq = settings_.seq + std::ssize(pending_) + std::ssize(signed_);

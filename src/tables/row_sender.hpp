@@ -10,6 +10,7 @@
 #include "jose/jws.hpp"
 #include "tables/batch.hpp"
 #include "tables/import_journal.hpp"
+#include "tables/registers/row_sealer.hpp"
 
 namespace tables {
 
@@ -34,7 +35,8 @@ class RowSender {
         int wait_seconds = 0;
         bool prints_warning = true;  // the first one of the node
     };
-    RowSender(Settings settings, jose::Signer& signer, ImportJournal& journal);
+    RowSender(Settings settings, const RowSealer& sealer, jose::Signer& signer,
+              ImportJournal& journal);
 
     /// Returns when each row is faulty or in a block.  Throws RefusedError and ConnectionError.
     void send(const RowList& rows, const RowProgress& progress);
@@ -65,6 +67,7 @@ class RowSender {
     RowList remove_failed_row(RowList rows, const base::Json& answer);
 
     Settings settings_;
+    const RowSealer& sealer_;
     jose::Signer& signer_;
     ImportJournal& journal_;
     client::BatchSender batches_;

@@ -99,26 +99,32 @@ std::vector<std::string> choose_readers(const std::string& url, const jose::Sign
         if (choice.further.empty()) return {};
         throw UsageError{"Only the staff of an organisation can use --readers."};
     }
-    std::map<std::string, bool> is_restricted;     // by function
+    std::map<std::string, ArgumentFields> functions;  // by name
+    Json::Array restricted;
     std::map<std::string, std::string> sentences;  // by function and readers
     for (Json& action : actions) {
         const Json* member = action.find("action");
         const auto* name = member == nullptr ? nullptr : member->string();
         if (name == nullptr || ledger::find_protocol_action(*name)) continue;
-        const auto [known, is_new] = is_restricted.try_emplace(*name);
-        if (is_new) {
-            const auto params = ArgumentFields::request(url, *name).schema().document();
-            if (!choice.accepts_new_readers) refuse_new_readers(url, *name, params);
-            known->second = contract::has_readers_argument(params);
+        auto known = functions.find(*name);
+        if (known == functions.end()) {
+            known = functions.emplace(*name, ArgumentFields::request(url, *name)).first;
+            if (!choice.accepts_new_readers)
+                refuse_new_readers(url, *name, known->second.schema().document());
         }
-        if (!known->second) continue;
+        if (!contract::has_readers_argument(known->second.schema().document())) continue;
+        // Only the reason of a deletion is private, so any node can take one that has none.
+        if (known->second.description().verb() == "delete" && !action.find(kReasonArgument) &&
+            choice.further.empty())
+            continue;
         add_further_readers(action, choice.further);
+        restricted.push_back(action);
         auto& sentence = sentences[known->first + base::write_json(*action.find(kReadersArgument))];
         if (sentence.empty()) sentence = describe_call_readers(url, wallet, action);
     }
     if (sentences.empty() && !choice.further.empty())
         throw UsageError{"--readers needs an action with `private(owner)` values. Leave it out."};
-    check_receiving_node(url, wallet, actions);
+    check_receiving_node(url, wallet, restricted);
     std::vector<std::string> list;
     list.reserve(sentences.size());
     for (auto& item : sentences) list.push_back(std::move(item.second));

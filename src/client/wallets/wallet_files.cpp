@@ -7,13 +7,12 @@
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
 #include "client/wallets/key_files.hpp"
+#include "client/wallets/wallet_signer.hpp"
 #include "ledger/tx.hpp"
-#include "log/notes.hpp"
 #include "store/data_dir.hpp"
 #include "store/data_format.hpp"
 #include "store/vote_store.hpp"
 #include "text/saved_text.hpp"
-#include "wallet/agent/agent_client.hpp"
 #include "wallet/agent/agent_socket.hpp"
 
 namespace client {
@@ -50,14 +49,7 @@ void save_wallet_name(const CommonOptions& common, const std::string& name) {
 }
 
 std::unique_ptr<jose::Signer> open_wallet(const CommonOptions& common, Consent consent) {
-    const auto path = find_wallet_file(common);
-    auto unlocked =
-        consent == Consent::unlocked_wallet ? wallet::find_unlocked_wallet(path) : std::nullopt;
-    if (!unlocked) return unlock_key(common, path).signer;
-    return wallet::make_agent_signer(std::move(*unlocked), [common, path](const auto& reason) {
-        logging::write_note("note: " + reason);
-        return unlock_key(common, path).signer;
-    });
+    return std::make_unique<WalletSigner>(common, consent);
 }
 
 std::vector<std::filesystem::path> list_wallets_with_agent(const CommonOptions& common) {

@@ -112,6 +112,8 @@ ArgumentFields require_only_key(const ArgumentFields& fields) {
     const auto& description = fields.description();
     if (description.verb() != "update") return fields;
     std::set<std::string> paths{kRecordArgument};
+    if (registers::requires_member(fields.schema().document(), kReasonArgument))
+        paths.insert(kReasonArgument);
     for (const auto& name : description.key()) paths.insert(kRecordArgument + ('.' + name));
     return {fields.action(), require_only(fields.schema().document(), paths), description};
 }

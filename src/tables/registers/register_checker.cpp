@@ -4,6 +4,7 @@
 #include "client/client.hpp"
 #include "tables/registers/correction.hpp"
 #include "tables/registers/row_order.hpp"
+#include "tables/registers/row_sealer.hpp"
 
 namespace tables {
 
@@ -15,7 +16,7 @@ namespace {
 ArgumentFields request_update_fields(const std::string& url, const ArgumentFields& fields) {
     const auto& description = fields.description();
     const auto name = description.find_action(description.collection(), "update");
-    return name.empty() ? fields : ArgumentFields::request(url, name);
+    return name.empty() ? fields : make_reason_optional(ArgumentFields::request(url, name));
 }
 
 }  // namespace

@@ -9,6 +9,7 @@
 #include <chrono>
 #include <filesystem>
 #include <future>
+#include <iostream>
 #include <optional>
 
 #include "cli/common_options.hpp"
@@ -36,6 +37,7 @@ struct TableImportOptions {
     std::optional<std::int64_t> header_row;
     std::string file;
     std::string result;
+    std::vector<std::string> reasons;  // a list, so that an empty reason differs from none
     ReaderOptions readers;
     bool yes = false;
     bool dry_run = false;
@@ -82,9 +84,7 @@ class ImportCommand {
         : options_{options}, file_{file}, result_{std::move(result)}, job_{std::move(job)} {}
 
     void run(jose::Signer& signer) {
-        base::Json::Array call(1, base::Json::object({{"action", options_.settings.action}}));
-        const auto readers =
-            choose_readers(node_url(options_.common), signer, options_.readers.choice(), call);
+        const auto readers = check_readers(signer, options_.settings.action);
         job_.check(signer, make_progress("Checked"));
         if (!options_.common.json) report_.print_preview();
         if (count_changes() > 0)
@@ -92,6 +92,7 @@ class ImportCommand {
         if (!options_.settings.readers.empty() && report_.count(tables::RowStatus::unchanged) > 0)
             print_error("warning: Unchanged rows keep their readers. To share one, save it again "
                         "with `jotchain submit --readers`.");
+        if (const auto use = job_.find_reason_use()) settle_reason(signer, *use);
         if (!options_.dry_run) save(signer);
         if (options_.common.json) print_json(report_.to_json());
         if (report_.count(tables::RowStatus::faulty) > 0) throw ExitCode{1};
@@ -116,6 +117,32 @@ class ImportCommand {
                report_.count(tables::RowStatus::corrected);
     }
     void write_result() const { tables::write_private_file(result_, report_.write_result()); }
+
+    /// Throws unless the node may get the private values of the action.  Says who will read them.
+    std::vector<std::string> check_readers(const jose::Signer& signer,
+                                           const std::string& action) const {
+        base::Json::Array call(1, base::Json::object({{"action", action}, {kReasonArgument, ""}}));
+        return choose_readers(node_url(options_.common), signer, options_.readers.choice(), call);
+    }
+
+    /// Says whether the reason is public, and asks for a required one.
+    void settle_reason(const jose::Signer& signer, const tables::Import::ReasonUse& use) {
+        const bool is_given = options_.settings.reason.has_value();
+        if (!is_given && !use.field->is_required) return;
+        if (use.field->is_private) check_readers(signer, use.action);
+        print_error(
+            fmt::format("note: {} {} a reason, which {}.", use.action, is_given ? "gets" : "needs",
+                        use.field->is_private ? "stays private" : "becomes public permanently"));
+        if (is_given || options_.dry_run) return;
+        std::optional<std::string> answer;
+        if (!options_.yes) {
+            ::tcflush(STDIN_FILENO, TCIFLUSH);  // a yes that was typed ahead is no reason
+            std::cerr << "Reason: ";
+            answer = read_answer();
+        }
+        if (!answer) throw UsageError{"There is no reason, so nothing was saved. Pass --reason."};
+        job_.set_reason(*answer);
+    }
 
     void save(jose::Signer& signer) {
         const auto planned = count_changes();
@@ -197,6 +224,9 @@ void add_import(cli::CommandLine& line) {
                      "also save rows that change a record back to earlier values");
     command.add_flag("--restore-erased", options.settings.restores_erased,
                      "also save rows that bring back erased values");
+    command.add_list("--reason TEXT", options.reasons,
+                     "why the records are corrected. If the contract requires a reason, the "
+                     "command otherwise asks for it.");
     options.readers.add_to(command);
     command.add_flag("--dry-run", options.dry_run, "only show the preview");
     command.add_flag("--yes", options.yes, "do not ask");
@@ -208,6 +238,8 @@ void add_import(cli::CommandLine& line) {
     command.set_action([&options] {
         options.choices.header_row = static_cast<int>(options.header_row.value_or(0));
         options.settings.readers = options.readers.choice().further;
+        if (options.reasons.size() > 1) throw UsageError{"Pass --reason only once."};
+        if (!options.reasons.empty()) options.settings.reason = options.reasons.front();
         const auto file = read_import_file(options);
         options.settings.action = file.columns().fields().action();
         auto result = choose_result_path(options, file.format());

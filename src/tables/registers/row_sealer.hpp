@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <expected>
+#include <map>
+#include <string>
+
+#include "base/json.hpp"
+#include "client/argument_fields.hpp"
+#include "tables/batch.hpp"
+
+namespace tables {
+
+/// Seals the actions of an import, each with the schema of its own function.
+///
+/// Unless the file has a column for reasons, all rows get the same one.  It is added only here, so
+/// it is no part of a fingerprint, and an import that continues with another reason repeats no row.
+class RowSealer {
+  public:
+    explicit RowSealer(bool shares_reason) : shares_reason_{shares_reason} {}
+
+    /// Throws RefusedError if the function gives a sign-off.
+    void add_function(const client::ArgumentFields& fields);
+    /// Returns the argument of the action that takes the shared reason, or null.
+    [[nodiscard]] const client::ArgumentField* find_reason(const base::Json& action) const;
+    /// Throws UsageError if no function takes a shared reason, or if one refuses this text.
+    void set_reason(const std::string& text);
+    [[nodiscard]] bool has_reason() const { return !reason_.empty(); }
+
+    /// Uses new salts each time.  While a required reason is missing, the action gets a placeholder
+    /// that is only for a dry run.  Requires: its function was added.
+    [[nodiscard]] std::expected<SealedAction, std::string> seal(const base::Json& plain) const;
+
+  private:
+    bool shares_reason_;
+    std::map<std::string, client::ArgumentFields> functions_;  // by name
+    std::string reason_;
+};
+
+/// Returns the argument that says why the action is called, or null.
+const client::ArgumentField* find_reason_field(const client::ArgumentFields& fields);
+/// Returns the same fields, of which the reason is not required.
+client::ArgumentFields make_reason_optional(const client::ArgumentFields& fields);
+
+}  // namespace tables
