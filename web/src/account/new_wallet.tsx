@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The fields of a form that makes a wallet.
-import {createWallet} from "jotchain";
+import {type Wallet, createWallet, openWallet} from "jotchain";
+import {reopeners} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_account";
 import {isValidName} from "../texts/names";
@@ -35,11 +36,17 @@ export const PassphraseFields = ({error}: {error?: FieldError}) => <>
   <Note kind="warn" title={t.account.noRestore}>{t.account.keepCopy}</Note>
 </>;
 
+/** Lets the user confirm a sign-off with the passphrase of this file. */
+export function noteWalletFile(wallet: Wallet, file: string): Wallet {
+  reopeners.set(wallet, {needsPassphrase: true, open: (again) => openWallet(file, again)});
+  return wallet;
+}
+
 /** Makes a wallet and downloads its file.  `save` downloads the file again. */
 export async function createWalletFile(owner: string, passphrase: string) {
   const {wallet, file} = await createWallet(passphrase);
   const fileName = `${owner.toLowerCase().replaceAll(" ", "-")}.jwe`;
   const save = () => downloadFile(fileName, file);
   save();
-  return {wallet, fileName, save};
+  return {wallet: noteWalletFile(wallet, file), fileName, save};
 }

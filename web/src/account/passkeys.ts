@@ -7,6 +7,7 @@
 import {computed} from "@preact/signals";
 import {copyWalletFile, openWallet} from "jotchain";
 import {fromBase64url, randomBytes, toBase64url, toBytes} from "jotchain/encoding";
+import {reopeners} from "../state/session";
 import {createPreference} from "./preferences";
 
 const KEPT_WALLETS_MAX = 20;
@@ -93,5 +94,9 @@ export async function keepWallet(
 }
 
 /** Throws PasskeyError, and the errors of `openWallet`. */
-export const openKeptWallet = async ({credential, file}: KeptWallet) =>
-  openWallet(file, await requestSecret(credential));
+export async function openKeptWallet({credential, file}: KeptWallet) {
+  const open = async () => openWallet(file, await requestSecret(credential));
+  const wallet = await open();
+  reopeners.set(wallet, {needsPassphrase: false, open});
+  return wallet;
+}

@@ -13,6 +13,7 @@ import {Button, Icon, Note} from "../ui/basics";
 import {listAdmins} from "../widgets/values";
 import {Card, CardForm, Input} from "./card";
 import {FieldError, readBlockTime} from "./failures";
+import {noteWalletFile} from "./new_wallet";
 import {PasskeyButtons, PasskeyChoice, offerPasskey} from "./passkey_views";
 import {forgetFile, rememberFile, rememberedFile, rememberedName} from "./preferences";
 import {applicant, linkToJoin, notice, signIn, signOut, trySignIn} from "./session";
@@ -53,7 +54,8 @@ async function submit(data: FormData) {
   if (file && file.size > WALLET_BYTES_MAX) throw new FieldError("file", t.account.tooLarge);
   const text = file ? unwrapToken(new Uint8Array(await file.arrayBuffer())) : rememberedFile.value;
   const passphrase = String(data.get("passphrase"));
-  if (!await signInOrApply(await openWallet(text, passphrase).catch(refuseFile))) return;
+  const wallet = await openWallet(text, passphrase).catch(refuseFile);
+  if (!await signInOrApply(noteWalletFile(wallet, text))) return;
   const login = client.login!;
   if (data.has("remember")) rememberFile(text, login.name);
   // The next page must come first, because it closes all dialogs.

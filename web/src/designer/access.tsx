@@ -14,7 +14,7 @@ import {Note} from "../ui/basics";
 const ROLES_MAX = 16;
 
 /** A list is empty if the register needs no such role. */
-export type Roles = {write: string[]; read: string[]};
+export type Roles = {write: string[]; read: string[]; sign?: string[]; erase?: string[]};
 /** The user's ticks, by the right and the id of the party. */
 export type Ticks = Record<string, boolean>;
 
@@ -22,7 +22,7 @@ type Right = keyof Roles;
 type Party = {id: string; name: string; hint: string; roles: string[]; isOrganisation?: boolean};
 
 const listRights = (roles: Roles): Right[] =>
-  (["write", "read"] as const).filter((right) => roles[right].length > 0);
+  (["write", "sign", "erase", "read"] as const).filter((right) => roles[right]?.length);
 
 function listParties(): Party[] {
   const describe = (id: string): string => [id === me.value?.id && t.designer.you,
@@ -36,19 +36,28 @@ function listParties(): Party[] {
   ];
 }
 
-const hasAll = (party: Party, roles: string[]): boolean =>
+const hasAll = (party: Party, roles: string[] = []): boolean =>
   roles.length > 0 && roles.every((role) => party.roles.includes(role));
 
-/** Without a tick, the user and the organisations write.  Writers read, and so does this node. */
+/**
+ * Without a tick, the user writes, organisations write and sign, and nobody erases.  Writers and
+ * signers read, and so does this node.
+ */
 function gets(party: Party, right: Right, roles: Roles, ticks: Ticks): boolean {
-  return hasAll(party, roles[right]) || (ticks[`${right} ${party.id}`] ?? (right === "write"
-    ? !!party.isOrganisation || party.id === me.value?.id
-    : party.id === status.value.wallet || gets(party, "write", roles, ticks)));
+  const has = (other: Right): boolean => gets(party, other, roles, ticks);
+  const usual = {
+    write: () => !!party.isOrganisation || party.id === me.value?.id,
+    sign: () => !!party.isOrganisation,
+    erase: () => false,
+    read: () => party.id === status.value.wallet || has("write") ||
+      (!!roles.sign?.length && has("sign")),
+  };
+  return hasAll(party, roles[right]) || (ticks[`${right} ${party.id}`] ?? usual[right]());
 }
 
 const listNewRoles = (party: Party, roles: Roles, ticks: Ticks): string[] =>
-  listRights(roles).filter((right) => gets(party, right, roles, ticks))
-    .flatMap((right) => roles[right]).filter((role) => !party.roles.includes(role)).toSorted();
+  [...new Set(listRights(roles).filter((right) => gets(party, right, roles, ticks))
+    .flatMap((right) => roles[right]!))].filter((role) => !party.roles.includes(role)).toSorted();
 
 /** Returns the actions that belong into the same change as the contract. */
 export function listGrants(roles: Roles, ticks: Ticks): Action[] {

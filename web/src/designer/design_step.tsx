@@ -4,6 +4,7 @@ import {useState} from "preact/hooks";
 import type {ChosenFile} from "../import/file_drop";
 import {describeFailure} from "../import/remarks";
 import {contracts} from "../state/descriptions";
+import {network} from "../state/network";
 import {useLeaveWarning} from "../state/router";
 import {t} from "../texts";
 import {Button, Loading, Note} from "../ui/basics";
@@ -16,6 +17,7 @@ import {
 } from "./requests";
 import {SheetForm, nameColumn} from "./sheet_form";
 import {Submit} from "./submit";
+import {TextField, TrailForm} from "./trail_form";
 
 type Design = {proposal: Proposal; compiled?: Compiled};
 type Props = {file: ChosenFile; onBack: () => void; onProposed: (plan: Plan) => void};
@@ -32,6 +34,18 @@ const listReadingRoles = ({sheets}: Proposal): string[] => sheets
   .filter(({columns}) => columns.some((one) => !one.public && !one.left_out))
   .map(({collection}) => `reads_${collection}`);
 
+const hasTrails = (): boolean => network.value.protocol_version >= 3;
+
+/** A tick in this form must not make anybody an admin. */
+const listGivenRole = (role?: string): string[] => role && role !== "admin" ? [role] : [];
+
+function listRoles(proposal: Proposal, {role, history, erase_role, sign}: Choices): Roles {
+  const read = listReadingRoles(proposal);
+  const listFurther = (other?: string): string[] => other === role ? [] : listGivenRole(other);
+  return {write: [role], read, sign: listFurther(sign?.role),
+    erase: history && read.length > 0 ? listFurther(erase_role) : []};
+}
+
 function Form({answer, choices, onChange, onBack, onProposed}: FormProps): JSX.Element {
   const {proposal, compiled} = answer.last!;
   const [ticks, setTicks] = useState<Ticks>({});
@@ -39,7 +53,7 @@ function Form({answer, choices, onChange, onBack, onProposed}: FormProps): JSX.E
   useLeaveWarning(choices.sheets.length > 0 && t.designer.leave);
   const published = listPublicColumns(proposal);
   const isConfirmed = confirmed === JSON.stringify(published);
-  const roles: Roles = {write: [choices.role], read: listReadingRoles(proposal)};
+  const roles = listRoles(proposal, choices);
   const isTaken = contracts.value.some(({name}) => name === proposal.contract);
   const findChoices = (name: string): SheetChoices =>
     choices.sheets.find((one) => one.name === name) ?? {name, columns: []};
@@ -62,11 +76,11 @@ function Form({answer, choices, onChange, onBack, onProposed}: FormProps): JSX.E
     {proposal.sheets.map((sheet) => <SheetForm key={sheet.name} sheet={sheet}
       sheets={proposal.sheets} chosen={findChoices(sheet.name)}
       onChange={changeSheet} onEncoding={(encoding) => onChange({...choices, encoding})}/>)}
+    {hasTrails() &&
+      <TrailForm choices={choices} hasPrivate={roles.read.length > 0} onChange={onChange}/>}
     <Access roles={roles} ticks={ticks} onChange={setTicks}>
-      <label class="field">{t.designer.role}
-        <input value={choices.role} autocapitalize="off" spellcheck={false}
-          onInput={({currentTarget}) => onChange({...choices, role: currentTarget.value})}/>
-      </label>
+      <TextField label={t.designer.role} value={choices.role}
+        onChange={(role) => onChange({...choices, role})}/>
     </Access>
     <section>
       <h2>{t.designer.whatIsPublic}</h2>
@@ -91,7 +105,8 @@ function Form({answer, choices, onChange, onBack, onProposed}: FormProps): JSX.E
 export function DesignStep(props: Props): JSX.Element {
   const {name, bytes} = props.file;
   const [choices, setChoices] = useState<Choices>({title: name.replace(/\.[^.]*$/, ""),
-    role: "clerk", sheets: [], utc_offset: -new Date().getTimezoneOffset()});
+    role: "clerk", sheets: [], utc_offset: -new Date().getTimezoneOffset(),
+    ...hasTrails() && {history: true, history_years: 0, erase_role: "admin"}});
   const answer = useAnswer(choices, async (signal): Promise<Design> => {
     const proposal = await propose(bytes, choices, signal);
     return proposal.source ? {proposal, compiled: await compile(proposal.source, [], signal)}

@@ -21,8 +21,12 @@ export type SheetChoices = {
   name: string; columns: ColumnChoices[]; label?: string; left_out?: boolean;
   header_row?: number; date_order?: string; decimal_mark?: string;
 };
+export type SignChoices = {meaning: string; role: string; not_author: boolean; locks: boolean};
 export type Choices = {
   title: string; role: string; encoding?: string; sheets: SheetChoices[]; utc_offset: number;
+  /** These need protocol version 3.  Without years, the history stays until it is erased. */
+  history?: boolean; history_years?: number; erase_role?: string; reasons?: boolean;
+  sign?: SignChoices;
 };
 
 export type Column = Required<Omit<ColumnChoices, "index">> & {

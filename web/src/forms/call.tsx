@@ -3,9 +3,10 @@
 import {signal} from "@preact/signals";
 import {ArgumentError, RefusedError} from "jotchain";
 import {READERS, isRestricted} from "jotchain/schema";
-import type {Action, LedgerFunction} from "jotchain/types";
-import type {ComponentChildren as Children} from "preact";
+import type {Action, LedgerFunction, Schema} from "jotchain/types";
+import type {ComponentChildren as Children, VNode} from "preact";
 import {useState} from "preact/hooks";
+import {propertiesOf, withProperties} from "../registers/properties";
 import {createsRecord, findSubject, findWrapper} from "../registers/schema";
 import {scopeOf} from "../registers/scope";
 import {makeTitle} from "../registers/titles";
@@ -19,6 +20,7 @@ import {Sheet, showDialog} from "../widgets/sheet";
 import {Draft} from "./draft";
 import {Fields} from "./fields";
 import {ReaderFields, findObstacle} from "./readers";
+import {REASON, Reason, ReasonField} from "./reason";
 import {describeRefusal, locateRefusal} from "./refusals";
 import {compareWithStoredKeys, warnOfLookAlikes} from "./typed_keys";
 
@@ -32,14 +34,25 @@ function describeCreation(
   return {title, link: linkToRecord(collection, key), records: [{collection, key}]};
 }
 
+function withoutReason(params: Schema): Schema {
+  const properties = propertiesOf(params);
+  properties.delete(REASON);
+  return withProperties(params, properties, params.required?.filter((one) => one !== REASON) ?? []);
+}
+
 /** The arguments that the user enters for one version of a function. */
 export class Call {
+  /** All arguments but the reason. */
   readonly draft: Draft;
+  readonly reason: Reason;
   /** The organisations that may read the private values, besides that of the user. */
   readonly readers = signal<string[]>([]);
 
   constructor(readonly called: LedgerFunction, values?: unknown, readers: string[] = []) {
-    this.draft = new Draft(called.params, values, {scope: scopeOf(called)});
+    const scope = scopeOf(called);
+    this.reason = new Reason(scope.isDescribed ? [called] : []);
+    this.draft =
+      new Draft(this.reason.draft ? withoutReason(called.params) : called.params, values, {scope});
     this.readers.value = readers;
     const id = this.draft.find(["id"]);
     if (id?.kind === "string" && !id.scope.isDescribed && !createsRecord(called))
@@ -53,16 +66,24 @@ export class Call {
   }
 
   get action(): Action {
-    return {action: this.called.name, ...this.draft.value as object, ...this.readersArgument};
+    return {...this.sharedArguments, ...this.draft.value as object};
   }
 
-  get readersArgument() {
-    return isRestricted(this.called.params) ? {[READERS]: this.readers.value} : {};
+  /** The name of the action, its reason and its readers. */
+  get sharedArguments(): Action {
+    const {name, params} = this.called;
+    return this.reason.read()(
+      {action: name, ...isRestricted(params) && {[READERS]: this.readers.value}});
+  }
+
+  /** Only the reason of a deletion can be private, so any node can take one that has none. */
+  get needsReaders(): boolean {
+    return this.draft.scope.verb !== "delete" || this.reason.draft?.value !== undefined;
   }
 
   /** Passes valid arguments to `send`.  Returns false if a field shows a fault instead. */
   async submit<T>(send: (action: Action) => Promise<T>) {
-    const obstacle = findObstacle(this.called, this.readers.value);
+    const obstacle = this.needsReaders && findObstacle(this.called, this.readers.value);
     if (obstacle) throw new Error(obstacle);
     if (!await this.#sendFiles()) return false;
     const matches = await compareWithStoredKeys(this.draft);
@@ -73,7 +94,7 @@ export class Call {
     try {
       const {verb, name} = this.draft.scope;
       const used = verb ? [name] : this.called.collections;
-      return this.draft.validate() &&
+      return this.#validate() &&
         !warnOfLookAlikes(this.draft, matches, used) && await send(this.action);
     } catch (error) {
       const [field, sentence] = this.#locate(error) ?? [];
@@ -84,11 +105,17 @@ export class Call {
     }
   }
 
+  /** The reason is the last field, so another fault takes the focus from it. */
+  #validate(): boolean {
+    const hasReason = this.reason.validate();
+    return this.draft.validate() && hasReason;
+  }
+
   /** Returns false if a field shows a fault instead, or if the user has cancelled an upload. */
   async #sendFiles(): Promise<boolean> {
     const field = this.draft.findUnsent();
     if (!field) return true;
-    if (!this.draft.validate()) return false;
+    if (!this.#validate()) return false;
     const fault = await field.attachment!.send(
       {action: this.called.name, argument: field.path.join("."), readers: this.readers.value});
     if (fault) field.showFault(fault);
@@ -115,6 +142,13 @@ export class Call {
   }
 }
 
+/** The user cannot change the members whose names are in `fixed`. */
+export const CallFields = ({call, fixed}: {call: Call; fixed?: string[]}): VNode => <>
+  <Fields draft={call.draft} fixed={fixed}/>
+  <ReasonField reason={call.reason}/>
+  {call.needsReaders && <ReaderFields called={call.called} chosen={call.readers}/>}
+</>;
+
 type CallSheetProps = {
   /** The name of a function that the user may call. */
   name: string;
@@ -138,8 +172,7 @@ export function CallSheet({name, title, action, values, fixed, ...props}: CallSh
   return <Sheet title={title ?? labelOf(name)} action={action ?? t.common.save}
     isDangerous={props.isDangerous} onSubmit={submit}>
     {props.children}
-    <Fields draft={call.draft} fixed={fixed}/>
-    <ReaderFields called={call.called} chosen={call.readers}/>
+    <CallFields call={call} fixed={fixed}/>
   </Sheet>;
 }
 

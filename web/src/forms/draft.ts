@@ -22,6 +22,7 @@ import {cleanText} from "../texts/unicode";
 
 type Place = {
   name?: string; isOptional?: boolean; isPrivate?: boolean; scope?: Scope; path?: string[];
+  label?: string;
 };
 
 let draftCount = 0;
@@ -56,9 +57,12 @@ export class Draft {
   readonly isIncluded = signal(true);
   readonly error = signal("");
 
+  #label?: string;
+
   constructor(declared: Schema, readonly initial?: unknown, place: Place = {}) {
     this.schema = plainSchema(declared);
     this.name = place.name ?? "";
+    this.#label = place.label;
     this.scope = place.scope ?? NO_SCOPE;
     this.path = place.path ?? (this.name ? [this.name] : []);
     this.type = typeOf(this.schema, this.name, this.scope);
@@ -82,7 +86,8 @@ export class Draft {
   get label() {
     const {schema, scope, path} = this;
     const target = targetOf(schema.items ?? schema);
-    return String(schema.title || labelIn(scope, path, target).trim() || t.forms.value);
+    return this.#label ??
+      String(schema.title || labelIn(scope, path, target).trim() || t.forms.value);
   }
 
   /** The path as the description of the contract writes it. */

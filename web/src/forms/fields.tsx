@@ -17,7 +17,11 @@ import {RecordPicker, WalletPicker} from "./pickers";
 
 export {Field};
 
-type PartProps = {draft: Draft; label: string; isFixed?: boolean};
+type PartProps = {
+  draft: Draft; label: string; isFixed?: boolean;
+  /** Replaces the hint of a simple field. */
+  advice?: string;
+};
 
 const Marks = ({draft}: {draft: Draft}) => <>
   {draft.mayBeEmpty && !draft.isHidden && <small>{t.forms.optional} </small>}
@@ -97,7 +101,7 @@ const Members = ({draft, fixed}: {draft: Draft; fixed?: string[]}) => <>
     <Part key={part.id} draft={part} label={part.label} isFixed={fixed?.includes(part.name)}/>)}
 </>;
 
-export function Part({draft, label, isFixed}: PartProps) {
+export function Part({draft, label, isFixed, advice}: PartProps) {
   if (draft.kind === "array") return <List draft={draft} label={label}/>;
   if (draft.kind === "object") return <Group draft={draft} label={label}>
     {draft.mayBeLeftOut && <label class="tickbox">
@@ -113,7 +117,7 @@ export function Part({draft, label, isFixed}: PartProps) {
     {label} <Marks draft={draft}/><small>{hintOf(draft)}</small>
   </label>;
   return <Field id={draft.id} label={label} marks={<Marks draft={draft}/>}
-    hint={!isFixed && hintOf(draft)} error={draft.error.value}>
+    hint={!isFixed && (advice ?? hintOf(draft))} error={draft.error.value}>
     {(control) => !draft.attachment ? <Input {...{draft, control, isFixed}}/>
       : <FileInput attachment={draft.attachment} control={control} label={label}
         onFault={(sentence) => draft.error.value = sentence}/>}

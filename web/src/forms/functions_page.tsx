@@ -2,6 +2,7 @@
 // #functions lists the functions of all contracts, and #functions/NAME is the form of one.
 import type {LedgerFunction} from "jotchain/types";
 import {useLayoutEffect, useState} from "preact/hooks";
+import {mayImport} from "../registers/schema";
 import {scopeOf} from "../registers/scope";
 import {type Change, save} from "../state/changes";
 import {describeError} from "../state/errors";
@@ -14,9 +15,7 @@ import {compareTexts, fold} from "../texts/unicode";
 import {Button, Empty, Facts, Heading, Icon, NotFound, Note} from "../ui/basics";
 import {SearchField, Table} from "../ui/table";
 import {Badge, askManager, listAdmins} from "../widgets/values";
-import {Call} from "./call";
-import {Fields} from "./fields";
-import {ReaderFields} from "./readers";
+import {Call, CallFields} from "./call";
 
 const listRoles = ({roles}: LedgerFunction) =>
   formatList(roles.map(labelOf), "disjunction") || t.forms.everyMember;
@@ -87,8 +86,7 @@ function FunctionForm({called}: {called: LedgerFunction}) {
       title={sent.description.title} buttons={<Badge state={sent.state.value}/>}>
       {sent.note.value}
     </Note>}
-    <Fields draft={call.draft}/>
-    <ReaderFields called={call.called} chosen={call.readers}/>
+    <CallFields call={call}/>
     <button class="main" aria-disabled={isBusy}>{t.forms.send}</button>
     <Preview call={call}/>
   </form>;
@@ -117,7 +115,7 @@ export function FunctionsPage({args: [name]}: PageProps) {
   return <>
     <Heading title={labelOf(name)} back={["#functions", t.navigation.functions]}
       under={called.description}>
-      {mayCall(name) &&
+      {mayImport(called) &&
         <Button icon="import" href={linkTo("import", name)}>{t.navigation.import}</Button>}
     </Heading>
     <div class="split">

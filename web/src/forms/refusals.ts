@@ -32,6 +32,8 @@ function wordReason(subject: string, {code, values = {}, message = ""}: Refusal)
 export function describeRefusal(refusal: Refusal): string {
   if (isAboutOwner(refusal)) return t.register.isForeign;
   if (isAboutRevision(refusal)) return t.register.hasChanged;
+  if (refusal.code === "record_locked") return t.signs.refusedAsLocked;
+  if (refusal.code === "signer_is_author") return t.signs.isAuthor;
   const {collection, key, path} = refusal.values ?? {};
   if (!isDeclared(collection)) return asSentence(refusal.message ?? "");
   const subject = path ? labelIn(scopeOfCollection(collection), path.slice(1).split("."))

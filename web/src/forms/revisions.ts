@@ -25,7 +25,8 @@ export function withoutRevision(called: LedgerFunction): LedgerFunction {
   members.delete(REMOVE_FILES);
   const {required} = describeCollection(scopeOf(called).name);
   all.set("record", withProperties(record, members, required.filter((name) => members.has(name))));
-  return {...called, params: withProperties({type: "object"}, all, ["record"])};
+  return {...called, params: withProperties({type: "object"}, all,
+    called.params.required?.filter((name) => name !== "revision") ?? [])};
 }
 
 /** The files that stay in a list keep their digests, and so their readers. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A short guide for clerks.  A template can add its own tasks.
 import {listCollections} from "../state/collections";
+import {listDescriptions} from "../state/descriptions";
 import {hasRole} from "../state/network";
 import {linkTo} from "../state/router";
 import {type GuideTask, template} from "../state/template";
@@ -16,12 +17,14 @@ function listTasks(): GuideTask[] {
   const lists = listCollections();
   const table = lists.find(({to}) => to[0] === "records");
   const link = linkTo(...(table ?? lists.at(0))?.to ?? ["home"]);
+  const signed = listDescriptions().find(({signs}) => signs.length > 0);
   return [
     {icon: "lock", link: "#sign-in", texts: tasks.signIn},
     {icon: "plus", link, texts: tasks.add},
     {icon: "search", link: "#home", texts: tasks.correct},
     ...table ? [{icon: "filter", link, texts: tasks.filter},
       {icon: "table", link, texts: tasks.several}] : [],
+    ...signed ? [{icon: "check", link: linkTo("records", signed.name), texts: tasks.signOff}] : [],
     {icon: "import", link: "#import", texts: tasks.import},
     ...template.value.listGuideTasks?.() ?? [],
     {icon: "person", link, texts: tasks.request},

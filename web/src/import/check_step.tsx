@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import {useState} from "preact/hooks";
+import {ReasonField} from "../forms/reason";
 import {useLeaveWarning} from "../state/router";
 import {t} from "../texts";
 import {formatNumber} from "../texts/format";
@@ -117,7 +118,10 @@ export function CheckStep({job, onBack}: Props) {
       </>}
     </div>
     {phase === "checked"
-      ? <><Lists job={job}/><Permissions job={job}/><Buttons job={job} onBack={onBack}/></>
+      ? <>
+        <Lists job={job}/><Permissions job={job}/><ReasonField reason={job.reason}/>
+        <Buttons job={job} onBack={onBack}/>
+      </>
       : <Progress done={job.checkedRows.value} all={job.source.layout.value!.rows}
           describe={t.import.checked}>
           <p class="after"><Button onClick={onBack}>{t.common.cancel}</Button></p>

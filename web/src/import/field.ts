@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {LedgerFunction, Schema} from "jotchain/types";
 import {Draft} from "../forms/draft";
+import {REASON} from "../forms/reason";
 import {isPrivate, plainSchema} from "../registers/properties";
 import {REMOVE_FILES, findWrapper, orderMembers, takesFiles} from "../registers/schema";
 import {type Scope, labelIn, scopeOf} from "../registers/scope";
@@ -62,5 +63,6 @@ export function listFields(called: LedgerFunction) {
   const scope = scopeOf(called);
   const hasWrapper = scope.verb === "update" || findWrapper(called.params) !== undefined;
   return listPlaces({steps: [], schema: called.params, isPrivate: false}, scope)
+    .filter(({steps}) => scope.verb !== "update" || steps[0] !== REASON)
     .map((place) => new Field(place, scope, hasWrapper));
 }

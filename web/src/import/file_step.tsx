@@ -2,7 +2,8 @@
 import type {LedgerFunction} from "jotchain/types";
 import {useLayoutEffect, useRef, useState} from "preact/hooks";
 import {ReaderFields, findObstacle} from "../forms/readers";
-import {findFunction, functions, mayCall} from "../state/network";
+import {mayImport} from "../registers/schema";
+import {findFunction, functions} from "../state/network";
 import {t} from "../texts";
 import {labelOf} from "../texts/format";
 import {Button} from "../ui/basics";
@@ -36,7 +37,7 @@ export function FileStep({target, onTarget, onRead}: Props) {
       <label for="import-function">{t.import.whichFunction}</label>
       <select id="import-function" value={target.name} disabled={isReading}
         onChange={({currentTarget}) => onTarget(findFunction(currentTarget.value)!)}>
-        {functions.value.filter(({name}) => mayCall(name))
+        {functions.value.filter(mayImport)
           .map(({name}) => <option value={name}>{labelOf(name)}</option>)}
       </select>
     </div>

@@ -3,6 +3,7 @@ import {signal} from "@preact/signals";
 import {TaskQueue} from "jotchain/time";
 import type {Accepted, LedgerFunction} from "jotchain/types";
 import {staySignedIn} from "../account/idle";
+import {REASON, Reason, findReason} from "../forms/reason";
 import {type Change, track} from "../state/changes";
 import {functions} from "../state/network";
 import {client, walletId} from "../state/session";
@@ -46,6 +47,7 @@ export class Job {
   #functions: LedgerFunction[];
   #edits = new Map<string, NonNullable<Options["edits"]>[number]>();
   #timer?: number;
+  #reasons = new Map<string, Reason>();  // by the names of their functions
 
   constructor(readonly source: Source) {
     this.#functions = [source.target, ...functions.value];
@@ -54,6 +56,19 @@ export class Job {
   /** An edit can open a question, for example by removing the date that showed the order. */
   get hasOpenQuestion() {
     return this.source.layout.value!.questions.some(isOpen);
+  }
+
+  /**
+   * The reason for the rows that are to be saved, unless a column has it.  It is added only when a
+   * row is sealed, so the journal also knows the row if the import continues with another reason.
+   */
+  get reason(): Reason {
+    const names = new Set(this.source.findColumns(REASON).length > 0 ? []
+      : this.rows.value.filter(isChange).map(({finding}) => finding.action!.action));
+    const taking = this.#functions.filter((one) => names.delete(one.name) && findReason(one));
+    const id = taking.map(({name}) => name).join();
+    if (!this.#reasons.has(id)) this.#reasons.set(id, new Reason(taking));
+    return this.#reasons.get(id)!;
   }
 
   get canSend() {
@@ -111,7 +126,8 @@ export class Job {
 
   /** Saves the new and corrected rows, unless the preview is out of date. */
   send() {
-    if (!this.canSend) return;
+    if (!this.canSend || !this.reason.validate()) return;
+    const addReason = this.reason.read();
     this.phase.value = "sending";
     this.#run(async () => {
       const journal = this.#journal;
@@ -120,6 +136,7 @@ export class Job {
         .toSorted((a, b) => (a.finding.level ?? 0) - (b.finding.level ?? 0));
       const sender = new Sender(unsaved, {
         seq: this.#seq, journal, signal: this.#controller.signal, functions: this.#functions,
+        addReason,
         onProgress: () => this.#showRows(), onPending: (accepted) => this.#showChange(accepted),
       });
       await sender.send();

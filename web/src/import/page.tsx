@@ -2,6 +2,7 @@
 // The page #import/FUNCTION.  Only its components have the file, so a sign-out forgets it.
 import type {LedgerFunction} from "jotchain/types";
 import {useLayoutEffect, useState} from "preact/hooks";
+import {describeAction} from "../state/descriptions";
 import {findFunction, functions, mayCall, me} from "../state/network";
 import type {PageProps} from "../state/router";
 import {client} from "../state/session";
@@ -68,11 +69,12 @@ function Obstacle({target}: {target?: LedgerFunction}) {
 }
 
 export function ImportPage({args: [name]}: PageProps) {
-  const names = functions.value.map((one) => one.name);
+  const names = functions.value.map((one) => one.name)
+    .filter((one) => describeAction(one)?.verb !== "sign");
   const suggested = [...template.value.functions].filter(([, use]) => use === "usual");
   const usual = [...suggested.map(([one]) => one), ...names].find(mayCall) ?? names[0];
   const target = findFunction(name || usual);
-  if (name && !target) return <NotFound/>;
+  if (name && !names.includes(name)) return <NotFound/>;
   if (target && mayCall(target.name) && client.signer?.hasKey) return <Import first={target}/>;
   return <><Heading title={t.navigation.import}/><Obstacle target={target}/></>;
 }

@@ -9,7 +9,7 @@ import {FunctionChangedError, isTemporary} from "jotchain/errors";
 import {decideOutcome} from "jotchain/outcome";
 import {type SealedAction, sealEach} from "jotchain/submit";
 import {sleep} from "jotchain/time";
-import type {Accepted, Failure, LedgerFunction} from "jotchain/types";
+import type {Accepted, Action, Failure, LedgerFunction} from "jotchain/types";
 import {ACTIONS_MAX, costOf, countFitting} from "../state/batch";
 import {awaitTransaction} from "../state/changes";
 import {notify} from "../state/events";
@@ -42,6 +42,7 @@ type Settings = {
   seq: number;
   /** The versions for which the user saw which columns become public.  The first is its choice. */
   functions: LedgerFunction[];
+  addReason: (action: Action) => Action;
   journal: Journal;
   signal: AbortSignal;
   onProgress: () => void;
@@ -142,8 +143,8 @@ export class Sender {
   }
 
   async #seal(rows: Row[]) {
-    const {functions} = this.settings;
-    const actions = rows.map(({finding}) => finding.action!);
+    const {functions, addReason} = this.settings;
+    const actions = rows.map(({finding}) => addReason(finding.action!));
     // A correction has another function than a new row.
     if (actions.some(({action}) => !functions.some(({name}) => name === action)))
       throw new Error(t.import.registerChanged);

@@ -3,24 +3,25 @@
 import type {Action} from "jotchain/types";
 import type {VNode} from "preact";
 import {useState} from "preact/hooks";
-import {Call} from "../forms/call";
-import {Field, Fields} from "../forms/fields";
-import {ReaderFields} from "../forms/readers";
+import {Call, CallFields} from "../forms/call";
+import {Field} from "../forms/fields";
+import {listFurtherReaders} from "../forms/readers";
+import {Reason, ReasonField} from "../forms/reason";
 import {describeFailure} from "../forms/refusals";
 import {makeUpdate, withoutRevision} from "../forms/revisions";
 import {takesFiles} from "../registers/schema";
-import {labelIn, scopeOfCollection} from "../registers/scope";
+import {labelIn, rankIn, scopeOfCollection} from "../registers/scope";
 import {type Description, save} from "../state/changes";
 import {describeCollection, memberOf} from "../state/descriptions";
 import {linkToList, linkToRecord, navigate} from "../state/router";
 import {t} from "../texts";
 import "../texts/en_register";
 import {labelOf} from "../texts/format";
-import {Note} from "../ui/basics";
+import {Button, Note} from "../ui/basics";
 import {Sheet, showDialog} from "../widgets/sheet";
 import {listErasable} from "./actions";
 import {deletionDay} from "./history";
-import {type Offer, type StoredRecord, nameRecord} from "./offers";
+import {type Offer, type StoredRecord, listGivenSignOffs, listOffers, nameRecord} from "./offers";
 import {saveEach} from "./save_each";
 
 export type TitledRecord = StoredRecord & {title: string};
@@ -42,20 +43,23 @@ const Names = ({records}: {records: TitledRecord[]}): VNode | null => records.le
   </ul>;
 
 /** The refusal of a single record stays in its form.  Those of several get a report. */
-async function apply(props: Props, makeAction: (record: TitledRecord) => Action): Promise<void> {
+async function apply(
+  props: Props, makeActions: (record: TitledRecord) => Action | Action[], also?: Offer,
+): Promise<void> {
   const {offer, records, onDone} = props;
   const [{collection, key}] = records;
+  const seen = also ? [offer.called, also.called] : [offer.called];
   const describe = (what: string, link: string): Description =>
     ({title: `${labelOf(offer.called.name)}: ${what}`, link});
   if (records.length === 1) {
-    await save(makeAction(records[0]), {records: [{collection, key}],
-      ...describe(records[0].title, linkToRecord(collection, key))}, [offer.called]);
+    await save(makeActions(records[0]), {records: [{collection, key}],
+      ...describe(records[0].title, linkToRecord(collection, key))}, seen);
     onDone?.([]);
     return;
   }
-  const actions = new Map(records.map((one) => [one.key, makeAction(one)]));
+  const actions = new Map(records.map((one) => [one.key, makeActions(one)]));
   const outcomes = await saveEach(collection, actions,
-    (count) => describe(t.register.records(count), linkToList(collection)), [offer.called]);
+    (count) => describe(t.register.records(count), linkToList(collection)), seen);
   const refused = records.filter((one) => outcomes.get(one.key)?.refusal);
   onDone?.(refused.map((one) => one.key));
   const partly = offer.verb === "delete" ? t.register.partlyDeleted : t.register.partlyDone;
@@ -69,48 +73,80 @@ async function apply(props: Props, makeAction: (record: TitledRecord) => Action)
   </Sheet>);
 }
 
+/** Says what becomes of the private values. */
+function DeletionEffect(props: Props): VNode {
+  const [{collection}] = props.records;
+  const {history, hasPrivate} = describeCollection(collection);
+  const erasure = listOffers(collection).find(({verb}) => verb === "erase");
+  const button = erasure && <Button class="danger"
+    onClick={() => showDialog(<ErasureSheet {...props} offer={erasure} deletion={props.offer}/>)}>
+    {t.register.deleteAndErase}…
+  </Button>;
+  return <>
+    <p>{t.register.deleteEffect}</p>
+    {history && hasPrivate && <Note kind="warn" title={t.register.valuesStay(history.years)}
+      buttons={button}>{!erasure && t.register.othersErase}</Note>}
+  </>;
+}
+
 /** Asks for the arguments other than the record, if there are any. */
 function ArgumentsSheet(props: Props): VNode {
   const {offer, records} = props;
   const {called, verb, label} = offer;
-  const [call] =
-    useState(() => new Call(called).without(Object.keys(nameRecord(offer, records[0]))));
+  // The reason of a generated action has the readers of the record.
+  const readers = verb && records.length === 1 ? listFurtherReaders(records[0].stored) : [];
+  const [call] = useState(() =>
+    new Call(called, undefined, readers).without(Object.keys(nameRecord(offer, records[0]))));
   const submit = (): unknown => call.submit((action) =>
     apply(props, (record) => ({...action, ...nameRecord(offer, record)})));
   const what = describeRecords(records);
   const deletes = verb === "delete";
   return <Sheet title={deletes ? t.register.deleteTitle(what) : `${label}: ${what}`}
-    action={deletes ? t.register.verbs.delete : label} isDangerous={deletes} onSubmit={submit}>
+    action={deletes || verb === "unsign" ? t.register.verbs[verb] : label} isDangerous={deletes}
+    onSubmit={submit}>
     <Names records={records}/>
     {called.description && <p>{called.description}</p>}
-    {deletes && <p>{t.register.deleteEffect}</p>}
-    <Fields draft={call.draft}/>
-    <ReaderFields called={called} chosen={call.readers}/>
+    {deletes && <DeletionEffect {...props}/>}
+    <CallFields call={call}/>
   </Sheet>;
 }
 
-function ErasureSheet(props: Props): VNode {
+/** With `deletion`, each record is first deleted, in the same transaction. */
+function ErasureSheet({deletion, ...props}: Props & {deletion?: Offer}): VNode {
   const {offer, records} = props;
-  const scope = scopeOfCollection(records[0].collection);
-  const names = [...new Set(records.flatMap(({stored}) => listErasable(stored)))]
-    .sort((a, b) => scope.order.indexOf(a) - scope.order.indexOf(b));
-  function submit(form: HTMLFormElement): Promise<void> {
+  const [{collection}] = records;
+  const scope = scopeOfCollection(collection);
+  const offers = deletion ? [deletion, offer] : [offer];
+  const [reason] = useState(() => new Reason(offers.map(({called}) => called)));
+  const names = [...new Set(records.flatMap((record) => listErasable(offer.called, record)))]
+    .sort((a, b) => rankIn(scope, [a]) - rankIn(scope, [b]));
+  async function submit(form: HTMLFormElement): Promise<boolean> {
     const erased = new FormData(form).getAll("erased");
     if (!erased.length) throw new Error(t.records.nothingTicked);
-    return apply(props, (record) =>
-      ({action: offer.called.name, ...nameRecord(offer, record), erased}))
+    if (!reason.validate()) return false;
+    const addReason = reason.read();
+    const makeActions = (record: TitledRecord): Action[] => offers.map((one) => addReason(
+      {action: one.called.name, ...nameRecord(one, record), ...one === offer && {erased}}));
+    await apply({...props, offer: offers[0]}, makeActions, deletion && offer)
       .catch((error: unknown) => Promise.reject(new Error(describeFailure(error))));
+    return true;
   }
-  return <Sheet title={t.register.eraseTitle(describeRecords(records))} action={t.register.erase}
-    isDangerous onSubmit={submit}>
+  const what = describeRecords(records);
+  return <Sheet
+    title={deletion ? t.register.deleteAndEraseTitle(what) : t.register.eraseTitle(what)}
+    action={deletion ? t.register.deleteAndErase : t.register.erase} isDangerous onSubmit={submit}>
     <Names records={records}/>
-    <p>{t.records.eraseEffect(deletionDay(Date.now() / 1000))}</p>
+    <p>
+      {describeCollection(collection).history && `${t.register.erasesEarlier} `}
+      {t.records.eraseEffect(deletionDay(Date.now() / 1000))}
+    </p>
     <fieldset class="after">
       <legend>{t.records.untick}</legend>
       {names.map((name) => <label class="tickbox">
         <input type="checkbox" name="erased" value={name} defaultChecked/>{labelIn(scope, [name])}
       </label>)}
     </fieldset>
+    <ReasonField reason={reason}/>
   </Sheet>;
 }
 
@@ -128,7 +164,7 @@ function SameValueSheet(props: Props): VNode {
   const [field] = record.parts.value;
   const submit = (): unknown => call.submit(() => apply(props, ({stored}) => ({
     ...makeUpdate(called, stored, new Map([[field.name, memberOf(record.value, field.name)]])),
-    ...call.readersArgument})));
+    ...call.sharedArguments})));
   return <Sheet title={t.forms.correctTitle(describeRecords(records))}
     action={field && t.common.save} onSubmit={submit}>
     <Names records={records}/>
@@ -137,8 +173,9 @@ function SameValueSheet(props: Props): VNode {
         {fields.map(({label}) => <option>{label}</option>)}
       </select>}
     </Field>
-    <Fields draft={call.draft}/>
-    <ReaderFields called={called} chosen={call.readers}/>
+    {records.some(({collection, stored}) => listGivenSignOffs(collection, stored).length > 0) &&
+      <Note kind="warn" title={t.signs.someAreSigned}/>}
+    <CallFields call={call}/>
   </Sheet>;
 }
 

@@ -2,13 +2,16 @@
 // Finds the functions that can be applied to a record.  Without a description, only the names of
 // their arguments tell.
 import {findDigests} from "jotchain/disclosures";
+import {READERS} from "jotchain/schema";
 import type {LedgerFunction, RecordName} from "jotchain/types";
+import {REASON, findReason} from "../forms/reason";
+import {revisionOf} from "../forms/revisions";
 import {isPrivate, propertiesOf, propertyOf} from "../registers/properties";
 import {
-  createsRecord, findCollection, findSubject, targetOf, unwrapParams,
+  createsRecord, findCollection, findSubject, listArguments, targetOf, unwrapParams,
 } from "../registers/schema";
 import {
-  describeAction, describeCollection, entriesOf, isOfCertificate, memberOf,
+  describeAction, describeCollection, entriesOf, isOfCertificate, memberOf, textsOf,
 } from "../state/descriptions";
 import {functions} from "../state/network";
 
@@ -44,9 +47,21 @@ export const listAdding = (collection: string) => functionsUsing(collection).fil
 export const keyArguments = (collection: string, stored: unknown) => Object.fromEntries(
   describeCollection(collection).key.map((name) => [name, memberOf(stored, name)]));
 
-/** Returns the members of a stored record that have private values. */
-export const listErasable = (stored: unknown) =>
-  entriesOf(stored).filter(([, value]) => findDigests(value).length > 0).map(([name]) => name);
+/**
+ * Returns the members of a stored record that have private values.  With a history, each member
+ * that a generated `erase` takes can have earlier ones.
+ */
+export function listErasable(
+  {params}: LedgerFunction, {collection, stored}: RecordName & {stored: unknown},
+): string[] {
+  const {history, schema, removed} = describeCollection(collection);
+  if (!history) return entriesOf(stored)
+    .filter(([, value]) => findDigests(value).length > 0).map(([name]) => name);
+  const names = propertyOf(params, "erased").items?.enum;
+  return names ? textsOf(names) : [...[...propertiesOf(schema)]
+    .filter(([, member]) => listArguments(member).some((one) => one.isPrivate))
+    .map(([name]) => name), ...removed];
+}
 
 /** Whether the function takes the id and the members of the record, as `update_book` does. */
 export function corrects(called: LedgerFunction, collection: string, value: unknown) {
@@ -57,8 +72,9 @@ export function corrects(called: LedgerFunction, collection: string, value: unkn
 }
 
 /**
- * Returns a call that has all of its arguments from the record, if that is possible.  `stored` must
- * be the record as it is on the ledger, so that no private value becomes a public argument.
+ * Returns a call that has all of its arguments from the record, if that is possible.  It lacks the
+ * reason.  `stored` must be the record as it is on the ledger, so that no private value becomes a
+ * public argument.
  */
 export function makeCallFor(called: LedgerFunction, record: RecordName & {stored: unknown}) {
   const {required = []} = called.params;
@@ -67,9 +83,11 @@ export function makeCallFor(called: LedgerFunction, record: RecordName & {stored
   if (described) {
     const action = {action: called.name, ...keyArgument ? {[keyArgument]: record.key}
       : keyArguments(record.collection, record.stored)};
-    if (keyArgument) return required.every((name) => name === keyArgument) ? action : undefined;
+    const known = [keyArgument, READERS, findReason(called) && REASON];
+    if (keyArgument) return required.every((name) => known.includes(name)) ? action : undefined;
     if (described.collection !== record.collection) return;
-    if (described.verb === "erase") return {...action, erased: listErasable(record.stored)};
+    if (described.verb === "erase") return {...action, erased: listErasable(called, record)};
+    if (described.sign) return {...action, revision: revisionOf(record.stored)};
     return described.verb === "delete" ? action : undefined;
   }
   const values = required.map((name) =>

@@ -64,7 +64,9 @@ function BulkButtons({collection, added, keys, onDone}: BulkProps): VNode {
     openAction({offer, onDone, records: rows.map(({key}, index) =>
       ({collection, key, stored: stored.get(key)?.value, title: titles[index]}))});
   }
-  const offers = listOffers(collection).filter(({called}) => isOffered(added, called.name));
+  // A signer must see each record.
+  const offers = listOffers(collection)
+    .filter(({called, verb}) => verb !== "sign" && isOffered(added, called.name));
   return <>{added.bulk?.(keys)}{offers.map((offer) =>
     <Button class={offer.verb === "delete" ? "danger" : undefined}
       onClick={() => open(offer).catch((error: unknown) => showDialog(

@@ -4,7 +4,7 @@ import {signal} from "@preact/signals";
 import {isSealed} from "jotchain/disclosures";
 import type {Row} from "jotchain/types";
 import type {VNode} from "preact";
-import {type Member, isRevision} from "../registers/members";
+import {type Member, isRevision, isSignOff} from "../registers/members";
 import {type Titles, readTitles} from "../registers/titles";
 import {describeCollection, memberOf} from "../state/descriptions";
 import {mayRead, network} from "../state/network";
@@ -18,8 +18,13 @@ import {Sheet} from "../widgets/sheet";
 import {RecordBadge, Value} from "../widgets/values";
 import {membersOf} from "./differences";
 import {MemberValue} from "./member_value";
+import {SignOffCell} from "./sign_offs";
+import {type Signatures, readSignatures} from "./signatures";
 
-export type TitledRow = Row<unknown> & {titles?: Titles};
+export type TitledRow = Row<unknown> & {titles?: Titles; signatures?: Signatures};
+
+/** A browser has only six connections to a node. */
+const HISTORIES_AT_ONCE = 4;
 
 const choiceCount = signal(0);
 const storageKey = (collection: string): string =>
@@ -52,6 +57,7 @@ const listOthers = (members: Member[], first: string): Member[] =>
   members.filter((member) => member.name !== first && !isRevision(member));
 
 function Cell({member, row}: {member: Member; row: TitledRow}): VNode {
+  if (isSignOff(member)) return <div class="cell"><SignOffCell name={member.name} row={row}/></div>;
   const value = membersOf(row.value).get(member.name);
   const isCounted = member.scope.isDescribed && member.members.length > 0 &&
     Array.isArray(value) && value.length > 0 && !isSealed(value);
@@ -93,12 +99,19 @@ export function makeColumns(
   })];
 }
 
-/** Gives the rows the titles that their cells show in place of keys. */
+/** Gives the rows the titles that their cells show in place of keys, and their signatures. */
 export async function addTitles(
   members: Member[], rows: Row<unknown>[], signal: AbortSignal,
 ): Promise<TitledRow[]> {
   const titles = await readTitles(members, rows.map(({value}) => value), {signal});
-  return rows.map((row) => ({...row, titles}));
+  const titled = rows.map((row): TitledRow => ({...row, titles}));
+  const collection = members.find(isSignOff)?.scope.name;
+  const open = titled.values();
+  if (collection) await Promise.all(Array.from({length: HISTORIES_AT_ONCE}, async () => {
+    // oxlint-disable-next-line no-await-in-loop -- the loops share one iterator
+    for (const row of open) row.signatures = await readSignatures(collection, row, signal);
+  }));
+  return titled;
 }
 
 export function ColumnsSheet(

@@ -6,14 +6,12 @@
 import {RefusedError} from "jotchain/errors";
 import type {LedgerFunction, Version} from "jotchain/types";
 import {useState} from "preact/hooks";
-import {Call} from "../forms/call";
-import {Fields} from "../forms/fields";
-import {ReaderFields} from "../forms/readers";
+import {Call, CallFields} from "../forms/call";
 import {describeFailure, isAboutRevision} from "../forms/refusals";
 import {makeUpdate, revisionOf, takesRevision, withoutRevision} from "../forms/revisions";
 import {type Member, findMember, listMembers, toCurrentForm} from "../registers/members";
-import {propertiesOf} from "../registers/properties";
-import {findWrapper, titleOf, unwrapParams} from "../registers/schema";
+import {propertiesOf, propertyOf} from "../registers/properties";
+import {findWrapper, titleOf} from "../registers/schema";
 import {scopeOfCollection} from "../registers/scope";
 import {type Change, findChange, save, unlessOffline, waitUntil} from "../state/changes";
 import {describeCollection, entriesOf, memberOf} from "../state/descriptions";
@@ -24,18 +22,22 @@ import {linkToRecord} from "../state/router";
 import {walletId} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_register";
-import {formatTime} from "../texts/format";
+import {formatList, formatTime} from "../texts/format";
+import {Note} from "../ui/basics";
 import {Sheet, showDialog} from "../widgets/sheet";
 import {
   type Difference, DifferenceInWords, ValueOrEmpty, findDifferences, isContent, isSame,
 } from "./differences";
 import {readVersions} from "./history";
+import {listGivenSignOffs} from "./offers";
 import {type SeenRecord, watchOverwrites} from "./overwrites";
 
 /** The new values of members.  An undefined value removes its member. */
 type Edits = Map<string, unknown>;
 type Correction = {
-  called: LedgerFunction; seen: SeenRecord; edits: Edits; readers: object; title: string;
+  called: LedgerFunction; seen: SeenRecord; edits: Edits; title: string;
+  /** The reason and the readers. */
+  shared: object;
 };
 
 const editsOfChanges = new WeakMap<Change, Edits>();
@@ -46,9 +48,13 @@ function findWaitingEdits(collection: string, key: string): Edits {
   return change?.state.value === "waiting" && editsOfChanges.get(change) || new Map();
 }
 
-function toArguments({params}: LedgerFunction, key: string, record: unknown, edits: Edits) {
-  const wrapper = findWrapper(params);
-  const properties = propertiesOf(unwrapParams(params));
+/** Returns the argument that has the members, unless they are the arguments. */
+const findRecordArgument = (called: LedgerFunction): string | undefined =>
+  takesRevision(called) ? "record" : findWrapper(called.params);
+
+function toArguments(called: LedgerFunction, key: string, record: unknown, edits: Edits) {
+  const wrapper = findRecordArgument(called);
+  const properties = propertiesOf(wrapper ? propertyOf(called.params, wrapper) : called.params);
   const values = Object.fromEntries([["id", key] as const, ...entriesOf(record), ...edits]
     .filter(([name]) => properties.has(name)));
   return wrapper ? {[wrapper]: values} : values;
@@ -71,7 +77,7 @@ async function watchRefusal(change: Change, title: string) {
     link: change.description.link!}];
 }
 
-async function saveCorrection({called, seen, edits: newEdits, readers, title}: Correction) {
+async function saveCorrection({called, seen, edits: newEdits, shared, title}: Correction) {
   const {collection, key} = seen;
   const edits = new Map([...findWaitingEdits(collection, key), ...newEdits]);
   const earlier =
@@ -83,9 +89,9 @@ async function saveCorrection({called, seen, edits: newEdits, readers, title}: C
     const stored = await readRecord(collection, key, {private: false});
     if (!stored) throw new Error(t.forms.deletedMeanwhile);
     const missing = savedAt && stored.height >= savedAt ? newEdits : edits;
-    if (takesRevision(called)) return [{...makeUpdate(called, stored.value, missing), ...readers,
+    if (takesRevision(called)) return [{...makeUpdate(called, stored.value, missing), ...shared,
       revision: await findRevision(seen, stored.value)}];
-    return [{...toArguments(called, key, stored.value, missing), ...readers, action: called.name}];
+    return [{...toArguments(called, key, stored.value, missing), ...shared, action: called.name}];
   }
   const change = await save(makeActions, {title: t.forms.corrected(title),
     link: linkToRecord(collection, key), records: [{collection, key}]}, [called]);
@@ -176,18 +182,19 @@ export function CorrectSheet(props: CorrectSheetProps & {readers?: string[]}) {
   });
   const {called, draft} = call;
   function findEdits(): Edits {
-    const wrapper = findWrapper(called.params);
+    const wrapper = findRecordArgument(called);
     const unwrap = (values: unknown) => wrapper ? memberOf(values, wrapper) : values;
     const differences = findDifferences(unwrap(draft.initial), unwrap(draft.value));
     return new Map(differences.map((one) => [one.name, one.after]));
   }
   const submit = () => call.submit(() => submitCorrection({called, edits: findEdits(),
-    seen: {collection, key: id, value}, readers: call.readersArgument, title: recordTitle}));
+    seen: {collection, key: id, value}, shared: call.sharedArguments, title: recordTitle}));
+  const given = listGivenSignOffs(collection, value).map(({meaning}) => meaning);
   return <Sheet title={title ?? t.forms.correctTitle(recordTitle)} action={t.common.save}
     onSubmit={submit}>
-    <Fields draft={draft}
+    {given.length > 0 && <Note kind="warn" title={t.signs.changeRemoves(formatList(given))}/>}
+    <CallFields call={call}
       fixed={takesRevision(called) ? describeCollection(collection).key : ["id"]}/>
-    <ReaderFields called={called} chosen={call.readers}/>
     <p class="hint">{t.forms.staysInHistory}</p>
   </Sheet>;
 }

@@ -7,7 +7,7 @@ import {isRevision, listMembers} from "../registers/members";
 import {isAuthor, isEmptyList} from "../registers/schema";
 import {scopeOfCollection} from "../registers/scope";
 import {makeTitle} from "../registers/titles";
-import {isHiddenCollection} from "../state/descriptions";
+import {isHiddenCollection, listDescriptions} from "../state/descriptions";
 import {collections as usedCollections, mayCall, me, network} from "../state/network";
 import {useQuery} from "../state/query";
 import {type PageProps, linkTo, linkToRecord} from "../state/router";
@@ -80,7 +80,7 @@ function describeErasure(record: Related, collections: Collection[]) {
   if (record.erasures.some(({action}) => mayCall(action)))
     return labels.length > 0 ? t.records.only(formatList(labels)) : t.common.yes;
   if (record.erasures.length) return t.records.notByYou;
-  const isErased = !findDigests(record.stored).length &&
+  const isErased = !record.hasValues &&
     listShown(record, collections).some(({value, isPrivate}) => isPrivate && isEmptyList(value));
   return isErased ? <Erased record={record}/> : t.common.no;
 }
@@ -113,6 +113,8 @@ const WhatStays = () => <section>
   <dl class="reasons">
     <dt>{t.records.publicValues}</dt><dd>{t.records.publicValuesStay}</dd>
     <dt>{t.records.authors}</dt><dd>{t.records.authorsStay}</dd>
+    {listDescriptions().some(({history, hasPrivate}) => history && hasPrivate) &&
+      <><dt>{t.records.deletedRecords}</dt><dd>{t.records.deletedRecordsStay}</dd></>}
     <dt>{t.records.copies}</dt><dd>{t.records.copiesStay}</dd>
   </dl>
 </section>;

@@ -2,11 +2,11 @@
 // Compares two versions of a record.
 import {isSealed} from "jotchain";
 import {canonicalJson, isObject} from "jotchain/encoding";
-import {type Member, findMember, isRevision} from "../registers/members";
+import {type Member, findMember, isRevision, isSignOff} from "../registers/members";
 import {compareNames, isAuthor, isEmptyList} from "../registers/schema";
 import {NO_SCOPE} from "../registers/scope";
 import type {Titles} from "../registers/titles";
-import {entriesOf} from "../state/descriptions";
+import {entriesOf, memberOf, textOf} from "../state/descriptions";
 import {members as wallets} from "../state/network";
 import {t} from "../texts";
 import "../texts/en_register";
@@ -50,6 +50,8 @@ export const ValueOrEmpty = ({member, value}: {member: Member; value: unknown}) 
 /** Continues a sentence that begins with the name of a person. */
 export function DifferenceInWords(props: Difference & {titles?: Titles}) {
   const {member, before, after, formerName, titles} = props;
+  if (isSignOff(member)) return <>{(after ? t.signs.hasSigned : t.signs.hasRemoved)(
+    textOf(memberOf(after ?? before, "meaning")))}</>;
   const label = t.common.inSentence(member.label) +
     (formerName ? ` (${t.register.formerName(formerName)})` : "");
   const old = <del><MemberValue member={member} value={before} titles={titles} isPlain/></del>;

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {Action} from "jotchain/types";
+import {useState} from "preact/hooks";
+import {Reason, ReasonField} from "../forms/reason";
 import {save} from "../state/changes";
+import {describeAction} from "../state/descriptions";
 import {describeError} from "../state/errors";
-import {mayCall} from "../state/network";
+import {findFunction, mayCall} from "../state/network";
 import {findWords, traitsOf} from "../state/template";
 import {t} from "../texts";
 import "../texts/en_forms";
@@ -37,9 +40,15 @@ async function erase(id: string, erasures: Erasure[]) {
 }
 
 export function EraseSheet({id, name, erasures}: {id: string; name: string; erasures: Erasure[]}) {
+  // Only an action of a contract with descriptions lacks its reason.
+  const [reason] = useState(() => new Reason(erasures.flatMap(({action: {action}}) =>
+    (describeAction(action) && findFunction(action)) ?? [])));
   function submit(form: HTMLFormElement) {
     const ticked = new FormData(form);
-    return erase(id, erasures.filter((_, index) => ticked.has(`erase-${index}`)));
+    const addReason = reason.read();
+    const chosen = erasures.filter((_, index) => ticked.has(`erase-${index}`))
+      .map((one) => ({...one, action: addReason(one.action)}));
+    return reason.validate() && erase(id, chosen);
   }
   const warning = erasures.map(({record: {collection}}) =>
     traitsOf(collection).icon && findWords("erasureWarnings", collection)).find(Boolean);
@@ -57,5 +66,6 @@ export function EraseSheet({id, name, erasures}: {id: string; name: string; eras
         </span>
       </label>)}
     </fieldset>
+    <ReasonField reason={reason}/>
   </Sheet>;
 }

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // The actions that apply to a record.  Only a dry run knows the contract's conditions.
-import {READERS, isRestricted} from "jotchain/schema";
+import {isRestricted} from "jotchain/schema";
 import type {Action, LedgerFunction, RecordName} from "jotchain/types";
+import {completeForDryRun} from "../forms/reason";
 import {type Refusal, isAboutOwner, isAboutReferences, isAboutRevision} from "../forms/refusals";
-import {makeUpdate} from "../forms/revisions";
+import {makeUpdate, revisionOf} from "../forms/revisions";
 import {propertyOf} from "../registers/properties";
-import {type Verb, describeAction, describeCollection, memberOf} from "../state/descriptions";
+import {
+  type SignOff, type Verb, describeAction, describeCollection, memberOf,
+} from "../state/descriptions";
 import {mayCall, me} from "../state/network";
 import {type Query, useQuery} from "../state/query";
 import {client} from "../state/session";
@@ -25,20 +28,23 @@ export type Offer = {
   verb?: Verb;
   /** The argument that takes the key of the record, unless the action is generated. */
   argument?: string;
+  /** The name of the sign-off that it gives or withdraws. */
+  sign?: string;
   /** Why the contract would refuse it now. */
   refusal?: Refusal;
 };
 
-const ORDER = ["update", undefined, "erase", "delete"];
+const ORDER = ["update", undefined, "sign", "unsign", "erase", "delete"];
 
 function makeOffer(called: LedgerFunction, collection: string, value: unknown): Offer | undefined {
   const described = describeAction(called.name);
   const label = labelOf(called.name);
   if (described?.verb) {
-    const {verb} = described;
+    const {verb, sign} = described;
     const isUsable = verb !== "update" || propertyOf(called.params, "record").type === "object";
-    return described.collection === collection && verb !== "create" && isUsable
-      ? {called, verb, label: t.register.verbs[verb]} : undefined;
+    if (described.collection !== collection || verb === "create" || !isUsable) return;
+    return {called, verb, sign: sign?.name,
+      label: t.register.verbs[verb] + (sign ? `: ${sign.meaning}` : "")};
   }
   if (value !== undefined && corrects(called, collection, value))
     return {called, label, verb: "update"};
@@ -54,8 +60,14 @@ export const listOffers = (collection: string, value?: unknown): Offer[] =>
     .sort((a, b) => ORDER.indexOf(a.verb) - ORDER.indexOf(b.verb));
 
 /** The arguments that say which record is meant. */
-export const nameRecord = ({argument}: Offer, {collection, key, stored}: StoredRecord): object =>
-  argument ? {[argument]: key} : keyArguments(collection, stored);
+export const nameRecord = (
+  {argument, sign}: Offer, {collection, key, stored}: StoredRecord,
+): object => argument ? {[argument]: key}
+  : {...keyArguments(collection, stored), ...sign && {revision: revisionOf(stored)}};
+
+/** Returns the sign-offs that the contract sees in a record, even if they do not count. */
+export const listGivenSignOffs = (collection: string, value: unknown): SignOff[] =>
+  describeCollection(collection).signs.filter(({name}) => memberOf(value, name));
 
 export function findOwner({collection, stored}: StoredRecord): string | undefined {
   const owner = memberOf(stored, "owner");
@@ -70,12 +82,14 @@ async function findRefusal(
 ): Promise<Refusal | undefined> {
   const {called, verb, argument} = offer;
   const run = async (action: Action): Promise<Refusal | undefined> =>
-    (await client.dryRun(action, {signal})).failure;
+    (await client.dryRun(completeForDryRun(called, action), {signal})).failure;
   const isDescribed = !!describeAction(called.name);
   // An action that takes values of an organisation is never `for any owner`.
   if (isForeign(record) && isRestricted(called.params) && (verb === "update" || argument === "id"))
     return {code: "record_foreign"};
   if (isDescribed && verb === "update") {
+    if (listGivenSignOffs(record.collection, record.stored).some(({locks}) => locks))
+      return {code: "record_locked"};
     const update = makeUpdate(called, record.stored, new Map());
     const refusal = await run(update);
     if (!refusal || isAboutOwner(refusal)) return refusal;
@@ -88,17 +102,27 @@ async function findRefusal(
   if (isDescribed && complete)
     return run(complete).then((refusal) => isAboutReferences(refusal) ? undefined : refusal);
   if (!isForeign(record)) return;
-  const example = isDescribed && called.examples[0] && {...called.examples[0], action: called.name,
-    ...nameRecord(offer, record), ...isRestricted(called.params) && {[READERS]: []}};
+  const example = isDescribed && called.examples[0] &&
+    {...called.examples[0], action: called.name, ...nameRecord(offer, record)};
   const guess = complete ?? example;
   const refusal = guess ? await run(guess) : undefined;
   return isAboutOwner(refusal) ? refusal : undefined;
 }
 
-/** If the node cannot tell, an action is offered.  The contract has the last word. */
+/** Only the earlier values of a deleted record can still be erased. */
+function fits({called, verb, sign}: Offer, record: StoredRecord, exists: boolean): boolean {
+  if (verb === "erase") return listErasable(called, record).length > 0 &&
+    (exists || (!!record.stored && !!describeCollection(record.collection).history));
+  return exists && (!sign || !!memberOf(record.stored, sign) === (verb === "unsign"));
+}
+
+/**
+ * If the node cannot tell, an action is offered.  The contract has the last word.  For a deleted
+ * record, `value` is undefined.
+ */
 export function useOffers(record: StoredRecord, value: unknown): Offer[] | undefined {
-  const offers = listOffers(record.collection, value).filter(({verb}) =>
-    verb !== "erase" || listErasable(record.stored).length > 0);
+  const offers = listOffers(record.collection, value)
+    .filter((offer) => fits(offer, record, value !== undefined));
   const topics = [...new Set(offers.flatMap(({called}) => called.collections))];
   const {data}: Query<Map<string, Refusal | undefined>> = useQuery(topics, async (signal) =>
     new Map(await Promise.all(offers.map(async (offer) => [offer.called.name,

@@ -4,8 +4,7 @@ import type {Collection, Row} from "jotchain/types";
 import type {VNode} from "preact";
 import {StoredReaders, listFurtherReaders} from "../forms/readers";
 import {describeRefusal, isAboutOwner} from "../forms/refusals";
-import {type Member, findMember, isRevision, toCurrentForm} from "../registers/members";
-import {scopeOfCollection} from "../registers/scope";
+import {type Member, toCurrentForm} from "../registers/members";
 import {type Titles, makeTitle, readTitles} from "../registers/titles";
 import {findChange} from "../state/changes";
 import {describeCollection} from "../state/descriptions";
@@ -16,7 +15,7 @@ import {linkTo, linkToList} from "../state/router";
 import {t} from "../texts";
 import "../texts/en_register";
 import {labelOf, showDirections} from "../texts/format";
-import {Button, Facts, Heading, Icon, Note} from "../ui/basics";
+import {Button, Heading, Note} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
 import {showDialog} from "../widgets/sheet";
 import {Badge, HiddenNote, RecordBadge} from "../widgets/values";
@@ -24,12 +23,13 @@ import {type TitledRecord, openActionOn} from "./action_sheets";
 import type {RecordAdditions} from "./additions";
 import {CertifyButton} from "./certify_button";
 import {CorrectSheet} from "./correct";
-import {membersOf} from "./differences";
 import {History} from "./history";
-import {FullValue} from "./member_value";
+import {MemberFacts} from "./member_facts";
 import {MissingRecord} from "./missing_record";
 import {type Offer, findOwner, isForeign, useOffers} from "./offers";
 import {Referring} from "./referring";
+import {LockNote, SignOffs} from "./sign_offs";
+import {type Signatures, readSignatures} from "./signatures";
 
 type Props = {
   collection: string; id: string; members: Member[]; listed: Collection[];
@@ -38,6 +38,7 @@ type Props = {
 /** A deleted record has its last value, unless the node's history begins later. */
 type Found = {
   value?: unknown; stored?: unknown; height: number; titles?: Titles; isDeleted?: boolean;
+  signatures?: Signatures;
 };
 
 async function readFound(
@@ -46,27 +47,13 @@ async function readFound(
   const [shown, stored] = await Promise.all(
     [readRecord(collection, id, {signal}), readRecord(collection, id, {private: false, signal})]);
   if (shown) return {...shown, stored: stored?.value,
+    signatures: await readSignatures(collection, shown, signal),
     titles: await readTitles(members, [shown.value], {signal})};
   const {versions} = await listVersions(collection, id, {limit: 2, signal});
   if (!versions.length) return null;
   const value = toCurrentForm(collection, versions.find((one) => one.value !== undefined)?.value);
   return {value, height: versions[0].height, isDeleted: true,
     titles: await readTitles(members, [value], {signal})};
-}
-
-/** A declared member also has its line while it is empty. */
-function MemberFacts({collection, members, value, titles}: Props & Found): VNode {
-  const scope = scopeOfCollection(collection);
-  const values = membersOf(value);
-  const names = new Set([...members.map(({name}) => name), ...values.keys()]);
-  const shown = [...names].filter((name) => scope.isDescribed || values.has(name))
-    .map((name) => findMember(members, scope, [name])).filter((member) => !isRevision(member));
-  const lock = <span role="img" aria-label={t.forms.private}><Icon name="lock"/></span>;
-  return <Facts class="members" rows={shown.map((member) => [
-    <>{member.label}{member.isPrivate && lock}</>,
-    values.has(member.name)
-      ? <FullValue member={member} value={values.get(member.name)} titles={titles}/>
-      : <span class="under">{t.records.empty}</span>])}/>;
 }
 
 function OfferButton(
@@ -92,13 +79,22 @@ function Unavailable({offers}: {offers: Offer[]}): VNode | null {
   </details>;
 }
 
+function describeLastValues(collection: string): string {
+  const {history, hasPrivate} = describeCollection(collection);
+  if (!hasPrivate) return t.register.lastValues;
+  return `${t.register.lastValues} ` +
+    (history ? t.register.valuesStay(history.years) : t.register.keptBriefly);
+}
+
 function Record(props: Props & Found): VNode {
   const {collection, id, members, listed, value, stored, height, titles} = props;
-  const record = {collection, key: id, stored, title: makeTitle(collection, id, value, titles)};
   const exists = !props.isDeleted;
+  // Only the key and the owner of a deleted record are used, and they are public.
+  const record = {collection, key: id, stored: exists ? stored : value,
+    title: makeTitle(collection, id, value, titles)};
   const all = useOffers(record, exists ? value : undefined);
   const added = exists && props.add?.({key: id, value, height}) || {};
-  const offers = (exists && all || []).flatMap((offer) => !added.correction ? offer
+  const offers = (all ?? []).flatMap((offer) => !added.correction ? offer
     : offer.called.name === added.correction ? {...offer, label: t.register.verbs.update} : []);
   const owner = isForeign(record) && findOwner(record);
   return <>
@@ -107,7 +103,7 @@ function Record(props: Props & Found): VNode {
       {me.value && <Button href={linkTo("data", collection, id)}>{t.records.allData}</Button>}
       {exists && !owner && <CertifyButton collection={collection} id={id}/>}
       {added.buttons}
-      {offers.filter(({refusal}) => !refusal).toReversed().map((offer) =>
+      {offers.filter(({refusal, sign}) => !refusal && !sign).toReversed().map((offer) =>
         <OfferButton key={offer.called.name} {...{offer, record, value}}/>)}
     </Heading>
     {owner &&
@@ -116,15 +112,17 @@ function Record(props: Props & Found): VNode {
       <HiddenNote collection={collection}
         isForOwners={describeCollection(collection).isForOwners}/>}
     <StoredReaders stored={stored}/>
+    {exists && <LockNote collection={collection} value={value}/>}
     {added.notes}
     <div class="split">
       {!exists ? <div>
         <Note kind="lock" title={t.records.isDeleted}>
-          {value !== undefined && t.register.lastValues}
+          {value !== undefined && describeLastValues(collection)}
         </Note>
         {value !== undefined && <section><MemberFacts {...props}/></section>}
       </div> : <div>
         <section aria-busy={!all}><MemberFacts {...props}/><Unavailable offers={offers}/></section>
+        <SignOffs {...{record, members, value, titles, offers}} signatures={props.signatures}/>
         {added.sections}
         <Referring record={record} listed={listed}/>
       </div>}

@@ -3,21 +3,25 @@
 import {findDigests} from "jotchain/disclosures";
 import {canonicalJson, isObject} from "jotchain/encoding";
 import type {Action, LedgerFunction, Outcome, RecordName, Row} from "jotchain/types";
+import {completeForDryRun} from "../forms/reason";
 import {type Member, listMembers, listReferences, withInnerReferences} from "../registers/members";
 import {findCollection} from "../registers/schema";
 import {readTitles} from "../registers/titles";
 import {
-  describeAction, entriesOf, isDeclared, isHiddenCollection, memberOf,
+  describeAction, describeCollection, entriesOf, isDeclared, isHiddenCollection, memberOf,
 } from "../state/descriptions";
 import {functions, mayCall, members} from "../state/network";
 import {listAllRecords, readRecord, readRecords} from "../state/records";
 import {client, walletId} from "../state/session";
 import {template} from "../state/template";
 import {listErasable, makeCallFor} from "./actions";
+import {readVersions} from "./history";
 
 export type Related = RecordName & Row<unknown> & {
   /** The record as it is on the ledger, with digests in place of private values. */
   stored: unknown;
+  /** It has private values, or its history may keep some. */
+  hasValues: boolean;
   /** Is false if the record has the id in a place where it could mean something else. */
   isCertain: boolean;
   /** Each of these actions deletes the record or some of its private values. */
@@ -51,6 +55,14 @@ function rateReference(person: RecordName, collection: string, {key, value}: Row
   if (targets.length ? targets.includes(undefined) : isInKey) return "possible";
 }
 
+/** Whether the record may have lost a private value since its last erasure. */
+async function mayKeepValues(collection: string, key: string): Promise<boolean> {
+  const {history, hasPrivate} = describeCollection(collection);
+  if (!history || !hasPrivate) return false;
+  const [newest] = await readVersions(collection, key, 1);
+  return describeAction(newest?.action ?? "")?.verb !== "erase";
+}
+
 async function searchCollection(person: RecordName, collection: string, signal: AbortSignal) {
   const isOwn = (row: Row<unknown>) => collection === person.collection && row.key === person.key;
   // The search ignores case and punctuation, so it finds too much.  It does not index the ids of
@@ -67,7 +79,10 @@ async function searchCollection(person: RecordName, collection: string, signal: 
     collection === person.collection && await readRecord(collection, person.key, {signal});
   if (own) rows.unshift(own);
   const stored = await readRecords(collection, rows.map(({key}) => key), {private: false, signal});
-  return rows.map((row): Related => ({...row, collection, stored: stored.get(row.key)?.value,
+  const hasValues = await Promise.all(rows.map(async ({key}) =>
+    findDigests(stored.get(key)?.value).length > 0 || mayKeepValues(collection, key)));
+  return rows.map((row, index): Related => ({...row, collection, stored: stored.get(row.key)?.value,
+    hasValues: hasValues[index],
     isCertain: isOwn(row) || rateReference(person, collection, row) === "certain", erasures: [],
     erasable: new Set(), titles: new Map()}));
 }
@@ -121,9 +136,9 @@ async function addErasures(called: LedgerFunction, all: Related[], signal: Abort
   const wallet = findCaller(called);
   const {verb} = describeAction(called.name) ?? {};
   // A declared record loses its private values here.  Its own page deletes it as a whole.
-  if (verb === "delete" || template.value.functions.get(called.name) === "moving") return;
+  if ((verb && verb !== "erase") || template.value.functions.get(called.name) === "moving") return;
   const calls = all.flatMap((record) => {
-    const isPointless = verb === "erase" && !listErasable(record.stored).length;
+    const isPointless = verb === "erase" && !record.hasValues;
     const action =
       called.collections.includes(record.collection) && !isPointless && makeCallFor(called, record);
     return wallet && action ? {record, action} : [];
@@ -133,12 +148,19 @@ async function addErasures(called: LedgerFunction, all: Related[], signal: Abort
   const outcomes = new Map<string, Outcome>();
   for (const part of splitIntoParts([...distinct])) {
     const {results = []} =
-      await client.dryRun(part.map(([, action]) => action), {wallet, each: true, signal});
+      await client.dryRun(part.map(([, action]) => completeForDryRun(called, action)),
+        {wallet, each: true, signal});
     for (const [index, [text]] of part.entries()) outcomes.set(text, results[index]);
   }
   for (const {record, action} of calls) {
     const outcome = outcomes.get(canonicalJson(action))!;
-    if (erases(outcome, record, all)) noteErasure(record, action, outcome);
+    if (!describeCollection(record.collection).history) {
+      if (erases(outcome, record, all)) noteErasure(record, action, outcome);
+    } else if (verb === "erase" && outcome.status === "applied") {
+      // With a history, no other action ends the keeping of a value.
+      record.erasures.push(action);
+      record.erasable = new Set(listErasable(called, record));
+    }
   }
 }
 

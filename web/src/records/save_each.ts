@@ -23,25 +23,31 @@ function findRefusedAction(error: unknown) {
 }
 
 /**
- * Saves independent actions, by the keys of the records that they write.  If one is refused, the
- * others are sent again without it.  Returns the outcome for each key.
+ * Saves independent actions, by the keys of the records that they write.  Those of one key stay
+ * together.  If one is refused, the others are sent again without it.  Returns the outcome for each
+ * key.
  */
 export async function saveEach(
-  collection: string, actions: Map<string, Action>, describe: (count: number) => Description,
-  seen?: LedgerFunction[],
+  collection: string, actions: Map<string, Action | Action[]>,
+  describe: (count: number) => Description, seen?: LedgerFunction[],
 ) {
   const outcomes = new Map<string, Outcome>();
   while (outcomes.size < actions.size) {
     const open = [...actions.keys()].filter((key) => !outcomes.has(key));
-    const next = open.slice(0, ACTIONS_PER_TRANSACTION);
-    const costs = await Promise.all(next.map((key) => findCost(actions.get(key)!)));
-    const keys = next.slice(0, Math.max(1, countFitting(costs)));
+    const next = open.slice(0, ACTIONS_PER_TRANSACTION)
+      .flatMap((key) => [actions.get(key)!].flat().map((action) => ({key, action})));
+    const costs = await Promise.all(
+      next.slice(0, ACTIONS_PER_TRANSACTION).map(({action}) => findCost(action)));
+    const end = next.at(countFitting(costs))?.key;
+    const sent = next.filter(({key}) => key === open[0] ||
+      end === undefined || open.indexOf(key) < open.indexOf(end));
+    const keys = [...new Set(sent.map(({key}) => key))];
     const description = {...describe(keys.length), records: keys.map((key) => ({collection, key}))};
     try {
-      const change = await save(keys.map((key) => actions.get(key)!), description, seen);
+      const change = await save(sent.map(({action}) => action), description, seen);
       for (const key of keys) outcomes.set(key, {change});
     } catch (error) {
-      const refused = keys[findRefusedAction(error) ?? -1];
+      const refused = sent[findRefusedAction(error) ?? -1]?.key;
       for (const key of refused ? [refused] : open)
         outcomes.set(key, {refusal: describeFailure(error)});
     }

@@ -81,6 +81,9 @@ export const findMember = (members: Member[], scope: Scope, path: string[]): Mem
 export const isRevision = ({scope, path}: Member): boolean =>
   scope.isDescribed && path.join() === "revision";
 
+export const isSignOff = ({scope, path}: Member): boolean =>
+  describeCollection(scope.name).signs.some(({name}) => name === path.join("."));
+
 /** Returns the records that the value of a member refers to, at any depth. */
 export function listReferences(member: Member, value: unknown): [string, string][] {
   if (Array.isArray(value)) return value.flatMap((item) => listReferences(member, item));

@@ -5,8 +5,8 @@ import {privateSchema} from "jotchain";
 import {fileLimits} from "jotchain/file_values";
 import {READERS} from "jotchain/schema";
 import type {LedgerFunction, Schema} from "jotchain/types";
-import {memberOf} from "../state/descriptions";
-import {collections} from "../state/network";
+import {describeAction, memberOf} from "../state/descriptions";
+import {collections, mayCall} from "../state/network";
 import {template} from "../state/template";
 import {isPrivate, plainSchema, propertiesOf, propertyOf} from "./properties";
 import {NO_SCOPE, type Scope, rankIn} from "./scope";
@@ -102,6 +102,10 @@ export function findCollection(name: string) {
   return collections.value.find((one) => plurals.includes(one)) ??
     collections.value.find((one) => plurals.some((plural) => plural.endsWith(`_${one}`)));
 }
+
+/** A signer must see each record. */
+export const mayImport = ({name}: LedgerFunction): boolean =>
+  mayCall(name) && describeAction(name)?.verb !== "sign";
 
 export const createsRecord = ({name}: LedgerFunction) =>
   /^(add|register|create|generate|new|make)(_|$)/.test(name);

@@ -4,6 +4,7 @@
 import {computed, effect, signal} from "@preact/signals";
 import {readCertificateKind} from "jotchain/certificate_kinds";
 import {isObject} from "jotchain/encoding";
+import {listSignOffs} from "jotchain/sign_offs";
 import type {CertificateKind, Contract, Schema} from "jotchain/types";
 import {language, t} from "../texts";
 import {givenLabels, inWords} from "../texts/format";
@@ -17,6 +18,8 @@ export const textOf = (value: unknown): string => typeof value === "string" ? va
 export const itemsOf = (value: unknown): unknown[] => Array.isArray(value) ? value : [];
 export const textsOf = (value: unknown): string[] =>
   itemsOf(value).filter((item) => typeof item === "string");
+
+export type SignOff = ReturnType<typeof listSignOffs>[number];
 
 export type Description = {
   name: string; contract: string; text: string; schema: Schema;
@@ -33,15 +36,22 @@ export type Description = {
   today: string[]; utcOffset: number;
   /** The former names of each member, the newest first. */
   was: Map<string, string[]>;
+  /** Earlier private values stay for these years, or else until they are erased. */
+  history?: {years?: number};
+  signs: SignOff[];
+  /** The description as the contract has it, for the functions of the library. */
+  entry: unknown;
 };
 
-const VERBS = ["create", "update", "delete", "erase"] as const;
+const VERBS = ["create", "update", "delete", "erase", "sign", "unsign"] as const;
 export type Verb = typeof VERBS[number];
 
 export type ActionDescription = {
   /** Only a generated action has a verb and a collection. */
   verb?: Verb; collection: string;
   order: string[];
+  /** The sign-off that it gives or withdraws. */
+  sign?: SignOff;
 };
 
 export type SavedView = {name: string; collection: string; sort: string; where: unknown[]};
@@ -57,7 +67,8 @@ const partOf = (contract: unknown, name: string): unknown =>
   memberOf(memberOf(contract, "description"), name);
 
 function readDescription(contract: Contract | undefined, name: string): Description {
-  const part = (member: string): unknown => memberOf(memberOf(contract?.collections, name), member);
+  const entry = memberOf(contract?.collections, name);
+  const part = (member: string): unknown => memberOf(entry, member);
   return {
     name, contract: contract?.name ?? "", text: textOf(part("description")),
     schema: Object(part("schema")), required: textsOf(memberOf(part("schema"), "required")),
@@ -69,6 +80,9 @@ function readDescription(contract: Contract | undefined, name: string): Descript
     defaults: new Map(entriesOf(part("defaults"))), today: textsOf(part("today")),
     utcOffset: Number(partOf(contract, "utc_offset")) % 1440 || 0,
     was: new Map(entriesOf(part("was")).map(([member, names]) => [member, textsOf(names)])),
+    history: isObject(part("history"))
+      ? {years: Number(memberOf(part("history"), "years")) || undefined} : undefined,
+    signs: listSignOffs(entry), entry,
   };
 }
 
@@ -101,7 +115,9 @@ export function describeAction(name: string): ActionDescription | undefined {
   const action = memberOf(partOf(contract, "actions"), name);
   const collection = textOf(memberOf(action, "collection"));
   const verb = VERBS.find((one) => one === memberOf(action, "verb"));
-  return verb && owns(contract, collection) ? {verb, collection, order: []}
+  const sign = describeCollection(collection).signs
+    .find((one) => one.name === memberOf(action, "sign"));
+  return verb && owns(contract, collection) ? {verb, collection, order: [], sign}
     : {collection: "", order: textsOf(memberOf(action, "order"))};
 }
 
@@ -147,9 +163,10 @@ function listLabels(contract: Contract): Map<string, string> {
     .map(([key, label]) => [decodeKey(key), textOf(label).trim()] as const)
     .filter(([key, label]) => label && isOwn(key)));
   for (const name of contract.functions) {
-    const {verb, collection = ""} = describeAction(name) ?? {};
-    if (verb && !labels.has(name))
-      labels.set(name, t.verbs[verb](t.common.inSentence(singularOf(collection, labels))));
+    const {verb, collection = "", sign} = describeAction(name) ?? {};
+    if (!verb || labels.has(name)) continue;
+    const label = t.verbs[verb](t.common.inSentence(singularOf(collection, labels)));
+    labels.set(name, sign ? `${label} (${sign.meaning})` : label);
   }
   return labels;
 }

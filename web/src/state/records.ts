@@ -37,7 +37,7 @@ async function findListedVersion<V>(collection: string, key: string, {after, sig
 }
 
 export function listVersions<V>(
-  collection: string, key: string, options: PageOptions = {},
+  collection: string, key: string, options: PageOptions & {private?: boolean} = {},
 ): Promise<{versions: Version<V>[]; next?: string}> {
   if (!fitsInPath(key)) return findListedVersion<V>(collection, key, options);
   return client.history<V>(collection, key, {private: mayRead(collection), ...options})

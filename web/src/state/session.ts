@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import {signal} from "@preact/signals";
 import {Client} from "jotchain/client";
-import type {Login} from "jotchain/types";
+import type {Login, Signer} from "jotchain/types";
 
 /**
  * The id of the wallet that is signed in.  When it changes, all components are made again.  A module
@@ -18,6 +18,10 @@ export const terminalToken = {
   write: (token?: string) =>
     token ? sessionStorage.setItem("token", token) : sessionStorage.removeItem("token"),
 };
+
+/** How the user can open a wallet again, to confirm a sign-off.  Only the locked file is kept. */
+export const reopeners =
+  new WeakMap<Signer, {needsPassphrase: boolean; open: (passphrase: string) => Promise<Signer>}>();
 
 function onLogin(login: Login | null) {
   terminalToken.write(client.signer?.hasKey ? undefined : login?.access_token);

@@ -23,13 +23,15 @@ const texts: Texts = {
   locale: "de",
   labels: {
     id: "ID", name: "Name", description: "Beschreibung", by: "Von", state: "Status",
-    owner: "Organisation", witness: "Zeuge",
+    owner: "Organisation", witness: "Zeuge", reason: "Grund",
   },
   verbs: {
     create: (thing) => `${thing} anlegen`,
     update: (thing) => `${thing} korrigieren`,
     delete: (thing) => `${thing} löschen`,
     erase: (thing) => `${thing}: private Werte löschen`,
+    sign: (thing) => `${thing} abzeichnen`,
+    unsign: (thing) => `${thing}: Abzeichnung zurücknehmen`,
   },
 
   common: {
@@ -195,6 +197,8 @@ const texts: Texts = {
       update: (collection) => `hat in „${collection}“ einen Eintrag korrigiert`,
       delete: (collection) => `hat in „${collection}“ einen Eintrag gelöscht`,
       erase: (collection) => `hat in „${collection}“ private Werte gelöscht`,
+      sign: (collection) => `hat in „${collection}“ einen Eintrag abgezeichnet`,
+      unsign: (collection) => `hat in „${collection}“ eine Abzeichnung zurückgenommen`,
     },
     used: (label: string) => `hat „${label}“ verwendet`,
     tried: (label: string) => `hat „${label}“ versucht`,

@@ -97,6 +97,10 @@ const texts: FormTexts = {
       "nur zuordnen, wer eine andere Liste hat.",
     authors: "Wer wann was geändert hat",
     authorsStay: "Das nennt nur die Mitarbeitenden.",
+    deletedRecords: "Gelöschte Einträge",
+    deletedRecordsStay: "Diese Seite findet sie nicht. In einer Liste mit aufbewahrtem Verlauf " +
+      "bleiben ihre privaten Werte. Suchen Sie sie unter „Änderungen“, und löschen Sie die Werte " +
+      "auf der Seite des Eintrags.",
     copies: "Gespeicherte Kopien",
     copiesStay:
       "Das Netzwerk kann Exporte, Sicherungen und Ausdrucke nicht löschen. Löschen Sie Ihre " +

@@ -43,13 +43,26 @@ const texts: RegisterTexts = {
       : `heute ${days < 0 ? "−" : "+"} ${Math.abs(days)} ${Math.abs(days) === 1 ? "Tag" : "Tage"}`,
     variables: {caller: "Ihr Wallet", organisation: "Ihre Organisation"},
 
-    verbs: {update: "Korrigieren", delete: "Löschen", erase: "Private Werte löschen"},
+    verbs: {update: "Korrigieren", delete: "Löschen", erase: "Private Werte löschen",
+      sign: "Abzeichnen", unsign: "Abzeichnung zurücknehmen"},
     onRecord: (verb) => `Öffnen Sie einen Eintrag und wählen Sie „${verb}“`,
     deleteTitle: (what) => `${what} löschen?`,
     deleteEffect: "Ein gelöschter Eintrag verschwindet aus allen Listen. Sein Verlauf bleibt und " +
       "zeigt die öffentlichen Werte.",
-    lastValues: "Das waren seine letzten Werte. Die Knoten bewahren private Werte nur für " +
-      "begrenzte Zeit auf.",
+    lastValues: "Das waren seine letzten Werte.",
+    keptBriefly: "Die Knoten bewahren private Werte nur für begrenzte Zeit auf.",
+    valuesStay: (years) => years
+      ? `Die privaten Werte bleiben ${years} ${years === 1 ? "Jahr" : "Jahre"} im Verlauf, ` +
+        "wenn niemand sie eigens löscht."
+      : "Die privaten Werte bleiben im Verlauf, bis jemand sie eigens löscht.",
+    othersErase: "Ihre Rollen erlauben Ihnen das nicht.",
+    deleteAndErase: "Samt privaten Werten löschen",
+    deleteAndEraseTitle: (what) => `${what} samt privaten Werten löschen?`,
+    erasesEarlier: "Das löscht auch die früheren Werte und die privaten Gründe aller Änderungen.",
+    reasonForChange: "Grund der Änderung",
+    publicReason: "Der Grund ist öffentlich und lässt sich nie löschen. Schreiben Sie hier keine " +
+      "personenbezogenen Daten.",
+    privateReason: "Der Grund ist privat. Ihn sieht, wer die privaten Werte lesen darf.",
     eraseTitle: (what) => `${what}: private Werte löschen?`,
     erase: "Werte löschen",
     sameValue: "Alle diese Einträge erhalten darin denselben Wert.",
@@ -74,6 +87,7 @@ const texts: RegisterTexts = {
     date: (example) => `ein Datum wie ${example}`,
     decimal: (decimals, example) =>
       `eine Zahl wie ${example} mit höchstens ${decimals} Nachkommastelle${decimals === 1 ? "" : "n"}`,
+    instant: (example) => `ein Tag mit Uhrzeit wie ${example}`,
     calendar: (label) => `Kalender für ${label}`,
     defaultDay: (day) => `Bleibt das Feld leer, wird der ${day} gespeichert.`,
     hasDefault: "Bleibt das Feld leer, wird es für Sie ausgefüllt.",
@@ -85,6 +99,41 @@ const texts: RegisterTexts = {
     isForeign: "Dieser Eintrag gehört einer anderen Organisation.",
     hasChanged: "Jemand hat diesen Eintrag gerade geändert. Prüfen Sie ihn und versuchen Sie es erneut.",
     notSaved: (title) => `Ihre Korrektur von ${title} wurde nicht gespeichert.`,
+  },
+
+  signs: {
+    title: "Abzeichnungen",
+    sign: "Abzeichnen",
+    withdraw: "Abzeichnung zurücknehmen",
+    signedBy: "Abgezeichnet von",
+    notSigned: "Nicht abgezeichnet",
+    invalid: "ungültig",
+    notCounted: "Diese Abzeichnung ist ungültig. Der Verlauf zeigt nicht, dass die genannte " +
+      "Person sie für die jetzigen Werte gegeben hat.",
+    signTitle: (what) => `${what} abzeichnen`,
+    meaning: "Bedeutung",
+    signer: "Person",
+    whatIsSigned: "Sie zeichnen diese Werte ab",
+    unreadable: (labels) => `Sie zeichnen auch Werte ab, die Sie nicht lesen können: ${labels}.`,
+    willLock: "Danach kann niemand den Eintrag ändern oder löschen, bis die Abzeichnung " +
+      "zurückgenommen ist.",
+    endsWithChange: "Eine spätere Änderung dieser Werte entfernt die Abzeichnung.",
+    passphrase: "Passphrase",
+    passphraseHint: "Geben Sie sie erneut ein, um zu bestätigen, dass Sie selbst abzeichnen.",
+    withPasskey: "Ihr Passkey bittet Sie gleich um eine Bestätigung.",
+    inTerminal: "Das Terminal fragt gleich nach Ihrer Passphrase.",
+    wrongPassphrase: "Das ist nicht die Passphrase Ihres Wallets.",
+    notConfirmed: "Sie haben die Abzeichnung nicht bestätigt. Versuchen Sie es erneut.",
+    isLocked: (meanings) => `Dieser Eintrag ist durch die Abzeichnung „${meanings}“ gesperrt.`,
+    withdrawFirst: "Er lässt sich erst korrigieren oder löschen, wenn sie mit einem Grund " +
+      "zurückgenommen ist.",
+    refusedAsLocked: "Eine Abzeichnung sperrt diesen Eintrag. Sie muss erst zurückgenommen werden.",
+    isAuthor: "Sie haben diesen Eintrag geschrieben. Deshalb muss ihn jemand anderes abzeichnen.",
+    changeRemoves: (meanings) => `Eine Korrektur entfernt die Abzeichnung „${meanings}“.`,
+    someAreSigned: "Einige dieser Einträge sind abgezeichnet. Eine Korrektur entfernt eine " +
+      "Abzeichnung oder wird abgelehnt, wenn diese den Eintrag sperrt.",
+    hasSigned: (meaning) => `zeichnete als „${meaning}“ ab`,
+    hasRemoved: (meaning) => `entfernte die Abzeichnung „${meaning}“`,
   },
 };
 export default texts;

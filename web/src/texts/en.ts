@@ -11,6 +11,8 @@ const texts = {
     update: (thing: string) => `Correct ${thing}`,
     delete: (thing: string) => `Delete ${thing}`,
     erase: (thing: string) => `Erase private values of ${thing}`,
+    sign: (thing: string) => `Sign ${thing}`,
+    unsign: (thing: string) => `Withdraw sign-off of ${thing}`,
   },
 
   common: {
@@ -171,6 +173,8 @@ const texts = {
       update: (collection: string) => `corrected a record in ${collection}`,
       delete: (collection: string) => `deleted from ${collection}`,
       erase: (collection: string) => `erased private values in ${collection}`,
+      sign: (collection: string) => `signed a record in ${collection}`,
+      unsign: (collection: string) => `withdrew a sign-off in ${collection}`,
     },
     used: (label: string) => `used “${label}”`,
     tried: (label: string) => `tried “${label}”`,

@@ -99,6 +99,9 @@ const texts = {
       "another list can tell what they stood for.",
     authors: "Who changed what, and when",
     authorsStay: "This names only the staff.",
+    deletedRecords: "Records that were deleted",
+    deletedRecordsStay: "This page does not find them. In a list that keeps its history, their " +
+      "private values stay. Find them under “Changes”, and erase each on its page.",
     copies: "Copies that others saved",
     copiesStay: "The network cannot delete exports, backups or printouts. Delete any you have.",
     erase: "Delete…",

@@ -46,11 +46,24 @@ const texts = {
       : `today ${days < 0 ? "−" : "+"} ${Math.abs(days)} ${Math.abs(days) === 1 ? "day" : "days"}`,
     variables: {caller: "you", organisation: "your organisation"},
 
-    verbs: {update: "Correct", delete: "Delete", erase: "Erase private values"},
+    verbs: {update: "Correct", delete: "Delete", erase: "Erase private values", sign: "Sign",
+      unsign: "Withdraw sign-off"},
     onRecord: (verb: string): string => `Open a record, or tick several, and choose “${verb}”`,
     deleteTitle: (what: string): string => `Delete ${what}?`,
     deleteEffect: "A deleted record leaves all lists. Its history stays, and shows its public values.",
-    lastValues: "These were its last values. Nodes keep the private ones only for a limited time.",
+    lastValues: "These were its last values.",
+    keptBriefly: "Nodes keep the private ones only for a limited time.",
+    valuesStay: (years?: number): string => years
+      ? `The private values stay in the history for ${years} ${years === 1 ? "year" : "years"}, ` +
+        "unless they are erased."
+      : "The private values stay in the history until they are erased.",
+    othersErase: "Your roles do not allow you to erase them.",
+    deleteAndErase: "Delete and erase",
+    deleteAndEraseTitle: (what: string): string => `Delete and erase ${what}?`,
+    erasesEarlier: "This also erases the earlier values, and the private reasons of all changes.",
+    reasonForChange: "Reason for the change",
+    publicReason: "The reason is public, and can never be deleted. Write no personal data here.",
+    privateReason: "The reason is private. It is for those who may read the private values.",
     eraseTitle: (what: string): string => `Erase private values of ${what}?`,
     erase: "Erase",
     sameValue: "All these records get the same value in it.",
@@ -75,6 +88,7 @@ const texts = {
     date: (example: string): string => `a date such as ${example}`,
     decimal: (decimals: number, example: string): string =>
       `a number with at most ${decimals} ${decimals === 1 ? "decimal" : "decimals"}, such as ${example}`,
+    instant: (example: string): string => `a day and a time such as ${example}`,
     calendar: (label: string): string => `Calendar for ${label}`,
     defaultDay: (day: string): string => `If you leave it empty, ${day} is saved.`,
     hasDefault: "If you leave it empty, it is filled in for you.",
@@ -86,6 +100,41 @@ const texts = {
     isForeign: "This record belongs to another organisation.",
     hasChanged: "Somebody has changed this record just now. Look at it, and try again.",
     notSaved: (title: string): string => `Your correction of ${title} was not saved.`,
+  },
+
+  signs: {
+    title: "Sign-offs",
+    sign: "Sign",
+    withdraw: "Withdraw sign-off",
+    signedBy: "Signed by",
+    notSigned: "Not signed",
+    invalid: "not valid",
+    notCounted: "This sign-off is not valid. The history does not show that its signer has given " +
+      "it for the present values.",
+    signTitle: (what: string): string => `Sign ${what}`,
+    meaning: "Meaning",
+    signer: "Signer",
+    whatIsSigned: "You sign these values",
+    unreadable: (labels: string): string => `You also sign values that you cannot read: ${labels}.`,
+    willLock: "Afterwards, nobody can change or delete the record until the sign-off is withdrawn.",
+    endsWithChange: "A later change of these values removes the sign-off.",
+    passphrase: "Passphrase",
+    passphraseHint: "Enter it again to confirm that it is you who signs.",
+    withPasskey: "Your passkey will ask you to confirm.",
+    inTerminal: "The terminal will ask for your passphrase.",
+    wrongPassphrase: "This is not the passphrase of your wallet.",
+    notConfirmed: "You have not confirmed the sign-off. Try again.",
+    isLocked: (meanings: string): string =>
+      `This record is locked by its sign-off “${meanings}”.`,
+    withdrawFirst:
+      "It can be corrected or deleted after a signer has withdrawn that, with a reason.",
+    refusedAsLocked: "A sign-off locks this record. A signer must withdraw it first.",
+    isAuthor: "You have written this record, so somebody else must sign it.",
+    changeRemoves: (meanings: string): string => `A correction removes the sign-off “${meanings}”.`,
+    someAreSigned: "Some of these records are signed. A correction removes a sign-off, or is " +
+      "refused if that locks the record.",
+    hasSigned: (meaning: string): string => `signed it as “${meaning}”`,
+    hasRemoved: (meaning: string): string => `removed the sign-off “${meaning}”`,
   },
 };
 Object.assign(en, texts);

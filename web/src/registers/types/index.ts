@@ -5,6 +5,7 @@ import {isPresumedDate} from "../schema";
 import type {Scope} from "../scope";
 import {DATE_TYPE, PRESUMED_DATE_TYPE} from "./date";
 import {makeDecimalType} from "./decimal";
+import {INSTANT_TYPE} from "./instant";
 import {makeIntegerType} from "./integer";
 import {makeTextType} from "./text";
 import type {ValueType} from "./value_type";
@@ -14,6 +15,7 @@ export function typeOf(schema: Schema, name: string, scope: Scope): ValueType {
   const [format, detail] = String(schema.format).split(":");
   if (schema.type === "integer") return makeIntegerType(schema);
   if (format === "date") return DATE_TYPE;
+  if (format === "instant") return INSTANT_TYPE;
   if (format === "decimal" && /^[1-9]$/.test(detail)) return makeDecimalType(Number(detail));
   if (isPresumedDate(name, schema, scope)) return PRESUMED_DATE_TYPE;
   return makeTextType(schema,

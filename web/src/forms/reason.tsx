@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+// The argument that says why something is changed.  A form asks once for all its actions.
+import {READERS, isRestricted} from "jotchain/schema";
+import type {Action, LedgerFunction, Schema} from "jotchain/types";
+import type {VNode} from "preact";
+import {isPrivate, plainSchema, propertiesOf} from "../registers/properties";
+import {scopeOf} from "../registers/scope";
+import {describeCollection} from "../state/descriptions";
+import {t} from "../texts";
+import "../texts/en_register";
+import {Draft} from "./draft";
+import {Part} from "./fields";
+
+export const REASON = "reason";
+
+/** Returns the schema of the reason, if the function takes one. */
+export function findReason(called: LedgerFunction): Schema | undefined {
+  const schema = propertiesOf(called.params).get(REASON);
+  const {type, enum: choices, format = "text"} = plainSchema(schema ?? {});
+  const {verb, name} = scopeOf(called);
+  const isKey = verb && verb !== "update" && describeCollection(name).key.includes(REASON);
+  return type === "string" && !choices && format === "text" && !isKey ? schema : undefined;
+}
+
+const needsReason = (called: LedgerFunction): boolean =>
+  !!findReason(called) && !!called.params.required?.includes(REASON);
+
+/** Adds what a dry run needs besides the arguments that name the record. */
+export function completeForDryRun(called: LedgerFunction, action: Action): Action {
+  const schema = findReason(called) ?? {};
+  const placeholder = isPrivate(schema) ? [{"...": "A".repeat(43)}]
+    : "?".repeat(Math.min(schema.minLength || 1, 1000));
+  return {...needsReason(called) && {[REASON]: placeholder},
+    ...isRestricted(called.params) && {[READERS]: []}, ...action};
+}
+
+/** One reason for these functions.  It is required, or public, if it is so for one of them. */
+export class Reason {
+  /** Is undefined if none of them takes a reason. */
+  readonly draft?: Draft;
+  #names: string[];
+
+  constructor(all: LedgerFunction[]) {
+    const taking = all.filter(findReason);
+    const shown = taking.find((one) => !isPrivate(findReason(one)!)) ?? taking.at(0);
+    this.#names = taking.map(({name}) => name);
+    if (!shown) return;
+    // A record can have a member `reason` too, so the field of a correction has a longer label.
+    const label = scopeOf(shown).verb === "update" ? t.register.reasonForChange : undefined;
+    this.draft = new Draft(findReason(shown)!, undefined, {name: REASON, label,
+      isOptional: !taking.some(needsReason),
+      scope: {name: shown.name, order: [], isDescribed: true}});
+  }
+
+  /** Shows a fault at the field, and returns false then. */
+  validate(): boolean {
+    return this.draft?.validate() ?? true;
+  }
+
+  /** Returns a function that adds the present text to the actions that take it. */
+  read(): (action: Action) => Action {
+    const text = this.draft?.value;
+    return (action) => text !== undefined && this.#names.includes(action.action)
+      ? {...action, [REASON]: text} : action;
+  }
+}
+
+export const ReasonField = ({reason: {draft}}: {reason: Reason}): VNode | null => !draft ? null
+  : <div class="fields reason">
+    <Part draft={draft} label={draft.label}
+      advice={draft.isPrivate ? t.register.privateReason : t.register.publicReason}/>
+  </div>;

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+// Times in the user's time zone.  The ledger has texts in UTC, such as "2027-01-25T13:30:00Z".
+import {findFormatMismatch} from "jotchain/formats";
+import {t} from "../../texts";
+import "../../texts/en_register";
+import {type ValueType, makeAttributes} from "./value_type";
+
+const isInstant = (text: string): boolean => !findFormatMismatch("instant", text);
+const writeInstant = (time: Date): string => time.toJSON()?.replace(/\.\d+/, "") ?? "";
+
+/** Names the time zone.  `time` counts seconds since 1970. */
+export const formatInstant = (time: number): string => new Date(time * 1000).toLocaleString(
+  t.locale, {year: "numeric", month: "short", day: "numeric", hour: "2-digit", minute: "2-digit",
+    second: "2-digit", timeZoneName: "longOffset"});
+
+/** The text has the offset, because a local time can occur twice in autumn. */
+function edit(stored: string): string {
+  if (!isInstant(stored)) return stored;
+  const minutes = -new Date(stored).getTimezoneOffset();
+  const local = writeInstant(new Date(Date.parse(stored) + minutes * 60_000));
+  const offset = writeInstant(new Date(Math.abs(minutes) * 60_000)).slice(11, 16);
+  return `${local.slice(0, 10)} ${local.slice(11, 19)} ${minutes < 0 ? "-" : "+"}${offset}`;
+}
+
+/** Without an offset, it is the user's local time.  Any other text is returned as it is. */
+function read(text: string): string {
+  const [, day, clock, seconds = ":00", zone = ""] =
+    /^(\S{10})[ T](\d\d:\d\d)(:\d\d)? ?(Z|[+-]\d\d:\d\d)?$/.exec(text) ?? [];
+  const time = `${day}T${clock}${seconds}`;
+  return (isInstant(`${time}Z`) && writeInstant(new Date(time + zone))) || text;
+}
+
+export const INSTANT_TYPE: ValueType = {
+  edit, read, condition: "range", cellClass: "whole",
+  show: (stored) => isInstant(stored) ? formatInstant(Date.parse(stored) / 1000) : stored,
+  describeLimits: () => t.register.instant("2027-12-31 14:30"),
+  findFault: (value, label, limits) =>
+    isInstant(String(value)) ? "" : t.forms.mustBe(label, limits),
+  Input: (props) => <input {...makeAttributes(props)}/>,
+};
