@@ -16,18 +16,23 @@ collection orders {
     day: date;
     class: string("new", "*/ \"paid\" \\") default "new";
     lines: [{ product: ref products; count: int(1..9); }](1..5);
-    create, delete;
+    create;
+    delete with reason;
+    sign checked "Checked" by reviewer;
 }
 """)
 ORDER = {"id": "1", "day": "2027-03-01", "lines": [{"product": "P", "count": 2}]}
 RIGHT = [{"action": "create_order", "record": ORDER},
          {"action": "create_order", "record": ORDER | {"class": '*/ "paid" \\'}},
          {"action": "create_product", "record": {"id": "P", "price": "1.50", "buyer": "Ada"}},
-         {"action": "delete_order", "id": "1"}]
+         {"action": "delete_order", "id": "1", "reason": "Twice"},
+         {"action": "sign_order_checked", "id": "1", "revision": 1},
+         {"action": "unsign_order_checked", "id": "1", "revision": 2, "reason": "Too early"}]
 WRONG = [{"action": "create_order", "record": ORDER | {"class": "old"}},
          {"action": "create_order", "record": ORDER | {"lines": [{"product": "P", "count": "2"}]}},
          {"action": "create_product", "record": {"id": "P", "price": 1.5, "buyer": "Ada"}},
-         {"action": "delete_order"}]
+         {"action": "delete_order", "reason": "Twice"},
+         {"action": "delete_order", "id": "1"}]
 
 assert "either" in jotchain("contract", "types", SOURCE, code=2)
 for option, file in ("--typescript", "register.ts"), ("--python", "register.py"):
