@@ -99,8 +99,8 @@ const texts: FormTexts = {
     authorsStay: "Das nennt nur die Mitarbeitenden.",
     deletedRecords: "Gelöschte Einträge",
     deletedRecordsStay: "Diese Seite findet sie nicht. In einer Liste mit aufbewahrtem Verlauf " +
-      "bleiben ihre privaten Werte. Suchen Sie sie unter „Änderungen“, und löschen Sie die Werte " +
-      "auf der Seite des Eintrags.",
+      "bleiben ihre privaten Werte. Suchen Sie sie im Änderungsprotokoll, und löschen Sie die " +
+      "Werte auf der Seite des Eintrags.",
     copies: "Gespeicherte Kopien",
     copiesStay:
       "Das Netzwerk kann Exporte, Sicherungen und Ausdrucke nicht löschen. Löschen Sie Ihre " +

@@ -101,7 +101,7 @@ const texts = {
     authorsStay: "This names only the staff.",
     deletedRecords: "Records that were deleted",
     deletedRecordsStay: "This page does not find them. In a list that keeps its history, their " +
-      "private values stay. Find them under “Changes”, and erase each on its page.",
+      "private values stay. Find them under “Change log”, and erase each on its page.",
     copies: "Copies that others saved",
     copiesStay: "The network cannot delete exports, backups or printouts. Delete any you have.",
     erase: "Delete…",
