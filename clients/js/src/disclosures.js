@@ -30,7 +30,7 @@ function findObjects(value) {
 export const findDigests = (value) => findObjects(value).filter(isDigest).map((one) => one["..."]);
 
 /** @param {string} text @returns {Json} */
-function openDisclosure(text) {
+export function openDisclosure(text) {
   const parts = text.length <= DISCLOSURE_CHARACTERS_MAX && decodeJson(text);
   verify(Array.isArray(parts) && parts.length === 2 && typeof parts[0] === "string" &&
     toBytes(parts[0]).length >= SALT_BYTES_MIN &&

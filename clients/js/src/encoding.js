@@ -5,6 +5,7 @@ import {InputError, VerificationError, verify} from "./errors.js";
 const DEPTH_MAX = 32;
 const ARGUMENTS_MAX = 8192;  // of a call
 const encoder = new TextEncoder();
+const decoder = new TextDecoder("utf-8", {fatal: true, ignoreBOM: true});
 
 /** Joins bytes and the UTF-8 of texts. @param {(string | Uint8Array)[]} parts */
 export function toBytes(...parts) {
@@ -37,6 +38,10 @@ export const fromHex = (text) =>
 /** @param {string} text */
 export const hashText = async (text) => toHex(await sha256(text));
 
+/** @param {string} base64 */
+const toUrlAlphabet = (base64) =>
+  base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+
 /** @param {string | Uint8Array} data */
 export function toBase64url(data) {
   const bytes = typeof data === "string" ? encoder.encode(data) : data;
@@ -46,7 +51,7 @@ export function toBase64url(data) {
   let binary = "";
   for (let at = 0; at < bytes.length; at += ARGUMENTS_MAX)
     binary += Reflect.apply(String.fromCharCode, null, bytes.subarray(at, at + ARGUMENTS_MAX));
-  return btoa(binary).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+  return toUrlAlphabet(btoa(binary));
 }
 
 /** Accepts only what `toBase64url` writes. @param {string} text */
@@ -54,8 +59,9 @@ export function fromBase64url(text) {
   const message = "The data is damaged: a text is not base64url.";
   verify(typeof text === "string" && /^[\w-]*$/.test(text) && text.length % 4 !== 1, message);
   const binary = atob(text.replaceAll("-", "+").replaceAll("_", "/"));
-  const bytes = Uint8Array.from(binary, (character) => character.charCodeAt(0));
-  verify(toBase64url(bytes) === text, message);
+  verify(toUrlAlphabet(btoa(binary)) === text, message);
+  const bytes = new Uint8Array(binary.length);
+  for (let at = 0; at < binary.length; at++) bytes[at] = binary.charCodeAt(at);
   return bytes;
 }
 
@@ -92,7 +98,7 @@ const countMembers = (json) => removeStrings(json).split(":").length - 1;
 /** Unlike JSON.parse, refuses duplicate members and fractions. @param {Uint8Array} bytes */
 export function parseJson(bytes) {
   try {
-    const text = new TextDecoder("utf-8", {fatal: true, ignoreBOM: true}).decode(bytes);
+    const text = decoder.decode(bytes);
     const value = JSON.parse(text);
     if (!/\d[.eE]|-0/.test(removeStrings(text)) &&
       countMembers(text) === countMembers(canonicalJson(value))) return value;

@@ -4,7 +4,7 @@
 import {canonicalJson, fromHex, sha256, toHex} from "./encoding.js";
 import {verify} from "./errors.js";
 
-const PROTOCOL_COLLECTION =
+export const PROTOCOL_COLLECTION =
   /^(changes|epochs|finality|functions|keys|open_changes|params|roles|seqs|wallets)$/;
 
 /** @param {Uint8Array} hash @param {string} sibling @param {boolean} isRight */

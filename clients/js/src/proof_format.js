@@ -34,7 +34,8 @@ const ANY = () => true;
 /** @param {any} value */
 const COUNT = (value) => Number.isInteger(value) && value >= 0;
 const TEXT = /^/;
-const HASH = /^[0-9a-f]{64}$/;
+export const HASH = /^[0-9a-f]{64}$/;
+export const NAME = /^[a-z][a-z0-9_]{0,63}$/;
 const CHECKPOINT = {height: COUNT, id: HASH};
 const FINALITY = {
   candidates: ANY, final: ANY, justified: ANY, restarts: COUNT, witnesses_changed: COUNT,
@@ -43,7 +44,7 @@ const FINALITY = {
 };
 const STEP = {finality: FINALITY, source: CHECKPOINT, target: CHECKPOINT,
   signatures: (/** @type {any} */ all) => isObject(all) && matches([TEXT], Object.values(all))};
-const RECORD = {collection: /^[a-z][a-z0-9_]{0,63}$/, key: TEXT, path: [HASH], shared: COUNT,
+const RECORD = {collection: NAME, key: TEXT, path: [HASH], shared: COUNT,
   "value?": ANY, "leaf?": {key_hash: HASH, value_hash: HASH}};
 const BLOCK = {
   height: COUNT, prev_hash: HASH, iat: COUNT, difficulty: COUNT, work: TEXT, nonce: TEXT,

@@ -2,7 +2,8 @@
 // Which sign-offs of a record count (docs/SPEC.md, "What a statement shows").  A contract can write
 // any member, so only the history of a record shows who has signed it.
 import {partOf, textsIn} from "./certificate_kinds.js";
-import {canonicalJson, isObject} from "./encoding.js";
+import {isObject} from "./encoding.js";
+import {isSameValue} from "./private_value.js";
 
 /**
  * @param {unknown} entry the description of a collection, which can be any JSON
@@ -22,10 +23,6 @@ export const isSignedMember = (entry, name) => name !== "revision" && name !== "
   !textsIn(partOf(entry, "initial")).includes(name) &&
   !listSignOffs(entry).some((sign) => sign.name === name);
 
-/** @param {unknown} record @param {string} name */
-const writeMember = (record, name) =>
-  partOf(record, name) === undefined ? "" : canonicalJson(partOf(record, name));
-
 /**
  * Returns the names of the sign-offs that count after one change of a record.
  * @param {unknown} entry the description of its collection
@@ -38,7 +35,7 @@ export function advanceSignOffs(entry, signed, {before, after, wallet}) {
   const signs = listSignOffs(entry);
   if (signs.length === 0 || !isObject(before) || !isObject(after)) return [];
   const changed = [...new Set([...Object.keys(before), ...Object.keys(after)])]
-    .filter((name) => writeMember(before, name) !== writeMember(after, name));
+    .filter((name) => !isSameValue(partOf(before, name), partOf(after, name)));
   if (changed.some((name) => isSignedMember(entry, name))) return [];
   return signs.map(({name}) => name).filter((name) => changed.includes(name)
     ? wallet !== undefined && partOf(after, name, "by") === wallet : signed.includes(name));

@@ -484,3 +484,7 @@ export interface Check {
   /** The credential to which a link leads. */
   credential?: string;
 }
+
+export type {
+  Statement, StatementOptions, StatementReport, Table as StatementTable, Change as StatementChange,
+} from "./statement_types.js";

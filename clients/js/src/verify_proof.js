@@ -106,11 +106,11 @@ function disclose(facts, values) {
 }
 
 /**
- * Returns what the proof shows, or throws VerificationError.  Do not take `trust` from the person
- * who gave you the proof.
- * @param {string | Uint8Array} text @param {Trust} trust @returns {Promise<Proven>}
+ * Like `verifyProof`, but also returns the ids of the network and of the block of the facts.
+ * @param {string | Uint8Array} text @param {Trust} trust
+ * @returns {Promise<{network: string, blockId: string, proven: Proven}>}
  */
-export async function verifyProof(text, trust) {
+export async function verifyProofWithIds(text, trust) {
   verify(text.length <= PROOF_BYTES_MAX, "The file is too large for a proof. The limit is 8 MiB.");
   const {token, values} = await splitSdJwt(unwrapToken(text));
   const proof = await readProof(token);
@@ -120,6 +120,14 @@ export async function verifyProof(text, trust) {
   const block = await verifyHistory(proof, final);
   const {receipt} = proof;
   const facts = await (receipt ? verifyReceipt(receipt, block) : verifyRecords(proof, block));
-  return {height: block.height, time: block.iat, start: start.height, final: final.height,
+  const proven = {height: block.height, time: block.iat, start: start.height, final: final.height,
     ...disclose(facts, values)};
+  return {network: proof.network, blockId: block.id, proven};
 }
+
+/**
+ * Returns what the proof shows, or throws VerificationError.  Do not take `trust` from the person
+ * who gave you the proof.
+ * @param {string | Uint8Array} text @param {Trust} trust @returns {Promise<Proven>}
+ */
+export const verifyProof = async (text, trust) => (await verifyProofWithIds(text, trust)).proven;

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+// The private values in the tables of a statement.
+/** @import {Change} from "./statement_types.js" */
+/** @import {Json} from "./types.js" */
+import {isSealed} from "./disclosures.js";
+import {isObject} from "./encoding.js";
+
+/**
+ * Stands in the place of a digest, so no text or JSON in a record can imitate it.  The revisions
+ * of a record share one object for as long as they have the digest.
+ */
+export class PrivateValue {
+  /** @type {Json | undefined} */
+  value;
+  /** Why there is no `value`. @type {"erased" | "expired" | "withheld" | undefined} */
+  missing = "withheld";
+  /** @type {Change | undefined} */
+  erasure;
+
+  /** @param {string} digest */
+  constructor(digest) {
+    this.digest = digest;
+  }
+
+  /** For `isObject`, which must not take it for an object of the record. */
+  get [Symbol.toStringTag]() {
+    return "PrivateValue";
+  }
+
+  /** The form in a report. */
+  toJSON() {
+    return [this.missing ? {"...": this.digest} : {disclosed: this.value}];
+  }
+}
+
+/**
+ * Changes the JSON in place, and returns it.
+ * @param {any} json @param {(digest: string) => PrivateValue} replace @returns {any}
+ */
+export function replaceDigests(json, replace) {
+  if (isSealed(json)) return replace(json[0]["..."]);
+  if (typeof json === "object" && json !== null)
+    for (const name of Object.keys(json)) json[name] = replaceDigests(json[name], replace);
+  return json;
+}
+
+/**
+ * Calls `visit` for a value and for all values in it, but not for those in a private one.
+ * @param {any} value @param {(part: any) => void} visit
+ */
+export function visitParts(value, visit) {
+  visit(value);
+  if (Array.isArray(value) || isObject(value))
+    for (const part of Object.values(value)) visitParts(part, visit);
+}
+
+/** @param {unknown} value */
+export function countMissing(value) {
+  let count = 0;
+  visitParts(value, (part) => { if (part instanceof PrivateValue && part.missing) count++; });
+  return count;
+}
+
+/** Compares private values by their digests. @param {any} a @param {any} b @returns {boolean} */
+export function isSameValue(a, b) {
+  if (a instanceof PrivateValue && b instanceof PrivateValue) return a.digest === b.digest;
+  if (!(Array.isArray(a) && Array.isArray(b)) && !(isObject(a) && isObject(b))) return a === b;
+  const parts = Object.entries(a);
+  return parts.length === Object.keys(b).length &&
+    parts.every(([name, part]) => Object.hasOwn(b, name) && isSameValue(part, Object(b)[name]));
+}

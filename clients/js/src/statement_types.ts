@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+// The types of statements (docs/SPEC.md, section 15).  Times are seconds since 1970.
+import type {CollectionDescription} from "./collection_description.js";
+import type {PrivateValue} from "./private_value.js";
+import type {Json, Proven} from "./types.js";
+
+/** The part statement.json.  The maker has chosen it, so show it with each result. */
+export interface Scope {
+  collections: string[]; at: number; from: number; owner?: string; utc_offset: number;
+  language: string; workbook?: string;
+}
+export interface Head { count: number; link: string }
+export interface Label {
+  iat: number; before?: string; after?: string; erasure?: true; key?: string;
+}
+export interface Entry {
+  number: number; label: Label; body?: Record<string, any>;
+  /** The disclosed values by their digests. */
+  disclosures: Map<string, Json>;
+}
+
+/** `before` and `after` are the stored records, with a `PrivateValue` for each digest. */
+export interface Change {
+  /** The number of the entry in its trail. */
+  number: number;
+  time: number; height: number; transaction: string; key: string;
+  wallet: string; proposer?: string; approvals?: string[];
+  actions: {name: string; reason?: string | PrivateValue}[];
+  /** Only an erasure has it: the members whose earlier values it has removed. */
+  erased?: string[];
+  /** Each is absent if the record did not exist, and empty if it had no owner. */
+  ownerBefore?: string; ownerAfter?: string;
+  /** It is also undefined for a record that has come from another owner. */
+  before: any;
+  after: any;
+}
+/** `change` is the entry of the signer. */
+export interface SignOff { name: string; change: Change }
+/** `record` has its current form, and a `PrivateValue` for each digest. */
+export interface TableRow { key: string; record: any; signOffs: SignOff[] }
+export type Total = {sum: string; missing?: undefined} | {missing: number; sum?: undefined};
+export interface Sighting { time: number; by: string }
+export interface Table {
+  name: string; description: CollectionDescription;
+  /** The entries of the whole trail, and those of them that are covered and shown. */
+  entryCount: number; shownCount: number;
+  rows: TableRow[]; totals: Record<string, Total>; changes: Change[]; laterErasures: Change[];
+  /** When an outsider first saw the last covered entry. */
+  seen?: Sighting;
+  /** When an outsider first saw that no further entry is covered. */
+  sealed?: Sighting;
+  /** Whether a trusted authority, or the quorum of the policy, is among those who have seen it. */
+  hasStamp: boolean; hasQuorum: boolean;
+}
+export interface Author { id: string; name: string; organisation?: string }
+
+export interface CollectionReport {
+  rows: Record<string, Json>; changes: number; totals: Record<string, Total>;
+  signed: Record<string, string[]>; undisclosed: number; undisclosed_changes: number;
+  seen?: number; sealed?: number;
+}
+export interface StatementReport {
+  network: string; block: {height: number; iat: number; id: string};
+  at: number; from: number; owner?: string; begins: number; complete: number;
+  files: number; missing_files: number; workbook?: "unchecked";
+  collections: Record<string, CollectionReport>;
+}
+export interface StatementOptions {
+  /** An earlier statement, which this one must continue. */
+  earlier?: Blob;
+  /** As for `checkVouchers`. */
+  authorities?: string | Uint8Array; policy?: string | Uint8Array;
+}
+export interface Statement {
+  report: StatementReport; scope: Scope; proven: Proven;
+  /** The proof of the earlier statement. */
+  earlier?: Proven;
+  tables: Table[]; contractChanges: Change[]; walletChanges: Change[];
+  /** Whether a time stamp does not count, because its authority is not trusted or not supported. */
+  hasIgnoredStamps: boolean;
+  /** The attached files by their SHA-256 hashes. */
+  files: Map<string, {size: number; blob(): Promise<Blob>}>;
+  /** The shown wallets, in the order of their registration. */
+  authors: Author[];
+  /** Returns a wallet as it was in a block.  Names are not unique. */
+  findAuthor(wallet: string, height: number): Author | undefined;
+}
