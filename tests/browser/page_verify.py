@@ -179,7 +179,7 @@ vouched = json.dumps(envelope | {"proof": signer.sign_token("proof+jwt", claims 
 
 shown = verdict(vouched, node.network)
 assert shown.startswith("Verified") and "does not count" in shown and "no later than" not in shown, shown
-tab.run("document.querySelector('details').open = true; document.querySelector('#require-authority').click()")
+tab.run("document.querySelector('#outsiders').open = true; document.querySelector('#require-authority').click()")
 assert "Choose the certificate" in verdict(vouched, node.network)
 drop(tab, "#authority", authority.root)
 assert "no time stamp from an authority" in verdict(single.read_bytes(), node.network)

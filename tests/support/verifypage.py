@@ -9,8 +9,12 @@ from harness import ENV, FOLDER, TESTS
 # Answers each line of its input with one line.  Any exception but a VerificationError ends the process.
 RUN = """
 require("readline").createInterface({input: process.stdin}).on("line", (line) => {
-  const [file, known] = JSON.parse(line);
-  verifyProof(require("fs").readFileSync(file, "utf8"), readKnownBlock(known))
+  const [file, known, {earlier, authority}] = JSON.parse(line);
+  const read = (path) => path ? require("fs").readFileSync(path) : undefined;
+  (file.endsWith(".zip")
+    ? verifyStatement(new Blob([read(file)]), readKnownBlock(known),
+      {earlier: earlier && new Blob([read(earlier)]), authorities: read(authority)}).then(({report}) => report)
+    : verifyProof(read(file).toString(), readKnownBlock(known)))
     .then((proven) => console.log(JSON.stringify(proven)), (error) => {
       if (!(error instanceof VerificationError)) throw error;
       console.log(JSON.stringify(error.message));
@@ -29,11 +33,12 @@ def start_page():
     return subprocess.Popen(["node", SCRIPT], env=ENV, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
 
 
-def verify_in_page(file, known):
+def verify_in_page(file, known, **options):
     """`known` is the network id or HEIGHT.ID.  Returns what the proof shows, or the reason as a text if the page
-    refuses it."""
+    refuses it.  For a statement, it returns the report, and the options are the files `earlier` and `authority`."""
     process = start_page()
-    print(json.dumps([str(file), known]), file=process.stdin, flush=True)
+    files = {name: str(path) for name, path in options.items() if path}
+    print(json.dumps([str(file), known, files]), file=process.stdin, flush=True)
     answer = process.stdout.readline()
     assert answer, "the script of the page has failed"
     return json.loads(answer)

@@ -5,7 +5,8 @@ import {partOf, textsIn} from "jotchain/certificate_kinds.js";
 import {isObject} from "jotchain/encoding.js";
 import {resolveShown} from "jotchain/shown_values.js";
 import type {CertificateKind, CertifiedContent, ShownMember} from "jotchain/types";
-import {plainSchema, propertiesOf, propertyOf} from "../registers/properties";
+import {type Place, findLabel, inWords, itemOf, memberOf, plainSchemaOf} from "../registers/places";
+import {propertiesOf} from "../registers/properties";
 import {formatDateIn, formatDecimalIn} from "../texts/locale_spelling";
 
 export type Language = {code: string; locale: string; yes: string; no: string};
@@ -14,20 +15,10 @@ export type Shown = Pick<CertifiedContent, "record" | "members" | "values">;
 export type ShownRow =
   {label: string; text?: string; files?: {name: string; sha256: string}[]; table?: string[][]};
 
-/** `path` begins with the collection, as the names of labels do. */
-type Place = {path: string; schema: unknown};
-
 /** The beginning of the id, by which a list finds a certificate. */
 export const numberOf = (id: string): string => id.replace("urn:uuid:", "").slice(0, 8);
 
-const plainSchemaOf = (schema: unknown): unknown => plainSchema(Object(schema));
-const itemOf = ({path, schema}: Place): Place =>
-  ({path, schema: partOf(plainSchemaOf(schema), "items")});
-const memberOf = ({path, schema}: Place, name: string): Place =>
-  ({path: `${path}.${name}`, schema: propertyOf(plainSchemaOf(schema), name)});
 const isFile = ({schema}: Place): boolean => propertiesOf(schema).has("@file");
-const inWords = (name: string): string =>
-  name === "id" ? "ID" : name.replaceAll("_", " ").replace(/^./, (first) => first.toUpperCase());
 
 export class CertificateWording {
   constructor(private kind: CertificateKind, private language: Language) {}
@@ -54,9 +45,7 @@ export class CertificateWording {
   }
 
   private findLabel(name: string): string | undefined {
-    const key = name.replace(/%|[^ -~\p{Cc}]/gu, encodeURIComponent);
-    return textsIn([this.language.code, ""]
-      .map((code) => partOf(this.kind.contract, "description", "labels", code, key))).find(Boolean);
+    return findLabel(this.kind.contract, this.language.code, name);
   }
 
   private label({path}: Place): string {

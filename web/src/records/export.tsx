@@ -17,6 +17,7 @@ import "../texts/en_register";
 import {formatList} from "../texts/format";
 import {compareTexts} from "../texts/unicode";
 import {Button, Note, downloadFile} from "../ui/basics";
+import {downloadCsv, escapeFormulas, quoteCell} from "../ui/download";
 import {Sheet, showDialog} from "../widgets/sheet";
 
 export type ExportFormat = "csv" | "xlsx";
@@ -24,15 +25,7 @@ type Cell = string | number | boolean;
 
 const SORT_ATTEMPTS_MAX = 3;
 
-/** A spreadsheet may split at any separator, so a formula can begin after each of them. */
-const escapeFormulas = (cell: string): string =>
-  /^-[\d.]*$/.test(cell) ? cell : cell.replace(/(^|[,;\t\r\n])(?=['" ]*[=+@-])/g, "$1'");
-const quoteCell = (text: string): string =>
-  /[,;\t\r\n"]|^ | $/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
-export const writeCell = (cell: string): string => quoteCell(escapeFormulas(cell));
-
-export const downloadCsv = (name: string, rows: string[][], separator = ",", write = writeCell) =>
-  downloadFile(name, "\ufeff" + rows.map((row) => row.map(write).join(separator) + "\n").join(""));
+export {downloadCsv};
 
 /** Says which columns have got apostrophes, and offers the file without them. */
 function exportCsv(name: string, rows: string[][]): void {

@@ -85,8 +85,4 @@ export function Loading() {
   </div>;
 }
 
-export function downloadFile(name: string, content: BlobPart) {
-  const href = URL.createObjectURL(new Blob([content], {type: "application/octet-stream"}));
-  Object.assign(document.createElement("a"), {href, download: name}).click();
-  setTimeout(() => URL.revokeObjectURL(href), 60_000);
-}
+export {downloadFile} from "./download";

@@ -7,9 +7,11 @@ import {
 import {decodeSavedText, unwrapToken} from "jotchain/saved_text";
 import type {Trust} from "jotchain/types";
 import {PROOF_BYTES_MAX, verifyProof} from "jotchain/verify_proof";
+import {verifyStatement} from "jotchain/verify_statement";
 import {element} from "../ui/elements";
-import {findInput, readStart, showOutsiders} from "./outsiders";
+import {NO_QUORUM, findInput, readOutsiders, readStart, showOutsiders} from "./outsiders";
 import {showError, showNotarised, showProven} from "./result";
+import {showStatement} from "./statement";
 
 /** Reads what the user knows: the id of a network, or HEIGHT.ID of a published block. */
 function readKnownBlock(text: string): Trust {
@@ -44,15 +46,31 @@ async function verifyNotarised(proofFile: Blob, known: string) {
   return [...showNotarised(file.name, found), ...outsiders];
 }
 
+async function verifyStatementFile(file: Blob, known: string) {
+  const {authority, policy} = await readOutsiders();
+  const statement = await verifyStatement(file, readKnownBlock(known), {
+    earlier: findInput("earlier").files?.[0], authorities: authority.bytes, policy: policy.bytes});
+  for (const {name, hasStamp, hasQuorum} of statement.tables) {
+    verify(hasStamp || !authority.isRequired,
+      `The entries of ${name} have no time stamp from an authority that you trust.`);
+    verify(hasQuorum || !policy.isRequired, NO_QUORUM);
+  }
+  return showStatement(statement);
+}
+
 async function verifyFile(file: Blob, known: string) {
   // One byte more than the limit is enough for `verifyProof` to refuse the file.
   const bytes = await readStart(file, PROOF_BYTES_MAX + 1);
+  const isZip = bytes[0] === 0x50 && bytes[1] === 0x4b;  // PK
+  verify(isZip || !findInput("earlier").files?.length,
+    "This is not a statement. Choose another file, or remove the earlier statement.");
   if (isNotaryProof(bytes)) return verifyNotarised(file, known);
-  verify(!isCertificate(decodeSavedText(bytes)), "This is a certificate, not a proof. Drop it on " +
-    "the check page of its issuer, at the address that the issuer publishes.");
+  verify(isZip || !isCertificate(decodeSavedText(bytes)), "This is a certificate, not a proof. " +
+    "Drop it on the check page of its issuer, at the address that the issuer publishes.");
   // Otherwise "Verified" would seem to be about that file.
   verify(!findInput("notarised").files?.length, "This is not a proof of notarised files. " +
     "Choose another proof, or remove the notarised file.");
+  if (isZip) return verifyStatementFile(file, known);
   return [...showProven(await verifyProof(bytes, readKnownBlock(known))),
     ...await showOutsiders(bytes)];
 }
@@ -76,7 +94,7 @@ async function update(file: Blob | undefined, known: HTMLInputElement, result: E
 function startPage() {
   const refresh = () =>
     update(findInput("file").files?.[0], findInput("known"), document.querySelector("#result")!);
-  for (const input of document.querySelectorAll("input"))
+  for (const input of document.querySelectorAll<HTMLInputElement>("#form input"))
     input.addEventListener(input.type === "text" ? "input" : "change", refresh);
   for (const drop of document.querySelectorAll<HTMLElement>(".drop")) {
     const input = drop.querySelector("input")!;
@@ -90,10 +108,15 @@ function startPage() {
       refresh();
     });
   }
-  document.querySelector("#remove")!.addEventListener("click", () => {
-    findInput("notarised").value = "";
-    refresh();
-  });
+  for (const remove of document.querySelectorAll(".drop button"))
+    remove.addEventListener("click", () => {
+      remove.closest(".drop")!.querySelector("input")!.value = "";
+      refresh();
+    });
+  for (const type of ["beforeprint", "afterprint"])
+    addEventListener(type, () => {
+      for (const grid of document.querySelectorAll(".grid")) grid.dispatchEvent(new Event(type));
+    });
 }
 
 // `verifyProof(text, readKnownBlock(known))` needs only WebCrypto, so it also runs without a page.

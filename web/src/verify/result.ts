@@ -9,7 +9,7 @@ import {element} from "../ui/elements";
  * Anyone can prove that a record with a strange key does not exist.  An invisible character must
  * not make it look like an existing record.
  */
-const escapeKey = (key: string) =>
+export const escapeKey = (key: string) =>
   key.replace(/[^\x21-\x7e]/gu, (character) => `\\u{${character.codePointAt(0)!.toString(16)}}`);
 
 /**
@@ -28,7 +28,7 @@ function makeRow({collection, key, value}: RecordName & {value?: Json}) {
   return element("tr", {}, element("th", {}, element("bdi", {}, name)), element("td", {}, shown));
 }
 
-function describeBasis({start, final}: Proven) {
+export function describeBasis({start, final}: Proven) {
   const known = start === 0 ? "the id of the network" : `the published id of block ${start}`;
   const votes = final === start ? "" : `, and on the votes of the witnesses up to block ${final}`;
   return `This rests on ${known}${votes}.`;

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+// Shows what a statement has proven.  Its maker has chosen the time, the owner, the collections and
+// the block of the proof, so the page names each of them, and what follows from a strange choice.
+import type {Sighting, Statement, Table} from "jotchain/statement_types";
+import {button, element} from "../ui/elements";
+import {formatCount, showGrid} from "./grid";
+import {describeBasis} from "./result";
+import {listAuthors, listChangesOfTable, listContractChanges, listRows, listWalletChanges}
+  from "./tables";
+import {Wording} from "./wording";
+
+const paragraph = (text: string): HTMLElement => element("p", {}, text);
+const caution = (text: string): HTMLElement => element("p", {class: "caution"}, text);
+
+function describeScope({report, scope}: Statement, wording: Wording): HTMLElement[] {
+  const {at, from, begins, complete, owner} = report;
+  const since = from > begins ? `from ${wording.zonedTime(from)} on`
+    : `since their trails began at ${wording.zonedTime(begins)}`;
+  return [
+    paragraph(`This statement shows all rows of ${scope.collections.join(", ")} at ` +
+      `${wording.zonedTime(complete)}, and all their changes ${since}.`),
+    ...complete < at ? [caution(`It was made for ${wording.zonedTime(at)}, but its proof ends ` +
+      `with a block of ${wording.zonedTime(report.block.iat)}. Changes after this block are not ` +
+      "shown, and it does not prove that there were none.")] : [],
+    ...owner ? [paragraph(`It is only about the records of the owner “${owner}”, and about ` +
+      "those without an owner.")] : [],
+  ];
+}
+
+function describeGaps({report}: Statement): HTMLElement[] {
+  const collections = Object.values(report.collections);
+  const counts = Object.entries({
+    "values in rows": collections.reduce((sum, one) => sum + one.undisclosed, 0),
+    "values in changes": collections.reduce((sum, one) => sum + one.undisclosed_changes, 0),
+    "attached files": report.missing_files,
+  }).filter(([, count]) => count > 0).map(([what, count]) => `${what}: ${formatCount(count)}`);
+  return counts.length === 0 ? [] : [paragraph(
+    `Some content is missing (${counts.join("; ")}). The tables say why in each place.`)];
+}
+
+function describeLimits(statement: Statement, wording: Wording): HTMLElement {
+  const {report, proven, earlier, hasIgnoredStamps} = statement;
+  const sentences = [
+    `The network has the id ${report.network}. ${describeBasis(proven)}`,
+    earlier ? `It continues the earlier statement of ${wording.zonedTime(earlier.time)}.`
+      : "It was not compared with an earlier statement. Only that, or an outside witness, " +
+        "excludes a second history.",
+    hasIgnoredStamps && "It has a time stamp that does not count. You have not chosen the " +
+      "certificate of its authority, or only the command jotchain verify supports it.",
+    report.workbook && "This page has not compared the cells of the workbook statement.xlsx. " +
+      "Rely on the tables below, or compare it with the command jotchain verify.",
+    "This page must come from another source than the statement. A copy from the maker of the " +
+      "statement could show anything.",
+    "A statement does not show what was never entered, or whether an entry was true.",
+  ];
+  return element("ul", {}, ...sentences.map((text) => text && element("li", {}, text)));
+}
+
+function describeOutsiders({seen, sealed}: Table, wording: Wording): string {
+  const name = ({time, by}: Sighting): string =>
+    `${wording.zonedTime(time)}, according to “${by}”`;
+  if (!seen) return "No outsider that you trust has vouched for these entries, so their times " +
+    "are those of the network’s own nodes.";
+  return `An outsider first saw the last of these entries no later than ${name(seen)}. ` + (sealed
+    ? `None can have been removed since ${name(sealed)}.`
+    : "No outsider confirms that no further ones were removed.");
+}
+
+function showTable(table: Table, statement: Statement): HTMLElement[] {
+  const {name, description: {contract}, entryCount, shownCount} = table;
+  const wording = new Wording(statement, contract);
+  return [
+    element("h2", {}, element("bdi", {}, wording.label(name)), " ", element("small", {}, name)),
+    ...shownCount > 0 ? [] : [caution(entryCount > 0
+      ? "This collection has no entry for this time and owner. Check that both are right."
+      : "This collection has never had an entry. Check that its name is the one you expect.")],
+    paragraph(describeOutsiders(table, wording)),
+    ...[listRows(table, wording), ...listChangesOfTable(table, wording)].map(showGrid),
+  ];
+}
+
+export function showStatement(statement: Statement): HTMLElement[] {
+  const wording = new Wording(statement);
+  const {at, complete} = statement.report;
+  return [
+    element("p", {class: "verdict yes"},
+      complete < at ? `Verified up to ${wording.zonedTime(complete)}` : "Verified"),
+    ...describeScope(statement, wording), ...describeGaps(statement),
+    describeLimits(statement, wording),
+    element("div", {class: "statement", "aria-live": "off"}, button("Print", () => print()),
+      ...statement.tables.flatMap((table) => showTable(table, statement)),
+      element("h2", {}, "Contracts and authors"),
+      ...[listContractChanges, listAuthors, listWalletChanges]
+        .map((list) => showGrid(list(statement)))),
+  ];
+}

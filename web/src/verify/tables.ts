@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: Apache-2.0
+// The tables that the page makes of a statement: rows, changes and authors.
+import {partOf, textsIn} from "jotchain/certificate_kinds";
+import {isObject} from "jotchain/encoding";
+import {isSameValue} from "jotchain/private_value";
+import {listSignOffs} from "jotchain/sign_offs";
+import type {Change, Statement, Table, TableRow, Total} from "jotchain/statement_types";
+import {type Place, memberOf} from "../registers/places";
+import {type Cell, type Grid, formatCount} from "./grid";
+import {Wording, joinCells} from "./wording";
+
+/** What a new version of a contract can change about the meaning of old rows. */
+const DESCRIBED = ["members", "was", "removed", "defaults", "initial", "signs", "history"];
+const SHORT_KEY_CHARACTERS = 16;
+
+/** How the records of one trail are shown. */
+interface Form {
+  place: Place;
+  listMembers(record: unknown): Map<string, unknown>;
+  label(member: string): string;
+}
+
+/** A record that is no object has one column. */
+const membersOf = (record: unknown): Map<string, unknown> => new Map(
+  isObject(record) ? Object.entries(record) : record === undefined ? [] : [["value", record]]);
+
+function formOf({name, description}: Table, wording: Wording): Form {
+  return {
+    place: {path: name, schema: partOf(description.entry, "schema")},
+    listMembers: (record) => isObject(record) ? description.rename(record) : membersOf(record),
+    label: (member) => wording.label(`${name}.${member}`, member),
+  };
+}
+
+function describeSignOffs({record, signOffs}: TableRow, names: string[], wording: Wording): Cell {
+  return joinCells(names.filter((name) => partOf(record, name) !== undefined).map((name): Cell => {
+    const {change} = signOffs.find((one) => one.name === name) ?? {};
+    const [meaning = name] = textsIn([partOf(record, name, "meaning")]);
+    return [`${meaning}: `, change
+      ? `${wording.author(change.wallet, change.height)}, ${wording.time(change.time)}`
+      : {remark: "not confirmed by an entry of the signer"}];
+  }), "\n");
+}
+
+const describeTotal = (total: Total | undefined): Cell => !total ? []
+  : [total.sum ?? {remark: `no total: ${formatCount(total.missing)} missing`}];
+
+export function listRows(table: Table, wording: Wording): Grid {
+  const {name, rows, totals, description: {entry}} = table;
+  const form = formOf(table, wording);
+  const signs = listSignOffs(entry).map((sign) => sign.name);
+  const members = new Set([...textsIn(entry.members), ...Object.keys(totals)]);
+  for (const {record} of rows) for (const member of membersOf(record).keys()) members.add(member);
+  const [keyMember, ...further] = textsIn(entry.key);
+  const repeatsKey = keyMember !== undefined && further.length === 0 &&
+    rows.every(({key, record}) => partOf(record, keyMember) === key);
+  const columns =
+    [...members].filter((one) => !signs.includes(one) && !(repeatsKey && one === keyMember));
+  const ifSigned = <Item>(item: Item): Item[] => signs.length > 0 ? [item] : [];
+  return {
+    name, title: "Rows", count: rows.length,
+    head: [repeatsKey ? form.label(keyMember) : "Key", ...columns.map(form.label),
+      ...ifSigned("Sign-offs")],
+    describe(index) {
+      const row = rows[index];
+      const values = membersOf(row.record);
+      const cells = columns.map((one) => wording.value(memberOf(form.place, one), values.get(one)));
+      return {shared: [[row.key], ...cells, ...ifSigned(describeSignOffs(row, signs, wording))],
+        lines: [[]]};
+    },
+    foot: Object.keys(totals).length === 0 ? undefined
+      : [["Total"], ...columns.map((one) => describeTotal(partOf(totals, one))), ...ifSigned([])],
+  };
+}
+
+function describeKind({erased, ownerBefore, ownerAfter}: Change): string {
+  if (erased) return "Earlier values erased";
+  if (ownerBefore === undefined) return "Created";
+  if (ownerAfter === undefined) return "Deleted";
+  return ownerBefore === ownerAfter ? "Changed"
+    : `Handed over from ${ownerBefore || "nobody"} to ${ownerAfter || "nobody"}`;
+}
+
+function listDifferences(change: Change, form: Form, wording: Wording): Cell[][] {
+  if (change.erased) return [[[change.erased.join(", ")], [], []]];
+  const [before, after] = [change.before, change.after].map(form.listMembers);
+  const isUnknown = change.ownerBefore !== undefined && change.before === undefined;
+  const changed = [...new Set([...after.keys(), ...before.keys()])]
+    .filter((member) => !isSameValue(before.get(member), after.get(member)));
+  const shown = changed.length > 1 ? changed.filter((member) => member !== "revision") : changed;
+  return shown.length === 0 ? [[[], [], []]] : shown.map((member) => {
+    const place = memberOf(form.place, member);
+    return [[form.label(member)],
+      isUnknown ? [{remark: "of another owner"}] : wording.value(place, before.get(member)),
+      wording.value(place, after.get(member))];
+  });
+}
+
+function listChanges(name: string, title: string, changes: Change[], form: Form, wording: Wording,
+  nameRecord = (change: Change): string => change.key): Grid {
+  return {
+    name, title, count: changes.length,
+    head: [`Time (${wording.zone})`, "Record", "Change", "By", "Reason", "Member", "Old value",
+      "New value"],
+    describe(index) {
+      const change = changes[index];
+      const actions = new Set(change.actions.map((one) => wording.label(one.name, one.name)));
+      return {
+        shared: [[wording.time(change.time)], [nameRecord(change)],
+          [describeKind(change), "\n", `(${[...actions].join(", ")})`], wording.authors(change),
+          wording.reasons(change)],
+        lines: listDifferences(change, form, wording),
+      };
+    },
+  };
+}
+
+export function listChangesOfTable(table: Table, wording: Wording): Grid[] {
+  const {name, changes, laterErasures} = table;
+  const form = formOf(table, wording);
+  return [listChanges(`${name}-changes`, "Changes", changes, form, wording),
+    ...laterErasures.length === 0 ? []
+      : [listChanges(`${name}-erasures`, "Later erasures", laterErasures, form, wording)]];
+}
+
+const plainForm = (wording: Wording, listMembers: Form["listMembers"]): Form =>
+  ({place: {path: "", schema: {}}, listMembers, label: (member) => wording.label("", member)});
+
+export function listContractChanges(statement: Statement): Grid {
+  const wording = new Wording(statement);
+  const form = plainForm(wording, (contract) => new Map([
+    ...["version", "source", "retired"].map((name) => [name, partOf(contract, name)] as const),
+    ...statement.scope.collections.flatMap((collection) => DESCRIBED.map((name) => [
+      `${collection}.${name}`, JSON.stringify(partOf(contract, "collections", collection, name)),
+    ] as const)),
+  ]));
+  return listChanges("changes-of-contracts", "Changes of contracts", statement.contractChanges,
+    form, wording, ({key}) => key.replace(/^contract\./, ""));
+}
+
+export function listWalletChanges(statement: Statement): Grid {
+  const wording = new Wording(statement);
+  const form = plainForm(wording, (wallet) => {
+    const members = membersOf(wallet);
+    if (members.delete("jwk"))
+      members.set("key", `${partOf(wallet, "jwk", "n").slice(0, SHORT_KEY_CHARACTERS)}…`);
+    return members;
+  });
+  return listChanges("changes-of-wallets", "Changes of the authors’ keys and roles",
+    statement.walletChanges, form, wording, ({key, height}) => wording.author(key, height));
+}
+
+export function listAuthors({authors}: Statement): Grid {
+  return {
+    name: "list-of-authors", title: "Authors", head: ["Name", "Organisation", "Wallet"],
+    count: authors.length,
+    describe(index) {
+      const {name, organisation = "", id} = authors[index];
+      return {shared: [[name], [organisation], [id]], lines: [[]]};
+    },
+  };
+}
