@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "client/changes/as_of.hpp"
 #include "client/common_options.hpp"
-#include "client/history/as_of.hpp"
 #include "tables/export_table.hpp"
 
 namespace tables {

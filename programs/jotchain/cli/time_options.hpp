@@ -6,8 +6,8 @@
 
 #include "api/handler_checks.hpp"
 #include "cli/command_line.hpp"
+#include "client/changes/as_of.hpp"
 #include "client/errors.hpp"
-#include "client/history/as_of.hpp"
 #include "lang/utc_offset.hpp"
 #include "registers/period.hpp"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "client/history/change_log.hpp"
+#include "client/changes/change_log.hpp"
 
 #include <fmt/core.h>
 #include <strings.h>

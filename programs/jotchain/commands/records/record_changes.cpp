@@ -3,9 +3,9 @@
 
 #include <algorithm>
 
+#include "client/changes/change_log.hpp"
 #include "client/client.hpp"
 #include "client/contract_source.hpp"
-#include "client/history/change_log.hpp"
 #include "contract/contract.hpp"
 #include "programs/jotchain/cli/io.hpp"
 

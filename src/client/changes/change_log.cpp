@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "client/history/change_log.hpp"
+#include "client/changes/change_log.hpp"
 
 #include <fmt/core.h>
 
@@ -8,9 +8,9 @@
 #include <utility>
 
 #include "base/percent.hpp"
+#include "client/changes/as_of.hpp"
 #include "client/client.hpp"
 #include "client/contract_source.hpp"
-#include "client/history/as_of.hpp"
 #include "client/private_values.hpp"
 #include "client/records.hpp"
 #include "client/sign_in.hpp"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "client/history/as_of.hpp"
+#include "client/changes/as_of.hpp"
 
 #include <fmt/core.h>
 
