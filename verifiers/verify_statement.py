@@ -67,8 +67,9 @@ def count_undisclosed(value: Any) -> int:
 
 def list_files(value: Any) -> set[tuple[str, int]]:
     """Returns their hashes and sizes."""
-    files = {(typed(getattr(part["secret"], "value", None) if "secret" in part else part, str, "sha256"), part["size"])
-             for part in walk(value) if typed(part, str, "@file") and type(part.get("size")) is int}
+    files = {(typed(getattr(part["secret"], "value", None) if "secret" in part else part, str, "sha256"),
+              part["size"] if type(part.get("size")) is int else -1)
+             for part in walk(value) if isinstance(typed(part, dict).get("@file"), str)}
     return {(name, size) for name, size in files if re.fullmatch("[0-9a-f]{64}", name)}
 
 
@@ -195,12 +196,14 @@ class Replay:
         self.shown_files: set[tuple[str, int]] = set()
         self.listed_files: set[tuple[str, int]] = set()  # Those of the rows and of the changes.
 
-    def is_other(self, owner: str) -> bool:
-        return "owner" in self.scope and owner not in ("", self.scope["owner"])
+    def is_other(self, owner: str, description: Json) -> bool:
+        return description.get("owned") is True and owner not in ("", self.scope.get("owner", owner))
 
-    def read_shown(self, name: str) -> Iterator[tuple[Json, Json, Json]]:
+    def read_shown(self, name: str, description: Json) -> Iterator[tuple[Json, Json, Json]]:
         for label, body, disclosed in read_entries(self.file, name):
-            is_foreign = all(self.is_other(label[side]) for side in ("before", "after") if side in label)
+            is_foreign = all(self.is_other(label[side], description) for side in ("before", "after") if side in label)
+            if is_foreign and "erasure" in label:
+                continue
             check(bool(body) == (not is_foreign and (label["iat"] <= self.scope["at"] or "erasure" in label)),
                   f"the trail {name} withholds a body that it must show, or the reverse")
             self.authors.update(texts([body.get("wallet"), body.get("proposer"), *body.get("approvals", [])]))
@@ -211,11 +214,11 @@ class Replay:
         rows: dict[str, tuple[Any, Json, set[str]]] = {}  # The record, its disclosed values and its sign-offs.
         no_row: tuple[Any, Json, set[str]] = None, {}, set()
         changes = undisclosed = 0
-        for label, body, disclosed in self.read_shown(name):
+        for label, body, disclosed in self.read_shown(name, description):
             old, known, signed = no_row if "erasure" in label else rows.pop(body["key"], no_row)
             value = reveal(body.get("value"), known | disclosed)
             self.shown_files |= list_files(value)
-            if "value" in body and not self.is_other(label["after"]):
+            if "value" in body and not self.is_other(label["after"], description):
                 kept = {one.digest: one.value for one in list_private(value) if one.is_disclosed}
                 rows[body["key"]] = body["value"], kept, advance_sign_offs(signed, old, body, description)
             if "transaction" in body and self.scope["from"] <= label["iat"] <= self.scope["at"]:
@@ -261,7 +264,7 @@ def verify_statement(path: str, trusted: str, earlier_path: str | None = None) -
     file, scope = open_statement(path)
     proof = check_heads(file, scope, trusted, earlier_path)
     replay, collections = Replay(file, scope), {}
-    contracts = sorted((body["value"] for _, body, _ in replay.read_shown("epochs")), key=itemgetter("height"))
+    contracts = sorted([body["value"] for _, body, _ in replay.read_shown("epochs", {})], key=itemgetter("height"))
     for name in scope["collections"]:
         descriptions = [one["collections"][name] for one in contracts if name in one["collections"]]
         collections[name] = replay.report(name, descriptions[-1] if descriptions else {})
@@ -278,11 +281,15 @@ def verify_statement(path: str, trusted: str, earlier_path: str | None = None) -
         check(digest.hexdigest() == stated, f"the hash of {part}")
     block = proof["block"]
     report = {name: scope[name] for name in ("at", "from", "owner") if name in scope} | {
-        "network": proof["network"], "block": {name: block[name] for name in ("height", "iat", "id")},
+        "block": {name: block[name] for name in ("height", "iat", "id")},
         "begins": proof["records"]["trails"]["iat"], "complete": min(scope["at"], block["iat"] - 1),
         "files": len(files), "missing_files": len(dict(replay.listed_files).keys() - files),
         "collections": collections}
-    return json.dumps(report | ({"workbook": "unchecked"} if "workbook" in scope else {}), indent=1,
+    if "." not in trusted:  # A pin does not prove the id of the network.
+        report["network"] = trusted
+    if "workbook" in scope:
+        report["workbook"] = "unchecked"
+    return json.dumps(report, indent=1,
                       default=lambda one: [{"disclosed": one.value} if one.is_disclosed else {"...": one.digest}])
 
 

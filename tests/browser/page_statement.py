@@ -88,7 +88,7 @@ def test_a_long_table_is_paged_but_printed_and_exported_whole() -> None:
 
 
 def test_the_choices_of_the_maker_are_named() -> None:
-    ledger = InventedLedger({})
+    ledger = InventedLedger({"owned": True})
     ledger.write("k", {"owner": "alpha"})
     shown = show(ledger, at=BEGINS + DAY, owner="alhpa")
     assert shown.startswith("Verified up to 2026-01-01 00:00:02 UTC"), shown

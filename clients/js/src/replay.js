@@ -5,7 +5,7 @@
 import {partOf} from "./certificate_kinds.js";
 import {isObject} from "./encoding.js";
 import {verify} from "./errors.js";
-import {isFile} from "./file_values.js";
+import {FILE_ROOT} from "./file_values.js";
 import {PrivateValue, countMissing, isSameValue, replaceDigests, visitParts}
   from "./private_value.js";
 import {HASH, matches} from "./proof_format.js";
@@ -25,10 +25,10 @@ const WEEK_SECONDS = 604_800;
  * @property {number} [expiry]
  */
 
-/** @param {unknown} value @param {(hash: string, size: number) => void} visit */
+/** @param {unknown} value @param {(hash: string, size: unknown) => void} visit */
 export function visitFiles(value, visit) {
   visitParts(value, (part) => {
-    if (!isFile(part)) return;
+    if (typeof partOf(part, FILE_ROOT) !== "string") return;
     const details =
       "secret" in part ? part.secret instanceof PrivateValue && part.secret.value : part;
     const hash = partOf(details, "sha256");
@@ -46,10 +46,11 @@ function compareKeys(a, b) {
 export class Replay {
   /** @type {Change[]} */
   changes = [];
-  /** The erasures after the last second of the statement. @type {Change[]} */
-  laterErasures = [];
+  /** The erasures that are foreign or not covered. @type {Change[]} */
+  otherErasures = [];
   coveredCount = 0;
-  shownCount = 0;
+  /** The number of an entry, or 0. */
+  lastReplayed = 0;
   undisclosedInChanges = 0;
   /** The hash and the size of each file that a shown value names. @type {Set<string>} */
   #files = new Set();
@@ -69,15 +70,21 @@ export class Replay {
     this.#description = description;
   }
 
-  /** Returns whether the entry of a collection must have its body. @param {Label} label */
-  needsBody({before, after, erasure, iat}) {
-    const isForeign = [before, after].every((one) => one === undefined || this.#isOther(one));
-    return !isForeign && (iat <= this.#scope.at || erasure === true);
+  /** @param {Label} label */
+  isForeign({before, after}) {
+    return [before, after].every((owner) => owner === undefined || this.#isOther(owner));
+  }
+
+  /** Whether the body is shown or withheld as the rules of a collection say. @param {Entry} entry */
+  allows({label, body}) {
+    const isForeign = this.isForeign(label);
+    if (label.erasure) return isForeign || !!body;
+    return !!body === (!isForeign && label.iat <= this.#scope.at);
   }
 
   /** @param {string} hash @param {number} size */
   namesFile(hash, size) {
-    return this.#files.has(`${hash} ${size}`);
+    return this.#files.has(JSON.stringify([hash, size]));
   }
 
   /** @param {Entry} entry */
@@ -107,12 +114,12 @@ export class Replay {
       (digest) => open({value: new PrivateValue(digest), expiry}, true));
     const held = this.#openRecord(change, body.value, row, open);
     verify(unused.size === 0, "A disclosure matches no digest in its entry.");
-    visitFiles(change.after, (hash, size) => this.#files.add(`${hash} ${size}`));
-    if (!isCovered) {
-      if (erased) this.laterErasures.push(change);
+    visitFiles(change.after, (hash, size) => this.#files.add(JSON.stringify([hash, size])));
+    if (!isCovered || this.isForeign(label)) {
+      if (erased) this.otherErasures.push(change);
       return;
     }
-    this.shownCount++;
+    this.lastReplayed = number;
     if (!erased) this.#store(change, row, held);
     if (transaction === undefined || label.iat < this.#scope.from) return;
     this.changes.push(change);
@@ -130,7 +137,8 @@ export class Replay {
 
   /** @param {string | undefined} owner */
   #isOther(owner) {
-    return !!this.#scope.owner && !!owner && owner !== this.#scope.owner;
+    return this.#description.entry.owned === true && !!this.#scope.owner && !!owner &&
+      owner !== this.#scope.owner;
   }
 
   /** @param {string} key @param {Held} held */

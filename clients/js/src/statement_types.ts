@@ -42,10 +42,12 @@ export type Total = {sum: string; missing?: undefined} | {missing: number; sum?:
 export interface Sighting { time: number; by: string }
 export interface Table {
   name: string; description: CollectionDescription;
-  /** The entries of the whole trail, and those of them that are covered and shown. */
-  entryCount: number; shownCount: number;
-  rows: TableRow[]; totals: Record<string, Total>; changes: Change[]; laterErasures: Change[];
-  /** When an outsider first saw the last covered entry. */
+  /** The entries of the whole trail, and whether none of them concerns the time and the owner. */
+  entryCount: number; hasNoEntries: boolean;
+  rows: TableRow[]; totals: Record<string, Total>; changes: Change[];
+  /** Those of a later time or of another owner.  They explain missing values. */
+  otherErasures: Change[];
+  /** When an outsider first saw the last entry that concerns the time and the owner. */
   seen?: Sighting;
   /** When an outsider first saw that no further entry is covered. */
   sealed?: Sighting;
@@ -60,7 +62,9 @@ export interface CollectionReport {
   seen?: number; sealed?: number;
 }
 export interface StatementReport {
-  network: string; block: {height: number; iat: number; id: string};
+  /** A pin alone does not prove it. */
+  network?: string;
+  block: {height: number; iat: number; id: string};
   at: number; from: number; owner?: string; begins: number; complete: number;
   files: number; missing_files: number; workbook?: "unchecked";
   collections: Record<string, CollectionReport>;

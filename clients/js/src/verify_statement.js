@@ -89,11 +89,11 @@ async function verifyHash(part, hash) {
 async function replayTrail(part, replay, authors, values) {
   await readEntries(part, (entry) => {
     const {number, label, body} = entry;
-    if (replay.needsBody(label) !== !!body)
+    if (!replay.allows(entry))
       throw new VerificationError(`Entry ${number} of ${part.name} is ` + (body
         ? "shown, but the statement is not about it." : "withheld, but it must be shown."));
     for (const id of [body?.wallet, body?.proposer, ...body?.approvals ?? []])
-      if (id) authors.add(id);
+      if (id && !replay.isForeign(label)) authors.add(id);
     if (body?.value) values?.push(structuredClone(body.value));
     replay.add(entry);
   });
@@ -132,14 +132,14 @@ const findFirstSighting = (proofs) => proofs
 
 /**
  * A head that ends with the last covered entry does not show that none was removed after it.
- * @param {string} name @param {number} coveredCount @param {ProvenHeads} present
+ * @param {string} name @param {Replay} replay @param {ProvenHeads} present
  * @param {ProvenHeads[]} vouched
  */
-function findOutsiders(name, coveredCount, present, vouched) {
+function findOutsiders(name, {lastReplayed, coveredCount}, present, vouched) {
   /** @param {number} count */
   const including = (count) =>
     [present, ...vouched.filter(({heads}) => (heads.get(name)?.count ?? -1) >= count)];
-  const seenIn = including(coveredCount);
+  const seenIn = including(lastReplayed);
   return {
     seen: findFirstSighting(seenIn), sealed: findFirstSighting(including(coveredCount + 1)),
     hasStamp: seenIn.some(({vouchers}) => vouchers.stamps.some(({trusted}) => trusted)),
@@ -225,13 +225,13 @@ export async function verifyStatement(file, trust, options = {}) {
     const description = new CollectionDescription(name, contracts);
     const replay = new Replay(scope, description);
     await replayTrail(partOf(name), replay, authors);
-    const {changes, laterErasures, coveredCount, shownCount} = replay;
+    const {changes, otherErasures, lastReplayed} = replay;
     const rows = replay.finish(proven.time);
     replayed.push([{
-      name, description, rows, changes, laterErasures, shownCount,
+      name, description, rows, changes, otherErasures, hasNoEntries: lastReplayed === 0,
       entryCount: present.heads.get(name)?.count ?? 0,
       totals: description.addUpColumns(rows.map(({record}) => record)),
-      ...findOutsiders(name, coveredCount, present, vouched),
+      ...findOutsiders(name, replay, present, vouched),
     }, replay]);
   }
   const names = await replayWallets(partOf("wallets"), wallets, authors);
@@ -246,7 +246,8 @@ export async function verifyStatement(file, trust, options = {}) {
   const tables = replayed.map(([table]) => table);
   return {
     report: {
-      network, block: {height: proven.height, iat: proven.time, id: blockId}, at, from,
+      ...(trust.network || proven.start === 0) && {network},
+      block: {height: proven.height, iat: proven.time, id: blockId}, at, from,
       ...owner && {owner}, begins, complete: Math.min(at, proven.time - 1), files: files.size,
       missing_files: countMissingFiles(tables, files), ...workbook && {workbook: "unchecked"},
       collections: Object.fromEntries(replayed.map((one) => [one[0].name, reportTable(...one)])),

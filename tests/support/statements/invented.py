@@ -45,6 +45,7 @@ class InventedLedger:
         self.describe(description, **of_contract)
 
     def describe(self, description: Json, **of_contract: object) -> None:
+        self.is_owned = "owned" in description
         contract = {"name": "shop", "version": len(self.trails["epochs"]) + 1, "height": self.height + 1,
                     "collections": {"things": description}, "description": of_contract}
         self.write("contract.shop", contract, trail="epochs")
@@ -84,7 +85,7 @@ class InventedLedger:
             link, lines = sha256(name.encode()), []
             for label, body, disclosures in entries:
                 owners = {label[side] for side in ("before", "after") if side in label}
-                is_own = "owner" not in scope or bool(owners & {"", scope["owner"]})
+                is_own = "owner" not in scope or not self.is_owned or bool(owners & {"", scope["owner"]})
                 is_shown = name == "wallets" or (is_own and (label["iat"] <= scope["at"] or "erasure" in label))
                 label_text, text = canonical(label), canonical(body)
                 link = sha256(link, sha256(label_text), sha256(text))

@@ -93,9 +93,11 @@ def common_part(report: Json) -> Json:
 def expect_report(statement: Path, known: str, earlier: Path | None = None) -> Json:
     """Returns the report on which all verifiers agree."""
     outcomes = verify_with_all(statement, known, earlier)
-    reports = [json.dumps(common_part(one), sort_keys=True) for one in outcomes.values() if isinstance(one, dict)]
-    assert len(reports) == len(outcomes) and len(set(reports)) == 1, outcomes
-    return json.loads(reports[0])
+    refusals = {name: outcome for name, outcome in outcomes.items() if isinstance(outcome, str)}
+    assert not refusals, refusals
+    reports = {name: json.dumps(common_part(outcome), sort_keys=True) for name, outcome in outcomes.items()}
+    assert len(set(reports.values())) == 1, reports
+    return json.loads(reports["page"])
 
 
 def expect_refusal(statement: Path, known: str, cause: str = "", earlier: Path | None = None) -> None:

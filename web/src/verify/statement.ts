@@ -22,8 +22,8 @@ function describeScope({report, scope}: Statement, wording: Wording): HTMLElemen
     ...complete < at ? [caution(`It was made for ${wording.zonedTime(at)}, but its proof ends ` +
       `with a block of ${wording.zonedTime(report.block.iat)}. Changes after this block are not ` +
       "shown, and it does not prove that there were none.")] : [],
-    ...owner ? [paragraph(`It is only about the records of the owner “${owner}”, and about ` +
-      "those without an owner.")] : [],
+    ...owner ? [paragraph("Where records belong to organisations, it shows only those of " +
+      `“${owner}”, and those without an owner.`)] : [],
   ];
 }
 
@@ -41,7 +41,7 @@ function describeGaps({report}: Statement): HTMLElement[] {
 function describeLimits(statement: Statement, wording: Wording): HTMLElement {
   const {report, proven, earlier, hasIgnoredStamps} = statement;
   const sentences = [
-    `The network has the id ${report.network}. ${describeBasis(proven)}`,
+    describeBasis(proven) + (report.network ? ` The network has the id ${report.network}.` : ""),
     earlier ? `It continues the earlier statement of ${wording.zonedTime(earlier.time)}.`
       : "It was not compared with an earlier statement. Only that, or an outside witness, " +
         "excludes a second history.",
@@ -67,11 +67,11 @@ function describeOutsiders({seen, sealed}: Table, wording: Wording): string {
 }
 
 function showTable(table: Table, statement: Statement): HTMLElement[] {
-  const {name, description: {contract}, entryCount, shownCount} = table;
+  const {name, description: {contract}, entryCount, hasNoEntries} = table;
   const wording = new Wording(statement, contract);
   return [
     element("h2", {}, element("bdi", {}, wording.label(name)), " ", element("small", {}, name)),
-    ...shownCount > 0 ? [] : [caution(entryCount > 0
+    ...!hasNoEntries ? [] : [caution(entryCount > 0
       ? "This collection has no entry for this time and owner. Check that both are right."
       : "This collection has never had an entry. Check that its name is the one you expect.")],
     paragraph(describeOutsiders(table, wording)),

@@ -116,11 +116,12 @@ function listChanges(name: string, title: string, changes: Change[], form: Form,
 }
 
 export function listChangesOfTable(table: Table, wording: Wording): Grid[] {
-  const {name, changes, laterErasures} = table;
+  const {name, changes, otherErasures} = table;
   const form = formOf(table, wording);
   return [listChanges(`${name}-changes`, "Changes", changes, form, wording),
-    ...laterErasures.length === 0 ? []
-      : [listChanges(`${name}-erasures`, "Later erasures", laterErasures, form, wording)]];
+    ...otherErasures.length === 0 ? []
+      : [listChanges(`${name}-erasures`, "Erasures at a later time or for another owner",
+        otherErasures, form, wording)]];
 }
 
 const plainForm = (wording: Wording, listMembers: Form["listMembers"]): Form =>
