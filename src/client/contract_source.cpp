@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "base/loose_json.hpp"
 #include "base/nearest.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
@@ -47,13 +48,12 @@ std::string find_mismatch_in(int generation, const Json& function) {
     return {};
 }
 
-}  // namespace
-
-Source compile_file(const std::string& file, bool may_be_old) {
+Source compile_user_file(const std::string& file, int generation, bool may_be_old) {
     const auto bytes = read_bytes(file, text::kContractLimit);
     Source source{file, text::decode_source(bytes, text::Syntax::contract), {}};
-    auto contract = lang::compile(source.text);
-    if (!contract && may_be_old) contract = lang::compile(source.text, 1);
+    auto contract = lang::compile(source.text, generation);
+    if (!contract && may_be_old)
+        if (auto old = lang::compile(source.text, 1)) contract = std::move(old);
     if (contract) {
         source.contract = std::move(*contract);
         for (const auto& warning : source.contract.warnings)
@@ -66,12 +66,28 @@ Source compile_file(const std::string& file, bool may_be_old) {
     throw RefusedError{file + " does not compile.\n" + errors.substr(0, errors.size() - 1)};
 }
 
-Source compile_template(std::string path, std::string_view text, lang::UtcOffset offset) {
+}  // namespace
+
+int request_generation(const std::string& url) {
+    const auto network = get(url, "/v1/network");
+    return lang::choose_generation(base::loose::number_or(network, "protocol_version", 1));
+}
+
+Source compile_file(const std::string& file, int generation) {
+    return compile_user_file(file, generation, false);
+}
+
+Source compile_earlier_file(const std::string& file) {
+    return compile_user_file(file, lang::kGeneration, true);
+}
+
+Source compile_template(std::string path, std::string_view text, lang::UtcOffset offset,
+                        int generation) {
     Source source{std::move(path), std::string{text}, {}};
     if (const auto line = ('\n' + source.text).find("\ncontract ");
         line != std::string::npos && text.contains("today"))
         source.text.insert(source.text.find('\n', line) + 1, offset.write_declaration());
-    source.contract = lang::compile(source.text).value();
+    source.contract = lang::compile(source.text, generation).value();
     return source;
 }
 

@@ -16,11 +16,16 @@ struct Source {
     lang::Contract contract;
 };
 
-/// Throws RefusedError with all errors in the source.  `may_be_old` also accepts a source that only
-/// the first generation of the compiler takes.
-Source compile_file(const std::string& file, bool may_be_old = false);
+/// Returns the generation of the compiler for the present protocol version of the node's network.
+int request_generation(const std::string& url);
+
+/// Throws RefusedError with all errors in the source.
+Source compile_file(const std::string& file, int generation = lang::kGeneration);
+/// Also accepts a source that only the first generation of the compiler takes.
+Source compile_earlier_file(const std::string& file);
 /// Compiles a source of a built-in template.  If it is a contract, it gets the offset for its day.
-Source compile_template(std::string path, std::string_view text, lang::UtcOffset offset);
+Source compile_template(std::string path, std::string_view text, lang::UtcOffset offset,
+                        int generation);
 /// Throws UsageError if the contract has no action with this name.
 const lang::CompiledAction& find_action(const Source& source, const std::string& name);
 

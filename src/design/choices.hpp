@@ -2,6 +2,7 @@
 // What the user has decided about a proposal.  An empty value leaves the decision to the cells.
 #pragma once
 #include <cstddef>
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
@@ -34,6 +35,25 @@ struct SheetChoices {
     }
 };
 
+/// It may erase unless the user names another role, because the clerk must not end a history.
+inline constexpr const char* kDefaultEraseRole = "admin";
+
+struct SignOffChoices {
+    std::string meaning = {};
+    std::string role = "reviewer";
+    bool excludes_authors = false;
+    bool locks = false;
+};
+
+/// They apply to all sheets, and need protocol version 3.
+struct AuditChoices {
+    bool keeps_history = true;
+    std::int64_t years = 0;  // 0: until the values are erased
+    std::string erase_role = kDefaultEraseRole;
+    bool needs_reasons = false;
+    std::optional<SignOffChoices> sign_off = {};
+};
+
 struct Choices {
     std::string title = {};      // of the register, from which the contract gets its name
     std::string role = "clerk";  // that may write
@@ -41,6 +61,7 @@ struct Choices {
     std::map<std::string, SheetChoices> sheets = {};  // by name, which is empty for CSV
     SheetChoices other_sheets = {};
     lang::UtcOffset utc_offset = {};  // of the user
+    AuditChoices audit = {};
 
     [[nodiscard]] const SheetChoices& of(const std::string& sheet) const {
         const auto found = sheets.find(sheet);

@@ -8,6 +8,7 @@
 #include "client/client.hpp"
 #include "contract/formats.hpp"
 #include "design/names.hpp"
+#include "lang/registers/parse_register.hpp"
 #include "tables/preview_json.hpp"
 
 namespace design {
@@ -127,11 +128,28 @@ Json describe_proposed_sheet(const SheetSurvey& survey, const ProposedSheet& she
     return described;
 }
 
+SignOffChoices parse_sign_off_choices(const Json& json) {
+    const OptionalMembers given{json, {"locks", "meaning", "not_author", "role"}};
+    SignOffChoices choices{.meaning = given.text("meaning"),
+                           .excludes_authors = given.flag("not_author") == true,
+                           .locks = given.flag("locks") == true};
+    if (json.find("role") != nullptr) choices.role = given.text("role");
+    return choices;
+}
+
 }  // namespace
 
-Choices parse_choices(const Json& json) {
-    const OptionalMembers all{json, {"encoding", "role", "sheets", "title", "utc_offset"}};
+Choices parse_choices(const Json& json, bool can_keep_history) {
+    const OptionalMembers all{json,
+                              {"encoding", "erase_role", "history", "history_years", "reasons",
+                               "role", "sheets", "sign", "title", "utc_offset"}};
     Choices choices{.title = all.text("title"), .encoding = all.text("encoding")};
+    auto& audit = choices.audit;
+    audit.keeps_history = all.flag("history").value_or(can_keep_history);
+    audit.years = static_cast<std::int64_t>(all.number("history_years", lang::kHistoryYearsMax));
+    audit.needs_reasons = all.flag("reasons") == true;
+    if (json.find("erase_role") != nullptr) audit.erase_role = all.text("erase_role");
+    if (const Json* sign = json.find("sign")) audit.sign_off = parse_sign_off_choices(*sign);
     if (json.find("role") != nullptr) choices.role = all.text("role");
     if (json.find("utc_offset") != nullptr) {
         choices.utc_offset = {client::number_of(json, "utc_offset")};

@@ -10,7 +10,7 @@
 namespace design {
 
 /// These throw client::RefusedError if a member is unknown or has the wrong type.
-Choices parse_choices(const base::Json& json);
+Choices parse_choices(const base::Json& json, bool can_keep_history);
 Edit parse_edit(const base::Json& json);
 
 base::Json describe_proposal(const std::vector<SheetSurvey>& surveys, const Proposal& proposal);

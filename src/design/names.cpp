@@ -18,9 +18,9 @@ constexpr std::size_t kProposedNameBytesMax = 40;
 
 bool is_reserved_name(const std::string& name) {
     constexpr std::array kWords{
-        "check", "contract",     "create",     "erase",   "erased",  "height",  "key",
-        "none",  "organisation", "owner",      "private", "record",  "removed", "revision",
-        "time",  "today",        "utc_offset", "update",  "version", "view",    "labels"};
+        "check",        "contract", "create",  "erase",  "erased",  "height",   "key",  "none",
+        "organisation", "owner",    "private", "record", "removed", "revision", "time", "today",
+        "utc_offset",   "update",   "version", "view",   "labels",  "reason"};
     return lang::is_keyword(name) || std::ranges::count(kWords, name) > 0 ||
            contract::is_protocol_collection(name);
 }

@@ -17,6 +17,7 @@ namespace {
 
 constexpr std::size_t kProposedChoicesMax = 8;
 constexpr std::size_t kRowsPerChoiceMin = 3;
+constexpr std::size_t kSignOffNameMax = 12;
 
 /// Returns the kind other than a text that at least so many cells have.
 std::optional<Kind> guess_value_kind(const ColumnSurvey& column, std::size_t cells) {
@@ -275,6 +276,11 @@ class Proposer {
                 "#{}={}", column + 1, added.is_left_out ? "" : "record." + added.member.name));
             if (!added.is_left_out) ask_about_spelling(index, column);
         }
+        // The names of its actions begin with `unsign_` and the singular.
+        if (const auto& sign_off = choices_.audit.sign_off)
+            sheet.sign_off = names.add(
+                text::to_latin_name(make_label(sign_off->meaning)).substr(0, kSignOffNameMax),
+                "sign");
     }
 
     const std::vector<SheetSurvey>& surveys_;
@@ -298,9 +304,15 @@ bool ProposedSheet::has_private_members() const {
 }
 
 Proposal propose(const std::vector<SheetSurvey>& surveys, const Choices& choices) {
-    if (!contract::is_name(choices.role) || lang::is_keyword(choices.role))
-        refuse("bad_role", "The name of a role has lowercase letters, digits and underscores, "
-                           "begins with a letter, and is no keyword.");
+    const auto& sign_off = choices.audit.sign_off;
+    const auto signer = sign_off ? sign_off->role : choices.role;
+    for (const auto& role : {choices.role, choices.audit.erase_role, signer})
+        if (!contract::is_name(role) || lang::is_keyword(role) ||
+            (sign_off && (signer == "not" || signer == "locks")))
+            refuse("bad_role", "The name of a role has lowercase letters, digits and underscores, "
+                               "begins with a letter, and is no keyword.");
+    if (sign_off && make_label(sign_off->meaning).empty())
+        refuse("no_meaning", "A sign-off needs a meaning, such as Checked.");
     return Proposer{surveys, choices}.run();
 }
 

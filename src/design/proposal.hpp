@@ -51,6 +51,7 @@ struct ProposedSheet {
     KeyFaults key_faults = {};                   // of that column, or of a key of the user's choice
     std::vector<tables::Question> questions = {};
     tables::ImportChoices import = {};  // for the action `create_SINGULAR`
+    std::string sign_off = {};          // the name of its member, if one is chosen
 
     [[nodiscard]] bool has_private_members() const;
 };

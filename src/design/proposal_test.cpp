@@ -9,6 +9,8 @@
 #include <map>
 #include <random>
 
+#include "client/errors.hpp"
+#include "design/design_json.hpp"
 #include "lang/compiler.hpp"
 #include "sheets/zip_file.hpp"
 #include "tables/import_file.hpp"
@@ -174,22 +176,44 @@ TEST(Proposal, has_a_collection_for_each_sheet_and_puts_referenced_ones_first) {
     choices.sheets["Tools"].columns[2].is_public = true;
     EXPECT_EQ(propose_for(file, choices).source, R"(contract workshop_2027 version 1;
 
-collection tools title "{id} {tool_type}" {
+collection tools title "{id} {tool_type}", keep history {
     key id: string(1..64);
     grosse: private int label "Größe";
     tool_type: string(1..100) label "Type";
     create, update, delete by clerk;
+    erase by admin;
 }
 
-collection loans {
+collection loans keep history {
     key loan_no: string(1..64) label "Loan no.";
     tool: ref tools;
     due: private date;
     fee: private decimal(2);
     notes?: private string(1..100);
     create, update, delete by clerk;
+    erase by admin;
 }
 )");
+}
+
+TEST(Proposal, offers_history_reasons_and_a_sign_off) {
+    const auto write = [](const char* json, bool can_keep_history = true) {
+        return propose_for(make_column("Reason", {"Rust"}),
+                           parse_choices(*base::parse_json(json), can_keep_history))
+            .source;
+    };
+    const auto source = write(R"({"title":"Tools","history_years":6,"erase_role":"officer",
+        "reasons":true,"sign":{"meaning":"Geprüft \"A\"","not_author":true,"locks":true}})");
+    EXPECT_TRUE(lang::compile(source)) << source;
+    for (const char* line : {"keep history 6 years {", "delete by clerk with reason;",
+                             "erase by officer with reason;", "tool_reason: private",
+                             R"(sign gepruft_a "Geprüft \"A\"" by reviewer, not author, locks;)"})
+        EXPECT_THAT(source, testing::HasSubstr(line));
+    EXPECT_TRUE(lang::compile(write("{}", false), lang::choose_generation(2)));
+    for (const char* json : {R"({"sign":{"meaning":" "}})", R"({"erase_role":"a b"})",
+                             R"({"sign":{"meaning":"OK","role":"locks"}})"})
+        EXPECT_THROW(write(json), tables::ImportError) << json;
+    EXPECT_THROW(write(R"({"history_years":101})"), client::RefusedError);
 }
 
 TEST(Proposal, takes_a_type_only_if_it_keeps_every_value) {

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <array>
 
+#include "design/names.hpp"
 #include "lang/registers/parse_register.hpp"
 
 namespace design {
@@ -38,7 +39,7 @@ std::vector<std::string> list_title_members(const ProposedSheet& sheet) {
     return {};
 }
 
-std::string write_collection_options(const ProposedSheet& sheet) {
+std::string write_collection_options(const ProposedSheet& sheet, const AuditChoices& audit) {
     std::vector<std::string> options;
     if (sheet.singular != lang::guess_singular(sheet.collection))
         options.push_back(" singular " + sheet.singular);
@@ -51,15 +52,34 @@ std::string write_collection_options(const ProposedSheet& sheet) {
         for (const auto& name : names) title += " {" + name + '}';
         options.push_back(" title \"" + title.substr(1) + '"');
     }
+    if (audit.keeps_history && audit.years == 0) options.emplace_back(" keep history");
+    if (audit.keeps_history && audit.years > 0)
+        options.push_back(
+            fmt::format(" keep history {} year{}", audit.years, audit.years == 1 ? "" : "s"));
     return fmt::format("{}", fmt::join(options, ","));
 }
 
-std::string write_collection(const ProposedSheet& sheet, const std::string& role) {
-    auto text =
-        fmt::format("\ncollection {}{} {{\n", sheet.collection, write_collection_options(sheet));
+std::string write_rights(const ProposedSheet& sheet, const Choices& choices) {
+    const auto& audit = choices.audit;
+    auto text = fmt::format("    create, update, delete by {}{};\n", choices.role,
+                            audit.needs_reasons ? " with reason" : "");
+    if (audit.keeps_history && sheet.has_private_members())
+        text += fmt::format("    erase by {}{};\n", audit.erase_role,
+                            audit.needs_reasons ? " with reason" : "");
+    if (const auto& sign_off = audit.sign_off)
+        text += fmt::format("    sign {} {} by {}{}{};\n", sheet.sign_off,
+                            base::quote_json(make_label(sign_off->meaning)), sign_off->role,
+                            sign_off->excludes_authors ? ", not author" : "",
+                            sign_off->locks ? ", locks" : "");
+    return text;
+}
+
+std::string write_collection(const ProposedSheet& sheet, const Choices& choices) {
+    auto text = fmt::format("\ncollection {}{} {{\n", sheet.collection,
+                            write_collection_options(sheet, choices.audit));
     for (const auto& column : sheet.columns)
         if (!column.is_left_out) text += "    " + write_member(column.member) + '\n';
-    return text + "    create, update, delete by " + role + ";\n}\n";
+    return text + write_rights(sheet, choices) + "}\n";
 }
 
 }  // namespace
@@ -68,7 +88,7 @@ std::string write_source(const Proposal& proposal, const Choices& choices) {
     auto source = fmt::format("contract {} version 1;\n{}", proposal.contract,
                               choices.utc_offset.write_declaration());
     for (const auto sheet : proposal.order)
-        source += write_collection(proposal.sheets[sheet], choices.role);
+        source += write_collection(proposal.sheets[sheet], choices);
     return source;
 }
 

@@ -43,14 +43,21 @@ api::Response refuse_design_body(const std::string& expected) {
 api::Response serve_proposal(const tables::TableCall& call) {
     const std::string_view body = call.body;
     const auto end = body.find('\n');
+    const bool has_trails = client::request_generation(http::kInProcessUrl) >= 3;
     Choices choices;
     try {
         choices = parse_choices(
-            base::parse_json(end <= kChoicesBytesMax ? body.substr(0, end) : "").value_or(Json{}));
+            base::parse_json(end <= kChoicesBytesMax ? body.substr(0, end) : "").value_or(Json{}),
+            has_trails);
     } catch (const client::RefusedError&) {
         return refuse_design_body("a line of at most 1 MiB, and then the file. The line has "
                                   "DesignChoices");
     }
+    if (const auto& audit = choices.audit;
+        !has_trails && (audit.keeps_history || audit.needs_reasons || audit.sign_off))
+        refuse("needs_protocol_3", "History, reasons and sign-offs need protocol version 3. The "
+                                   "admins switch with `jotchain network params "
+                                   "--protocol-version 3`.");
     const auto surveys = survey_file(body.substr(end + 1), choices, start_time_limit(call));
     return api::json_response(
         Json::object({{"proposal", describe_proposal(surveys, propose(surveys, choices))}}));
@@ -70,7 +77,7 @@ Json describe_diagnostics(const std::vector<lang::Diagnostic>& diagnostics,
 /// Does what `jotchain contract register` does before it signs, except that it runs no tests.
 Json compile_draft(const std::string& source, const std::function<void()>& tick) {
     auto answer = Json::object({{"source", source}});
-    auto compiled = lang::compile(source);
+    auto compiled = lang::compile(source, client::request_generation(http::kInProcessUrl));
     tick();
     if (!compiled) {
         answer.set("errors", describe_diagnostics(compiled.error(), source));

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "contract/formats.hpp"
+#include "design/choices.hpp"
 #include "design/file_survey.hpp"
 #include "design/member_uses.hpp"
 #include "design/names.hpp"
@@ -113,6 +114,7 @@ class SourceEditor {
         Names names;
         for (const auto& collection : file_.collections) names.reserve(collection.name);
         for (const auto& name : declared_.removed) names.reserve(name.text);
+        for (const auto& sign_off : declared_.sign_offs) names.reserve(sign_off.name);
         for (const auto& member : declared_.members) {
             if (member.name != own) names.reserve(member.name);
             for (const auto& name : member.former_names) names.reserve(name);
@@ -218,6 +220,10 @@ class SourceEditor {
         if (member.kind == Kind::ref)
             member.is_for_owner = is_owned(edit_.collection) && is_owned(member.target);
         text_.add_after(list_members().back(), write_member(member));
+        if (member.is_private && declared_.history &&
+            std::ranges::count(declared_.rights, "erase", &lang::Right::verb) == 0)
+            text_.add_after(text_.list_items(collection_).back(),
+                            fmt::format("erase by {};", kDefaultEraseRole));
     }
 
     void remove_member() {

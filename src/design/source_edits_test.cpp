@@ -92,6 +92,18 @@ certificate "Tool" for tools { show maker; while maker != "x"; issue by maker; }
     EXPECT_THAT(edited, HasSubstr(R"({ show brand; while brand != "x"; issue by maker; })"));
 }
 
+TEST(SourceEdits, keep_a_history_erasable) {
+    const auto source = edit_workshop({{Verb::add, "tools", {.label = "Seen", .is_private = true}}},
+                                      R"(contract c version 1; collection tools keep history {
+    key id: int;
+    create by clerk;
+    sign seen "Seen" by clerk;
+})");
+    EXPECT_THAT(source, HasSubstr("seen_2?: private"));
+    EXPECT_THAT(edit_workshop({{Verb::remove, "tools", {"seen_2"}}}, source),
+                HasSubstr("erase by admin;"));
+}
+
 TEST(SourceEdits, never_use_a_former_name_again) {
     const auto edited = edit_workshop({{Verb::rename, "tools", {"serial", "Number"}, "", "de"}});
     EXPECT_THAT(edited, HasSubstr(R"(number_2: string(1..60) was serial, number label "Number";)"));

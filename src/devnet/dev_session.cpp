@@ -279,16 +279,12 @@ class DevSession {
 void run_dev(const DevOptions& options) {
     for (const auto& file : options.files)
         (void)read_bytes(file, text::kContractLimit);  // report a wrong name at once
-    if (const auto* built_in = templates::find_built_in(options.network.template_name);
-        options.sample && (built_in == nullptr || built_in->sample.empty()))
-        throw UsageError{"The template " + options.network.template_name +
-                         " has no sample data. Leave out --sample, and use `jotchain import`."};
     const StopSignals signals;
     DevNetwork network{options.network};
     if (!network.start(signals)) return;
     DevSession session{options, network};
     try {
-        if (options.sample) session.add_sample();
+        if (options.network.sample) session.add_sample();
         session.print_instructions();
         while (!signals.wait(kPollInterval)) session.poll_files();
     } catch (const http::ConnectionError&) {

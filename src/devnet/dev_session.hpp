@@ -13,7 +13,6 @@ namespace devnet {
 struct DevOptions {
     std::vector<std::string> files;
     DevNetworkOptions network;
-    bool sample = false;
     bool json = false;
 };
 

@@ -73,6 +73,7 @@ DevNetwork::DevNetwork(const DevNetworkOptions& options)
         add_wallet("bob");
     }
     for (const auto& option : options.wallets) add_wallet(option);
+    if (options.sample) add_sample_wallets();
     common_.home = options.home.empty() ? temporary_home() : new_home(options.home);
     common_.passphrase_file = common_.home + "/passphrase";
 }
@@ -81,6 +82,17 @@ DevNetwork::~DevNetwork() {
     node_.reset();
     std::error_code ignored;
     if (!keeps_home_) fs::remove_all(common_.home, ignored);
+}
+
+void DevNetwork::add_sample_wallets() {
+    const auto* built_in = contracts_.built_in();
+    if (built_in == nullptr || built_in->sample.empty())
+        throw UsageError{"The template " + template_name_ +
+                         " has no sample data. Leave out --sample, and use `jotchain import`."};
+    const auto& roles = contracts_.admin_roles();
+    for (const auto& table : built_in->sample)
+        if (!table.wallet.empty() && std::ranges::count(wallets_, table.wallet, &Wallet::name) == 0)
+            add_wallet(table.wallet + '=' + join({roles.begin(), roles.end()}, ","));
 }
 
 void DevNetwork::add_wallet(const std::string& option) {

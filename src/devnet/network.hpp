@@ -26,9 +26,10 @@ class StopSignals {
 struct DevNetworkOptions {
     std::vector<std::string> wallets;  // NAME[=ROLE,…]; empty: alice and bob
     std::string template_name = templates::kDefaultName;
-    std::string home;   // data directory; empty: a temporary one
-    int api_port = 0;   // 0: any
-    bool keep = false;  // do not delete the temporary data directory
+    std::string home;     // data directory; empty: a temporary one
+    int api_port = 0;     // 0: any
+    bool sample = false;  // add the wallets that the sample data of the template needs
+    bool keep = false;    // do not delete the temporary data directory
 };
 
 /// A network for the author of a contract: one node in a child process, and several wallets with a
@@ -69,6 +70,7 @@ class DevNetwork {
     [[nodiscard]] bool keeps_home() const { return keeps_home_; }
 
   private:
+    void add_sample_wallets();
     void add_wallet(const std::string& option);
     void create_wallet(Wallet& wallet) const;
     void create_network() const;

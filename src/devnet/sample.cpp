@@ -5,6 +5,7 @@
 
 #include "client/client.hpp"
 #include "client/errors.hpp"
+#include "client/wallets/wallet_files.hpp"
 #include "tables/import.hpp"
 
 namespace devnet {
@@ -14,11 +15,15 @@ using namespace client;
 std::string import_sample(const CommonOptions& common, jose::Signer& signer,
                           const templates::BuiltIn& used) {
     std::vector<std::string> counts;
-    for (const auto& [action, noun, csv] : used.sample) {
+    for (const auto& [action, noun, csv, wallet] : used.sample) {
+        auto options = common;
+        if (!wallet.empty()) options.wallet = wallet;
+        const auto other = wallet.empty() ? nullptr : open_wallet(options);
+        auto& importer = other ? *other : signer;
         const tables::ImportFile file{csv, ArgumentFields::request(node_url(common), action), {}};
-        tables::Import job{common, {.action = action, .prints_warning = false}, file, {}};
-        job.check(signer, {});
-        job.send(signer, {});
+        tables::Import job{options, {.action = action, .prints_warning = false}, file, {}};
+        job.check(importer, {});
+        job.send(importer, {});
         for (const auto& row : job.rows())
             if (row.status == tables::RowStatus::faulty)
                 throw RefusedError{action + " has refused a row of the sample data: " + row.note};

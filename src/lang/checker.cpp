@@ -13,6 +13,7 @@
 #include "lang/registers/file_types.hpp"
 #include "lang/registers/literals.hpp"
 #include "lang/registers/quantities.hpp"
+#include "lang/registers/sign_offs.hpp"
 
 namespace lang {
 
@@ -163,7 +164,8 @@ class Checker {
         loops_ = 0;
         expressions_.begin_function(function);
         for (std::size_t i = 0; i < function.parameters.size(); ++i)
-            declare_variable(static_cast<int>(i), function.parameters[i].position);
+            if (!function.parameters[i].optional)
+                declare_variable(static_cast<int>(i), function.parameters[i].position);
         check_body(function.body);
         if (!function.result_type.is(none) && !always_returns(function.body))
             report(function.position,
@@ -250,6 +252,19 @@ class Checker {
         return expressions_.writes_directly(name) ? nullptr : expressions_.collections.at(name);
     }
 
+    /// The generated writer would ignore the assignment, so this only tells the author.
+    void refuse_sign_off(const Type& type, const std::string& member, Position position) {
+        const auto found = expressions_.collections.find(type.name);
+        if (function_->generated_for.empty() && found != expressions_.collections.end() &&
+            find_sign_off(*found->second, member) != nullptr)
+            report(position, quoted(member) + " is a sign-off, so it cannot be assigned",
+                   "only the actions that `sign` generates change it");
+    }
+    void check_assigned_members(const Expr& target) {
+        for (const Expr* part = &target; part->kind == Expr::Kind::member; part = &part->parts[0])
+            refuse_sign_off(part->parts[0].type, part->text, target.position);
+    }
+
     /// `delete r.member;` becomes an assignment to `r`.
     void check_delete(Statement& statement) {
         const Expr target = statement.parts[0];
@@ -258,6 +273,7 @@ class Checker {
                 statement.writer = collection->deleter;
             return;
         }
+        check_assigned_members(target);
         if (target.kind != Expr::Kind::member || file_.name.empty())
             return report(statement.position, "`delete` needs a record of a collection",
                           "write `delete students[id];`");
@@ -278,6 +294,9 @@ class Checker {
 
     void check_assign(Statement& statement) {
         Expr& target = statement.parts[0];
+        check_assigned_members(target);
+        for (const auto& name : statement.parts[1].names)
+            refuse_sign_off(target.type, name, target.position);
         const Expr* root = &target;
         while (root->kind == Expr::Kind::member) root = &root->parts[0];
         const bool variable = root->kind == Expr::Kind::name && root->variable >= 0;
@@ -389,7 +408,9 @@ class Checker {
             return report(step.position, "this file has no action " + quoted(call.text),
                           suggest_name(call.text, actions));
         }
-        const auto expected = action->second->parameters.size();
+        const auto& parameters = action->second->parameters;
+        auto expected = parameters.size();
+        if (call.parts.size() < expected && parameters.back().optional) --expected;
         if (call.parts.size() != expected)
             report(step.position, wrong_argument_count(call.text, expected, call.parts.size()));
     }

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <set>
 #include <tuple>
 
 #include "base/base64url.hpp"
@@ -14,8 +15,10 @@
 #include "lang/generator.hpp"
 #include "lang/lexer.hpp"
 #include "lang/parser.hpp"
+#include "lang/registers/declarations.hpp"
 #include "lang/registers/expansion.hpp"
 #include "lang/registers/faults.hpp"
+#include "lang/registers/reasons.hpp"
 
 namespace lang {
 
@@ -44,7 +47,8 @@ TypeExpr arguments_type(const Function& action) {
     type.position = action.position;
     type.name = "{}";
     for (const auto& parameter : action.parameters)
-        type.members.push_back({parameter.position, parameter.name, parameter.type_expr, false});
+        type.members.push_back(
+            {parameter.position, parameter.name, parameter.type_expr, parameter.optional});
     return type;
 }
 
@@ -177,6 +181,7 @@ std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source
     // After a syntax error the tree is incomplete, and the checker would report unknown names.
     if (!diagnostics.empty()) return std::unexpected{sorted(std::move(diagnostics))};
     contract.file.generation = generation;
+    check_generation(contract.file, diagnostics);
     TypeTable types{contract.file, diagnostics};
     resolve_collections(contract.file, types);
     std::vector<RightsFault> faults;
@@ -217,6 +222,7 @@ std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source
     if (!contract) return contract;
     auto& warnings = contract->warnings;
     std::ranges::move(find_uncleared_members(contract->file), std::back_inserter(warnings));
+    std::ranges::move(find_lost_reasons(contract->file), std::back_inserter(warnings));
     warnings = sorted(std::move(warnings));
     return contract;
 }
@@ -255,12 +261,18 @@ Json payload(const CompiledAction& action, std::string_view source) {
 
 Json contract_payload(const Contract& contract, std::string_view source,
                       const std::vector<std::string>& function_ids) {
-    return Json::object({{"collections", contract.collections},
-                         {"description", contract.description},
-                         {"functions", Json::Array(function_ids.begin(), function_ids.end())},
-                         {"name", contract.file.name},
-                         {"source", base::hex(base::sha256(source))},
-                         {"version", contract.file.version}});
+    auto token = Json::object({{"collections", contract.collections},
+                               {"description", contract.description},
+                               {"functions", Json::Array(function_ids.begin(), function_ids.end())},
+                               {"name", contract.file.name},
+                               {"source", base::hex(base::sha256(source))},
+                               {"version", contract.file.version}});
+    std::set<std::string> roles;
+    for (const auto& function : contract.file.functions)
+        if (function.for_any_owner) roles.insert(function.roles.begin(), function.roles.end());
+    if (contract.file.generation >= 3 && !roles.empty())
+        token.set("powerful_roles", Json::Array(roles.begin(), roles.end()));
+    return token;
 }
 
 std::vector<int> source_lines(const Json& function_payload) {

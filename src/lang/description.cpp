@@ -25,6 +25,16 @@ constexpr std::size_t kDescriptionBytesMax = 28 * 1024;
 constexpr std::size_t kDescribedCollectionsMax = 64;
 constexpr int kDescribedDepthMax = 24;
 
+Json describe_sign_off(const SignOff& sign_off) {
+    auto entry =
+        Json::object({{"meaning", sign_off.meaning},
+                      {"name", sign_off.name},
+                      {"roles", Json::Array(sign_off.roles.begin(), sign_off.roles.end())}});
+    if (sign_off.excludes_authors) entry.set("not_author", true);
+    if (sign_off.locks) entry.set("locks", true);
+    return entry;
+}
+
 void describe_rules(const Collection& collection, const File& file, std::string_view source,
                     Json& entry) {
     const auto& declared = *collection.declared;
@@ -44,6 +54,10 @@ void describe_rules(const Collection& collection, const File& file, std::string_
     }
     for (const auto& name : declared.removed) lists["removed"].emplace_back(name.text);
     for (const auto& check : declared.checks) lists["checks"].emplace_back(spell(check.tokens));
+    for (const auto& one : declared.sign_offs) lists["signs"].push_back(describe_sign_off(one));
+    if (const auto& history = declared.history)
+        entry.set("history",
+                  history->years == 0 ? Json::object() : Json::object({{"years", history->years}}));
     for (auto& [name, list] : lists) entry.set(name, std::move(list));
     if (!former.members()->empty()) entry.set("was", std::move(former));
     if (!hints.members()->empty()) entry.set("hints", std::move(hints));

@@ -50,9 +50,9 @@ std::optional<Json> read_literal(const Expr& expr, const Type& type, const File&
 std::optional<Json> read_literal_members(const std::vector<std::string>& names,
                                          const std::vector<Expr>& parts, const Type& type,
                                          const File& file) {
-    if (names.size() != parts.size()) return std::nullopt;
+    if (names.size() < parts.size()) return std::nullopt;
     auto object = Json::object();
-    for (std::size_t i = 0; i < names.size(); ++i) {
+    for (std::size_t i = 0; i < parts.size(); ++i) {  // a call can leave out its reason
         const Field* field = type.is(Type::Kind::record) ? find_field(type, names[i]) : nullptr;
         auto value = read_literal(parts[i], field == nullptr ? Type{} : field->type, file);
         if (!value) return std::nullopt;

@@ -9,6 +9,7 @@
 
 #include "base/assert.hpp"
 #include "lang/builtins.hpp"
+#include "lang/ownership.hpp"
 
 namespace lang {
 
@@ -417,7 +418,11 @@ void ExpressionCode::assign(const Statement& statement) {
         result = save(result);
         // The record is read and then written.  Its key must be computed only once.
         keys_[root] = save(value(root->parts[1]));
-        if (const auto* owned = find_owned(*root)) owners_.check(*owned, keys_[root]);
+        if (const auto* owned = find_owned(*root)) {
+            owners_.check(*owned, keys_[root]);
+            if (&target.parts[0] == root && target.text == kOwnerMember)
+                owners_.check_recipient(result);
+        }
     } else if (const auto* owned = root->collection ? find_owned(target) : nullptr) {
         result = save(result);
         keys_[root] = save(value(root->parts[1]));

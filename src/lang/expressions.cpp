@@ -9,6 +9,7 @@
 #include "lang/registers/file_types.hpp"
 #include "lang/registers/literals.hpp"
 #include "lang/registers/quantities.hpp"
+#include "lang/registers/reasons.hpp"
 
 namespace lang {
 
@@ -23,6 +24,17 @@ constexpr std::size_t kFoldedBytesMax = 1024 * 1024;
 constexpr const char* kOnlyDigestHint =
     "every node runs the contract, but not every node may know a private value; a contract can "
     "only store, move, emit and clear it";
+
+/// A function that only generated code has.  Its arguments are the operands of the port.
+struct PortFunction {
+    std::string_view name;
+    contract::Port port;
+    std::size_t operands;
+    Type::Kind result;
+};
+constexpr PortFunction kPortFunctions[] = {{"__erase", contract::Port::ERASE, 3, none},
+                                           {"__instant", contract::Port::MKINSTANT, 1, text},
+                                           {"__same", contract::Port::SAME, 2, boolean}};
 
 void add_callees(const Expr& expr, std::set<std::string>& names) {
     if (expr.kind == Expr::Kind::call && find_builtin(expr.text) == nullptr)
@@ -186,6 +198,12 @@ void ExpressionChecker::check(Expr& expr, bool may_mix) {
 
 /// `hint` is for a name that is neither known nor similar to a known one.
 Type ExpressionChecker::name_type(Expr& expr, const std::string& hint) {
+    // The keys of a record are parameters of generated actions, and can hide a built-in value.
+    if (has_own_names() &&
+        (expr.text == "__caller" || expr.text == "__organisation" || expr.text == "__time")) {
+        expr.text.erase(0, 2);
+        return basic_type(expr.text == "time" ? integer : text);
+    }
     if (const int* variable = find_variable(expr.text)) {
         expr.variable = *variable;
         return function_->variables.at(static_cast<std::size_t>(*variable)).type;
@@ -213,6 +231,9 @@ Type ExpressionChecker::name_type(Expr& expr, const std::string& hint) {
     }
     if (expr.text == "organisation" && !collections.contains(expr.text)) {
         report(expr.position, "only a contract knows `organisation`", kContractHint);
+    } else if (function_ != nullptr && expr.text == kReasonParameter &&
+               find_reason(*function_) != nullptr) {
+        report(expr.position, "an action cannot read an optional reason", "remove the `?`");
     } else if (collections.contains(expr.text)) {
         report(expr.position, quoted(expr.text) + " is a collection and has no value itself",
                "name one of its records, as in " + expr.text + "[id]");
@@ -277,8 +298,18 @@ Type ExpressionChecker::item_type(const Type& type) const {
     return is_untyped ? basic_type(value) : *type.item;
 }
 
+bool ExpressionChecker::rewrite_port_call(Expr& expr) const {
+    const auto* found = std::ranges::find(kPortFunctions, expr.text, &PortFunction::name);
+    if (!has_own_names() || found == std::end(kPortFunctions) ||
+        expr.parts.size() != found->operands)
+        return false;
+    expr = make_port_call(found->port, std::move(expr.parts), basic_type(found->result));
+    return true;
+}
+
 Type ExpressionChecker::call_type(Expr& expr) {
     if (find_builtin(expr.text) != nullptr) return builtin_type(expr);
+    if (rewrite_port_call(expr)) return expr.type;
     const auto found = functions.find(expr.text);
     if (found == functions.end() && is_contract()) {
         if (expr.text == "round") return accept(check_round(expr));

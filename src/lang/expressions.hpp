@@ -69,8 +69,12 @@ class ExpressionChecker {
     [[nodiscard]] bool is_generated() const {
         return function_ != nullptr && !function_->generated_for.empty();
     }
+    /// Whether the function can use the built-in names that begin with `__`.
+    [[nodiscard]] bool has_own_names() const { return is_generated() && file_.generation >= 3; }
     Type accept(std::expected<Type, Diagnostic> type);
     Type key_type(Expr& expr);
+    /// Turns a call that only generated code can make into the use of a port.
+    bool rewrite_port_call(Expr& expr) const;
     Type name_type(Expr& expr, const std::string& hint);
     Type member_type(const Expr& expr);
     Type index_type(Expr& expr);

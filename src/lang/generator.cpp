@@ -28,7 +28,7 @@ bool never_falls_through(const std::vector<Statement>& body) {
 class Generator {
   public:
     Generator(const File& file, bool for_any_owner)
-        : owners_{builder_, for_any_owner}, code_{file, builder_, owners_} {}
+        : owners_{builder_, for_any_owner, file.generation}, code_{file, builder_, owners_} {}
 
     GeneratedCode run(const Function& action) {
         generate_function(action);
@@ -83,6 +83,7 @@ class Generator {
 
     void load_arguments(const Function& action) {
         for (std::size_t i = 0; i < action.parameters.size(); ++i) {
+            if (action.parameters[i].optional) continue;
             builder_.append(Builder::port(Port::ARGS), Builder::port(Port::X));
             builder_.append(builder_.handle(base::Json{action.parameters[i].name}),
                             Builder::port(Port::FIELD));

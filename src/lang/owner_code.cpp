@@ -27,8 +27,19 @@ void OwnerCode::fail(const std::string& message) {
 void OwnerCode::require_staff() {
     const auto is_staff = builder_.new_label();
     call_or_jump(Port::SAME, Builder::port(Port::ORGANISATION), builder_.handle(""), is_staff);
-    fail("only the staff of an organisation can do this");
+    fail(kOnlyStaffRefusal);
     builder_.place(is_staff);
+}
+
+void OwnerCode::check_recipient(const Operand& organisation) {
+    if (generation_ < 3) return;
+    const auto is_unknown = builder_.new_label();
+    const auto is_known = builder_.new_label();
+    call_or_jump(Port::HASORG, organisation, organisation, is_unknown);
+    builder_.jump(is_known);
+    builder_.place(is_unknown);
+    fail("the new owner is not an organisation, or is suspended");
+    builder_.place(is_known);
 }
 
 void OwnerCode::check(const Collection& collection, const Operand& key) {
@@ -66,7 +77,17 @@ Operand OwnerCode::set_owner(const Collection& collection, const Operand& key, c
         const auto is_chosen = builder_.new_label();
         if (!for_any_owner_) builder_.store(cell(owner_), owner);
         call_or_jump(Port::FIELD, value, builder_.handle(kOwnerMember), is_chosen);
-        builder_.store(cell(owner_), Builder::port(Port::R));
+        auto recipient = Builder::port(Port::R);
+        if (generation_ >= 3) {  // the present owner may be suspended
+            const auto is_other = builder_.new_label();
+            builder_.store(cell(recipient_), recipient);
+            recipient = cell(recipient_);
+            call_or_jump(Port::SAME, recipient, cell(owner_), is_other);
+            builder_.jump(is_chosen);
+            builder_.place(is_other);
+            check_recipient(recipient);
+        }
+        builder_.store(cell(owner_), recipient);
         builder_.place(is_chosen);
         owner = cell(owner_);
     }

@@ -13,11 +13,13 @@ namespace lang {
 class OwnerCode {
   public:
     /// With `for_any_owner`, the action may change the records of all organisations.
-    OwnerCode(Builder& builder, bool for_any_owner)
-        : builder_{builder}, for_any_owner_{for_any_owner} {}
+    OwnerCode(Builder& builder, bool for_any_owner, int generation)
+        : builder_{builder}, for_any_owner_{for_any_owner}, generation_{generation} {}
 
     /// Refuses the call unless the caller belongs to an organisation.
     void require_staff();
+    /// From generation 3 on, refuses the call unless this organisation can get a record.
+    void check_recipient(const Operand& organisation);
     /// Refuses the call if the record exists and belongs to another organisation, or to none.
     void check(const Collection& collection, const Operand& key);
     /// Does the same, and returns R, which has `value` with the owner of the record.  That of a new
@@ -30,12 +32,14 @@ class OwnerCode {
     void call_or_jump(contract::Port port, const Operand& x, const Operand& v,
                       const Operand& label);
     void fail(const std::string& message);
-    /// The two cells are made only when needed, so other programs keep their addresses.
+    /// The cells are made only when needed, so other programs keep their addresses.
     Operand cell(std::optional<Operand>& made);
 
     Builder& builder_;
     bool for_any_owner_;
+    int generation_;
     std::optional<Operand> result_;
+    std::optional<Operand> recipient_;
     std::optional<Operand> owner_;
 };
 

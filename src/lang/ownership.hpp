@@ -10,6 +10,7 @@
 namespace lang {
 
 inline constexpr const char* kContractHint = "begin the file with `contract NAME version 1;`";
+inline constexpr const char* kOnlyStaffRefusal = "only the staff of an organisation can do this";
 /// The member of a record in an `owned` collection that has the id of its organisation.
 inline constexpr const char* kOwnerMember = "owner";
 

@@ -7,6 +7,7 @@
 #include "contract/contract.hpp"
 #include "lang/cursor.hpp"
 #include "lang/registers/parse_register.hpp"
+#include "lang/registers/reasons.hpp"
 
 namespace lang {
 
@@ -134,12 +135,16 @@ class Parser {
         while (!cursor_.peek_is(")")) {
             const Token parameter = cursor_.expect_name("a parameter");
             cursor_.check_member_name(parameter);
+            const bool optional = function.is_action && cursor_.is_contract() &&
+                                  parameter.text == kReasonParameter && cursor_.accept("?");
             cursor_.expect(":", parameter.text == "private"
                                     ? kPrivateHint
                                     : "add the type of the parameter, as in `id: string(1..20)`");
             function.parameters.push_back(
-                {parameter.position, parameter.text, parse_type(cursor_)});
+                {parameter.position, parameter.text, parse_type(cursor_), optional});
             if (!cursor_.accept(",")) break;
+            if (optional && !cursor_.peek_is(")"))
+                cursor_.fail(parameter.position, "an optional reason must be the last parameter");
         }
         cursor_.expect(")");
         if (cursor_.accept(":")) function.result = parse_type(cursor_);

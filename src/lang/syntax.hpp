@@ -22,8 +22,13 @@ struct Field;
 /// description of a contract has its generation, so a later program can reproduce the contract.
 ///
 /// 1: jotchain 0.3.0 and earlier.  2: corrects what registers/faults.hpp lists, and prefers the
-/// newest of two former names.
-inline constexpr int kGeneration = 2;
+/// newest of two former names.  3: history, reasons and sign-offs, for protocol version 3.
+inline constexpr int kGeneration = 3;
+
+/// Returns the newest generation whose code a network of this protocol version accepts.
+constexpr int choose_generation(std::int64_t protocol_version) {
+    return protocol_version >= 3 ? kGeneration : 2;
+}
 
 /// Whose records a `ref` may name: `ref`, `ref(owner)` or `ref(any)`.
 enum class RefOwner : std::uint8_t { unsaid, same, any };
@@ -173,6 +178,7 @@ struct Parameter {
     Position position;
     std::string name;
     TypeExpr type_expr;
+    bool optional = false;  // only `reason?`, which the action cannot read
 };
 
 /// An action or a function.
@@ -230,10 +236,28 @@ struct MemberRules {
 /// Who may call a generated action.
 struct Right {
     Position position;
-    std::string verb;  // create, update, delete or erase
+    std::string verb;  // create, update, delete, erase, sign or unsign
     std::vector<std::string> roles = {};
     bool for_any_owner = false;
     std::optional<Condition> condition = {};
+    bool needs_reason = false;
+    std::string sign_off = {};  // its name, for `sign` and `unsign`
+};
+
+/// `sign NAME "MEANING" by ROLE, not author, locks;`.  It also declares two rights and a member.
+struct SignOff {
+    Position position;
+    std::string name;
+    std::string meaning;
+    std::vector<std::string> roles = {};
+    bool excludes_authors = false;
+    bool locks = false;
+};
+
+/// `keep history [N years]`
+struct History {
+    Position position;
+    std::int64_t years = 0;  // 0: until the values are erased
 };
 
 /// The body of `collection NAME { … }`.
@@ -244,6 +268,8 @@ struct Declaration {
     std::vector<Token> removed;
     std::vector<Condition> checks;
     std::vector<Right> rights;
+    std::vector<SignOff> sign_offs;
+    std::optional<History> history;
 };
 
 struct Collection {

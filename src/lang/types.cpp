@@ -212,6 +212,7 @@ Type TypeTable::resolve_name(const TypeExpr& type_expr) {
         return make_record_type(resolve_members(type_expr.members), "a record");
     for (const auto kind : {integer, boolean, text, value})
         if (type_expr.name == name_of(kind)) return basic_type(kind);
+    if (type_expr.name == kInstantType) return basic_type(text);
     const auto entry = entries_.find(type_expr.name);
     if (entry != entries_.end()) return resolve_declaration(entry->second);
     if (const auto alias = aliases_.find(type_expr.name); alias != aliases_.end())
@@ -396,6 +397,7 @@ Json TypeTable::schema(const TypeExpr& type_expr, std::size_t& bytes) const {
     if (!take(bytes, length)) return {};
     if (name == "value") return Json::object();  // only in the description of a collection
     if (name == "bool") return Json::object({{"type", "boolean"}});
+    if (name == kInstantType) return Json::object({{"format", "instant"}, {"type", "string"}});
     if (name == "int")
         return Json::object({{"maximum", max.value_or(base::kJsonIntegerMax)},
                              {"minimum", min.value_or(-base::kJsonIntegerMax)},

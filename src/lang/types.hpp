@@ -11,6 +11,9 @@
 
 namespace lang {
 
+/// The type of the time in a sign-off, which is a string.  No source can name it.
+inline constexpr const char* kInstantType = "@instant";
+
 /// A type without members or items.
 Type basic_type(Type::Kind kind);
 Type make_decimal_type(int decimals);

@@ -37,7 +37,7 @@ class ActionDescription {
     /// `contract` is an item of `GET /v1/contracts`.
     ActionDescription(base::Json contract, std::string action);
 
-    /// Returns create, update, delete or erase, or an empty text if the action is written by hand.
+    /// Returns create, update, delete, erase, sign or unsign.  It is empty for a written action.
     [[nodiscard]] const std::string& verb() const { return verb_; }
     /// These three are empty if the action is written by hand.
     [[nodiscard]] const std::string& collection() const { return collection_; }

@@ -21,11 +21,11 @@ namespace {
 
 constexpr std::size_t kTemplateRolesMax = ledger::kRolesMax - 3;  // admin, miner and witness
 
-Source read_template_file(const std::string& file) {
+Source read_template_file(const std::string& file, int generation) {
     if (std::error_code ignored; !std::filesystem::is_regular_file(file, ignored))
         throw UsageError{file + " is neither a template nor a file. Choose one of " +
                          list_template_names() + ", or pass the source of a contract."};
-    auto source = compile_file(file);
+    auto source = compile_file(file, generation);
     if (source.contract.actions.empty())
         throw RefusedError{file + " has no actions. Add one, or pass --template none."};
     if (const auto tests = run_tests(source); tests.failed > 0)
@@ -55,13 +55,14 @@ void add_contract_actions(const Source& source, jose::Signer& admin, std::vector
 
 }  // namespace
 
-NetworkTemplate::NetworkTemplate(const std::string& name)
+NetworkTemplate::NetworkTemplate(const std::string& name, std::int64_t protocol_version)
     : name_{name}, built_in_{templates::find_built_in(name)} {
+    const int generation = lang::choose_generation(protocol_version);
     if (built_in_ == nullptr)
-        sources_.push_back(read_template_file(name));
+        sources_.push_back(read_template_file(name, generation));
     else
-        for (const auto& [path, text] : built_in_->sources)
-            sources_.push_back(compile_template(path, text, find_utc_offset()));
+        for (const auto& [path, text] : built_in_->choose_sources(generation))
+            sources_.push_back(compile_template(path, text, find_utc_offset(), generation));
     choose_roles();
 }
 

@@ -8,6 +8,7 @@
 
 #include "client/contract_source.hpp"
 #include "jose/jws.hpp"
+#include "ledger/protocol_version.hpp"
 #include "templates/catalog.hpp"
 
 namespace setup {
@@ -18,7 +19,8 @@ class NetworkTemplate {
     NetworkTemplate() = default;
     /// `name` is that of a built-in template, or else a file, whose tests must pass.  Throws
     /// UsageError and RefusedError.
-    explicit NetworkTemplate(const std::string& name);
+    explicit NetworkTemplate(const std::string& name,
+                             std::int64_t protocol_version = ledger::highest_protocol_version());
 
     /// Returns null for a file.
     [[nodiscard]] const templates::BuiltIn* built_in() const { return built_in_; }

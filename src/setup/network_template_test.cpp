@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "client/changes/compared_contract.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "store/data_dir.hpp"
@@ -31,10 +32,10 @@ NetworkTemplate load_source(const std::string& text) {
     return NetworkTemplate{folder / "own.jot"};
 }
 
-TEST(NetworkTemplate, calibration_has_at_most_80_lines_without_its_tests) {
+TEST(NetworkTemplate, calibration_has_at_most_100_lines_without_its_tests) {
     const auto source = source_of("calibration");
     const auto register_part = source.substr(0, source.find("\ntest "));
-    EXPECT_LE(std::ranges::count(register_part, '\n'), 80);
+    EXPECT_LE(std::ranges::count(register_part, '\n'), 100);
     const auto alone = lang::compile(register_part).value();
     const auto whole = lang::compile(source).value();
     EXPECT_EQ(alone.description, whole.description);
@@ -82,6 +83,21 @@ TEST(NetworkTemplate, says_what_it_needs) {
     EXPECT_NO_THROW(NetworkTemplate{"university"}.check_version(1));
     EXPECT_THAT([] { NetworkTemplate{"membership"}.check_version(1); },
                 ThrowsMessage<client::UsageError>(HasSubstr("needs protocol version 2")));
+}
+
+TEST(NetworkTemplate, a_network_of_version_2_gets_the_earlier_version_of_a_register) {
+    EXPECT_THAT(NetworkTemplate("calibration", 3).all_roles(), testing::Contains("reviewer"));
+    EXPECT_THAT(NetworkTemplate("calibration", 2).all_roles(),
+                testing::Not(testing::Contains("reviewer")));
+    for (const char* name : {"calibration", "membership"}) {
+        const auto& built_in = *templates::find_built_in(name);
+        const auto compile = [&](int generation) {
+            const auto& [path, text] = built_in.choose_sources(generation).at(0);
+            return client::compile_template(path, text, {}, generation);
+        };
+        EXPECT_THAT(client::ComparedContract(compile(2), compile(3)).difference.obstacles,
+                    IsEmpty());
+    }
 }
 
 TEST(NetworkTemplate, refuses_an_unknown_name_and_a_faulty_file) {

@@ -36,7 +36,7 @@ TemplateOffers list_template_offers(const NewNetwork& network, const std::string
     if (!template_name.empty()) return {{template_name, network.contracts}};
     TemplateOffers offers;
     for (const auto& built_in : templates::list_built_in())
-        if (NetworkTemplate contracts{built_in.name};
+        if (NetworkTemplate contracts{built_in.name, network.protocol_version};
             network.protocol_version >= 2 || !contracts.needs_version_2())
             offers.emplace_back(built_in.name, std::move(contracts));
     return offers;

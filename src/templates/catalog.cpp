@@ -29,10 +29,13 @@ BuiltIn read_manifest(const std::string& name, const Json& manifest) {
     BuiltIn result{name, *manifest.find("title"), *manifest.find("summary")};
     for (const auto& path : read_manifest_texts(manifest, "sources"))
         result.sources.push_back({path, built_in_files().at(path)});
+    for (const auto& path : read_manifest_texts(manifest, "protocol_2_sources"))
+        result.protocol_2_sources.push_back({path, built_in_files().at(path)});
     for (const Json& table : read_manifest_list(manifest, "sample"))
         result.sample.push_back(
             {*table.find("action")->string(), *table.find("noun")->string(),
-             built_in_files().at(name + "/sample/" + *table.find("file")->string())});
+             built_in_files().at(name + "/sample/" + *table.find("file")->string()),
+             table.find("wallet") != nullptr ? *table.find("wallet")->string() : ""});
     result.clerk_roles = read_manifest_texts(manifest, "clerk_roles");
     result.node_roles = read_manifest_texts(manifest, "node_roles");
     result.recognised_by = read_manifest_texts(manifest, "recognised_by");

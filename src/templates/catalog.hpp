@@ -22,6 +22,7 @@ struct SampleTable {
     std::string action;
     std::string noun;  // for its rows
     std::string_view csv;
+    std::string wallet;  // the name of a second one that imports it, or empty
 };
 
 /// A fault of an earlier version, which networks may still have.
@@ -36,12 +37,18 @@ struct BuiltIn {
     base::Json title;    // by language
     base::Json summary;  // by language
     std::vector<SourceFile> sources = {};
-    std::vector<SampleTable> sample = {};       // in the order of the import
-    std::vector<std::string> clerk_roles = {};  // if admins can do without them
+    std::vector<SourceFile> protocol_2_sources = {};  // empty if the others suit that version
+    std::vector<SampleTable> sample = {};             // in the order of the import
+    std::vector<std::string> clerk_roles = {};        // if admins can do without them
     std::vector<std::string> node_roles = {};
     /// A network that has or had all these functions was created with this template.
     std::vector<std::string> recognised_by = {};
     std::vector<KnownFault> faults = {};
+
+    /// Returns the sources that this generation of the compiler accepts.
+    [[nodiscard]] const std::vector<SourceFile>& choose_sources(int generation) const {
+        return generation >= 3 || protocol_2_sources.empty() ? sources : protocol_2_sources;
+    }
 };
 
 /// The default one is first.

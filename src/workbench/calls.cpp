@@ -14,6 +14,9 @@ std::optional<std::string_view> Records::get(const RecordKey& key) const {
     const auto at = records_.find(key);
     if (at != records_.end()) return at->second;
     if (key.collection == "wallets" && wallets_.contains(key.key)) return "{}";
+    if (key.collection == "roles" && key.key.starts_with("organisation.") &&
+        key.key != "organisation.unknown")
+        return R"({"managers":[],"name":"test"})";
     return std::nullopt;
 }
 

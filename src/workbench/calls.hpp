@@ -12,7 +12,8 @@
 
 namespace workbench {
 
-/// Records in memory, for tests and dry runs of contracts.
+/// Records in memory, for tests and dry runs of contracts.  Every organisation exists in them,
+/// except the one with the id `unknown`.
 class Records final : public contract::RecordView {
   public:
     [[nodiscard]] std::optional<std::string_view> get(

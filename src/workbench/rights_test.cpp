@@ -196,7 +196,7 @@ test "revisions" {
 
 TEST(Rights, the_description_names_the_generation) {
     const std::string source = "contract c version 1; action a() {}";
-    for (const int generation : {1, 2})
+    for (const int generation : {1, 2, 3})
         EXPECT_EQ(lang::read_generation(lang::contract_payload(
                       lang::compile(source, generation).value(), source, {})),
                   generation);

@@ -34,7 +34,7 @@ std::string write_call(const Session& session, const Invocation& call) {
     const auto arguments = Value::of_json(call.arguments, session.arguments_type(call.action));
     std::vector<std::string> sources;
     for (const auto& name : find_action(session.contract(), call.action).parameters)
-        sources.push_back(arguments.find(name)->to_source());
+        if (const auto* given = arguments.find(name)) sources.push_back(given->to_source());
     auto text = fmt::format("{}({}) by \"{}\"", call.action, fmt::join(sources, ", "), call.wallet);
     for (const auto wallet : kRandomWallets) {
         const auto id = base::quote_json(base::text(test_wallet_id(wallet)));

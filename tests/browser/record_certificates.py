@@ -59,9 +59,15 @@ def enlist(person: object, organisation: str, post: str = "staff") -> str:
     return person.registration_request(person.name, node.network, organisation=organisation, post=post)
 
 
-# Ivo publishes for Alpha.  Ines has no role there, and Wen is a clerk of a competitor.
+def issue(*keys: str, revision: int) -> None:
+    sign_in(node, IVO).submit_and_follow(
+        *({"action": "sign_calibration_checked", "id": key, "revision": revision} for key in keys))
+    anna.submit_and_follow(*({"action": "issue", "calibration": key} for key in keys))
+
+
+# Ivo checks and publishes for Alpha.  Ines has no role there, and Wen is a clerk of a competitor.
 anna.submit_and_follow(
-    {"action": "staff.add", "token": enlist(IVO, "alpha"), "roles": sorted(["publisher", *READS])},
+    {"action": "staff.add", "token": enlist(IVO, "alpha"), "roles": sorted(["publisher", "reviewer", *READS])},
     {"action": "staff.add", "token": enlist(INES, "alpha"), "roles": []},
     {"action": "organisation.create", "id": "beta", "name": "Beta Metrology", "roles": ["clerk"],
      "token": enlist(WEN, "beta", "first_manager")})
@@ -72,8 +78,8 @@ anna.submit_and_follow(
       for key, name in (("A1", CUSTOMER), ("A2", "Dairy"))),
     *({"action": "create_calibration", "record": {"id": key, "instrument": of, "valid_until": "2090-03-01", "unit": "g",
                                                   "readings": READINGS}}
-      for key, of in (("C1", "A1"), ("C2", "A1"), ("C3", "A1"), ("C4", "A2"))),
-    *({"action": "issue", "calibration": key} for key in ("C2", "C3", "C4")))
+      for key, of in (("C1", "A1"), ("C2", "A1"), ("C3", "A1"), ("C4", "A2"))))
+issue("C2", "C3", "C4", revision=1)
 assert "set_calibration_site" in node.cli("site", site.folder, code=1)
 
 # The clerk sets up the site.  A draft gets no certificate.
@@ -101,7 +107,7 @@ page.click("Correct")
 attach(page, "Report", pdf)
 page.click("Save")
 page.see(pdf.name, ".members")
-anna.submit_and_follow({"action": "issue", "calibration": "C1"})
+issue("C1", revision=2)
 page.see("Calibration certificate", ".head .buttons")
 page.click("Calibration certificate")
 page.see(f"Instrument: Customer {CUSTOMER}", ".paper")
@@ -147,11 +153,12 @@ page.see("This cannot be undone.")
 page.click("Withdraw")
 page.see("The website still shows it as genuine")
 anna.submit_and_follow(
-    {"action": "withdraw", "calibration": "C3"}, {"action": "erase_instrument", "id": "A2", "erased": ["customer"]},
+    {"action": "withdraw", "calibration": "C3", "reason": "Drift"},
+    {"action": "erase_instrument", "id": "A2", "erased": ["customer"]},
     {"action": "update_instrument", "revision": 1, "record": {
         "id": "A1", "manufacturer": "Acme Scales", "serial": "AS-A1", "customer": CUSTOMER, "location": "Hall 2"}})
 source = (TESTS.parent / "contracts/calibration/calibration.jot").read_text().partition("\ntest ")[0]
-register_contract(node, source.replace("version 2", "version 3").replace("manufacturer", "maker").replace(
+register_contract(node, source.replace("version 3", "version 4").replace("manufacturer", "maker").replace(
     "maker: string(1..60);", "maker: string(1..60) was manufacturer;") + PASSES)
 wait_until_final()
 assert publish("--wallet", IVO.file.stem) | {"written": 0} == {

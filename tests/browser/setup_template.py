@@ -23,5 +23,5 @@ page.see("Your network is ready")
 node.api = (node.home / "api.url").read_text().strip()
 wallets = {one["name"]: (one["organisation"], one["roles"]) for one in node.get("/v1/state/wallets").values()}
 READS = ["reads_calibrations", "reads_calibrations_certificates", "reads_instruments"]
-assert wallets == {"Ada Example": ("alpha", ["admin", "clerk", *READS]),
+assert wallets == {"Ada Example": ("alpha", ["admin", "clerk", "officer", *READS, "reviewer"]),
                    "Node 1": ("alpha", ["miner", *READS, "witness"])}, wallets

@@ -27,9 +27,12 @@ namespace {
 
 Json describe_retirement(const std::string& name, const ledger::State& state) {
     const auto record = ledger::find_contract(state, name).value_or(Json{});
-    const auto sentence =
-        fmt::format("Retire the contract {} with its actions {}. Its records stay.", name,
-                    fmt::join(loose::list_texts(record, "functions"), ", "));
+    auto sentence = fmt::format("Retire the contract {} with its actions {}. Its records stay.",
+                                name, fmt::join(loose::list_texts(record, "functions"), ", "));
+    for (const auto& [collection, entry] : loose::members_or_none(record, "collections"))
+        if (entry.find("history") != nullptr && entry.find("private") != nullptr)
+            sentence += fmt::format(" No action can then erase the earlier private values of {}.",
+                                    collection);
     return Json::object({{"name", name}, {"sentences", strings_to_json({sentence})}});
 }
 
@@ -55,8 +58,9 @@ std::string find_contract_mismatch(const registers::ContractDraft& draft,
     if (!compiled) return "it does not compile";
     if (compiled->file.name.empty()) return "it declares no contract";
     const auto expected = lang::contract_payload(*compiled, source, {});
-    for (const char* name : {"collections", "description", "name", "source", "version"})
-        if (const Json* value = draft.payload.find(name); !value || *value != *expected.find(name))
+    for (const char* name :
+         {"collections", "description", "name", "powerful_roles", "source", "version"})
+        if (loose::member_or_null(draft.payload, name) != loose::member_or_null(expected, name))
             return fmt::format("it gives another member `{}` of the contract token", name);
     if (compiled->actions.size() != draft.functions.size()) return "it has other actions";
     for (const auto& action : compiled->actions) {

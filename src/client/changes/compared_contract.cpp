@@ -44,10 +44,11 @@ void compare_with_state(ComparedContract& contract, const contract::RecordView& 
     contract.difference = registers::compare_contract(contract.draft, state, functions, sources);
     contract.heading = registers::announce_contract(payload, state);
     const auto registered = ledger::find_contract(state, text_of(payload, "name"));
-    contract.is_registered = registered && !registered->find("retired") &&
-                             (contract.difference.sentences.empty() ||
-                              lang::read_generation(*registered) < lang::kGeneration) &&
-                             member_of(*registered, "source") == member_of(payload, "source");
+    contract.is_registered =
+        registered && !registered->find("retired") &&
+        (contract.difference.sentences.empty() ||
+         lang::read_generation(*registered) < lang::read_generation(payload)) &&
+        member_of(*registered, "source") == member_of(payload, "source");
 }
 
 }  // namespace

@@ -9,6 +9,7 @@
 #include "lang/registers/file_types.hpp"
 #include "lang/registers/literals.hpp"
 #include "lang/registers/parse_register.hpp"
+#include "lang/registers/reasons.hpp"
 #include "lang/types.hpp"
 
 namespace lang {
@@ -41,6 +42,7 @@ class DeclarationChecker {
         check_size();
         check_rights();
         check_title();
+        if (declared_.history) check_history(*declared_.history);
     }
 
   private:
@@ -108,13 +110,31 @@ class DeclarationChecker {
             if (std::ranges::none_of(declared_.members, &MemberRules::is_key))
                 return report(right.position, "generated actions need a key",
                               "add one, as in `key id: string(1..32);`");
-            if (!verbs.insert(right.verb).second)
+            if (!verbs.insert(right.verb + ' ' + right.sign_off).second)
                 report(right.position, quoted(right.verb) + " is declared twice");
-            if (right.verb == "erase" && list_erasable_members(collection_, file_).empty())
+            if (right.verb == "erase" && list_erasable_names(collection_, file_).empty())
                 report(right.position,
                        quoted(collection_.name) + " has no private member to erase");
+            if (right.needs_reason && !takes_reason(right, collection_, file_))
+                report(right.position, "this needs a reason, but a key has the name `reason`",
+                       "give the key another name, and add `was reason`");
             if (right.condition) check_message(*right.condition);
         }
+    }
+
+    /// Only `erase` ends a history early, so it must exist and reach deleted records.
+    void check_history(const History& history) {
+        const auto erase = std::ranges::find(declared_.rights, "erase", &Right::verb);
+        if (collection_.is_foreign)
+            report(history.position, "only the contract that owns a collection keeps its history");
+        else if (erase == declared_.rights.end() && collection_.type.has_private)
+            report(history.position,
+                   quoted(collection_.name) + " keeps private values, but nobody may erase them",
+                   "say who may, as in `erase by officer;`");
+        if (erase != declared_.rights.end() && erase->condition &&
+            !find_member_uses(*erase->condition, collection_).empty())
+            report(erase->position, "with `keep history`, this condition cannot name a member",
+                   "a deleted record has none, and its values must be erasable too");
     }
 
     void check_title() {
@@ -146,6 +166,26 @@ const MemberRules* find_rules(const Collection& collection, const std::string& m
     const auto& members = collection.declared->members;
     const auto found = std::ranges::find(members, member, &MemberRules::name);
     return found == members.end() ? nullptr : &*found;
+}
+
+void check_generation(const File& file, std::vector<Diagnostic>& diagnostics) {
+    if (file.generation >= 3) return;
+    const auto refuse = [&](Position position, const char* words) {
+        diagnostics.push_back({position, quoted(words) + " needs protocol version 3",
+                               "remove it, or let the admins switch with `jotchain network params "
+                               "--protocol-version 3`"});
+    };
+    for (const auto& function : file.functions)
+        for (const auto& parameter : function.parameters)
+            if (parameter.optional) refuse(parameter.position, "reason?");
+    for (const auto& collection : file.collections) {
+        if (!collection.declared) continue;
+        const auto& declared = *collection.declared;
+        if (declared.history) refuse(declared.history->position, "keep history");
+        for (const auto& right : declared.rights)
+            if (right.needs_reason)
+                refuse(right.position, right.sign_off.empty() ? "with reason" : "sign");
+    }
 }
 
 void check_declaration(const Collection& collection, const File& file,

@@ -12,6 +12,9 @@ namespace lang {
 /// Returns null if the collection is not declared, or does not declare the member.
 const MemberRules* find_rules(const Collection& collection, const std::string& member);
 
+/// Reports each declaration that the generation of the file lacks.
+void check_generation(const File& file, std::vector<Diagnostic>& diagnostics);
+
 // These require a declared collection that has its type.
 
 void check_declaration(const Collection& collection, const File& file,

@@ -84,6 +84,13 @@ std::vector<std::string> list_erasable_members(const Collection& collection, con
     return names;
 }
 
+std::vector<std::string> list_erasable_names(const Collection& collection, const File& file) {
+    auto names = list_erasable_members(collection, file);
+    if (file.generation >= 3)
+        for (const auto& name : collection.declared->removed) names.push_back(name.text);
+    return names;
+}
+
 const Right* find_erase_model(const Collection& collection, const File& file) {
     for (const char* verb : {"delete", "update", "create"})
         for (const auto& right : collection.declared->rights)
@@ -95,13 +102,16 @@ const Right* find_erase_model(const Collection& collection, const File& file) {
 
 std::optional<Right> derive_erase_right(const Collection& collection, const File& file) {
     const auto& rights = collection.declared->rights;
-    if (rights.empty() || list_erasable_members(collection, file).empty() ||
+    const auto is_of_sign_off = [](const Right& right) { return !right.sign_off.empty(); };
+    if (std::ranges::all_of(rights, is_of_sign_off) || collection.declared->history ||
+        list_erasable_members(collection, file).empty() ||
         std::ranges::count(rights, "erase", &Right::verb) > 0 ||
         declares_function(file, "erase_" + collection.declared->singular))
         return std::nullopt;
     const Right* model = find_erase_model(collection, file);
     if (model == nullptr) return Right{rights.front().position, "erase"};
     Right erase{model->position, "erase", model->roles, model->for_any_owner};
+    erase.needs_reason = model->needs_reason;
     if (file.generation >= 2 && model->condition)
         erase.condition = keep_terms_about_caller(*model->condition, file);
     return erase;

@@ -13,6 +13,9 @@ namespace lang {
 /// Returns the members that are private or have private parts.
 std::vector<std::string> list_erasable_members(const Collection& collection, const File& file);
 
+/// Returns the names that `erase` takes: these members, and from generation 3 on the removed ones.
+std::vector<std::string> list_erasable_names(const Collection& collection, const File& file);
+
 /// Returns the right from which an undeclared `erase` follows: `delete`, or else `update` or
 /// `create`.  A right for any owner is not that of the owner, so it does not count.
 const Right* find_erase_model(const Collection& collection, const File& file);

@@ -29,6 +29,7 @@ void require_valid_arguments(Function& action, const File& file, TypeTable& type
     out.set_origin(action.position);
     out.open_function("function arguments()", "");
     for (const auto& parameter : action.parameters) {
+        if (parameter.optional) continue;
         out.set_origin(parameter.position);
         const Field field{parameter.name, types.resolve(parameter.type_expr)};
         out.walk(parameter.name, "", field, is_ref, [&](auto& value, auto&, const Type& type) {

@@ -10,7 +10,10 @@
 #include "lang/registers/declarations.hpp"
 #include "lang/registers/erasure.hpp"
 #include "lang/registers/file_types.hpp"
+#include "lang/registers/reasons.hpp"
 #include "lang/registers/refusals.hpp"
+#include "lang/registers/sign_offs.hpp"
+#include "lang/registers/storage_functions.hpp"
 
 namespace lang {
 
@@ -20,6 +23,8 @@ using base::quote_json;
 
 /// The lowest `tx_gas_max`, so every network accepts it.
 constexpr std::string_view kGeneratedGas = "650_000";
+/// The allowed values of a string in a schema.
+constexpr std::size_t kListedNamesMax = 64;
 
 std::string write_type(const TypeExpr& type);
 
@@ -63,19 +68,23 @@ class ActionWriter {
         if (right.verb == "update") write_update(right);
         if (right.verb == "delete") write_delete(right);
         if (right.verb == "erase") write_erase(right);
+        if (!right.sign_off.empty()) write_signing(right);
         out_.close();
     }
 
   private:
-    void open(const Right& right, const std::string& parameters, const std::string& key_prefix) {
-        auto head =
-            fmt::format("action {}_{}({})", right.verb, collection_.declared->singular, parameters);
+    void open(const Right& right, std::string parameters, const std::string& key_prefix) {
+        if (takes_reason(right, collection_, file_))
+            parameters += ", " + write_reason_parameter(right, collection_);
+        auto head = fmt::format("action {}({})", name_action(right, collection_), parameters);
         if (!right.roles.empty()) head += fmt::format(" by {}", fmt::join(right.roles, ", "));
         // No `check` may prevent an erasure, and it changes nothing that is counted.
         out_.open_function(fmt::format("{}{} gas {}", head,
                                        right.for_any_owner ? " for any owner" : "", kGeneratedGas),
                            collection_.name, right.verb == "erase");
         out_.add(fmt::format("let _key = {};", write_key(collection_, key_prefix)));
+        if (right.needs_reason && has_private_reason(right, collection_))
+            out_.add(R"(require(reason != none, "a reason is required");)");
     }
 
     /// The members that `create` and `update` take.
@@ -119,7 +128,8 @@ class ActionWriter {
         if (!right.condition) return;
         const auto& [tokens, message] = *right.condition;
         const auto usual =
-            fmt::format("this {} can only be {}d if {}", noun_, right.verb, quoted(spell(tokens)));
+            fmt::format("this {} can only be {}{} if {}", noun_, right.verb,
+                        right.verb.ends_with('e') ? "d" : "ed", quoted(spell(tokens)));
         out_.set_origin(tokens.front().position);
         out_.add(fmt::format("require({}, {});",
                              write_condition(*right.condition, collection_, record),
@@ -127,9 +137,27 @@ class ActionWriter {
         out_.set_origin(right.position);
     }
 
-    void read_stored(const Right& right) {
-        out_.add(fmt::format("require(exists({}[_key]), {});", collection_.name,
+    void require_record(const std::string& record) {
+        out_.add(fmt::format("require(exists({}), {});", record,
                              write_refusal(kRecordMissing, {{noun_ + ' ', "_key"}})));
+    }
+
+    /// For an action that does not assign the record, because an assignment checks this itself.
+    void require_owner(const Right& right, const std::string& record) {
+        if (!collection_.is_owned || right.for_any_owner) return;
+        out_.add(fmt::format(R"(require(__organisation != "", "{}");)", kOnlyStaffRefusal));
+        out_.add(fmt::format("require(exists({0}.owner) && {0}.owner == __organisation, {1});",
+                             record, write_refusal(kRecordForeign, {{noun_}})));
+    }
+
+    void require_revision() {
+        out_.add(fmt::format(
+            "require(_stored.revision == revision, {});",
+            write_refusal(kRecordChanged, {{noun_ + ' ', "_key"}, {"", "text(revision)"}})));
+    }
+
+    void read_stored(const Right& right) {
+        require_record(collection_.name + "[_key]");
         out_.add(fmt::format("let _stored = {}[_key];", collection_.name));
         require_condition(right, "_stored");
     }
@@ -164,9 +192,7 @@ class ActionWriter {
     void write_update(const Right& right) {
         open(right, write_record_parameter(true) + ", revision: int", "record.");
         read_stored(right);
-        out_.add(fmt::format(
-            "require(_stored.revision == revision, {});",
-            write_refusal(kRecordChanged, {{noun_ + ' ', "_key"}, {"", "text(revision)"}})));
+        require_revision();
         remove_files();
         for (std::size_t i = 0; i < rules_.size(); ++i) {
             const auto& member = rules_[i];
@@ -203,14 +229,70 @@ class ActionWriter {
     }
 
     void write_erase(const Right& right) {
-        const auto names = list_erasable_members(collection_, file_);
+        const auto names = list_erasable_names(collection_, file_);
+        const bool is_listed = names.size() <= kListedNamesMax;
         open(right,
-             fmt::format(R"({}, erased: [string("{}")](1..{}))", write_key_parameters(),
-                         fmt::join(names, R"(", ")"), names.size()),
+             fmt::format("{}, erased: [string({})](1..{})", write_key_parameters(),
+                         is_listed ? fmt::format(R"("{}")", fmt::join(names, R"(", ")")) : "1..64",
+                         std::min(names.size(), kListedNamesMax)),
              "");
+        if (!is_listed)
+            out_.add(fmt::format(R"(for (_name in erased) {{ require(_name == "{}", {}); }})",
+                                 fmt::join(names, R"(" || _name == ")"),
+                                 R"("only private and removed members can be erased")"));
+        if (file_.generation >= 3)
+            erase_all_values(right);
+        else
+            clear_members(right);
+        emit("Erased private values of");
+    }
+
+    void erase_all_values(const Right& right) {
+        out_.add(R"(let _owner = "";)");
+        // A deleted record has no members that a condition could test.
+        const bool needs_record =
+            right.condition && !find_member_uses(*right.condition, collection_).empty();
+        if (!needs_record) out_.open(fmt::format("if (exists({}[_key]))", collection_.name));
+        clear_members(right);
+        read_owner("_stored");
+        if (!needs_record) {
+            out_.add_else();
+            const auto note =
+                fmt::format("{}[{}]", name_index(file_), write_note_key(collection_, "_key"));
+            require_record(note);
+            out_.add("let _note = " + note + ';');
+            require_condition(right, "_note");
+            require_owner(right, "_note");
+            read_owner("_note");
+            out_.close();
+        }
+        out_.add("let _members = erased;");
+        std::vector<std::string> renames;
+        for (const auto& name : list_erasable_members(collection_, file_))
+            for (const auto& former : find_rules(collection_, name)->former_names)
+                // Without `string`, the literal would have to be one of the allowed values.
+                renames.push_back(fmt::format(
+                    R"(if (_name == "{}") {{ _members = push(_members, string("{}")); }})", name,
+                    former));
+        if (!renames.empty()) {
+            out_.open("for (_name in erased)");
+            for (const auto& line : renames) out_.add(line);
+            out_.close();
+        }
+        out_.add(fmt::format(R"(__erase("{}", _key, {{ members: _members, owner: _owner }});)",
+                             collection_.name));
+    }
+
+    void read_owner(const std::string& record) {
+        if (collection_.is_owned)
+            out_.add(
+                fmt::format("if (exists({0}.owner)) {{ _owner = string({0}.owner); }}", record));
+    }
+
+    void clear_members(const Right& right) {
         read_stored(right);
         out_.open("for (_name in erased)");
-        for (const auto& name : names) {
+        for (const auto& name : list_erasable_members(collection_, file_)) {
             const Field& field = *find_field(collection_.type, name);
             out_.open(fmt::format(R"(if (_name == "{}"{}))", name,
                                   field.optional ? " && exists(_stored." + name + ')' : ""));
@@ -218,9 +300,43 @@ class ActionWriter {
             out_.close();
         }
         out_.close();
+        for (const auto& sign_off : collection_.declared->sign_offs)
+            out_.add(fmt::format(
+                "if (exists(_stored.{0}) && {1}({2}[_key], _stored)) {{ delete _stored.{0}; }}",
+                sign_off.name, name_generated("__changes_", collection_, file_), collection_.name));
         out_.add("_stored.revision = _stored.revision + 1;");
         out_.add(collection_.name + "[_key] = _stored;");
-        emit("Erased private values of");
+    }
+
+    /// Writes `sign` or `unsign`.  The checks of the collection apply to both.
+    void write_signing(const Right& right) {
+        const auto& name = right.sign_off;
+        const bool signs = right.verb == "sign";
+        open(right, write_key_parameters() + ", revision: int", "");
+        read_stored(right);
+        require_owner(right, "_stored");
+        require_revision();
+        if (signs) {
+            add_sign_off(*find_sign_off(collection_, name));
+        } else {
+            out_.add(fmt::format(R"(require(exists(_stored.{0}), "this {1} has no sign-off {0}");)",
+                                 name, noun_));
+            out_.add(fmt::format("delete _stored.{};", name));
+        }
+        out_.add(name_generated("__store_", collection_, file_) + "(_key, _stored);");
+        emit(signs ? "Signed" : "Withdrew a sign-off of");
+    }
+
+    void add_sign_off(const SignOff& sign_off) {
+        out_.add(fmt::format(
+            R"(require(!exists(_stored.{0}), "this {1} has the sign-off {0} already");)",
+            sign_off.name, noun_));
+        if (sign_off.excludes_authors)
+            out_.add(fmt::format("require(__accept_signer({}), {});",
+                                 write_authors_key(collection_, sign_off, "_key"),
+                                 write_refusal(kSignerIsAuthor, {{noun_}})));
+        out_.add(fmt::format("_stored.{} = {{ at: __instant(__time), by: __caller, meaning: {} }};",
+                             sign_off.name, quote_json(sign_off.meaning)));
     }
 
     const File& file_;
@@ -237,6 +353,11 @@ void write_actions(const Collection& collection, const File& file, const TypeTab
                    SourceWriter& out) {
     ActionWriter writer{collection, file, types, out};
     for (const auto& right : collection.declared->rights) writer.write(right);
+}
+
+std::string name_action(const Right& right, const Collection& collection) {
+    return right.verb + '_' + collection.declared->singular +
+           (right.sign_off.empty() ? "" : '_' + right.sign_off);
 }
 
 }  // namespace lang

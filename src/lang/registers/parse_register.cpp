@@ -5,12 +5,15 @@
 #include <array>
 #include <utility>
 
+#include "base/json.hpp"
 #include "lang/ownership.hpp"
+#include "lang/types.hpp"
 
 namespace lang {
 
 namespace {
 
+constexpr std::int64_t kWalletIdCharacters = 43;
 constexpr std::array<std::string_view, 4> kVerbs{"create", "update", "delete", "erase"};
 constexpr std::array<std::pair<std::string_view, const char*>, 7> kRelations{{{"==", "eq"},
                                                                               {"!=", "ne"},
@@ -35,6 +38,10 @@ class CollectionParser {
 
     void run() {
         while (parse_option()) cursor_.accept(",");
+        if (declaration_.history && cursor_.peek_is(":"))
+            cursor_.fail(declaration_.history->position,
+                         "only a collection that declares its members can keep its history",
+                         "write `collection NAME keep history { key id: int; … }`");
         if (cursor_.peek_is("{") || !declaration_.singular.empty() || !declaration_.title.empty()) {
             parse_body();
         } else {
@@ -59,9 +66,22 @@ class CollectionParser {
             declaration_.singular = cursor_.expect_member_name().text;
         else if (cursor_.accept("label"))
             parse_label({name_});
+        else if (cursor_.peek_is("keep"))
+            parse_history();
         else
             return false;
         return true;
+    }
+
+    void parse_history() {
+        constexpr const char* kHint = "write `keep history`, or `keep history 10 years`";
+        auto& history = declaration_.history.emplace(History{cursor_.next().position});
+        cursor_.expect("history", kHint);
+        if (cursor_.peek().kind != Token::Kind::integer) return;
+        history.years = cursor_.expect_integer("the number of years");
+        if (!cursor_.accept("year")) cursor_.expect("years", kHint);
+        if (history.years < 1 || history.years > kHistoryYearsMax)
+            cursor_.fail(history.position, "a history is kept for 1 to 100 years", kHint);
     }
 
     void parse_label(std::vector<Token> path) {
@@ -72,9 +92,8 @@ class CollectionParser {
     /// The members become a type with the name of the collection.
     void parse_body() {
         refuse_outside_contract(cursor_, "a collection that declares its members");
-        cursor_.expect(
-            "{",
-            "the options of a collection are owned, shared, foreign, title, singular and label");
+        cursor_.expect("{", "the options of a collection are owned, shared, foreign, title, "
+                            "singular, label and keep history");
         while (!cursor_.peek_is("}") && !cursor_.at_end() && !cursor_.at_declaration()) {
             try {
                 parse_item();
@@ -85,6 +104,7 @@ class CollectionParser {
         }
         cursor_.expect("}");
         mark_single_key();
+        for (const auto& sign_off : declaration_.sign_offs) add_sign_off_member(sign_off);
         add_implicit_member(kRevisionMember, "int");
         if (collection_.is_owned) add_implicit_member(kOwnerMember, "string");
         if (declaration_.singular.empty()) declaration_.singular = guess_singular(name_.text);
@@ -97,6 +117,23 @@ class CollectionParser {
     void add_implicit_member(const char* name, const char* type) {
         members_.push_back({name_.position, name, {}, true});
         members_.back().type_expr.name = type;
+    }
+
+    void add_sign_off_member(const SignOff& sign_off) {
+        const auto at = sign_off.position;
+        const auto make_type = [at](const char* name) {
+            TypeExpr type;
+            type.position = at;
+            type.name = name;
+            return type;
+        };
+        auto wallet = make_type("string");
+        wallet.min = wallet.max = kWalletIdCharacters;
+        auto type = make_type("{}");
+        type.members = {{at, "at", make_type(kInstantType)},
+                        {at, "by", wallet},
+                        {at, "meaning", make_type("string")}};
+        members_.push_back({at, sign_off.name, std::move(type), true});
     }
 
     /// A string that is the whole key must be valid as one.
@@ -121,7 +158,49 @@ class CollectionParser {
             while (cursor_.accept(","));
             return;
         }
+        if (cursor_.peek_is("sign")) return parse_sign_off();
         parse_rights();
+    }
+
+    void parse_sign_off() {
+        const Position position = cursor_.next().position;
+        if (collection_.is_foreign)
+            cursor_.fail(position, "only the contract that owns a collection signs its records");
+        SignOff sign_off{position, cursor_.expect_member_name().text, {}};
+        sign_off.meaning = cursor_.expect_string("the meaning of a sign-off");
+        if (sign_off.meaning.empty() || base::code_points(sign_off.meaning) > kMeaningLengthMax)
+            cursor_.fail(position, "the meaning of a sign-off has 1 to 100 characters");
+        Right right{position, "sign"};
+        right.sign_off = sign_off.name;
+        parse_signers(sign_off, right);
+        if (cursor_.accept("if")) right.condition = parse_condition();
+        declaration_.rights.push_back(right);
+        right.verb = "unsign";
+        right.needs_reason = true;
+        declaration_.rights.push_back(std::move(right));
+        declaration_.sign_offs.push_back(std::move(sign_off));
+    }
+
+    /// Commas separate both the roles and the options after them.
+    void parse_signers(SignOff& sign_off, Right& right) {
+        constexpr const char* kHint =
+            R"(write `sign checked "Checked" by reviewer, not author, locks;`)";
+        cursor_.expect("by", kHint);
+        do {
+            if (cursor_.accept("not")) {
+                cursor_.expect("author", kHint);
+                sign_off.excludes_authors = true;
+            } else if (cursor_.accept("locks")) {
+                sign_off.locks = true;
+            } else if (sign_off.excludes_authors || sign_off.locks) {
+                cursor_.fail(cursor_.peek().position, "`not author` or `locks` must follow", kHint);
+            } else {
+                right.roles.push_back(cursor_.expect_name("a role").text);
+            }
+            if (parse_any_owner(cursor_)) right.for_any_owner = true;
+        } while (cursor_.accept(","));
+        if (right.roles.empty()) cursor_.fail(sign_off.position, "a sign-off needs a role", kHint);
+        sign_off.roles = right.roles;
     }
 
     void parse_declared_member(bool is_key) {
@@ -177,14 +256,19 @@ class CollectionParser {
         do {
             if (std::ranges::none_of(kVerbs, [&](auto verb) { return cursor_.peek_is(verb); }))
                 cursor_.fail(cursor_.peek().position,
-                             "a member, `check`, `removed` or a right must begin here",
+                             "a member, `check`, `removed`, `sign` or a right must begin here",
                              "write `name: string(1..60);`, or `create, update, delete by clerk;`");
             verbs.push_back(cursor_.next().text);
         } while (cursor_.accept(","));
         right.roles = parse_roles(cursor_);
         right.for_any_owner = parse_any_owner(cursor_);
+        const bool needs_reason = cursor_.accept("with");
+        if (needs_reason) cursor_.expect("reason", "write `update by clerk with reason;`");
+        if (needs_reason && verbs == std::vector<std::string>{"create"})
+            cursor_.fail(right.position, "`create` takes no reason", "remove `with reason`");
         if (cursor_.accept("if")) right.condition = parse_condition();
         for (auto& verb : verbs) {
+            right.needs_reason = needs_reason && verb != "create";
             right.verb = std::move(verb);
             declaration_.rights.push_back(right);
         }

@@ -2,12 +2,17 @@
 // Parses what describes a register: collections, views, certificates and labels
 // (docs/CONTRACTS.md).  Each function begins at the keyword, and adds to the file.
 #pragma once
+#include <cstddef>
+#include <cstdint>
+
 #include "lang/cursor.hpp"
 
 namespace lang {
 
 /// Counts the writes of a record in a declared collection.
 inline constexpr const char* kRevisionMember = "revision";
+inline constexpr std::int64_t kHistoryYearsMax = 100;
+inline constexpr std::size_t kMeaningLengthMax = 100;  // of a sign-off, in characters
 
 /// Knows only the regular English plurals.
 std::string guess_singular(const std::string& name);

@@ -9,7 +9,9 @@
 
 #include "lang/cursor.hpp"
 #include "lang/registers/certificates.hpp"
+#include "lang/registers/generated_actions.hpp"
 #include "lang/registers/literals.hpp"
+#include "lang/registers/reasons.hpp"
 
 namespace lang {
 
@@ -186,10 +188,12 @@ Json describe_actions(const File& file, const TypeTable& types) {
         if (!action.is_action || !action.generated_for.empty()) continue;
         std::vector<TypeExpr::Member> parameters;
         parameters.reserve(action.parameters.size());
-        for (const auto& [position, name, type] : action.parameters)
-            parameters.push_back({position, name, type});
+        for (const auto& [position, name, type, optional] : action.parameters)
+            parameters.push_back({position, name, type, optional});
         auto entry = Json::object({{"order", list_member_paths(parameters, types)}});
         if (action.for_any_owner) entry.set("any_owner", true);
+        if (const auto* reason = find_reason(action); reason != nullptr && file.generation >= 3)
+            entry.set("reason", reason->optional ? "optional" : "required");
         actions.set(action.name, std::move(entry));
     }
     for (const auto& collection : file.collections) {
@@ -198,7 +202,10 @@ Json describe_actions(const File& file, const TypeTable& types) {
             auto entry = Json::object({{"collection", collection.name}, {"verb", right.verb}});
             if (right.condition) entry.set("condition", spell(right.condition->tokens));
             if (right.for_any_owner) entry.set("any_owner", true);
-            actions.set(right.verb + '_' + collection.declared->singular, std::move(entry));
+            if (!right.sign_off.empty()) entry.set("sign", right.sign_off);
+            if (takes_reason(right, collection, file))
+                entry.set("reason", right.needs_reason ? "required" : "optional");
+            actions.set(name_action(right, collection), std::move(entry));
         }
     }
     return actions;

@@ -12,9 +12,9 @@ namespace lang {
 namespace {
 
 /// The first form that matches counts, so the more special ones come first.
-constexpr RefusalForm kRefusalForms[] = {kRecordForeign,    kRecordChanged, kRecordReferredTo,
-                                         kReferenceMissing, kValueUsed,     kRecordInvalid,
-                                         kRecordExists,     kRecordMissing};
+constexpr RefusalForm kRefusalForms[] = {
+    kRecordForeign, kRecordChanged, kRecordReferredTo, kReferenceMissing, kValueUsed,
+    kRecordInvalid, kRecordExists,  kRecordMissing,    kRecordLocked,     kSignerIsAuthor};
 
 /// A key can contain any text, so the names around it must be well-formed.
 std::size_t find_longest_value(std::string_view placeholder, std::string_view text) {

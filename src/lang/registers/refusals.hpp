@@ -23,6 +23,10 @@ struct RefusalForm {
 
 inline constexpr RefusalForm kRecordForeign{"record_foreign",
                                             "this {noun} belongs to another organisation"};
+inline constexpr RefusalForm kRecordLocked{
+    "record_locked", "this {noun} is locked until its sign-off {sign} is withdrawn"};
+inline constexpr RefusalForm kSignerIsAuthor{"signer_is_author",
+                                             "an author of this {noun} cannot sign it"};
 inline constexpr RefusalForm kRecordChanged{"record_changed",
                                             "{record} has changed since revision {revision}"};
 inline constexpr RefusalForm kRecordReferredTo{

@@ -27,7 +27,7 @@ TEST(Declarations, name_the_line_the_cause_and_the_correction) {
     for (const auto& [body, expected] : Cases{
              {"a: string uniqe;", "3: a member has no rule `uniqe` | did you mean `unique`?"},
              {"a: string\nb: int;", "3: `;` is missing"},
-             {"creat by clerk;", "3: a member, `check`, `removed` or a right must begin here"},
+             {"creat by clerk;", "3: a member, `check`, `removed`, `sign` or a right must"},
              {"a: dat;", "3: unknown type `dat` | did you mean `date`?"},
              {"a: decimal;", "3: `(` is missing before `;` | write decimal(2)"},
              {"a: decimal(0);", "3: a decimal has 1 to 9 decimals"},

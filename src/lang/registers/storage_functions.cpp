@@ -9,10 +9,12 @@
 #include <utility>
 
 #include "lang/cursor.hpp"
+#include "lang/ownership.hpp"
 #include "lang/registers/declarations.hpp"
 #include "lang/registers/file_types.hpp"
 #include "lang/registers/literals.hpp"
 #include "lang/registers/refusals.hpp"
+#include "lang/registers/sign_offs.hpp"
 
 namespace lang {
 
@@ -82,9 +84,7 @@ class StorageWriter {
           name_{collection.name},
           out_{out},
           members_{list_stored_members(collection, types)},
-          // A name has at most 64 characters.
-          suffix_{name_.size() <= 50 ? name_
-                                     : std::to_string(&collection - file.collections.data())} {
+          suffix_{name_generated("", collection, file)} {
         types.add_alias("__" + suffix_, collection.type);
     }
 
@@ -115,7 +115,9 @@ class StorageWriter {
     void write_writer(Referrers& referrers) {
         if (!collection_.declared && !is_counted() && !has_part(collection_.type, has_limits))
             return;
-        collection_.writer = open("__write_", "(key: string, record: __" + suffix_ + ')');
+        const bool is_signed = collection_.declared && !collection_.declared->sign_offs.empty();
+        collection_.writer =
+            open(is_signed ? "__store_" : "__write_", "(key: string, record: __" + suffix_ + ')');
         for (const auto& member : members_) {
             out_.set_origin(member.position);
             walk("record", member, has_limits, [&](auto& value, auto& path, const Type& type) {
@@ -134,6 +136,7 @@ class StorageWriter {
         if (collection_.declared)
             for (const auto& check : collection_.declared->checks) write_check(check);
         out_.close();
+        if (is_signed) write_sign_off_guard(collection_, file_, out_);
     }
 
     void write_deleter(const std::map<std::string, std::string>& referrers,
@@ -143,6 +146,7 @@ class StorageWriter {
         if (needs_index()) {
             out_.add(fmt::format("if (!exists({}[key])) {{ return; }}", name_));
             out_.add(fmt::format("let old = {}[key];", name_));
+            if (collection_.declared) write_sign_off_deletion(collection_, file_, out_);
             read_owner("old");
             for (const auto& member : members_) subtract_counts(member);
         }
@@ -165,12 +169,16 @@ class StorageWriter {
         return collection_.declared && file_.generation >= 2;
     }
 
-    [[nodiscard]] std::string write_note_key() const {
-        return fmt::format(R"(sha256("{}#" + key))", name_);
+    [[nodiscard]] std::string write_first_revision() const {
+        if (!notes_deletions()) return "1";
+        const auto key = write_note_key(collection_, "key");
+        if (file_.generation < 3 || !collection_.is_owned) return "__first_revision(" + key + ')';
+        return fmt::format("__first_own_revision({}, record.owner, {})", key,
+                           write_refusal(kRecordForeign, {{name_record(collection_)}}));
     }
 
     void write_note(const std::string& index) {
-        const auto note = fmt::format("{}[{}]", index, write_note_key());
+        const auto note = fmt::format("{}[{}]", index, write_note_key(collection_, "key"));
         const auto plain = note + " = { revision: old.revision };";
         if (!collection_.is_owned) return out_.add(plain);
         out_.open("if (exists(old.owner))");
@@ -203,16 +211,13 @@ class StorageWriter {
     }
 
     void read_old_record() {
-        out_.add(fmt::format("let existed = exists({}[key]);", name_));
-        out_.add("let old = record;");
-        out_.add(fmt::format("if (existed) {{ old = {}[key]; }}", name_));
+        write_old_record(collection_, out_);
         if (collection_.declared) {
             if (const auto key = write_key(collection_, "record."); !key.empty())
                 require_valid("key == " + key, "", "would have another key in its members");
             out_.add(fmt::format("if (existed) {{ record.revision = old.revision + 1; }} "
                                  "else {{ record.revision = {}; }}",
-                                 notes_deletions() ? "__first_revision(" + write_note_key() + ')'
-                                                   : "1"));
+                                 write_first_revision()));
         }
         read_owner("old");
         read_owner("record");
@@ -245,11 +250,7 @@ class StorageWriter {
 
     static std::string write_change_test(const StoredMember& member) {
         if (member.field.type.has_private) return "true";
-        return fmt::format(fmt::runtime(member.field.optional
-                                            ? "exists(old{0}) != exists(record{0}) || "
-                                              "exists(old{0}) && old{0} != record{0}"
-                                            : "old{0} != record{0}"),
-                           member.path) +
+        return write_difference_test(member.field) +
                (member.depends_on_owner() ? " || old_owner != record_owner" : "");
     }
 
@@ -333,10 +334,52 @@ void write_note_reader(const std::string& index, SourceWriter& out) {
     out.close();
 }
 
+/// The last owner may hand the new record over at once, and an action for any owner may restore it.
+void write_own_note_reader(const std::string& index, SourceWriter& out) {
+    out.open_function(
+        "function __first_own_revision(key: string, owner: string, refusal: string): int", index,
+        true);
+    out.add(fmt::format("if (!exists({}[key])) {{ return 1; }}", index));
+    out.open(fmt::format("if (exists({}[key].owner))", index));
+    out.add(fmt::format("let last = string({}[key].owner);", index));
+    out.add("require(last == organisation || last == owner, refusal);");
+    out.close();
+    out.add("return __first_revision(key);");
+    out.close();
+}
+
 }  // namespace
 
+std::string name_index(const File& file) { return file.name + "_index"; }
+
+std::string name_generated(const std::string& prefix, const Collection& collection,
+                           const File& file) {
+    // A name has at most 64 characters.
+    return prefix + (collection.name.size() <= 50
+                         ? collection.name
+                         : std::to_string(&collection - file.collections.data()));
+}
+
+std::string write_note_key(const Collection& collection, const std::string& key) {
+    return fmt::format(R"(sha256("{}#" + {}))", collection.name, key);
+}
+
+void write_old_record(const Collection& collection, SourceWriter& out) {
+    out.add(fmt::format("let existed = exists({}[key]);", collection.name));
+    out.add("let old = record;");
+    out.add(fmt::format("if (existed) {{ old = {}[key]; }}", collection.name));
+}
+
+std::string write_difference_test(const Field& member) {
+    const auto path = member.name.empty() ? "" : '.' + member.name;
+    auto test = member.type.has_private ? fmt::format("!__same(old{0}, record{0})", path)
+                                        : fmt::format("old{0} != record{0}", path);
+    if (!member.optional) return test;
+    return fmt::format("exists(old{0}) != exists(record{0}) || exists(old{0}) && {1}", path, test);
+}
+
 void write_storage_functions(File& file, TypeTable& types, SourceWriter& out) {
-    Collection index{{}, file.name + "_index", {}};
+    Collection index{{}, name_index(file), {}};
     index.type_expr.name = file.generation >= 2 ? "value" : "int";
     index.type = types.resolve(index.type_expr);
     index.is_hidden = true;
@@ -357,6 +400,9 @@ void write_storage_functions(File& file, TypeTable& types, SourceWriter& out) {
     out.set_origin(index.position);
     write_counter(index.name, file.generation, out);
     if (file.generation >= 2) write_note_reader(index.name, out);
+    if (file.generation >= 3 && std::ranges::any_of(file.collections, &Collection::is_owned))
+        write_own_note_reader(index.name, out);
+    write_author_functions(file, out);
     file.collections.push_back(std::move(index));
 }
 

@@ -11,14 +11,30 @@
 //
 // The deletion of a declared record leaves a note with its last `revision` and its `owner` under
 // the SHA-256 of COLLECTION#KEY.  The next record with this key removes the note, and continues the
-// revisions.  So an update of the deleted record cannot change the new one.
+// revisions.  So an update of the deleted record cannot change the new one.  From generation 3 on,
+// only the last owner can use the key again, because its next owner could erase the earlier values.
+// sign_offs.hpp describes the lists of authors, which are in the index too.
 //
 // Stored indexes depend on these texts, so they must never change.
 #pragma once
+#include <string>
+
 #include "lang/registers/source_writer.hpp"
 #include "lang/types.hpp"
 
 namespace lang {
+
+std::string name_index(const File& file);
+/// Returns the name of a generated function of the collection.  `__` gives that of its type.
+std::string name_generated(const std::string& prefix, const Collection& collection,
+                           const File& file);
+/// Returns the expression for the key of a note.  `key` is that for the record's.
+std::string write_note_key(const Collection& collection, const std::string& key);
+/// Declares `existed` and `old` in a function that has `key` and `record`.
+void write_old_record(const Collection& collection, SourceWriter& out);
+/// Returns the test whether `old` and `record` differ in a member.  Without a name, it compares
+/// all.
+std::string write_difference_test(const Field& member);
 
 /// Names the functions in the collections that need them, and adds the index to the file if it
 /// needs one.  Requires: the collections have their types, and valid declarations.

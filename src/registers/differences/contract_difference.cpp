@@ -12,6 +12,7 @@
 #include "ledger/contracts/registration.hpp"
 #include "ledger/organisations/record_lists.hpp"
 #include "registers/collection_description.hpp"
+#include "registers/differences/audit_difference.hpp"
 #include "registers/differences/certificate_difference.hpp"
 #include "registers/differences/collection_history.hpp"
 #include "registers/differences/description_difference.hpp"
@@ -82,6 +83,7 @@ class ContractComparison {
             if (!collections.find(collection.name) && !is_index(collection.name))
                 say("The collection " + collection.name +
                     " is no longer used. Its records stay, but no later version can use them.");
+        describe_audit_changes(earlier_, payload_, result_);
         describe_certificate_changes(described, collections, result_);
         describe_views_and_labels(member_or_null(earlier_, "description"),
                                   member_or_null(payload_, "description"), result_);

@@ -39,11 +39,18 @@ const char* name_audience(Audience audience) {
 struct MemberSet {
     SchemaMembers members;
     bool is_for_owner = false;  // its private values are restricted to organisations
+    bool keeps_history = false;
 
     static MemberSet of_collection(const Json& entry) {
         const auto description = CollectionDescription::parse(entry);
-        MemberSet set{list_schema_members(entry.find("schema")), description.is_for_owner};
+        MemberSet set{list_schema_members(entry.find("schema")), description.is_for_owner,
+                      entry.find("history") != nullptr};
         if (description.is_declared) set.members.erase("revision");
+        // audit_difference.cpp describes the sign-offs.
+        for (const Json& sign_off : loose::items_or_none(member_or_null(entry, "signs")))
+            std::erase_if(set.members, [name = loose::text_or_empty(sign_off, "name")](auto& one) {
+                return one.first == name || one.first.starts_with(name + '.');
+            });
         return set;
     }
     static MemberSet of_action(const Json& function) {
@@ -69,8 +76,11 @@ void compare_member_sets(const char* kind, const std::string& owner, const Membe
         if (after.members.contains(path)) continue;
         sentences.push_back(name_member(kind, owner, path) + " is removed.");
         if (member.is_private && kind == std::string_view{"member"})
-            sentences.back() += " Records keep its private values until their next change, and "
-                                "no action can erase them alone. Erase them first.";
+            sentences.back() += after.keeps_history
+                                    ? " Its private values stay in the history, and can still be "
+                                      "erased."
+                                    : " Records keep its private values until their next change. "
+                                      "Erase them first.";
         narrowest_removed = std::min(narrowest_removed, before.audience(member));
     }
     for (const auto& [path, member] : after.members) {
@@ -214,7 +224,12 @@ void describe_collection_change(const std::string& name, const Json* before, con
             "The collection {} has the key ({}). Generated actions find only the records that are "
             "stored under it.",
             name, fmt::join(loose::list_texts(after, "key"), ", ")));
-    if (said == sentences.size() && after != *before)
+    const auto without_audit = [](Json entry) {
+        entry.erase("history");
+        entry.erase("signs");
+        return entry;
+    };
+    if (said == sentences.size() && without_audit(after) != without_audit(*before))
         sentences.push_back("The description of the collection " + name + " changes.");
 }
 
@@ -236,6 +251,9 @@ void describe_conditions(const std::string& action, const Json& before, const Js
     else if (condition != old)
         say("has the condition `" + condition +
             (old.empty() ? "`." : "` instead of `" + old + "`."));
+    if (const bool needs_reason = loose::text_or_empty(after, "reason") == "required";
+        needs_reason != (loose::text_or_empty(before, "reason") == "required"))
+        say(needs_reason ? "needs a reason." : "no longer needs a reason.");
     if (const bool is_for_any = after.find("any_owner") != nullptr;
         is_for_any != (before.find("any_owner") != nullptr))
         say(is_for_any ? "can change the records of all organisations."

@@ -287,6 +287,31 @@ TEST(RecordHazards, any_json_can_be_a_description) {
         }
 }
 
+TEST(ContractDifference, says_what_happens_to_history_reasons_and_sign_offs) {
+    const auto write = [](const char* option, const char* items) {
+        return fmt::format("collection items {} {{ key id: int; create; {} }}", option, items);
+    };
+    Versions versions;
+    versions.add(write("keep history", R"(s: private int; update with reason; erase by officer;
+                                          sign seen "Seen" by clerk, not author, locks;)"));
+    const auto difference =
+        versions.compare(write("keep history 2 years",
+                               R"(removed s; update; erase by officer; sign seen "OK" by clerk;)"));
+    for (const char* words :
+         {"files for 2 years. Those that exist already stay until they are erased.",
+          "update_item no longer needs a reason.", "stay in the history, and can still be erased.",
+          R"(seen of items means "OK".)", "no longer refuses the authors", "no longer locks"})
+        EXPECT_THAT(difference.sentences, Contains(HasSubstr(words)));
+    EXPECT_THAT(difference.obstacles, IsEmpty());
+    for (const auto& without_erase : {write("keep history", "removed s, seen;"), std::string{}})
+        EXPECT_THAT(versions.compare(without_erase).hazards,
+                    Contains(HasSubstr("nobody could erase them")));
+    versions.add(write("", "removed s, seen; erase by officer;"));
+    const auto last = versions.compare(write("", "removed s, seen;"));
+    EXPECT_THAT(last.sentences, Contains(HasSubstr("no action can erase them any more")));
+    EXPECT_THAT(last.obstacles, IsEmpty());
+}
+
 TEST(ContractDifference, explains_a_register_without_its_index_and_revision) {
     Versions versions;
     versions.add(R"(collection items { key id: int; a: int; n: int default 1; s: private string;

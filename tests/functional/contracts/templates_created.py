@@ -34,6 +34,19 @@ assert [action["action"] for action in list_first_actions(create("empty", "--tem
 old, output = create("old", "--template", "calibration", "--protocol-version", 1, code=2)
 assert "needs protocol version 2" in output and not (old.home / "registration_blocks.txt").exists()
 
+# A network of version 2 gets the earlier template, and takes every source without the newer declarations.
+second = create("second", "--template", "calibration", "--protocol-version", 2)[0].start("--alone")
+PLAIN = "contract plain version 1; collection notes { key id: int; body: private int; create, delete by admin; }"
+(FOLDER / "plain.jot").write_text(PLAIN)
+(FOLDER / "kept.jot").write_text(PLAIN.replace("notes {", "notes keep history { erase by admin;"))
+assert "network params --protocol-version 3" in second.cli("contract", "register", FOLDER / "kept.jot", code=1)
+for source in FOLDER / "plain.jot", "membership":
+    second.cli("contract", "register", source)
+for name in "calibration", "membership", "plain":
+    assert second.get(f"/v1/contracts/{name}")["description"]["compiler"] == 2
+    second.cli("contract", "verify", name)
+second.kill()
+
 # The output says how the founder gets an organisation.
 lab, output = create("lab", "--template", CONTRACTS / "calibration/calibration.jot")
 lab.start("--alone")

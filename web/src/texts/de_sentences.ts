@@ -19,6 +19,9 @@ const subjects = {
   "the collection {}": "Sammlung $1",
   "single function {}": "einzelne Funktion $1",
   "action {} of {}": "Aktion $1 von $2",
+  "until they are erased": "bis zu ihrer Löschung",
+  "for {} year": "$1 Jahr lang",
+  "for {} years": "$1 Jahre lang",
 };
 
 const contracts = {
@@ -63,6 +66,8 @@ const actions = {
   "The action {} has the condition `{…}` instead of `{…}`.":
     "Die Aktion $1 hat die Bedingung `$2` statt `$3`.",
   "The action {} has the condition `{…}`.": "Die Aktion $1 hat die Bedingung `$2`.",
+  "The action {} needs a reason.": "Die Aktion $1 braucht einen Grund.",
+  "The action {} no longer needs a reason.": "Die Aktion $1 braucht keinen Grund mehr.",
   "The action {} can change the records of all organisations.":
     "Die Aktion $1 kann die Einträge aller Organisationen ändern.",
   "The action {} can no longer change the records of other organisations.":
@@ -92,6 +97,38 @@ const collections = {
   "The description of the collection {} changes.": "Die Beschreibung der Sammlung $1 ändert sich.",
 };
 
+const audit = {
+  "The collection {} keeps earlier private values and files {*}.":
+    "Die Sammlung $1 bewahrt frühere private Werte und Dateien $2 auf.",
+  "The collection {} no longer keeps earlier private values and files.":
+    "Die Sammlung $1 bewahrt frühere private Werte und Dateien nicht mehr auf.",
+  "Those that exist already stay {*}.": "Die vorhandenen bleiben $1 erhalten.",
+  "Its private values stay in the history, and can still be erased.":
+    "Ihre privaten Werte bleiben im Verlauf und lassen sich weiterhin löschen.",
+  "If an earlier version has kept private values of {}, no action can erase them any more.":
+    "Falls eine frühere Version private Werte von $1 aufbewahrt hat, kann keine Aktion sie mehr " +
+    "löschen.",
+  "The collection {} keeps earlier private values, and nobody could erase them.":
+    "Die Sammlung $1 bewahrt frühere private Werte auf, und niemand könnte sie löschen.",
+  "Keep it, and its right `erase`.": "Behalten Sie die Sammlung und ihr Recht `erase`.",
+  "No action can then erase the earlier private values of {}.":
+    "Keine Aktion kann dann die früheren privaten Werte von $1 löschen.",
+  "The sign-off {} of {} is new, and means {…}.": "Die Freigabe $1 von $2 ist neu und bedeutet $3.",
+  "The sign-off {} of {} is removed, also from signed records.":
+    "Die Freigabe $1 von $2 entfällt, auch in freigegebenen Einträgen.",
+  "The sign-off {} of {} means {…}.": "Die Freigabe $1 von $2 bedeutet $3.",
+  "Signed records keep their meaning.": "Freigegebene Einträge behalten ihre Bedeutung.",
+  "The sign-off {} of {} refuses the authors of a record.":
+    "Wer einen Eintrag geschrieben hat, kann die Freigabe $1 von $2 nicht erteilen.",
+  "The sign-off {} of {} refuses those who write a record from now on.":
+    "Wer künftig einen Eintrag schreibt, kann die Freigabe $1 von $2 nicht erteilen.",
+  "The sign-off {} of {} no longer refuses the authors of a record.":
+    "Auch wer einen Eintrag geschrieben hat, kann jetzt die Freigabe $1 von $2 erteilen.",
+  "The sign-off {} of {} locks a record.": "Die Freigabe $1 von $2 sperrt einen Eintrag.",
+  "The sign-off {} of {} no longer locks a record.":
+    "Die Freigabe $1 von $2 sperrt einen Eintrag nicht mehr.",
+};
+
 const certificates = {
   "The certificate of {} is new.": "Die Bescheinigung für $1 ist neu.",
   "It shows {…} to its holder.": "Sie zeigt der Person, die sie erhält: $1.",
@@ -116,9 +153,8 @@ const members = {
     "$1 hat die Vorgabe $2, auch in gespeicherten Einträgen ohne Wert.",
   "{*} no longer has the default {…}.": "$1 hat nicht mehr die Vorgabe $2.",
   "{*} is removed.": "$1 entfällt.",
-  "Records keep its private values until their next change, and no action can erase them alone.":
-    "Die Einträge behalten die privaten Werte bis zu ihrer nächsten Änderung, und keine Aktion " +
-    "kann sie einzeln löschen.",
+  "Records keep its private values until their next change.":
+    "Die Einträge behalten die privaten Werte bis zu ihrer nächsten Änderung.",
   "Erase them first.": "Löschen Sie sie vorher.",
   "{*} is new, and {*}.": "$1 ist neu und $2.",
   "{*} changes its type or its limits.": "$1 erhält einen anderen Typ oder andere Grenzen.",
@@ -184,7 +220,7 @@ const texts: NodeSentences = {
   parts: subjects,
   whole: {
     ...contracts, ...actions, ...collections, ...certificates, ...corrections, ...warnings,
-    ...members,
+    ...audit, ...members,
   },
 };
 export default texts;

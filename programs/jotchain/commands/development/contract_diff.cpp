@@ -32,13 +32,15 @@ void print_difference_as_text(const ComparedContract& contract) {
 }
 
 void print_contract_difference(const ContractDiffOptions& options) {
-    const auto source = compile_file(options.file);
+    const auto source = compile_file(
+        options.file,
+        options.from.empty() ? request_generation(node_url(options.common)) : lang::kGeneration);
     if (source.contract.file.name.empty())
         throw UsageError{options.file +
                          " declares no contract. Begin it with `contract NAME version N;`."};
     auto contract = options.from.empty()
                         ? ComparedContract{node_url(options.common), source}
-                        : ComparedContract{compile_file(options.from, true), source};
+                        : ComparedContract{compile_earlier_file(options.from), source};
     auto& difference = contract.difference;
     if (contract.is_registered) difference.obstacles.clear();
     if (options.common.json)

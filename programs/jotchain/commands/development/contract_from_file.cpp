@@ -63,6 +63,20 @@ std::string write_key_fault(const design::ProposedSheet& sheet) {
     return fmt::format(" Rows without a key of their own: {}. In the key, {}.", count, fault);
 }
 
+design::AuditChoices choose_audit(const ProposalOptions& options) {
+    auto audit = options.audit;
+    const auto& sign_off = options.sign_off;
+    if (options.has_no_history && options.history_years)
+        throw UsageError{"Pass either --no-history or --history-years."};
+    if (sign_off.meaning.empty() && (sign_off.excludes_authors || sign_off.locks ||
+                                     sign_off.role != design::SignOffChoices{}.role))
+        throw UsageError{"--sign-role, --not-author and --locks need --sign MEANING."};
+    audit.keeps_history = !options.has_no_history;
+    audit.years = options.history_years.value_or(0);
+    if (!sign_off.meaning.empty()) audit.sign_off = sign_off;
+    return audit;
+}
+
 class ProposalCommand {
   public:
     ProposalCommand(const std::string& name, const ProposalOptions& options)
@@ -70,6 +84,7 @@ class ProposalCommand {
         choices_.title = name.empty() ? name_file() : name;
         choices_.role = options.role;
         choices_.utc_offset = find_utc_offset();
+        choices_.audit = choose_audit(options);
         choices_.encoding = options.encoding;
         choices_.other_sheets = {.header_row = static_cast<int>(options.header_row.value_or(0)),
                                  .date_order = options.date_order,
@@ -245,6 +260,13 @@ class ProposalCommand {
         print(
             "The import publishes the PUBLIC columns permanently. Keys and references must be "
             "public; --key and --private choose others. The names of all columns are public too.");
+        if (choices_.audit.keeps_history)
+            print(fmt::format("Replaced and deleted private values stay {}until a wallet with the "
+                              "role {} erases them. With --no-history, nodes delete them.",
+                              options_.history_years
+                                  ? fmt::format("for {} years, or ", *options_.history_years)
+                                  : "",
+                              choices_.audit.erase_role));
         if (options_.yes) return;
         require_yes("Write " + path + " with these public columns?", "nothing was written");
     }
@@ -288,6 +310,8 @@ class ProposalCommand {
         print("Created " + path + ". An admin registers it, gives its roles and imports the rows:");
         print("  jotchain contract register " + path);
         print("  jotchain roles WALLET --give " + join(roles, ","));
+        if (const auto& sign_off = choices_.audit.sign_off)
+            print("  jotchain roles WALLET --give " + sign_off->role);
         for (const auto index : proposal_.order)
             print("  " + write_import_command(proposal_.sheets[index], compiled));
     }

@@ -6,6 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "design/choices.hpp"
+
 namespace programs {
 
 struct ProposalOptions {
@@ -21,6 +23,10 @@ struct ProposalOptions {
     std::string date_order;
     std::string decimal_mark;
     std::optional<std::int64_t> header_row;
+    std::optional<std::int64_t> history_years;
+    bool has_no_history = false;
+    design::AuditChoices audit;  // the two options above and `sign_off` complete it
+    design::SignOffChoices sign_off;
     bool yes = false;
 };
 

@@ -3,6 +3,7 @@
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
 #include "contract/contract.hpp"
+#include "lang/registers/parse_register.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/development/contract_from_file.hpp"
 
@@ -93,6 +94,20 @@ void add_contract_new(cli::CommandLine& line) {
         "string, text, int, decimal, decimal(N), date, bool, choice or ref:COLLECTION");
     command.add_list("--omit COLUMN", from.omitted, "column to leave out");
     command.add_text("--role NAME", from.role, "role that may write (default: clerk)");
+    command.add_number("--history-years NUMBER", from.history_years, {1, lang::kHistoryYearsMax},
+                       "how long earlier private values stay (default: until they are erased)");
+    command.add_flag("--no-history", from.has_no_history,
+                     "let nodes delete earlier private values, as protocol version 2 requires");
+    command.add_text("--erase-role NAME", from.audit.erase_role,
+                     "role that may erase, with a history (default: admin)");
+    command.add_flag("--reasons", from.audit.needs_reasons,
+                     "require a reason for each correction, deletion and erasure");
+    command.add_text("--sign MEANING", from.sign_off.meaning, "add a sign-off, such as Checked");
+    command.add_text("--sign-role NAME", from.sign_off.role,
+                     "role that may sign (default: reviewer)");
+    command.add_flag("--not-author", from.sign_off.excludes_authors,
+                     "the authors of a record cannot sign it");
+    command.add_flag("--locks", from.sign_off.locks, "a signed record cannot be changed");
     command.add_text("--encoding NAME", from.encoding, "as for `jotchain import`");
     command.add_text("--date-order ORDER", from.date_order, "dmy, mdy or ymd");
     command.add_text("--decimal-mark MARK", from.decimal_mark, "point or comma");

@@ -112,15 +112,17 @@ void print_reader_notes(const lang::File& file) {
 /// A file has precedence over a template with its name.
 Source compile_file_or_template(const std::string& name, const CommonOptions& common) {
     const auto* built_in = templates::find_built_in(name);
+    const int generation = request_generation(node_url(common));
     if (built_in == nullptr || built_in->sources.size() != 1 ||
         std::filesystem::is_regular_file(name))
-        return compile_file(name);
-    const auto& [path, text] = built_in->sources.front();
+        return compile_file(name, generation);
+    const auto& [path, text] = built_in->choose_sources(generation).front();
     // A higher version keeps the day of the registered one.
     const auto registered =
         find(node_url(common), "/v1/contracts/" + lang::compile(text).value().file.name);
     return compile_template(path, text,
-                            registered ? lang::read_utc_offset(*registered) : find_utc_offset());
+                            registered ? lang::read_utc_offset(*registered) : find_utc_offset(),
+                            generation);
 }
 
 void register_contract(const ContractRegisterOptions& options) {

@@ -24,7 +24,8 @@ void add_dev(cli::CommandLine& line) {
     command.add_text(
         "--home DIR", options.network.home,
         "new data directory, which remains (default: a temporary one, which is deleted)");
-    command.add_flag("--sample", options.sample, "begin with the sample data of the template");
+    command.add_flag("--sample", options.network.sample,
+                     "begin with the sample data of the template");
     command.add_flag("--keep", options.network.keep, "do not delete the temporary data directory");
     command.add_number("--api-port PORT", options.network.api_port, {0, 65'535},
                        "port of the HTTP API and the web page (default: any free port)");

@@ -105,7 +105,7 @@ void create_network(NetworkCreateOptions options) {
     if (network.founder.empty()) network.founder = "founder";
     check_name(network.name);
     check_name(network.founder);
-    network.contracts = setup::NetworkTemplate{options.template_name};
+    network.contracts = setup::NetworkTemplate{options.template_name, network.protocol_version};
     network.organisation = read_organisation_option(options.organisation);
     if (const auto params = setup::params_of(network); network.protocol_version >= 2) {
         if (params.miner_spacing > 1)

@@ -152,7 +152,8 @@ void create_and_run(SetupOptions options, const std::function<void()>& when_read
 void set_up_network(SetupOptions options) {
     check_node_options(options.node);
     if (!options.template_name.empty())
-        options.network.contracts = setup::NetworkTemplate{options.template_name};
+        options.network.contracts =
+            setup::NetworkTemplate{options.template_name, options.network.protocol_version};
     static_cast<void>(
         setup::params_of(options.network));  // reports a mistake before the page opens
     const auto& common = options.node.common;

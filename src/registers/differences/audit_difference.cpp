@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "registers/differences/audit_difference.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+
+#include "base/loose_json.hpp"
+#include "lang/compiler.hpp"
+
+namespace registers {
+
+namespace loose = base::loose;
+using base::Json;
+
+namespace {
+
+constexpr std::int64_t kUntilErased = INT64_MAX;
+
+/// Returns 0 if the collection keeps no history.
+std::int64_t read_kept_years(const Json& entry) {
+    const Json* history = entry.find("history");
+    return history == nullptr ? 0 : loose::number_or(*history, "years", kUntilErased);
+}
+
+std::string name_kept_period(std::int64_t years) {
+    if (years == kUntilErased) return "until they are erased";
+    return fmt::format("for {} year{}", years, years == 1 ? "" : "s");
+}
+
+/// An `erase` of an older generation clears only the present values.
+bool can_erase_earlier_values(const Json& contract, const std::string& collection) {
+    return lang::read_generation(contract) >= 3 &&
+           std::ranges::any_of(
+               loose::members_or_none(loose::part_or_null(contract, {"description", "actions"})),
+               [&](const auto& action) {
+                   return loose::text_or_empty(action.value, "collection") == collection &&
+                          loose::text_or_empty(action.value, "verb") == "erase";
+               });
+}
+
+std::map<std::string, Json> list_sign_offs_by_name(const Json& entry) {
+    std::map<std::string, Json> all;
+    for (const Json& one : loose::items_or_none(loose::member_or_null(entry, "signs")))
+        all.emplace(loose::text_or_empty(one, "name"), one);
+    return all;
+}
+
+void describe_history_change(const std::string& collection, const Json& before, const Json& after,
+                             ContractDifference& result) {
+    const auto old = read_kept_years(before);
+    const auto years = read_kept_years(after);
+    if (old == years) return;
+    auto text =
+        years == 0
+            ? fmt::format("The collection {} no longer keeps earlier private values and files.",
+                          collection)
+            : fmt::format("The collection {} keeps earlier private values and files {}.",
+                          collection, name_kept_period(years));
+    if (years < old) text += " Those that exist already stay " + name_kept_period(old) + '.';
+    result.sentences.push_back(std::move(text));
+}
+
+void describe_sign_off_changes(const std::string& collection, const Json& before, const Json& after,
+                               ContractDifference& result) {
+    const auto say = [&](const std::string& name, const std::string& text) {
+        result.sentences.push_back(fmt::format("The sign-off {} of {} {}", name, collection, text));
+    };
+    auto earlier = list_sign_offs_by_name(before);
+    const auto later = list_sign_offs_by_name(after);
+    for (const auto& one : earlier)
+        if (!later.contains(one.first)) say(one.first, "is removed, also from signed records.");
+    for (const auto& item : later) {
+        const auto& sign_off = item.second;
+        const auto& old = earlier[item.first];
+        const auto meaning = base::quote_json(loose::text_or_empty(sign_off, "meaning"));
+        if (old.is_null())
+            say(item.first, "is new, and means " + meaning + '.');
+        else if (loose::text_or_empty(old, "meaning") != loose::text_or_empty(sign_off, "meaning"))
+            say(item.first, "means " + meaning + ". Signed records keep their meaning.");
+        const auto compare_flag = [&](const char* flag, const char* if_on, const char* if_off) {
+            const bool is_on = sign_off.find(flag) != nullptr;
+            if (is_on != (old.find(flag) != nullptr)) say(item.first, is_on ? if_on : if_off);
+        };
+        compare_flag("not_author",
+                     before.is_null() ? "refuses the authors of a record."
+                                      : "refuses those who write a record from now on.",
+                     "no longer refuses the authors of a record.");
+        compare_flag("locks", "locks a record.", "no longer locks a record.");
+    }
+}
+
+}  // namespace
+
+void describe_audit_changes(const Json& before, const Json& after, ContractDifference& result) {
+    for (const auto& [name, entry] : loose::members_or_none(after, "collections")) {
+        const auto& old = loose::part_or_null(before, {"collections", name});
+        describe_history_change(name, old, entry, result);
+        describe_sign_off_changes(name, old, entry, result);
+    }
+    for (const auto& [name, entry] : loose::members_or_none(before, "collections")) {
+        if (!can_erase_earlier_values(before, name) || can_erase_earlier_values(after, name))
+            continue;
+        if (entry.find("history") == nullptr) {
+            result.sentences.push_back("If an earlier version has kept private values of " + name +
+                                       ", no action can erase them any more. Erase them first.");
+            continue;
+        }
+        result.hazards.push_back("The collection " + name +
+                                 " keeps earlier private values, and nobody could erase them. Keep "
+                                 "it, and its right `erase`.");
+        result.obstacles.push_back(result.hazards.back());
+    }
+}
+
+}  // namespace registers

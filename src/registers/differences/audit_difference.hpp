@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include "registers/differences/contract_difference.hpp"
+
+namespace registers {
+
+/// Says how history, erasure and sign-offs differ between two contracts.  `before` is null for a
+/// new one.  It is a hazard if nobody could erase the values that the earlier one keeps.
+void describe_audit_changes(const base::Json& before, const base::Json& after,
+                            ContractDifference& result);
+
+}  // namespace registers
