@@ -42,4 +42,22 @@ TEST(ReleasedSources, compile_to_the_same_bytes_and_pass_the_same_tests) {
     EXPECT_EQ(count, 118);
 }
 
+// Networks of protocol version 2 get this code, and `contract verify` must reproduce it.  The
+// hashes are from a program whose newest generation was 2, so never change them.
+TEST(ReleasedSources, generation_2_keeps_its_bytes) {
+    for (const auto& [file, hash] :
+         {std::pair{"contracts/calibration/protocol_2.jot",
+                    "233525a6c67011bfe1a887201b6b8fbd44b48185916d2675b47953537b1c6949"},
+          {"contracts/membership/protocol_2.jot",
+           "0310f197f30f0797c7ddb6e476253caee78095f765ab97a57e634f191eb1ea58"},
+          {"tests/contracts/calibration.jot",
+           "b314ffa77b83b83cfafdd9999aed93be6033022df602038dd0ad165334f2e395"}}) {
+        const auto contract = lang::compile(source_tree::read(file), 2).value();
+        std::string payloads;
+        for (const auto& action : contract.actions)
+            payloads += base::write_json(lang::payload(action, {}));
+        EXPECT_EQ(base::hex(base::sha256(payloads)), hash) << file;
+    }
+}
+
 }  // namespace

@@ -11,6 +11,7 @@
 #include "lang/cursor.hpp"
 #include "lang/ownership.hpp"
 #include "lang/registers/declarations.hpp"
+#include "lang/registers/erasure.hpp"
 #include "lang/registers/file_types.hpp"
 #include "lang/registers/literals.hpp"
 #include "lang/registers/refusals.hpp"
@@ -71,6 +72,12 @@ std::string write_limit_test(const std::string& value, const Type& type) {
     if (*min > 0 && type.has_private) test = fmt::format("len({}) == 0 || ", value);
     return test + (*min > 0 ? fmt::format("len({}) >= {} && ", value, *min) : "") +
            fmt::format("len({}) <= {}", value, *max);
+}
+
+/// The next owner of a key could erase the earlier values of the last one.
+bool reserves_deleted_keys(const Collection& collection, const File& file) {
+    return file.generation >= 3 && collection.is_owned && collection.declared &&
+           (collection.declared->history || !list_erasable_names(collection, file).empty());
 }
 
 /// By the name of the target: the texts in the index, and the collections that refer to it.
@@ -172,7 +179,7 @@ class StorageWriter {
     [[nodiscard]] std::string write_first_revision() const {
         if (!notes_deletions()) return "1";
         const auto key = write_note_key(collection_, "key");
-        if (file_.generation < 3 || !collection_.is_owned) return "__first_revision(" + key + ')';
+        if (!reserves_deleted_keys(collection_, file_)) return "__first_revision(" + key + ')';
         return fmt::format("__first_own_revision({}, record.owner, {})", key,
                            write_refusal(kRecordForeign, {{name_record(collection_)}}));
     }
@@ -400,7 +407,8 @@ void write_storage_functions(File& file, TypeTable& types, SourceWriter& out) {
     out.set_origin(index.position);
     write_counter(index.name, file.generation, out);
     if (file.generation >= 2) write_note_reader(index.name, out);
-    if (file.generation >= 3 && std::ranges::any_of(file.collections, &Collection::is_owned))
+    if (std::ranges::any_of(file.collections,
+                            [&](auto& one) { return reserves_deleted_keys(one, file); }))
         write_own_note_reader(index.name, out);
     write_author_functions(file, out);
     file.collections.push_back(std::move(index));

@@ -12,7 +12,7 @@
 // The deletion of a declared record leaves a note with its last `revision` and its `owner` under
 // the SHA-256 of COLLECTION#KEY.  The next record with this key removes the note, and continues the
 // revisions.  So an update of the deleted record cannot change the new one.  From generation 3 on,
-// only the last owner can use the key again, because its next owner could erase the earlier values.
+// only the last owner can use the key again if the collection has a history or values to erase.
 // sign_offs.hpp describes the lists of authors, which are in the index too.
 //
 // Stored indexes depend on these texts, so they must never change.
@@ -32,8 +32,7 @@ std::string name_generated(const std::string& prefix, const Collection& collecti
 std::string write_note_key(const Collection& collection, const std::string& key);
 /// Declares `existed` and `old` in a function that has `key` and `record`.
 void write_old_record(const Collection& collection, SourceWriter& out);
-/// Returns the test whether `old` and `record` differ in a member.  Without a name, it compares
-/// all.
+/// Returns the test whether `old` and `record` differ in a member, or without a name at all.
 std::string write_difference_test(const Field& member);
 
 /// Names the functions in the collections that need them, and adds the index to the file if it
