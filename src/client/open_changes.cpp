@@ -244,6 +244,9 @@ std::string OpenChanges::describe_organisation_action(const Json& action) const 
                            id, roles("give"), roles("take"), explain("give"));
     if (name == "organisation.suspend")
         return "Suspend the organisation " + id + ". All its staff then count as revoked.";
+    if (name == "organisation.resume" && action.find("token") != nullptr)
+        return "Take back the organisation " + id + ", which has left. As its manager, " +
+               name_applicant(action) + " agrees.";
     if (name == "organisation.resume") return "End the suspension of the organisation " + id + '.';
     if (name == "organisation.appoint")
         return "Appoint " + name_applicant(action) + " as a manager of " + id + '.';
@@ -331,11 +334,12 @@ Json::Array OpenChanges::list_warnings(const Change& change) const {
     Json::Array warnings;
     if (const Json* listed = find_in_attention(change); listed && listed->find("warnings"))
         warnings = list_of(*listed, "warnings");
-    const auto timeout =
-        number_of(member_of(get(url_, "/v1/network"), "params"), "finality_timeout_blocks");
+    const auto rules = get(url_, "/v1/state/params/now");
+    const auto timeout = number_of(member_of(rules, "params"), "finality_timeout_blocks");
     for (const auto& others :
          {api::warn_of_parameters(change.actions, timeout),
-          api::warn_of_appointments(change.actions), request_switch_warnings(url_, change.actions)})
+          api::warn_of_appointments(change.actions, number_of(rules, "protocol_version")),
+          request_switch_warnings(url_, change.actions)})
         for (const Json& other : others)
             if (std::ranges::count(warnings, other) == 0) warnings.push_back(other);
     return warnings;

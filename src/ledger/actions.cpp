@@ -97,6 +97,11 @@ constexpr std::array kActions{
     ProtocolAction{"staff.revoke", 20'000, Permission::manager, revoke_staff, kNotInChanges},
     ProtocolAction{"staff.set_manager", 20'000, Permission::manager, set_manager, kNotInChanges},
     ProtocolAction{"staff.set_roles", 20'000, Permission::manager, set_staff_roles, kNotInChanges},
+    // From version 3 on.
+    ProtocolAction{"organisation.accept", 20'000, Permission::appointee, accept_appointment,
+                   kNotInChanges, 3},
+    ProtocolAction{"organisation.cancel", 20'000, Permission::manager, cancel_appointment,
+                   kNotInChanges, 3},
 };
 
 }  // namespace
@@ -113,7 +118,7 @@ const ProtocolAction* find_proposed_action(const Json& item, std::int64_t versio
     const auto* action = name == nullptr || name->string() == nullptr
                              ? nullptr
                              : find_protocol_action(*name->string());
-    return action != nullptr && action->first_version() <= version ? action : nullptr;
+    return action != nullptr && action->first_version <= version ? action : nullptr;
 }
 
 std::int64_t gas_of(const ProtocolAction& action, const base::Json& arguments,
@@ -138,6 +143,7 @@ bool may_use(const ProtocolAction& action, const base::Json& arguments, const Wa
         }
         case Permission::manager: return sender.staff && sender.staff->is_manager;
         case Permission::staff: return sender.staff.has_value();
+        case Permission::appointee:
         case Permission::any_wallet: return true;
     }
     std::unreachable();

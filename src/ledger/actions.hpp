@@ -14,6 +14,7 @@ enum class Permission {
     admin_or_owner,  // admins, and the wallet that the argument `wallet` names
     manager,         // of any organisation
     staff,           // of any organisation
+    appointee,       // any wallet that still has its key; the action checks the rest
     any_wallet,
 };
 
@@ -33,11 +34,8 @@ struct ProtocolAction {
     Permission permission;
     Apply* apply;
     NeedsApproval* needs_approval;  // null if a proposed change cannot contain the action
-
-    /// The actions of version 2 have a dot in their names, which no function of version 1 can have.
-    [[nodiscard]] constexpr std::int64_t first_version() const {
-        return name.contains('.') ? 2 : 1;
-    }
+    /// Later actions have a dot in their names, which no function of version 1 can have.
+    std::int64_t first_version = name.contains('.') ? 2 : 1;
 };
 
 std::span<const ProtocolAction> protocol_actions();

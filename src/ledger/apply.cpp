@@ -56,10 +56,10 @@ base::RuleResult<CheckedAction> check_action(const Json& action, const Wallet& s
     const std::string& name = *action.find("action")->string();
     if (const auto* protocol = find_protocol_action(name)) {
         const auto version = rules_at(context.before, context.height).version;
-        if (version < protocol->first_version())
-            return Refusal{Fault::unknown_action,
-                           name +
-                               " needs protocol version 2. See `jotchain network params --help`"};
+        if (version < protocol->first_version)
+            return Refusal{Fault::unknown_action, name + " needs protocol version " +
+                                                      std::to_string(protocol->first_version) +
+                                                      ". See `jotchain network params --help`"};
         if (!may_use(*protocol, action, sender))
             return Refusal{Fault::missing_role,
                            name + ": " + describe_permission(protocol->permission)};

@@ -23,8 +23,8 @@ Json deny(const std::string& reason) {
 
 TEST(Actions, no_function_can_have_the_name_of_a_protocol_action) {
     for (const auto& action : protocol_actions())
-        EXPECT_TRUE(action.first_version() == 1 ? contract::is_reserved_action(action.name)
-                                                : !contract::is_name(action.name))
+        EXPECT_TRUE(action.first_version == 1 ? contract::is_reserved_action(action.name)
+                                              : !contract::is_name(action.name))
             << action.name;
 }
 

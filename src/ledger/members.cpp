@@ -98,9 +98,9 @@ base::RuleResult<Registration> check_wallet_token(const Json& token, const std::
     return Registration{*key, *name};
 }
 
-base::RuleResult<Roles> parse_roles(const Json& value) {
+base::RuleResult<Roles> parse_roles(const Json& value, std::size_t count_max) {
     const auto* list = value.array();
-    if (list == nullptr || list->size() > kRolesMax) return Fault::bad_role;
+    if (list == nullptr || list->size() > count_max) return Fault::bad_role;
     Roles roles;
     for (const Json& role : *list) {
         const auto* name = role.string();
@@ -274,9 +274,9 @@ base::RuleResult<void> set_key(const Json& arguments, const TxContext& context, 
     return {};
 }
 
-base::RuleResult<void> remove_witness_role(const Wallet& wallet, Overlay& changes) {
+base::RuleResult<void> remove_role(const Wallet& wallet, std::string_view role, Overlay& changes) {
     auto roles = wallet.listed_roles();
-    std::erase(roles, "witness");
+    std::erase(roles, role);
     if (const auto updated = update_role_records(wallet.id, wallet.roles, roles, changes); !updated)
         return updated;
     set_wallet_member(wallet.id, "roles", strings_to_json(roles), changes);

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "ledger/apply.hpp"
+#include "ledger/limits.hpp"
 
 namespace ledger {
 
@@ -29,7 +30,8 @@ base::RuleResult<Registration> check_wallet_token(const base::Json& token,
                                                   const std::string& subject,
                                                   const TxContext& context, ValidationCache& cache);
 /// Refuses with `bad_role`.
-base::RuleResult<std::vector<std::string>> parse_roles(const base::Json& value);
+base::RuleResult<std::vector<std::string>> parse_roles(const base::Json& value,
+                                                       std::size_t count_max = kRolesMax);
 /// Sets one member of the record of a wallet.  Null removes it.
 void set_wallet_member(const base::WalletId& id, const char* name, const base::Json& value,
                        Overlay& changes);
@@ -53,8 +55,8 @@ base::RuleResult<void> set_roles(const base::Json& arguments, const TxContext& c
 base::RuleResult<void> set_key(const base::Json& arguments, const TxContext& context,
                                Overlay& changes, ValidationCache& cache);
 
-/// Removes the role `witness` from a wallet that has it.  Refuses with `last_of_role`.
-base::RuleResult<void> remove_witness_role(const Wallet& wallet, Overlay& changes);
+/// Removes a role from a wallet that has it.  Refuses with `last_of_role`.
+base::RuleResult<void> remove_role(const Wallet& wallet, std::string_view role, Overlay& changes);
 
 /// The record roles/ROLE for the role `admin`, `miner` or `witness`: the wallets that have the role
 /// and are not revoked, sorted by id.

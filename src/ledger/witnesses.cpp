@@ -226,7 +226,7 @@ base::RuleResult<void> apply_evidence(const Json& arguments, const TxContext& co
     const auto wallet = find_wallet(changes, signer->wallet);
     if (!wallet->has_role("witness"))
         return Refusal{Fault::bad_evidence, "the wallet does not have the role witness"};
-    return remove_witness_role(*wallet, changes);
+    return remove_role(*wallet, "witness", changes);
 }
 
 }  // namespace ledger

@@ -70,7 +70,7 @@ std::vector<std::string> read_role_guard(const Json& action) {
 
 Json::Array make_role_guards(const ContractDraft& draft, const contract::RecordView& state) {
     const auto roles = keep_unguarded(list_roles_for_any_owner(draft), state);
-    if (roles.empty()) return {};
+    if (roles.empty() || draft.payload.find("powerful_roles") != nullptr) return {};
     const auto organisations = ledger::organisation_ids(state);
     if (organisations.empty()) return {};
     return Json::Array(1, make_role_guard(organisations.front(), roles));

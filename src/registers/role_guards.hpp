@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // A role of an action `for any owner` opens the records of all organisations, so one admin alone
-// must not be able to give it.  The rules demand approval for each role that was ever granted to an
-// organisation.  So a *guard*, an `organisation.grant` that gives and takes the role at once,
-// protects it without a rule of its own.
+// must not be able to give it.  From protocol version 3 on, the contract token names such roles.
+// Version 2 demands approval for each role that was ever granted to an organisation.  So there a
+// *guard*, an `organisation.grant` that gives and takes the role at once, protects it.
 #pragma once
 #include <set>
 #include <string>

@@ -131,10 +131,15 @@ std::unique_ptr<chain::Chain> create_network(const chain::GenesisOptions& option
 
 std::string sign_staff(jose::Signer& signer, std::string_view name, std::string_view organisation,
                        const base::NetworkId& network, base::Time iat, ledger::Post post) {
+    return sign_consent(signer, name, ledger::staff_subject(organisation, post), network, iat);
+}
+
+std::string sign_consent(jose::Signer& signer, std::string_view name, const std::string& subject,
+                         const base::NetworkId& network, base::Time iat) {
     const base::Time exp{iat.seconds + (std::int64_t{30} * 24 * 60 * 60)};
     auto payload =
         *base::parse_json(ledger::wallet_payload(name, signer.key(), &network, iat, exp));
-    payload.set("sub", ledger::staff_subject(organisation, post));
+    payload.set("sub", subject);
     return jose::sign_token(signer, jose::Typ::wallet, base::write_json(payload));
 }
 

@@ -36,6 +36,9 @@ base::Json set_key(const base::WalletId& wallet, jose::Signer& new_key,
 std::string sign_staff(jose::Signer& signer, std::string_view name, std::string_view organisation,
                        const base::NetworkId& network, base::Time iat,
                        ledger::Post post = ledger::Post::staff);
+/// The same for any member `sub`.
+std::string sign_consent(jose::Signer& signer, std::string_view name, const std::string& subject,
+                         const base::NetworkId& network, base::Time iat);
 /// The actions that register a contract.  Each upload fits into a transaction.
 struct ContractActions {
     std::vector<base::Json> uploads;

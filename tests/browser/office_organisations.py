@@ -199,7 +199,7 @@ assert "clerk" not in admin.text("dialog") and "Revoke" not in admin.text("dialo
 admin.click("Cancel")
 admin.check_accessibility("members_of_organisations")
 
-# A manager whom the admins appoint needs a confirmation.
+# A manager whom the admins appoint must wait, unless the organisation confirms him.
 admin.go("#organisations/alpha")
 admin.click("Appoint a manager")
 expect_sign_in(guest)
@@ -208,16 +208,21 @@ admin.click("It is the same")
 admin.click("Propose it")
 approve("approve_appoint", f"Appoint “{DAVE.name}” as a manager of {ALPHA}", "from outside the organisation")
 guest.see(DAVE.name, ".me")
-guest.go("#organisations/alpha")
-guest.see("jotchain organisation confirm 1")
+guest.go("#home")
+guest.click("Look", "The admins have appointed you")
+guest.see("this person can take office and remove")
+assert "Take office…" not in guest.text()
 guest.check_accessibility("appointed")
 manager.go("#home")
 manager.click("Look", "The admins have appointed a manager")
-manager.see("This is not confirmed.")
+manager.see("Reject…")
 manager.check_accessibility("unconfirmed")
 manager.click("Confirm…")
 manager.click("Confirm")
-guest.see_no("This is not confirmed.")
+guest.click("Take office…")
+guest.click("Take office")
+manager.see_no("The admins have appointed")
+manager.see(f"{DAVE.name} Manager", "tbody")
 
 # The approval of a contract has the node's words.  The form then says that its readers have changed.
 # A member cannot get more readers, so the new version has another collection.

@@ -77,12 +77,12 @@ def wait_for_each_other(laboratories):
     wait_for("the blocks", lambda: all(one.status()["height"] >= height for one in laboratories))
 
 
-def start_laboratories(network_name):
+def start_laboratories(network_name, *choices):
     """Returns the running nodes.  The wallet of alpha is the only admin."""
     alpha, *others = all_three = [Laboratory(*names) for names in
                                   (("alpha", "alice"), ("beta", "bob"), ("gamma", "carol"))]
     wallets = [option for one in others for option in one.registration]
-    alpha.create_network(network_name, "--segment-blocks", 4, *wallets, closed=True)
+    alpha.create_network(network_name, "--segment-blocks", 4, *wallets, *choices, closed=True)
     options = ("--api-rate", 0, "--log-level", "trace")
     alpha.start(*options)
     for one in others:

@@ -267,10 +267,13 @@ export interface Contract {
 }
 export interface Appointment {
   number: number; manager: string; confirmed: boolean; nodes: string[];
+  /** These two are present until the appointee takes office, or the appointment is cancelled. */
+  key?: string; not_before?: number;
+  cancelled?: boolean;
 }
 export interface Organisation {
   id: string; name: string; roles: string[]; managers: string[]; staff_count: number;
-  appointments: Appointment[]; suspended?: number;
+  appointments: Appointment[]; suspended?: number; left?: boolean;
 }
 /** The posts are for `staff.add`, `organisation.create` and `organisation.appoint`. */
 export interface Invitation { organisation: string; post: "staff" | "first_manager" | "manager" }

@@ -19,7 +19,8 @@ PROTOCOL_ACTIONS = {"approve_change", "evidence", "propose_change", "register_fu
                     "withdraw_change", "contract.register", "contract.retire", "contract.upload",
                     "organisation.appoint", "organisation.confirm", "organisation.create", "organisation.grant",
                     "organisation.leave", "organisation.resume", "organisation.suspend", "staff.add", "staff.restore",
-                    "staff.revoke", "staff.set_manager", "staff.set_roles"}
+                    "staff.revoke", "staff.set_manager", "staff.set_roles", "organisation.accept",
+                    "organisation.cancel"}
 
 
 def _check_proposal(proposal):

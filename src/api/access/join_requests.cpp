@@ -41,6 +41,10 @@ bool is_still_wanted(const Applicant& applicant, const ledger::State& state) {
     const auto wallet =
         id.empty() ? std::nullopt : ledger::find_wallet_by_key(state, applicant.key);
     if (!wallet || wallet->revoked) return false;
+    const auto organisation = applicant.post == ledger::Post::manager
+                                  ? ledger::find_organisation(state, id)
+                                  : std::nullopt;
+    if (organisation && organisation->find_waiting(applicant.key)) return false;
     if (!wallet->staff) return true;
     return applicant.post == ledger::Post::manager && wallet->organisation() == id &&
            !wallet->staff->is_manager;

@@ -16,11 +16,10 @@ namespace {
 
 Json summarise_organisation(const ledger::Organisation& organisation) {
     Json::Array appointments;
-    for (const auto& [manager, is_confirmed, nodes] : organisation.appointments)
-        appointments.push_back(Json::object({{"confirmed", is_confirmed},
-                                             {"manager", base::text(manager)},
-                                             {"nodes", ledger::ids_to_json(nodes)},
-                                             {"number", std::ssize(appointments) + 1}}));
+    for (const auto& appointment : organisation.appointments) {
+        auto& item = appointments.emplace_back(ledger::to_json(appointment));
+        item.set("number", std::ssize(appointments));
+    }
     auto summary = Json::object({{"appointments", std::move(appointments)},
                                  {"id", organisation.id},
                                  {"managers", ledger::ids_to_json(organisation.managers)},
@@ -28,6 +27,7 @@ Json summarise_organisation(const ledger::Organisation& organisation) {
                                  {"roles", ledger::strings_to_json(organisation.roles)},
                                  {"staff_count", organisation.staff}});
     if (organisation.suspended) summary.set("suspended", *organisation.suspended);
+    if (organisation.has_left) summary.set("left", true);
     return summary;
 }
 

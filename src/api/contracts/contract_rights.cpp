@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "api/contracts/contracts.hpp"
+#include "api/records/documents.hpp"
 #include "api/status/change_warnings.hpp"
 #include "base/loose_json.hpp"
 #include "lang/compiler.hpp"
@@ -64,8 +65,13 @@ std::string name_granting_organisations(const std::string& role, const ledger::S
 Json::Array warn_of_role_holders(std::set<std::string> roles, const Json::Array& actions,
                                  const ledger::State& state) {
     std::set<std::string> guarded;
-    for (const Json& action : actions)
+    for (const Json& action : actions) {
         for (auto& role : registers::read_role_guard(action)) guarded.insert(std::move(role));
+        if (loose::text_or_empty(action, "action") != "contract.register") continue;
+        const auto payload = payload_of(loose::text_or_empty(action, "token")).value_or(Json{});
+        for (auto& role : loose::list_texts(payload, "powerful_roles"))
+            guarded.insert(std::move(role));
+    }
     roles.insert(guarded.begin(), guarded.end());
     Json::Array warnings;
     for (const auto& role : roles) {

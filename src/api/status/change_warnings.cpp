@@ -105,7 +105,7 @@ Json::Array warn_of_parameters(const Json::Array& actions, std::int64_t timeout_
     return warnings;
 }
 
-Json::Array warn_of_appointments(const Json::Array& actions) {
+Json::Array warn_of_appointments(const Json::Array& actions, std::int64_t protocol_version) {
     Json::Array warnings;
     for (const Json& action : actions) {
         const Json* name = action.find("action");
@@ -113,11 +113,13 @@ Json::Array warn_of_appointments(const Json::Array& actions) {
         if (!name || *name != Json{"organisation.appoint"} || !id || !id->string()) continue;
         warnings.push_back(make_warning(
             "appointment",
-            fmt::format("The new manager can act for {} at once, and revoke its other managers. "
+            fmt::format("The new manager can act for {} {}, and revoke its other managers. "
                         "Approve this only if the organisation has asked for it, because its "
                         "managers have lost their keys. Its nodes give the new manager no private "
                         "values until they have confirmed the appointment.",
-                        *id->string())));
+                        *id->string(),
+                        protocol_version < 3 ? "at once"
+                                             : "after 7 days unless a manager cancels this")));
     }
     return warnings;
 }
@@ -126,7 +128,8 @@ Json::Array warn_of_change(const std::string& id, const ledger::Change& change,
                            const chain::ValidBlock& tip, KeyReplacements& replacements,
                            LimitedBlocks& blocks) {
     auto warnings = warn_of_parameters(change.actions, find_highest_timeout(tip.state));
-    std::ranges::move(warn_of_appointments(change.actions), std::back_inserter(warnings));
+    std::ranges::move(warn_of_appointments(change.actions, tip.rules.version),
+                      std::back_inserter(warnings));
     const auto admins = ledger::wallets_with_role(tip.state, "admin");
     const auto valid = ledger::valid_approvals(change, tip.state, tip.rules.version);
     for (const auto& approver : change.approvals) {

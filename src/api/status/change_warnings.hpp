@@ -26,7 +26,8 @@ const std::int64_t* find_parameter(const base::Json& owner, const char* list, co
 base::Json::Array warn_of_parameters(const base::Json::Array& actions, std::int64_t timeout_blocks);
 
 /// Returns a warning for each `organisation.appoint`.  The actions need not be valid.
-base::Json::Array warn_of_appointments(const base::Json::Array& actions);
+base::Json::Array warn_of_appointments(const base::Json::Array& actions,
+                                       std::int64_t protocol_version);
 
 /// Returns all warnings about a change that is open after `tip`.
 base::Json::Array warn_of_change(const std::string& id, const ledger::Change& change,

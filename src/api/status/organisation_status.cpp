@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "api/status/advice.hpp"
+#include "base/time_text.hpp"
 #include "ledger/organisations/organisation.hpp"
 #include "private_data/snapshot.hpp"
 
@@ -43,10 +44,21 @@ std::vector<std::string> organisation_advice(const engine::View& view, const Nod
     const auto& state = view.tip->state;
     const auto organisation = ledger::find_organisation(state, own->organisation()).value();
     std::vector<std::string> sentences;
-    for (int number = 0; const auto& [manager, is_confirmed, nodes] : organisation.appointments) {
+    for (int number = 0; const auto& [manager, is_confirmed, nodes, waiting, is_cancelled] :
+                         organisation.appointments) {
         ++number;
         const auto wallet = ledger::find_wallet(state, manager).value();
-        if (is_confirmed || wallet.revoked || std::ranges::binary_search(nodes, own->id)) continue;
+        if (is_confirmed || is_cancelled) continue;
+        // The admins can restore a revoked appointee, so that does not end the warning.
+        if (waiting)
+            sentences.push_back(fmt::format(
+                "The admins have appointed {0} ({1}) as a manager of {2}. From {3} on, this wallet "
+                "can take office and remove the other managers. If your organisation has asked for "
+                "that, a manager runs `jotchain organisation confirm {4}`. Otherwise a manager "
+                "must run `jotchain organisation cancel {4}`.",
+                base::quote_json(wallet.name), base::text(manager), organisation.id,
+                base::utc_text(waiting->not_before), number));
+        if (waiting || wallet.revoked || std::ranges::binary_search(nodes, own->id)) continue;
         sentences.push_back(fmt::format(
             "The admins have appointed {} ({}) as a manager of {}. This node gives no private "
             "values of the organisation to that wallet, or to staff whose rights come from it. If "

@@ -111,6 +111,11 @@ Json::Array warn_of_switch(const Json::Array& actions, const engine::View& view,
     auto warnings = is_switch ? warn_of_programs(*version, view, info) : Json::Array{};
     if (version.value_or(planned.version) < 2) return warnings;
 
+    if (is_switch && *version == 3)
+        warnings.push_back(make_warning(
+            "trails",
+            "Each existing record becomes the first entry of a trail, so the first block of "
+            "version 3 takes longer. Statements show only the changes from then on."));
     const bool begins_follow_ups = is_switch && tip.rules.version < 2;
     const auto spacing = find_new_value(actions, "miner_spacing");
     if ((begins_follow_ups || spacing) && spacing.value_or(planned.params.miner_spacing) > 1)

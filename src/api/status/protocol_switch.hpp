@@ -11,7 +11,8 @@
 namespace api {
 
 /// Returns the warnings (change_warnings.hpp) that depend on the programs of the miners and
-/// witnesses, and those about parameters that keep version 2 slow.  The actions need not be valid.
+/// witnesses, those about parameters that keep version 2 slow, and that about the beginning of
+/// trails.  The actions need not be valid.
 base::Json::Array warn_of_switch(const base::Json::Array& actions, const engine::View& view,
                                  const NodeInfo& info);
 

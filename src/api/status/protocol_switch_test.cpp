@@ -122,6 +122,15 @@ TEST(ProtocolSwitch, names_the_parameters_that_keep_version_2_slow) {
     EXPECT_THAT(current.warn(R"({"interval_seconds":3})"), IsEmpty());
 }
 
+TEST(ProtocolSwitch, says_when_trails_begin_and_who_lacks_version_3) {
+    SwitchingNetwork node{2, params_with_interval(4)};
+    node.connect("founder", 3);
+    node.connect("alice", 2);
+    EXPECT_THAT(node.warn(R"({"protocol_version":3})"),
+                ElementsAre("older_programs alice", "trails"));
+    EXPECT_THAT(SwitchingNetwork{3}.warn(R"({"protocol_version":3})"), IsEmpty());
+}
+
 TEST(ProtocolSwitch, a_plan_names_its_time_if_it_has_one) {
     EXPECT_EQ(describe_start({70}, std::nullopt), "from block 70 on");
     EXPECT_EQ(describe_start({70}, base::Time{86'400}),

@@ -112,8 +112,7 @@ std::string find_finality_stop(const Removals& removals, const chain::ValidBlock
                 "Without the votes of {}, no block can become final. An admin must first take the "
                 "role with `jotchain roles NAME --take witness`. Its node must continue to vote "
                 "until `jotchain wallet list` no longer shows it in the list of witnesses. If that "
-                "cannot wait, an admin adds --force, and runs `jotchain finality recover` "
-                "afterwards.",
+                "cannot wait, add --force. An admin then runs `jotchain finality recover`.",
                 fmt::join(names, ", "));
     }
     return {};

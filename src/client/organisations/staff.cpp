@@ -19,6 +19,17 @@ namespace client {
 
 using base::Json;
 
+namespace {
+
+std::string sign_consent(jose::Signer& signer, const std::string& name,
+                         const base::NetworkId& network, const std::string& subject) {
+    auto payload = *base::parse_json(make_wallet_payload(signer.key(), name, &network));
+    payload.set("sub", subject);
+    return jose::sign_token(signer, jose::Typ::wallet, base::write_json(payload));
+}
+
+}  // namespace
+
 void check_organisation_id(const std::string& id) {
     if (!contract::is_name(id))
         throw UsageError{base::quote_json(id) +
@@ -98,9 +109,23 @@ std::string sign_staff_token(jose::Signer& signer, const std::string& name,
                              const base::NetworkId& network, const std::string& organisation,
                              ledger::Post post) {
     check_organisation_id(organisation);
-    auto payload = *base::parse_json(make_wallet_payload(signer.key(), name, &network));
-    payload.set("sub", ledger::staff_subject(organisation, post));
-    return jose::sign_token(signer, jose::Typ::wallet, base::write_json(payload));
+    return sign_consent(signer, name, network, ledger::staff_subject(organisation, post));
+}
+
+std::string sign_resume_token(jose::Signer& signer, const std::string& name,
+                              const base::NetworkId& network, const std::string& organisation,
+                              std::int64_t left_at) {
+    check_organisation_id(organisation);
+    return sign_consent(signer, name, network, ledger::resume_subject(organisation, left_at));
+}
+
+Json request_appointment(const std::string& url, const std::string& organisation,
+                         std::int64_t number) {
+    const auto all = list_of(request_organisation(url, organisation), "appointments");
+    if (number < 1 || number > std::ssize(all))
+        throw UsageError{"There is no such appointment. `jotchain organisation show " +
+                         organisation + "` lists them."};
+    return all.at(static_cast<std::size_t>(number - 1));
 }
 
 Json::Array create_organisation_actions(const std::string& url, const std::string& id,

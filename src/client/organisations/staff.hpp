@@ -43,6 +43,13 @@ std::string write_request_command(const std::string& organisation, ledger::Post 
 std::string sign_staff_token(jose::Signer& signer, const std::string& name,
                              const base::NetworkId& network, const std::string& organisation,
                              ledger::Post post);
+/// Returns the wallet token with which a manager agrees to the return of the organisation.
+std::string sign_resume_token(jose::Signer& signer, const std::string& name,
+                              const base::NetworkId& network, const std::string& organisation,
+                              std::int64_t left_at);
+/// Returns the appointment with this number.  Throws UsageError if there is none.
+base::Json request_appointment(const std::string& url, const std::string& organisation,
+                               std::int64_t number);
 
 /// Returns `organisation.create`, and the guard that roles for any owner still lack.  The signer of
 /// the token becomes the first manager.  Throws UsageError if another organisation has this name.

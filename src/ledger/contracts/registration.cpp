@@ -8,7 +8,10 @@
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/contracts/uploads.hpp"
 #include "ledger/functions.hpp"
+#include "ledger/members.hpp"
+#include "ledger/organisations/organisation.hpp"
 #include "ledger/organisations/record_lists.hpp"
+#include "ledger/protocol.hpp"
 
 namespace ledger {
 
@@ -101,10 +104,12 @@ std::optional<std::string> find_contract_source(const contract::RecordView& stat
     return *base::parse_json(*text)->find("source")->string();
 }
 
-base::RuleResult<void> check_contract_payload(const Json& payload) {
+base::RuleResult<void> check_contract_payload(const Json& payload, std::int64_t protocol_version) {
+    const Json* roles = payload.find("powerful_roles");
     if (!base::has_members(payload,
                            {"collections", "functions", "iat", "name", "source", "version"},
-                           {"description"}))
+                           {"description", "powerful_roles"}) ||
+        (roles != nullptr && protocol_version < 3))
         return Refusal{Fault::payload_members, "contract token"};
     const auto refuse = [](const char* member) { return Refusal{Fault::payload_value, member}; };
     const auto* name = payload.find("name")->string();
@@ -125,6 +130,8 @@ base::RuleResult<void> check_contract_payload(const Json& payload) {
     if (const Json* description = payload.find("description"))
         if (!description->members() || contract::depth_of(*description) > kDescriptionDepthMax)
             return refuse("description");
+    if (roles != nullptr && (!parse_roles(*roles, kPowerfulRolesMax) || roles->array()->empty()))
+        return refuse("powerful_roles");
     for (const auto& collection : *collections)
         if (contract::is_protocol_collection(collection.name))
             return Refusal{Fault::reserved_name, collection.name};
@@ -139,7 +146,8 @@ base::RuleResult<void> register_contract(const Json& arguments, const TxContext&
         open_signed_token(*arguments.find("token"), jose::Typ::contract, context, cache);
     if (!token) return token.error();
     auto record = token->payload;
-    if (const auto valid = check_contract_payload(record); !valid) return valid;
+    const auto version = rules_at(context.before, context.height).version;
+    if (const auto valid = check_contract_payload(record, version); !valid) return valid;
     const auto name = *record.find("name")->string();
     const auto earlier = find_contract(changes, name);
     if (earlier && *earlier->find("version")->integer() >= *record.find("version")->integer())
@@ -159,6 +167,8 @@ base::RuleResult<void> register_contract(const Json& arguments, const TxContext&
     record.set("height", context.height.value);
     record.set("token", token->id);
     changes.put(contract_key(name), record);
+    for (const auto& role : strings_in(record.find("powerful_roles")))
+        mark_role_of_organisations(changes, role);
     return {};
 }
 

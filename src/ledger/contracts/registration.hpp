@@ -2,6 +2,7 @@
 // A contract is a unit: one action registers all its functions, retires those that it no longer
 // has, and makes it the owner of its collections.
 #pragma once
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -12,6 +13,7 @@ namespace ledger {
 
 inline constexpr std::size_t kContractFunctionsMax = 64;
 inline constexpr std::size_t kContractCollectionsMax = 64;
+inline constexpr std::size_t kPowerfulRolesMax = 64;
 /// Responses of the API contain a description, and must stay within the depth of JSON.
 inline constexpr int kDescriptionDepthMax = 24;
 
@@ -23,7 +25,8 @@ std::optional<std::string> find_contract_source(const contract::RecordView& stat
                                                 std::string_view id);
 
 /// Checks the members of the payload of a `contract+jwt`.
-base::RuleResult<void> check_contract_payload(const base::Json& payload);
+base::RuleResult<void> check_contract_payload(const base::Json& payload,
+                                              std::int64_t protocol_version);
 
 ProtocolAction::Apply register_contract;  // {token}
 ProtocolAction::Apply retire_contract;    // {name}

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/time_text.hpp"
 #include "ledger/members.hpp"
 #include "ledger/organisations/record_lists.hpp"
 #include "ledger/organisations/staff_records.hpp"
@@ -48,6 +49,31 @@ base::RuleResult<void> change_grants(Organisation& organisation, const Json& giv
     for (const auto& role : *taken) std::erase(organisation.roles, role);
     if (organisation.roles.size() > kGrantedRolesMax)
         return Refusal{Fault::bad_role, "an organisation can give at most 64 different roles"};
+    return {};
+}
+
+/// Checks that a manager has agreed to the return of an organisation that has left.
+base::RuleResult<void> check_return(const Json& token, const Organisation& organisation,
+                                    const TxContext& context, const Overlay& changes,
+                                    ValidationCache& cache) {
+    const auto subject = resume_subject(organisation.id, organisation.suspended.value());
+    const auto signer = check_wallet_token(token, subject, context, cache);
+    if (!signer) return signer.error();
+    const auto wallet = find_wallet_by_key(changes, signer->key.id());
+    if (wallet && std::ranges::binary_search(organisation.managers, wallet->id)) return {};
+    return Refusal{Fault::not_own_staff, "no manager of " + organisation.id + " has this key"};
+}
+
+/// Makes the appointee with this number a manager, and writes the organisation.
+base::RuleResult<void> take_office(const Wallet& wallet, Organisation& organisation,
+                                   std::int64_t number, Overlay& changes) {
+    if (const auto joined = join_staff(wallet, organisation, Post::manager, changes); !joined)
+        return joined;
+    // If 16 managers have lost their keys, the organisation still needs a new one.
+    if (!insert_sorted(organisation.managers, wallet.id))
+        return Refusal{Fault::bad_arguments, "the wallet is a manager already"};
+    add_appointments(wallet.id, {number}, changes);
+    put_organisation(changes, organisation);
     return {};
 }
 
@@ -102,14 +128,25 @@ base::RuleResult<void> suspend_organisation(const Json& arguments, const TxConte
     return suspend(std::move(*organisation), context.height, changes);
 }
 
-base::RuleResult<void> resume_organisation(const Json& arguments, const TxContext& /*context*/,
-                                           Overlay& changes, ValidationCache& /*cache*/) {
-    if (!base::has_members(arguments, {"action", "organisation"}))
+base::RuleResult<void> resume_organisation(const Json& arguments, const TxContext& context,
+                                           Overlay& changes, ValidationCache& cache) {
+    const Json* token = arguments.find("token");
+    if (!base::has_members(arguments, {"action", "organisation"}, {"token"}) ||
+        (token != nullptr && !has_safeguards(context)))
         return Refusal{Fault::bad_arguments, "organisation.resume takes the argument organisation"};
     auto organisation = named_organisation(arguments, changes);
     if (!organisation) return organisation.error();
-    if (!std::exchange(organisation->suspended, std::nullopt))
+    if (!organisation->suspended)
         return Refusal{Fault::bad_arguments, "/organisation: it is not suspended"};
+    if (organisation->has_left != (token != nullptr))
+        return Refusal{Fault::bad_arguments,
+                       "/token: a manager's wallet token is needed if, and only if, it has left"};
+    if (token != nullptr)
+        if (const auto agreed = check_return(*token, *organisation, context, changes, cache);
+            !agreed)
+            return agreed;
+    organisation->suspended.reset();
+    organisation->has_left = false;
     put_organisation(changes, *organisation);
     return {};
 }
@@ -124,16 +161,39 @@ base::RuleResult<void> appoint_manager(const Json& arguments, const TxContext& c
     auto& appointments = organisation->appointments;
     if (appointments.size() >= kAppointmentsMax)
         return Refusal{Fault::role_full, "the admins can appoint at most 16 managers"};
-    const auto manager =
-        enlist(*arguments.find("token"), *organisation, Post::manager, context, changes, cache);
-    if (!manager) return manager.error();
-    // If 16 managers have lost their keys, the organisation still needs a new one.
-    if (!insert_sorted(organisation->managers, *manager))
-        return Refusal{Fault::bad_arguments, "the wallet is a manager already"};
-    appointments.push_back({*manager});
-    add_appointments(*manager, {std::ssize(appointments)}, changes);
+    const auto wallet = register_applicant(*arguments.find("token"), *organisation, Post::manager,
+                                           context, changes, cache);
+    if (!wallet) return wallet.error();
+    if (std::ranges::binary_search(organisation->managers, wallet->id) ||
+        organisation->find_waiting(wallet->key.id()))
+        return Refusal{Fault::bad_arguments, "the wallet is a manager or an appointee already"};
+    appointments.push_back({wallet->id});
+    if (!has_safeguards(context))
+        return take_office(*wallet, *organisation, std::ssize(appointments), changes);
+    appointments.back().waiting =
+        Appointment::Waiting{wallet->key.id(), {context.time.seconds + kAppointmentWaitSeconds}};
     put_organisation(changes, *organisation);
     return {};
+}
+
+base::RuleResult<void> accept_appointment(const Json& arguments, const TxContext& context,
+                                          Overlay& changes, ValidationCache& /*cache*/) {
+    if (!base::has_members(arguments, {"action", "organisation"}))
+        return Refusal{Fault::bad_arguments, "organisation.accept takes the argument organisation"};
+    auto organisation = named_organisation(arguments, changes);
+    if (!organisation) return organisation.error();
+    const auto wallet = find_wallet(changes, context.sender).value();
+    const auto number = organisation->find_waiting(wallet.key.id());
+    if (wallet.revoked || !number)
+        return Refusal{Fault::missing_role, "no appointment waits for the key of this wallet"};
+    auto& appointment = organisation->appointment(*number);
+    const auto not_before = appointment.waiting.value().not_before;
+    if (!appointment.is_confirmed && context.time < not_before)
+        return Refusal{Fault::missing_role,
+                       "unless a manager confirms it, the appointment waits until " +
+                           base::utc_text(not_before)};
+    appointment.waiting.reset();
+    return take_office(wallet, *organisation, *number, changes);
 }
 
 }  // namespace ledger

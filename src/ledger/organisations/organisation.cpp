@@ -18,7 +18,42 @@ RecordKey granted_role_key(std::string_view role) {
     return {"roles", "granted." + std::string{role}};
 }
 
+Appointment read_appointment(const Json& item) {
+    Appointment appointment{*base::id_from_text<WalletId>(*item.find("manager")->string()),
+                            *item.find("confirmed")->boolean(),
+                            ids_from_json<WalletId>(item.find("nodes"))};
+    if (const Json* key = item.find("key"))
+        appointment.waiting = Appointment::Waiting{*base::id_from_text<base::KeyId>(*key->string()),
+                                                   {*item.find("not_before")->integer()}};
+    appointment.is_cancelled = item.find("cancelled") != nullptr;
+    return appointment;
+}
+
 }  // namespace
+
+Json to_json(const Appointment& appointment) {
+    auto item = Json::object({{"confirmed", appointment.is_confirmed},
+                              {"manager", base::text(appointment.manager)},
+                              {"nodes", ids_to_json(appointment.nodes)}});
+    if (appointment.waiting) {
+        item.set("key", base::text(appointment.waiting->key));
+        item.set("not_before", appointment.waiting->not_before.seconds);
+    }
+    if (appointment.is_cancelled) item.set("cancelled", true);
+    return item;
+}
+
+std::optional<std::int64_t> Organisation::find_waiting(const base::KeyId& key) const {
+    const auto found = std::ranges::find_if(appointments, [&](const Appointment& one) {
+        return one.waiting && one.waiting->key == key;
+    });
+    if (found == appointments.end()) return std::nullopt;
+    return found - appointments.begin() + 1;
+}
+
+std::string resume_subject(std::string_view organisation, std::int64_t left_at) {
+    return "resume." + std::string{organisation} + '.' + std::to_string(left_at);
+}
 
 std::string staff_subject(std::string_view organisation, Post post) {
     const std::string id{organisation};
@@ -39,24 +74,22 @@ std::optional<Organisation> find_organisation(const contract::RecordView& state,
                               ids_from_json<WalletId>(record.find("managers")),
                               strings_in(record.find("roles")), *record.find("staff")->integer()};
     for (const Json& item : *record.find("appointments")->array())
-        organisation.appointments.push_back(
-            {*base::id_from_text<WalletId>(*item.find("manager")->string()),
-             *item.find("confirmed")->boolean(), ids_from_json<WalletId>(item.find("nodes"))});
+        organisation.appointments.push_back(read_appointment(item));
+    organisation.has_left = record.find("left") != nullptr;
     if (const Json* height = record.find("suspended")) organisation.suspended = *height->integer();
     return organisation;
 }
 
 void put_organisation(Overlay& changes, const Organisation& organisation) {
     Json::Array appointments;
-    for (const auto& [manager, is_confirmed, nodes] : organisation.appointments)
-        appointments.push_back(Json::object({{"confirmed", is_confirmed},
-                                             {"manager", base::text(manager)},
-                                             {"nodes", ids_to_json(nodes)}}));
+    for (const auto& appointment : organisation.appointments)
+        appointments.push_back(to_json(appointment));
     auto record = Json::object({{"appointments", std::move(appointments)},
                                 {"managers", ids_to_json(organisation.managers)},
                                 {"name", organisation.name},
                                 {"roles", strings_to_json(organisation.roles)},
                                 {"staff", organisation.staff}});
+    if (organisation.has_left) record.set("left", true);
     if (organisation.suspended) record.set("suspended", *organisation.suspended);
     changes.put(organisation_key(organisation.id), record);
 }

@@ -7,6 +7,7 @@
 // There is one exception.  If all managers have lost their keys, the admins appoint a new one.  A
 // majority could use that to read the organisation's private values.  So each wallet lists the
 // appointments on which its rights rest, and nodes give it no such value until these are confirmed.
+// From version 3 on, the appointee also has to wait, and any manager can cancel the appointment.
 #pragma once
 #include <cstdint>
 #include <optional>
@@ -25,13 +26,31 @@ inline constexpr std::size_t kManagersMax = 16;
 inline constexpr std::size_t kGrantedRolesMax = 64;
 inline constexpr std::size_t kAppointmentsMax = 16;
 inline constexpr std::size_t kConfirmingNodesMax = 64;  // of one appointment
+/// From version 3 on, an appointee waits this long, unless a manager confirms the appointment.
+inline constexpr std::int64_t kAppointmentWaitSeconds = std::int64_t{7} * 24 * 60 * 60;
 
 /// The admins have appointed a manager from outside.
 struct Appointment {
+    /// The appointee has not taken office yet.
+    struct Waiting {
+        /// The admins can replace the key of a wallet that is not staff.  So only this key may
+        /// accept, or they could take the place of someone whom a manager has confirmed.
+        base::KeyId key;
+        base::Time not_before;
+    };
     base::WalletId manager;
     bool is_confirmed = false;               // by a manager, for all nodes
     std::vector<base::WalletId> nodes = {};  // sorted; each has confirmed it for itself
+    std::optional<Waiting> waiting = {};
+    bool is_cancelled = false;
+
+    void cancel() {
+        waiting.reset();
+        is_cancelled = true;
+    }
 };
+/// Returns the appointment as the record of its organisation has it.
+base::Json to_json(const Appointment& appointment);
 
 /// The record roles/organisation.ID.
 struct Organisation {
@@ -42,6 +61,14 @@ struct Organisation {
     std::int64_t staff = 0;                      // the number of its wallets
     std::vector<Appointment> appointments = {};  // their numbers begin with 1
     std::optional<std::int64_t> suspended = {};  // height of the block
+    bool has_left = false;                       // from version 3 on; only while it is suspended
+
+    /// Returns the number of the appointment that waits for this key.
+    [[nodiscard]] std::optional<std::int64_t> find_waiting(const base::KeyId& key) const;
+    /// Requires: there is an appointment with this number.
+    Appointment& appointment(std::int64_t number) {
+        return appointments.at(static_cast<std::size_t>(number - 1));
+    }
 };
 
 RecordKey organisation_key(std::string_view id);
@@ -52,7 +79,8 @@ void put_organisation(Overlay& changes, const Organisation& organisation);
 std::vector<std::string> organisation_ids(const contract::RecordView& state);
 void add_organisation_id(Overlay& changes, const std::string& id);
 
-/// Returns true if the admins have ever granted this role to an organisation.
+/// Returns true if the admins have ever granted this role to an organisation, or a contract has
+/// named it in `powerful_roles`.
 bool is_role_of_organisations(const contract::RecordView& state, std::string_view role);
 void mark_role_of_organisations(Overlay& changes, std::string_view role);
 
@@ -65,6 +93,9 @@ enum class Post : std::uint8_t {
 };
 /// Returns the member `sub` of such a token.
 std::string staff_subject(std::string_view organisation, Post post = Post::staff);
+/// Returns the `sub` with which a manager agrees that the organisation comes back.  It names the
+/// block in which the organisation left, so the token is void after the next departure.
+std::string resume_subject(std::string_view organisation, std::int64_t left_at);
 
 /// Returns true for `admin`, `miner` and `witness`.  Only the admins give and take these roles.
 bool is_network_role(std::string_view role);

@@ -15,7 +15,7 @@ using Names = std::vector<std::string>;
 /// and dave manages beta.  Bob is a clerk of alpha.
 class Organisations : public Consortium {
   protected:
-    Organisations() {
+    explicit Organisations(std::int64_t version = 2) : Consortium{version} {
         apply("founder", create("alpha", "carol"));
         apply("founder", create("beta", "dave"));
         apply("carol", add("bob", "alpha", {"clerk"}));
@@ -65,6 +65,21 @@ class RestrictedValues : public Organisations {
             apply(who, act("keep", Json::object({{"@readers", names(readers)},
                                                  {"text", contract::sealed_value(digest)}})));
         return *net.chain->tip()->digests.find(value_id(receipt.id, digest));
+    }
+};
+
+class Safeguards : public Organisations {
+  protected:
+    Safeguards() : Organisations{3} {}
+
+    static Json accept() { return about("organisation.accept", "alpha"); }
+    static Json cancel() { return act("organisation.cancel", Json::object({{"appointment", 1}})); }
+    Json resume(const std::string& who, std::int64_t left_at) {
+        auto action = about("organisation.resume", "alpha");
+        action.set("token",
+                   testnet::sign_consent(net.signer(who), who, resume_subject("alpha", left_at),
+                                         net.network(), {testnet::kStart}));
+        return action;
     }
 };
 
@@ -250,6 +265,46 @@ TEST_F(RestrictedValues, the_operator_of_a_node_confirms_an_appointment_only_for
     EXPECT_TRUE(may_give(id("bob"), wallet("alice"), value));
     EXPECT_FALSE(may_give(id("carol"), wallet("alice"), value));
     EXPECT_EQ(fault("dave", confirm(1)), Fault::bad_arguments);
+}
+
+// Threat: majority-takes-organisation
+TEST_F(Safeguards, an_appointee_has_no_rights_before_he_takes_office) {
+    apply("founder", appoint("alice"));
+    EXPECT_FALSE(wallet("alice").staff.has_value());
+    apply("bob", confirm(1));  // only for his node
+    EXPECT_EQ(fault("alice", accept()), Fault::missing_role);
+    apply("carol", confirm(1));
+    EXPECT_EQ(fault("alice", make_manager("carol", false)), Fault::missing_role);
+    apply("alice", accept());
+    EXPECT_TRUE(wallet("alice").staff.value().is_manager);
+    EXPECT_EQ(fault("carol", cancel()), Fault::bad_arguments);
+}
+
+// Threat: majority-takes-organisation
+TEST_F(Safeguards, a_manager_cancels_an_appointment_and_so_does_a_suspension) {
+    apply("founder", appoint("alice"));
+    apply("carol", confirm(1));
+    EXPECT_EQ(fault("bob", cancel()), Fault::missing_role);
+    apply("carol", cancel());
+    EXPECT_EQ(fault("alice", accept()), Fault::missing_role);
+    apply("founder", appoint("alice"));
+    apply("carol", confirm(2));
+    apply("founder", about("organisation.suspend", "alpha"));
+    apply("founder", about("organisation.resume", "alpha"));
+    EXPECT_EQ(fault("alice", accept()), Fault::missing_role);
+}
+
+// Threat: majority-takes-organisation
+TEST_F(Safeguards, the_admins_can_neither_keep_an_organisation_nor_bring_it_back) {
+    apply("founder", roles("set_roles", "bob", {"miner"}));
+    apply("carol", act("organisation.leave"));
+    EXPECT_EQ(wallet("bob").listed_roles(), Names{"clerk"});
+    const auto left_at = net.chain->tip()->height().value;
+    EXPECT_EQ(fault("founder", about("organisation.resume", "alpha")), Fault::bad_arguments);
+    EXPECT_EQ(fault("founder", resume("bob", left_at)), Fault::not_own_staff);
+    apply("founder", resume("carol", left_at));
+    apply("carol", act("organisation.leave"));
+    EXPECT_EQ(fault("founder", resume("carol", left_at)), Fault::registration_wallet);
 }
 
 TEST_F(OrganisationsInVersion1, do_not_exist) {

@@ -93,6 +93,14 @@ base::RuleResult<void> remove_manager(Organisation& organisation, const Wallet& 
     return {};
 }
 
+/// Reads the argument `appointment`.  Returns null if there is none with this number.
+Appointment* find_appointment(const Json& arguments, Organisation& organisation) {
+    const auto* number = arguments.find("appointment")->integer();
+    if (number == nullptr || *number < 1 || *number > std::ssize(organisation.appointments))
+        return nullptr;
+    return &organisation.appointment(*number);
+}
+
 }  // namespace
 
 base::RuleResult<void> add_staff(const Json& arguments, const TxContext& context, Overlay& changes,
@@ -174,7 +182,25 @@ base::RuleResult<void> leave_organisation(const Json& arguments, const TxContext
         return Refusal{Fault::bad_arguments, "organisation.leave takes no arguments"};
     auto manager = find_sender(context, changes);
     if (!manager) return manager.error();
-    return suspend(std::move(manager->organisation), context.height, changes);
+    auto& organisation = manager->organisation;
+    organisation.has_left = has_safeguards(context);
+    if (organisation.has_left)
+        if (const auto taken = take_network_roles(organisation.id, changes); !taken) return taken;
+    return suspend(std::move(organisation), context.height, changes);
+}
+
+base::RuleResult<void> cancel_appointment(const Json& arguments, const TxContext& context,
+                                          Overlay& changes, ValidationCache& /*cache*/) {
+    if (!base::has_members(arguments, {"action", "appointment"}))
+        return Refusal{Fault::bad_arguments, "organisation.cancel takes the argument appointment"};
+    auto manager = find_sender(context, changes);
+    if (!manager) return manager.error();
+    auto* appointment = find_appointment(arguments, manager->organisation);
+    if (appointment == nullptr || !appointment->waiting)
+        return Refusal{Fault::bad_arguments, "/appointment: none with this number is waiting"};
+    appointment->cancel();
+    put_organisation(changes, manager->organisation);
+    return {};
 }
 
 base::RuleResult<void> confirm_appointment(const Json& arguments, const TxContext& context,
@@ -184,16 +210,18 @@ base::RuleResult<void> confirm_appointment(const Json& arguments, const TxContex
     auto sender = find_sender(context, changes, Permission::staff);
     if (!sender) return sender.error();
     auto& [staff, organisation] = *sender;
-    const auto* number = arguments.find("appointment")->integer();
-    if (number == nullptr || *number < 1 || *number > std::ssize(organisation.appointments))
+    auto* appointment = find_appointment(arguments, organisation);
+    if (appointment == nullptr)
         return Refusal{Fault::bad_arguments, "/appointment: there is none with this number"};
-    auto& appointment = organisation.appointments.at(static_cast<std::size_t>(*number - 1));
-    if (appointment.is_confirmed) return Refusal{Fault::approved_before, "it is confirmed"};
-    if (staff.is_manager && staff.unconfirmed.empty())
-        appointment = {appointment.manager, true};
-    else if (!insert_sorted(appointment.nodes, context.sender))
+    if (appointment->is_cancelled)
+        return Refusal{Fault::bad_arguments, "/appointment: it was cancelled"};
+    if (appointment->is_confirmed) return Refusal{Fault::approved_before, "it is confirmed"};
+    appointment->is_confirmed = staff.is_manager && staff.unconfirmed.empty();
+    if (appointment->is_confirmed)
+        appointment->nodes.clear();
+    else if (!insert_sorted(appointment->nodes, context.sender))
         return Refusal{Fault::approved_before, "this wallet has confirmed it"};
-    if (appointment.nodes.size() > kConfirmingNodesMax)
+    if (appointment->nodes.size() > kConfirmingNodesMax)
         return Refusal{Fault::role_full, "at most 64 wallets can confirm an appointment"};
     put_organisation(changes, organisation);
     return {};

@@ -13,6 +13,7 @@ ProtocolAction::Apply revoke_staff;        // {wallet}
 ProtocolAction::Apply restore_staff;       // {wallet}
 ProtocolAction::Apply set_manager;         // {manager, wallet}
 ProtocolAction::Apply leave_organisation;  // {}
+ProtocolAction::Apply cancel_appointment;  // {appointment}
 
 /// {appointment}.  A manager whose own rights are confirmed does this for all nodes.  Any other
 /// member of staff does it only for the nodes that run with this wallet.

@@ -88,6 +88,7 @@ for name, *members in map(str.split, (
         "organisation.suspend organisation", "organisation.resume organisation", "organisation.leave",
         "organisation.appoint organisation token", "organisation.confirm appointment", "staff.add roles token",
         "staff.set_roles give take wallet", "staff.revoke wallet", "staff.restore wallet",
+        "organisation.accept organisation", "organisation.cancel appointment", "organisation.resume organisation token",
         "staff.set_manager manager wallet")):
     actions = [{"action": name, **dict.fromkeys(members, value)} for value in (None, -1, "", [], [{}, 1], {"a": []})]
     assert dry_run(alice, {"action": name}, *actions, each=True)["changes"] == []

@@ -154,21 +154,43 @@ assert admin.get("/v1/state/samples/S2")["client"] == "Mill"
 # The node warns of a manager from outside until the organisation confirms it.
 assert "/#welcome/join/alpha/manager\n" in cli(admin, "organisation", "invite", "alpha", "--manager")
 cli(admin, "organisation", "appoint", "alpha", request_post(carol, "manager.alpha"))
-wait_for("the warning", lambda: "organisation confirm 1" in str(ben.status()["advice"]))
+wait_for("the warning", lambda: "organisation cancel 1" in str(ben.status()["advice"]))
+assert admin.get("/v1/join-requests")["join_requests"] == []
+assert "not confirmed; can take office from 2" in cli(ann, "organisation", "show", "alpha")
 assert "Only a node that runs with this wallet" in cli(ben, "organisation", "confirm", 1, node=ben)
 assert "confirmed already" in cli(ben, "organisation", "confirm", 1, node=ben, code=1)
 assert "no such appointment" in cli(ben, "organisation", "confirm", 7, node=ben, code=2)
-assert "organisation confirm" not in str(ben.status()["advice"]) and not staff()["carol"]["confirmed"]
-assert "All nodes" in cli(ann, "organisation", "confirm", 1) and staff()["carol"]["confirmed"]
+assert "Only a manager" in cli(ben, "organisation", "cancel", 1, code=1)
+cli(ann, "organisation", "cancel", 1)
+assert "cancelled already" in cli(ann, "organisation", "cancel", 1, code=1) and "carol" not in staff()
+wait_for("the end of the warning", lambda: "have appointed" not in str(ben.status()["advice"]))
+
+# An appointee takes office at once only after a manager's confirmation.
+token = FOLDER / "manager.token"
+token.write_text(cli(ben, "wallet", "token", "--network", admin.network, "--organisation", "alpha",
+                     "--as", "manager").splitlines()[-1])
+cli(admin, "organisation", "appoint", "alpha", token)
+assert "the appointment waits until" in cli(ben, "organisation", "accept", "alpha", code=1)
+assert "All nodes" in cli(ann, "organisation", "confirm", 2)
+cli(ben, "organisation", "accept", "alpha")
+assert staff()["Ben"]["manager"] and staff()["Ben"]["confirmed"]
+assert "has taken office" in cli(ann, "organisation", "cancel", 2, code=1)
 
 cli(admin, "organisation", "grant", "alpha", "--take", "clerk")
 assert "missing_role" in cli(ben, *ADD, "--accept-new-readers", code=1)
-assert "has_network_role" in cli(ann, "organisation", "leave", "alpha", code=1)
 cli(admin, "organisation", "suspend", "alpha")
 assert "miner" not in staff()["Ben"]["roles"] and "suspended" in cli(admin, "organisation", "list")
 assert "revoked" in cli(ann, "revoke", "Ben", code=1)
 cli(admin, "organisation", "resume", "alpha")
 assert "suspended" not in admin.get("/v1/organisations/alpha")
 assert "last_of_role" in cli(admin, "organisation", "suspend", "beta", code=1)
+
+# The admins cannot keep the organisation with a role, and need a manager to bring it back.
+cli(admin, "roles", "Ben", "--give", "miner")
 cli(ann, "organisation", "leave", "alpha")
-assert "suspended" in admin.get("/v1/organisations/alpha")
+assert "has left" in cli(admin, "organisation", "show", "alpha") and "miner" not in staff()["Ben"]["roles"]
+[command] = re.findall(r"`jotchain (wallet token .*) > alpha.token`",
+                       " ".join(cli(admin, "organisation", "resume", "alpha", code=1).split()))
+token.write_text(cli(ann, *command.split()).splitlines()[-1])
+cli(admin, "organisation", "resume", "alpha", token)
+assert not {"left", "suspended"} & set(admin.get("/v1/organisations/alpha"))

@@ -41,19 +41,29 @@ def give_himself(role):
     return client.submit_and_follow(action, wallet=carol)
 
 
-# The guard needs an organisation, so it comes with the first one.  Approvers see who has the role.
-assert f"These wallets have it already: bob ({bob.id})." in register(1)
-approve()
-assert node.get("/v1/network")["unguarded_roles"] == ["auditor"]
-proposal = node.cli("organisation", "create", "alpha", "--name", "Alpha", "--role", "clerk")
-assert "Demand approval for giving the role auditor" in proposal and f"bob ({bob.id})" in proposal, proposal
+# The contract token names the role.  Approvers see who has it.
+proposal = register(1)
+assert f"These wallets have it already: bob ({bob.id})." in proposal and "One admin alone" not in proposal, proposal
 approve()
 assert fails(ApiError, give_himself, "auditor").code == "needs_approval"
-assert "Demand approval for giving the role assessor" in register(2, role="assessor")
+node.cli("organisation", "create", "alpha", "--name", "Alpha", "--role", "clerk")
+approve()
+assert "Demand approval" not in register(2, role="assessor")
 approve()
 assert fails(ApiError, give_himself, "assessor").code == "needs_approval"
 assert node.get("/v1/organisations/alpha")["roles"] == ["clerk"] and node.get("/v1/network")["contract_notices"] == []
 node.cli("contract", "verify", "lab")
+
+# Protocol version 2 needs a guard.  That needs an organisation, so it comes with the first one.
+old = Node("old").create_network("old", "--protocol-version", 2, founder="founder", template="none").start("--alone")
+old.cli("contract", "register", FOLDER / "lab.jot")
+assert old.get("/v1/network")["unguarded_roles"] == ["assessor"]
+old.cli("organisation", "create", "alpha", "--name", "Alpha", "--role", "clerk")
+(FOLDER / "old.jot").write_text(SOURCE.format(version=3, kind="private(owner)", argument="private(owner)",
+                                              role="auditor", sale=""))
+old.cli("contract", "register", FOLDER / "old.jot")
+assert {"granted.assessor", "granted.auditor"} <= set(old.get("/v1/state/roles"))
+old.kill()
 
 # A value that a contract moves stays with the roles of its first collection.
 node.cli("roles", "founder", "--give", "clerk,reads_lots,reads_sold")

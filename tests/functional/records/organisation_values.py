@@ -7,7 +7,8 @@ from competitors import give, put_action, start_laboratories, wait_for_each_othe
 from harness import FOLDER, wait_for
 from signin import Wallet
 
-alpha, beta, gamma = laboratories = start_laboratories("laboratories")
+# In version 3, an appointee whom nobody confirms would have to wait for 7 days.
+alpha, beta, gamma = laboratories = start_laboratories("laboratories", "--protocol-version", 2)
 
 
 def customer(node, wallet, key):

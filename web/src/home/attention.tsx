@@ -2,7 +2,9 @@
 // What the user should do next.
 import {useEffect} from "preact/hooks";
 import {notify} from "../state/events";
-import {admins, attention, hasRole, isForMe, listUnconfirmed, me} from "../state/network";
+import {
+  admins, attention, hasRole, isForMe, listUnanswered, listWaiting, me, organisations,
+} from "../state/network";
 import {describeWriteObstacle} from "../state/obstacle";
 import {linkTo} from "../state/router";
 import {type Counts, type Task, template} from "../state/template";
@@ -18,8 +20,12 @@ function* listNetworkTasks(): Generator<Task> {
   const own = me.value?.organisation ?? "";
   const text = describeWriteObstacle();
   if (text) yield {icon: "warn", link: "#network", title: t.changes.cannotSave, text};
-  if (listUnconfirmed(own).length > 0) yield {icon: "warn", link: linkTo("organisations", own),
-    title: t.staff.unconfirmed, text: t.staff.needsConfirmation};
+  if (listUnanswered(own).length > 0) yield {icon: "warn", link: linkTo("organisations", own),
+    title: t.staff.unconfirmed,
+    text: listWaiting(own).length > 0 ? t.staff.needsAnswer : t.staff.needsConfirmation};
+  for (const id of organisations.value.keys())
+    if (listWaiting(id).some(({manager}) => manager === me.value?.id))
+      yield {icon: "members", link: linkTo("organisations", id), title: t.staff.appointee(id)};
   const proposers = changes.filter((one) => one.can_approve).map(({proposer}) => proposer.name);
   if (refused.length > 0) yield {icon: "warn", link: "#changes",
     title: t.home.refused(refused.length), text: asSentence(refused[0].reason)};

@@ -9,12 +9,13 @@ import {t} from "../texts";
 import "../texts/en_account";
 import {labelOf} from "../texts/format";
 import {isValidName} from "../texts/names";
-import {Note} from "../ui/basics";
+import {Copyable, Note} from "../ui/basics";
 import {Field} from "../ui/field";
 import {Sheet} from "../widgets/sheet";
 import {SharedLink, isOrganisationId, showOrganisation} from "./common";
 import {
-  compareRoles, describeNetworkStaff, listNetworkStaff, listReadersOf, saveForOrganisation,
+  compareRoles, describeAppointing, describeNetworkStaff, listNetworkStaff, listReadersOf,
+  saveForOrganisation,
 } from "./organisations";
 import {
   RoleGroup, isImportant, isPowerful, listReadingRoles, listUsedRoles, readChosenRoles,
@@ -102,14 +103,28 @@ export function SuspendSheet({organisation: {id}}: OrganisationProps) {
   </DecisionSheet>;
 }
 
-export const ResumeSheet = ({organisation: {id}}: OrganisationProps) =>
-  <DecisionSheet title={t.organisations.titles.resume(showOrganisation(id))} needsApproval
-    text={t.organisations.effects.resume} label={t.organisations.resume} onSubmit={(_, title) =>
-      saveForOrganisation(id, {action: "organisation.resume", organisation: id}, title)}/>;
+export function ResumeSheet({organisation: {id, left, suspended}}: OrganisationProps) {
+  function submit(form: HTMLFormElement, title: string) {
+    const consent = left && {token: String(new FormData(form).get("token")).replace(/\s/g, "")};
+    return saveForOrganisation(id, {action: "organisation.resume", organisation: id, ...consent},
+      title);
+  }
+  return <DecisionSheet title={t.organisations.titles.resume(showOrganisation(id))} needsApproval
+    text={t.organisations.effects.resume} label={t.organisations.resume} onSubmit={submit}>
+    {left && <>
+      <p>{t.organisations.hasLeft}</p>
+      <Copyable text={`jotchain wallet token --network ${network.value.id} ` +
+        `--organisation ${id} --resume ${suspended}`}/>
+      <Field label={t.organisations.managerToken}>{(control) =>
+        <textarea {...control} name="token" required maxLength={4096} spellcheck={false}/>}
+      </Field>
+    </>}
+  </DecisionSheet>;
+}
 
 export const InviteManagerSheet = ({organisation: {id}}: OrganisationProps) =>
   <Sheet title={t.organisations.appoint}>
-    <Note kind="warn" title={t.organisations.effects.appoint}/>
+    <Note kind="warn" title={describeAppointing()}/>
     <SharedLink link={linkToInvitation({organisation: id, post: "manager"})}>
       {t.organisations.appointAdvice}
     </SharedLink>
@@ -119,7 +134,7 @@ export function AppointSheet({request}: RequestProps) {
   const {token, wallet, organisation = ""} = request;
   return <DecisionSheet label={t.organisations.appoint} needsApproval isDangerous
     title={t.organisations.titles.appoint(nameApplicant(request), showOrganisation(organisation))}
-    text={t.organisations.effects.appoint} onSubmit={(_, title) =>
+    text={describeAppointing()} onSubmit={(_, title) =>
       saveForWallet(wallet, {action: "organisation.appoint", organisation, token}, title)}>
     <ApplicantFacts request={request}/>
   </DecisionSheet>;

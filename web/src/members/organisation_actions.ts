@@ -10,6 +10,7 @@ import {t} from "../texts";
 import {showInvisible} from "../texts/names";
 import {findOwner, nameMember, showOrganisation} from "./common";
 import type {ActionText} from "./describe_actions";
+import {describeAppointing} from "./organisations";
 import {describeRoles, explainRoles, listRoles} from "./roles";
 
 export type ContractAction =
@@ -76,7 +77,7 @@ export async function describeOrganisation(one: OrganisationAction): Promise<Act
     case "organisation.appoint": {
       const {shown, identity, lines} = await describeManager(one.token);
       return {title: titles.appoint(shown, name), ...identity, lines: [idLine, ...lines],
-        effects: [t.members.effects.compare, effects.appoint]};
+        effects: [t.members.effects.compare, describeAppointing()]};
     }
     case "organisation.grant": {
       if (one.give.length > 0 && one.give.join() === one.take.join())

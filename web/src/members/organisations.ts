@@ -3,7 +3,7 @@
 import type {Action} from "jotchain/types";
 import {save} from "../state/changes";
 import {type Description, listDescriptions} from "../state/descriptions";
-import {type Member, members} from "../state/network";
+import {type Member, members, network} from "../state/network";
 import {linkTo} from "../state/router";
 import {t} from "../texts";
 import {formatList} from "../texts/format";
@@ -11,6 +11,11 @@ import {nameMember} from "./common";
 import {isImportant} from "./roles";
 
 type RoleChange = {give: string[]; take: string[]};
+
+/** From version 3 of the protocol on, appointees wait, and leaving takes the network roles. */
+export const hasSafeguards = (): boolean => network.value.protocol_version > 2;
+export const describeAppointing = (): string => t.organisations.effects.appoint +
+  (hasSafeguards() ? ` ${t.organisations.effects.wait}` : "");
 
 export const recordKey = (id: string): string => `organisation.${id}`;
 
@@ -27,7 +32,7 @@ export function compareRoles(form: HTMLFormElement, now: string[]): RoleChange {
   return {give: list(true), take: list(false)};
 }
 
-/** While it has such staff, an organisation can neither leave nor be suspended. */
+/** These wallets must lose their network roles when the organisation leaves or is suspended. */
 export const listNetworkStaff = (id: string): Member[] => [...members.value.values()]
   .filter(({organisation, roles}) => organisation === id && roles.some(isImportant));
 

@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // #organisations lists the organisations, and #organisations/ID shows one with its staff.
+import {nowSeconds} from "jotchain/time";
 import type {Appointment, Organisation} from "jotchain/types";
 import type {ComponentType} from "preact";
 import {
-  findOrganisation, hasRole, isManager, listUnconfirmed, me, network, organisations, status,
+  findOrganisation, hasRole, isManager, listUnanswered, listUnconfirmed, listWaiting, me, network,
+  organisations, status,
 } from "../state/network";
 import {type PageProps, linkTo} from "../state/router";
-import {nodeAddress} from "../state/session";
+import {client, nodeAddress} from "../state/session";
 import {t} from "../texts";
-import {formatList, formatNumber} from "../texts/format";
+import {formatList, formatNumber, formatTime} from "../texts/format";
 import {Button, Copyable, Empty, Facts, Heading, NotFound, Note} from "../ui/basics";
 import {Table} from "../ui/table";
 import {showDialog} from "../widgets/sheet";
@@ -23,13 +25,13 @@ import {MemberTable} from "./members";
 import {recordKey} from "./organisations";
 import {JoinRequests, linkToProposal} from "./requests";
 import {listRoles} from "./roles";
-import {ConfirmSheet, LeaveSheet} from "./staff_sheets";
+import {ConfirmSheet, LeaveSheet, RejectSheet, TakeOfficeSheet} from "./staff_sheets";
 
 const listNames = (wallets: string[]) => formatList(wallets.map((id) => nameMember(id)));
 
 const Standing = ({organisation: {id, suspended}}: OrganisationProps) => <>
   {suspended && <span class="pill" data-kind="bad">{t.organisations.suspended}</span>}{" "}
-  {listUnconfirmed(id).length > 0 &&
+  {listUnanswered(id).length > 0 &&
     <span class="pill" data-kind="warn">{t.organisations.hasUnconfirmed}</span>}{" "}
   {linkToProposal(id) ?? <RecordBadge collection="roles" id={recordKey(id)}/>}
 </>;
@@ -61,11 +63,30 @@ function Overview() {
   </>;
 }
 
+type AppointmentProps = OrganisationProps & {appointment: Appointment};
+
 /** The confirmation of a manager who rests on an open appointment would have no effect. */
-function Unconfirmed({organisation, appointment}: OrganisationProps & {appointment: Appointment}) {
+const mayConfirmIn = (id: string) => mayManage(id) &&
+  !listUnconfirmed(id).some(({number}) => me.value!.appointments?.includes(number));
+
+function Waiting(props: AppointmentProps) {
+  const {organisation: {id}, appointment: {confirmed, manager, not_before: from}} = props;
+  const isDue = confirmed || nowSeconds() >= from!;
+  const offer = (label: string, Dialog: ComponentType<AppointmentProps>) =>
+    <Button onClick={() => showDialog(<Dialog {...props}/>)}>{label}…</Button>;
+  return <Note kind="warn" title={t.organisations.appointed(nameMember(manager))} buttons={<>
+    {!confirmed && mayConfirmIn(id) && offer(t.organisations.confirm, ConfirmSheet)}
+    {mayManage(id) && offer(t.organisations.reject, RejectSheet)}
+    {isDue && manager === me.value?.id && client.signer?.hasKey &&
+      offer(t.organisations.takeOffice, TakeOfficeSheet)}
+  </>}>
+    {isDue ? t.organisations.mayTakeOffice : t.organisations.waiting(formatTime(from!))}
+  </Note>;
+}
+
+function Unconfirmed({organisation, appointment}: AppointmentProps) {
   const {id} = organisation;
-  const mayConfirm = mayManage(id) &&
-    !listUnconfirmed(id).some(({number}) => me.value!.appointments?.includes(number));
+  const mayConfirm = mayConfirmIn(id);
   const confirm = () => showDialog(<ConfirmSheet {...{organisation, appointment}}/>);
   return <>
     <Note kind="warn" title={t.organisations.appointed(nameMember(appointment.manager))}
@@ -110,6 +131,8 @@ function OrganisationPage({organisation}: OrganisationProps) {
     {suspended && <Note kind="lock" title={t.organisations.isSuspended}>
       {t.organisations.effects.suspend}
     </Note>}
+    {listWaiting(id).map((one) =>
+      <Waiting key={one.number} organisation={organisation} appointment={one}/>)}
     {listUnconfirmed(id).map((one) =>
       <Unconfirmed key={one.number} organisation={organisation} appointment={one}/>)}
     {isManager(id) && status.value.organisation !== id && <section>

@@ -10,7 +10,8 @@ import type {OrganisationProps} from "./admin_sheets";
 import {mayAdminister, mayManage, nameMember, showOrganisation} from "./common";
 import {Admission} from "./namesakes";
 import {
-  compareRoles, describeNetworkStaff, listNetworkStaff, listReadersOf, saveForOrganisation,
+  compareRoles, describeNetworkStaff, hasSafeguards, listNetworkStaff, listReadersOf,
+  saveForOrganisation,
 } from "./organisations";
 import {RoleFields, isImportant, readChosenRoles} from "./roles";
 import {
@@ -100,10 +101,14 @@ export const StaffSheet = ({member}: MemberProps) =>
 export function LeaveSheet({organisation: {id}}: OrganisationProps) {
   const title = t.organisations.titles.leave(showOrganisation(id));
   const staff = listNetworkStaff(id);
-  if (staff.length > 0) return <BlockedSheet title={title} staff={staff}/>;
+  if (staff.length > 0 && !hasSafeguards()) return <BlockedSheet title={title} staff={staff}/>;
   return <DecisionSheet title={title} text={t.organisations.effects.leave} isDangerous
     label={t.organisations.leave}
-    onSubmit={() => saveForOrganisation(id, {action: "organisation.leave"}, title)}/>;
+    onSubmit={() => saveForOrganisation(id, {action: "organisation.leave"}, title)}>
+    {staff.length > 0 && <Note kind="warn" title={describeNetworkStaff(staff)}>
+      {t.organisations.leaveNetworkRoles}
+    </Note>}
+  </DecisionSheet>;
 }
 
 type ConfirmProps = OrganisationProps & {appointment: Appointment};
@@ -114,3 +119,13 @@ export const ConfirmSheet = ({organisation: {id}, appointment: {manager, number}
       saveForOrganisation(id, {action: "organisation.confirm", appointment: number}, title)}>
     <Facts rows={[[t.members.name, nameMember(manager)], [t.labels.id, <code>{manager}</code>]]}/>
   </DecisionSheet>;
+
+export const RejectSheet = ({organisation: {id}, appointment: {manager, number}}: ConfirmProps) =>
+  <DecisionSheet title={t.organisations.titles.reject(nameMember(manager))}
+    text={t.organisations.effects.reject} label={t.organisations.reject} onSubmit={(_, title) =>
+      saveForOrganisation(id, {action: "organisation.cancel", appointment: number}, title)}/>;
+
+export const TakeOfficeSheet = ({organisation: {id}}: OrganisationProps) =>
+  <DecisionSheet title={t.organisations.titles.takeOffice(showOrganisation(id))}
+    text={t.organisations.adoptAdvice} label={t.organisations.takeOffice} onSubmit={(_, title) =>
+      saveForOrganisation(id, {action: "organisation.accept", organisation: id}, title)}/>;

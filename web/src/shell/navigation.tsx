@@ -4,7 +4,7 @@ import {SearchButton} from "../home/search";
 import {type ChangeState, changes} from "../state/changes";
 import {hasNotary, listCertificates, listCollections, listViews} from "../state/collections";
 import {
-  attention, hasRole, isForMe, listUnconfirmed, me, network, organisations,
+  attention, hasRole, isForMe, listUnanswered, me, network, organisations,
 } from "../state/network";
 import {linkTo, route} from "../state/router";
 import {t} from "../texts";
@@ -54,7 +54,7 @@ function Account() {
 
 export function Sidebar() {
   const {changes: proposed, join_requests: requests} = attention.value;
-  const unconfirmed = listUnconfirmed(me.value?.organisation);
+  const unconfirmed = listUnanswered(me.value?.organisation);
   const hasOrganisations =
     organisations.value.size > 0 || (hasRole("admin") && network.value.protocol_version > 1);
   const lists = listCollections()

@@ -71,6 +71,12 @@ export const isForMe = ({organisation, post}: JoinRequest) =>
 export const listUnconfirmed = (id?: string) => findOrganisation(id)?.appointments
   .filter(({confirmed, number}) => !confirmed && [...members.value.values()].some((one) =>
     one.organisation === id && !one.revoked && one.appointments?.includes(number))) ?? [];
+/** The appointments whose managers have not taken office. */
+export const listWaiting = (id?: string) =>
+  findOrganisation(id)?.appointments.filter((one) => one.not_before !== undefined) ?? [];
+/** The appointments that the organisation has not answered. */
+export const listUnanswered = (id?: string) =>
+  [...listUnconfirmed(id), ...listWaiting(id).filter(({confirmed}) => !confirmed)];
 export const findFunction = (name: string) => functions.value.find((one) => one.name === name);
 /** Programs call these functions as a part of other work. */
 export const isInternal = (name: string) =>

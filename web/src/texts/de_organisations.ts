@@ -14,11 +14,15 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
     unconfirmed: "Die Admins haben für Ihre Organisation eine Leitung eingesetzt",
     needsConfirmation:
       "Die bisherige Leitung oder der Betreiber des Knotens muss die Einsetzung bestätigen.",
+    needsAnswer: "Die bisherige Leitung muss das binnen 7 Tagen bestätigen oder ablehnen.",
+    appointee: (id) => `Die Admins haben Sie als Leitung von ${id} eingesetzt`,
     did: {
       "contract.register": "hat einen Vertrag registriert",
       "contract.retire": "hat einen Vertrag stillgelegt",
       "contract.upload": "hat einen Teil eines Vertrags hochgeladen",
+      "organisation.accept": "hat die Leitung übernommen",
       "organisation.appoint": "hat eine Leitung eingesetzt",
+      "organisation.cancel": "hat eine Einsetzung abgelehnt",
       "organisation.confirm": "hat eine Einsetzung bestätigt",
       "organisation.create": "hat eine Organisation aufgenommen",
       "organisation.grant": "hat die Rollen einer Organisation geändert",
@@ -146,7 +150,18 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
       "Knotens diesen Befehl aus:",
     confirm: "Bestätigen",
     confirmAdvice: "Diese Person kann dann alle privaten Werte der Organisation lesen. " +
-      "Bestätigen Sie nur jemanden, den Sie kennen. Sperren Sie sonst das Wallet.",
+      "Bestätigen Sie nur jemanden, den Sie kennen. " +
+      "Lehnen Sie sonst ab, oder sperren Sie das Wallet.",
+    waiting: (time) => `Ab ${time} kann diese Person die Leitung übernehmen und die bisherige ` +
+      "absetzen. Bis dahin kann die bisherige Leitung das ablehnen oder bestätigen.",
+    mayTakeOffice: "Diese Person kann die Leitung jetzt übernehmen. Bis dahin kann die " +
+      "bisherige Leitung das ablehnen.",
+    reject: "Ablehnen",
+    takeOffice: "Leitung übernehmen",
+    leaveNetworkRoles: "Sie verlieren diese Rollen. Jede davon müssen auch andere haben.",
+    hasLeft: "Diese Organisation ist ausgetreten, deshalb muss ihre Leitung zustimmen. Bitten " +
+      "Sie um die Ausgabe dieses Befehls.",
+    managerToken: "Token der Leitung",
 
     titles: {
       create: (name) => `Die Organisation „${name}“ aufnehmen`,
@@ -156,6 +171,8 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
       resume: (name) => `${name} entsperren`,
       appoint: (person, name) => `„${person}“ als Leitung von ${name} einsetzen`,
       confirm: (person) => `${person} als Leitung bestätigen`,
+      reject: (person) => `${person} als Leitung ablehnen`,
+      takeOffice: (name) => `Die Leitung von ${name} übernehmen`,
       leave: (name) => `Mit ${name} aus dem Netzwerk austreten`,
     },
     effects: {
@@ -168,8 +185,11 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
       resume: "Ihr Personal kann sich wieder anmelden und seine Rollen nutzen.",
       appoint: "Tun Sie das nur, wenn die ganze Leitung ihre Schlüssel verloren hat. Die neue " +
         "Leitung erhält private Werte erst, wenn die Organisation die Einsetzung bestätigt hat.",
+      wait: "Die neue Leitung kann nach 7 Tagen beginnen, wenn die bisherige nicht ablehnt.",
+      reject: "Diese Person übernimmt die Leitung nicht. Die Admins können erneut jemanden " +
+        "einsetzen.",
       leave: "Sie und Ihr ganzes Personal können sich nicht mehr anmelden und nichts speichern. " +
-        "Ihre Einträge bleiben. Nur die Admins können das rückgängig machen.",
+        "Ihre Einträge bleiben. Für eine Rückkehr brauchen Sie die Admins.",
     },
   },
 

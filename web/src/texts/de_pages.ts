@@ -247,6 +247,8 @@ const texts: PageTexts = {
       "Ab drei Minern muss dafür der Parameter miner_spacing 1 sein."],
     checkpoint_interval: () => ["Der Abstand der Prüfpunkte bleibt.",
       "Er ist unveränderlich. Eine Änderung braucht daher mehr Blöcke als in einem neuen Netzwerk."],
+    trails: () => ["Mit dem Wechsel beginnt der Audit-Trail.",
+      "Er beginnt mit allen vorhandenen Einträgen. Auszüge zeigen nur die Änderungen danach."],
     ended_approval: (name) => [`Die Zustimmung von ${name} zählt nicht mehr.`,
       "Der Schlüssel dieser Wallet wurde ersetzt. Eine neue Zustimmung ist möglich."],
     unsupported_protocol: () => ["Dieser Knoten unterstützt diese Version des Protokolls nicht.",

@@ -107,7 +107,16 @@ const texts = {
     byOperator: "If no other manager has a key, the operator of a node runs this command:",
     confirm: "Confirm",
     confirmAdvice: "This manager can then read all private values of the organisation. Confirm " +
-      "only a person whom you know. Otherwise revoke the wallet.",
+      "only a person whom you know. Otherwise reject the appointment, or revoke the wallet.",
+    waiting: (time: string) => `From ${time} on, this person can take office and remove the ` +
+      "other managers. Until then, a manager can reject the appointment, or confirm it.",
+    mayTakeOffice: "This person can take office now. Until then, a manager can reject that.",
+    reject: "Reject",
+    takeOffice: "Take office",
+    leaveNetworkRoles: "They lose these roles. Other members must have each of them.",
+    hasLeft: "This organisation has left, so one of its managers must agree. Ask for the output " +
+      "of this command.",
+    managerToken: "Token of the manager",
 
     titles: {
       create: (name: string) => `Let the organisation “${name}” in`,
@@ -117,6 +126,8 @@ const texts = {
       resume: (name: string) => `Resume ${name}`,
       appoint: (person: string, name: string) => `Appoint “${person}” as a manager of ${name}`,
       confirm: (person: string) => `Confirm ${person} as a manager`,
+      reject: (person: string) => `Reject ${person} as a manager`,
+      takeOffice: (name: string) => `Become a manager of ${name}`,
       leave: (name: string) => `Take ${name} out of the network`,
     },
     effects: {
@@ -128,8 +139,10 @@ const texts = {
       resume: "Its staff can sign in and use their roles again.",
       appoint: "Do this only if all its managers have lost their keys. The new manager gets its " +
         "private values only after the organisation has confirmed the appointment.",
+      wait: "The new manager can take office after 7 days, unless a manager rejects this.",
+      reject: "This person does not become a manager. The admins can appoint someone again.",
       leave: "All your staff, and you, can no longer sign in or save anything. " +
-        "Your records stay. Only the admins can undo this.",
+        "Your records stay. To come back, you need the admins.",
     },
   },
 

@@ -225,6 +225,8 @@ const texts = {
       "With three or more miners, that needs the parameter miner_spacing to be 1."],
     checkpoint_interval: () => ["The interval between checkpoints stays.",
       "It cannot change, so a change needs more blocks than in a new network."],
+    trails: () => ["The audit trail begins with the switch.",
+      "It begins with all existing records. Statements show only the changes from then on."],
     ended_approval: (name) => [`The approval of ${name} no longer counts.`,
       "The key of this wallet was replaced. This admin can approve again."],
     unsupported_protocol: () => ["This node does not support that version of the protocol.",

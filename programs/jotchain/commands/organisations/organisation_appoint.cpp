@@ -35,7 +35,9 @@ void add_organisation_appoint(cli::CommandLine& line) {
         {.name = "organisation appoint",
          .summary = "Appoint a manager for an organisation whose managers have lost their keys.",
          .details =
-             "Only admins can do this. The nodes of the organisation give the new manager no "
+             "Only admins can do this. From protocol version 3 on, the appointee takes office with "
+             "`jotchain organisation accept` after 7 days, unless a manager cancels the "
+             "appointment. The nodes of the organisation give the new manager no "
              "private values until `jotchain organisation confirm`. A manager appoints "
              "another one with `jotchain roles WALLET --manager`.",
          .example = "jotchain organisation appoint alpha 7K3M-Q9TD-0XWB-52HC"});

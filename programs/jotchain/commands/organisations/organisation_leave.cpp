@@ -34,12 +34,13 @@ void add_organisation_leave(cli::CommandLine& line) {
         {.name = "organisation leave",
          .summary = "Take your organisation out of the network.",
          .details =
-             "Only a manager can do this, and only the admins can undo it. The network then "
-             "treats all its staff as revoked, so export the private values first. The admins "
-             "must have taken the roles admin, miner and witness from the staff.",
+             "Only a manager can do this. The network then treats all its staff as revoked, so "
+             "export the private values first. The staff lose the roles admin, miner and witness. "
+             "In protocol version 2, the admins must take these first.",
          .example = "jotchain organisation leave alpha"});
     auto& options = command.make_options<OrganisationLeaveOptions>();
     command.add_text("id", options.id, "id of your organisation").required();
+    command.add_flag("--force", options.common.force, kForceHelp);
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { submit_departure(options); });
 }

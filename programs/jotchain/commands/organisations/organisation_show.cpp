@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/core.h>
 #include <utility>
+#include "base/time_text.hpp"
 #include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/contract_source.hpp"
@@ -28,13 +29,20 @@ std::string format_staff_line(const Json& wallet) {
         wallet.find("revoked") ? "  revoked" : "");
 }
 
+std::string describe_waiting(const Json& appointment) {
+    if (!appointment.find("not_before")) return {};
+    if (flag_of(appointment, "confirmed")) return "; can take office now";
+    return "; can take office from " +
+           base::utc_text(base::Time{number_of(appointment, "not_before")});
+}
+
 std::string format_appointment(const Json& appointment) {
     const auto nodes = texts_of(appointment, "nodes");
-    const auto state =
-        nodes.empty() ? "not confirmed" : "confirmed only for the nodes of " + join(nodes);
-    return fmt::format("{}: the admins have appointed {}; {}", number_of(appointment, "number"),
-                       text_of(appointment, "manager"),
-                       flag_of(appointment, "confirmed") ? "confirmed" : state);
+    auto state = nodes.empty() ? "not confirmed" : "confirmed only for the nodes of " + join(nodes);
+    if (flag_of(appointment, "confirmed")) state = "confirmed";
+    if (appointment.find("cancelled")) state = "cancelled";
+    return fmt::format("{}: the admins have appointed {}; {}{}", number_of(appointment, "number"),
+                       text_of(appointment, "manager"), state, describe_waiting(appointment));
 }
 
 void show_organisation(const OrganisationShowOptions& options) {
@@ -43,7 +51,8 @@ void show_organisation(const OrganisationShowOptions& options) {
     const auto roles = texts_of(organisation, "roles");
     print_row("name", text_of(organisation, "name"));
     if (organisation.find("suspended"))
-        print_row("suspended", fmt::format("since block {}", number_of(organisation, "suspended")));
+        print_row(organisation.find("left") ? "has left" : "suspended",
+                  fmt::format("since block {}", number_of(organisation, "suspended")));
     print_row("may give", roles.empty() ? "no roles" : join(roles, ","));
     for (const char* name = "staff"; const Json& wallet : list_of(organisation, "staff"))
         print_row(std::exchange(name, ""), format_staff_line(wallet));

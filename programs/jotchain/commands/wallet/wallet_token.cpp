@@ -22,6 +22,7 @@ struct WalletTokenOptions {
     std::string new_key_of;
     std::string organisation;
     ledger::Post post = ledger::Post::staff;
+    std::optional<std::int64_t> left_at;  // height of a block
     bool send = false;
 };
 
@@ -30,6 +31,12 @@ std::string sign_join_token(const WalletTokenOptions& options, const std::string
     if (options.organisation.empty())
         return sign_wallet_token(*open_wallet(options.common), name, &network);
     check_organisation_id(options.organisation);
+    if (options.left_at) {
+        print_error("note: With this token, you agree that " + options.organisation +
+                    " returns to the network.");
+        return sign_resume_token(*open_wallet(options.common), name, network, options.organisation,
+                                 *options.left_at);
+    }
     print_error("note: With this token, you agree to be " +
                 describe_post(options.organisation, options.post) +
                 ". A wallet never leaves its organisation, whose managers can revoke it.");
@@ -103,6 +110,12 @@ void add_wallet_token(cli::CommandLine& line) {
                                                "agree to be staff of this organisation, "
                                                "permanently. A registered wallet can do this too.");
     add_post_option(command, options.post, organisation);
+    command
+        .add_number("--resume HEIGHT", options.left_at, {1, base::kJsonIntegerMax},
+                    "as a manager, agree instead that the organisation returns, which has left in "
+                    "this block; for `jotchain organisation resume`")
+        .needs(organisation)
+        .excludes(send);
     command
         .add_text("--new-key-of ID", options.new_key_of,
                   "make a token for `jotchain wallet set-key` instead, which replaces the key of "
