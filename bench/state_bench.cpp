@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Measures a change of one record, with the new state root, for different numbers of records.  Next
-// to it, measures only the hashes that every tree of this depth needs.
+// to it, measures only the hashes that every tree of this depth needs.  Also measures the seeds
+// of trails, which a switch to protocol version 3 computes for all records.
 #include <benchmark/benchmark.h>
 
 #include <bit>
@@ -8,6 +9,7 @@
 #include <string>
 
 #include "ledger/state.hpp"
+#include "ledger/trails/block_trails.hpp"
 
 namespace {
 
@@ -49,6 +51,16 @@ void state_change_hashes(benchmark::State& bench) {
     rate(bench);
 }
 
+void trail_seeds(benchmark::State& bench) {
+    const auto& state = state_of(bench.range(0));
+    while (bench.KeepRunningBatch(bench.range(0))) {
+        ledger::ValidationCache cache;
+        ledger::Overlay changes{&state};
+        ledger::BlockTrails{state, {1}, {}}.begin({}, {}, "", changes, cache);
+    }
+    rate(bench);
+}
+
 }  // namespace
 
 BENCHMARK(state_change)->Unit(benchmark::kMicrosecond)->Arg(1'000)->Arg(100'000)->Arg(1'000'000);
@@ -57,3 +69,4 @@ BENCHMARK(state_change_hashes)
     ->Arg(1'000)
     ->Arg(100'000)
     ->Arg(1'000'000);
+BENCHMARK(trail_seeds)->Unit(benchmark::kMicrosecond)->Arg(1'000'000);

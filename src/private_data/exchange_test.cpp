@@ -527,4 +527,19 @@ TEST_F(PrivateData, each_wallet_has_its_own_limits_for_deposits_and_reader_token
     EXPECT_TRUE(readers.all(situation(alice)).empty());
 }
 
+TEST_F(PrivateData, deposits_of_earlier_values_leave_space_for_current_ones) {
+    Deposits deposits{*founder.store};
+    deposits.set_limit(1 << 20);
+    const auto fill = [&](bool is_kept) {
+        int added = 0;
+        while (deposits.add({{base::sha256(random(32))}, {}, {}, std::string(20'000, 'x')}, {}, now,
+                            is_kept))
+            ++added;
+        return added;
+    };
+    const int kept = fill(true);
+    EXPECT_GT(kept, 0);
+    EXPECT_GE(fill(false) * 4, kept);
+}
+
 }  // namespace private_data

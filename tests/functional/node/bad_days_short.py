@@ -1,5 +1,5 @@
 """scripts/bad-days with one fault of each kind: no acknowledged write is lost, applied twice or shown to another
-organisation.  The long tests have more faults, and open networks of both protocol versions too."""
+organisation.  The long tests have more faults, and open networks of the earlier protocol versions too."""
 import os
 import re
 import subprocess
@@ -8,7 +8,7 @@ import sys
 from harness import JOTCHAIN, TESTS
 
 KINDS = "kill", "pause", "lost disk", "restore:", "two restores", "rollback", "clock jump", "clock error"
-NETWORKS = {"closed network, protocol version 2.": "--closed"}
+NETWORKS = {"closed network, protocol version 3.": "--closed"}
 FAULTS = len(KINDS)
 if os.environ.get("JOT_LONG_TESTS"):
     NETWORKS |= {f"open network, protocol version {version}.": f"--protocol-version={version}" for version in (1, 2)}
