@@ -72,7 +72,8 @@ node.get("/v1/vouchers?at=1")
 node.get(f"/v1/files/{scan['@file']}/status")
 fetch_torrent(f"{node.api}/v1/files/{scan['@file']}/torrent")
 assert post("/v1/keys", {"texts": ["s001"]})["keys"][0]["key"] == "S001"
-assert post("/v1/disclosures", {"collection": "students", "values": [{"key": "S001", "digest": "x", "height": 3}]})["items"]
+value = {"key": "S001", "digest": "x", "height": 3}
+assert post("/v1/disclosures", {"collection": "students", "values": [value]}, node.api_key())["items"]
 
 EXAMPLES = {"block": 1, "code": "seq_used", "collection": "students", "file": "blocks.txt", "function": "add_course",
             "script": "main.js", "action": "add_course", "document": "OPERATIONS.md",

@@ -12,7 +12,7 @@ from laboratories import register_contract
 
 DAY = 86_400
 CONTRACT = """contract staff version 1;
-collection people keep history {
+collection patients keep history {
     key id: string(1..9);
     name: private string(1..99);
     scan?: private file;
@@ -24,7 +24,7 @@ collection visitors keep history 1 years {
     create, update, erase by admin;
 }
 """
-READER = "reads_people,reads_visitors"
+READER = "reads_patients,reads_visitors"
 office, keeper, newcomer = Node("office"), Node("keeper"), Node("newcomer")
 office.create_network("staff", *keeper.new_wallet("clerk"), *newcomer.new_wallet(READER), founder="office",
                       template="none")
@@ -66,12 +66,12 @@ def private(node):
 start(0)
 register_contract(office, CONTRACT)
 office.cli("roles", "office", "--give", READER)
-wait_for("the roles", lambda: "people" in private(office)["reads"])
+wait_for("the roles", lambda: "patients" in private(office)["reads"])
 scans = {key: upload(office, key.encode() * 999, private=1, name=f"{key}.pdf") for key in ("kept", "erased")}
 for key, scan in scans.items():
-    submit("create_person", record={"id": key, "name": f"First {key}", "scan": scan})
-    submit("update_person", record={"id": key, "name": f"Second {key}"}, revision=1, reason=f"Reason {key}")
-    submit("delete_person", id=key)
+    submit("create_patient", record={"id": key, "name": f"First {key}", "scan": scan})
+    submit("update_patient", record={"id": key, "name": f"Second {key}"}, revision=1, reason=f"Reason {key}")
+    submit("delete_patient", id=key)
 submit("create_visitor", record={"id": "v", "name": "First visitor"})
 submit("update_visitor", record={"id": "v", "name": "Second visitor"}, revision=1)
 KEPT, ERASED = ({f"First {key}", f"Second {key}", f"Reason {key}", f"{key}.pdf"} for key in scans)
@@ -83,8 +83,8 @@ wait_for_files(newcomer, stored=2)
 
 
 def test_a_newcomer_reads_the_earlier_values_and_files_after_a_year():
-    assert names(newcomer, "people", "kept") == ["Second kept", "First kept"]
-    assert "Reason kept" in newcomer.cli("history", "people", "kept")
+    assert names(newcomer, "patients", "kept") == ["Second kept", "First kept"]
+    assert "Reason kept" in newcomer.cli("history", "patients", "kept")
     assert stored_path(newcomer, scans["kept"]).exists()
 
 
@@ -94,11 +94,11 @@ def test_no_search_finds_an_earlier_value():
 
 
 def test_only_a_reader_gets_disclosures():
-    version = office.get("/v1/history/people/kept")["versions"][-1]
+    version = office.get("/v1/history/patients/kept")["versions"][-1]
     wanted = {"key": "kept", "digest": version["value"]["name"][0]["..."], "height": version["height"]}
 
     def ask(node, *values):
-        body = json.dumps({"collection": "people", "values": values}).encode()
+        body = json.dumps({"collection": "patients", "values": values}).encode()
         status, answer = fetch(f"{node.api}/v1/disclosures", body, operator(node) | {"Content-Type": "application/json"})
         return json.loads(answer)["items"] if status == 200 else status
     found, unknown = ask(newcomer, wanted, wanted | {"key": "other"})
@@ -108,7 +108,7 @@ def test_only_a_reader_gets_disclosures():
 
 
 def test_erased_and_expired_values_are_in_no_file():
-    submit("erase_person", id="erased", erased=["name", "scan"], reason="On request")
+    submit("erase_patient", id="erased", erased=["name", "scan"], reason="On request")
     wait_until_idle([office, keeper, newcomer])
     start(365 + 8, newcomer)
     submit("update_visitor", record={"id": "w"}, revision=1)
@@ -120,7 +120,7 @@ def test_erased_and_expired_values_are_in_no_file():
     assert stored_path(newcomer, scans["kept"]).exists()
     contents = b"".join(content for node in (office, keeper, newcomer) for content in read_files(node.home).values())
     assert not [text for text in ERASED | {"First visitor"} if text.encode() in contents]
-    assert names(newcomer, "people", "erased") == [{"...": "deleted"}] * 2
+    assert names(newcomer, "patients", "erased") == [{"...": "deleted"}] * 2
 
 
 run_tests()
