@@ -5,6 +5,8 @@
 
 #include "client/client.hpp"
 #include "client/errors.hpp"
+#include "client/normal_texts.hpp"
+#include "client/transactions.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "tables/import.hpp"
 
@@ -12,18 +14,35 @@ namespace devnet {
 
 using namespace client;
 
+namespace {
+
+/// Submits the rows in one transaction, because an import refuses sign-offs.  Returns their number.
+std::size_t submit_sample_rows(CommonOptions options, const std::string& wallet,
+                               const tables::ImportFile& file) {
+    options.wallet = wallet;
+    NormalTexts texts{[](const auto&) { return StoredKeys{}; }};
+    std::vector<base::Json> actions;
+    for (const auto& row : file.read_rows(texts)) actions.push_back(row.action);
+    const auto url = node_url(options);
+    const auto answer = submit_transaction(*open_wallet(options), url, actions);
+    wait_for_block(url, text_of(answer, "id"), kBlockWaitSeconds);
+    return actions.size();
+}
+
+}  // namespace
+
 std::string import_sample(const CommonOptions& common, jose::Signer& signer,
                           const templates::BuiltIn& used) {
     std::vector<std::string> counts;
     for (const auto& [action, noun, csv, wallet] : used.sample) {
-        auto options = common;
-        if (!wallet.empty()) options.wallet = wallet;
-        const auto other = wallet.empty() ? nullptr : open_wallet(options);
-        auto& importer = other ? *other : signer;
         const tables::ImportFile file{csv, ArgumentFields::request(node_url(common), action), {}};
-        tables::Import job{options, {.action = action, .prints_warning = false}, file, {}};
-        job.check(importer, {});
-        job.send(importer, {});
+        if (!wallet.empty()) {
+            counts.push_back(fmt::format("{} {}", submit_sample_rows(common, wallet, file), noun));
+            continue;
+        }
+        tables::Import job{common, {.action = action, .prints_warning = false}, file, {}};
+        job.check(signer, {});
+        job.send(signer, {});
         for (const auto& row : job.rows())
             if (row.status == tables::RowStatus::faulty)
                 throw RefusedError{action + " has refused a row of the sample data: " + row.note};

@@ -22,7 +22,7 @@ struct SampleTable {
     std::string action;
     std::string noun;  // for its rows
     std::string_view csv;
-    std::string wallet;  // the name of a second one that imports it, or empty
+    std::string wallet;  // the name of a second one that submits the rows, or empty
 };
 
 /// A fault of an earlier version, which networks may still have.

@@ -82,4 +82,7 @@ breaking = source.replace("version 1", "version 2").replace("    maker:", "    r
 assert "room" in " ".join(request_design(node, key, {"source": breaking})["compiled"]["draft"]["obstacles"])
 [error] = request_design(node, key, {"source": source.replace("private date", "private dat")})["compiled"]["errors"]
 assert "due: private dat;" in error["text"], error
+audited = request_design(node, key, {"history_years": 6, "reasons": True, "sign": {"meaning": "Checked"}},
+                         b"Id,Name\n1,A\n")["proposal"]["source"]
+assert "is new, and means" in str(request_design(node, key, {"source": audited})["compiled"]["draft"]["sentences"])
 assert "Hidden Name" not in (FOLDER / f"{node.name}.log").read_text()

@@ -5,7 +5,7 @@ import urllib.error
 import urllib.request
 
 from harness import ENV, FOLDER, JOTCHAIN, TESTS, Node, claims_of, jotchain, wait_for
-from previews import request_preview
+from previews import request_design, request_preview
 from signin import Wallet
 
 CONTRACTS = TESTS.parent / "contracts"
@@ -45,6 +45,10 @@ for source in FOLDER / "plain.jot", "membership":
 for name in "calibration", "membership", "plain":
     assert second.get(f"/v1/contracts/{name}")["description"]["compiler"] == 2
     second.cli("contract", "verify", name)
+key = (second.home / "api.key").read_text().strip()
+proposed = request_design(second, key, {}, b"Id,Name\n1,A\n")["proposal"]["source"]
+assert not request_design(second, key, {"source": proposed})["compiled"]["draft"]["obstacles"]
+assert request_design(second, key, {"history": True}, b"Id\n1\n")["refusal"]["code"] == "needs_protocol_3"
 second.kill()
 
 # The output says how the founder gets an organisation.

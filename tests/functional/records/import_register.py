@@ -30,6 +30,11 @@ jotchain("export", "calibrations", "-o", "all.xlsx", "--home", HOME)
 preview = jotchain("import", "all.xlsx", "--action", "calibrations", "--dry-run", *OWN)
 assert "0 new, 0 corrected, 15 unchanged" in preview, preview
 assert [read("calibrations", key)["state"] for key in ("C1012", "C1013")] == ["issued", "draft"]
+# One person can try the second check, with the wallet that has signed the sample data.
+assert "an author of this calibration" in submit("sign_calibration_checked", "id=C1014", "revision=1", code=1)
+submit("sign_calibration_checked", "id=C1014", "revision=1", "--wallet", "checker")
+submit("issue", "calibration=C1014")
+submit("withdraw", "calibration=C1014", "reason=Drift")
 
 faults = instruments.write("ID;Hersteller;Seriennummer;Standort;Kunde", "I101;Acme Scales;AS-20417;Hall 2;",
                            "I102;Acme Scales;AS-20988;;Example Pharma", "N1;Acme;1;;New Ltd",
