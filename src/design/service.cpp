@@ -53,12 +53,13 @@ api::Response serve_proposal(const tables::TableCall& call) {
         return refuse_design_body("a line of at most 1 MiB, and then the file. The line has "
                                   "DesignChoices");
     }
+    const auto tick = start_time_limit(call);
     if (const auto& audit = choices.audit;
         !has_trails && (audit.keeps_history || audit.needs_reasons || audit.sign_off))
         refuse("needs_protocol_3", "History, reasons and sign-offs need protocol version 3. The "
                                    "admins switch with `jotchain network params "
                                    "--protocol-version 3`.");
-    const auto surveys = survey_file(body.substr(end + 1), choices, start_time_limit(call));
+    const auto surveys = survey_file(body.substr(end + 1), choices, tick);
     return api::json_response(
         Json::object({{"proposal", describe_proposal(surveys, propose(surveys, choices))}}));
 }

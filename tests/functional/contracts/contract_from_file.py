@@ -34,6 +34,7 @@ for given, message in [((*ANSWERS, "--sheet", "Read me"),
                        ((*ANSWERS, "--public", "Owner"), "Several columns are called Owner"),
                        ((*ANSWERS, "--type", "maker=int"), "can be one of: string, text."),
                        ((*ANSWERS, "--key", "id", "--private", "id"), "id cannot be private"),
+                       ((*ANSWERS, "--locks"), "need --sign MEANING"),
                        (ANSWERS, "In a script, pass --yes.")]:
     assert message in propose(*given, code=2), given
 assert "The sheet Read me is left out. No columns tell" in propose(*ANSWERS[:2], answer="n\n", code=1)
@@ -43,7 +44,10 @@ assert "already exists" in propose(*ANSWERS, "--yes", code=1)
 
 CSV = FOLDER / "rooms.csv"
 CSV.write_text("Name,ID,Rent,Built\nHall,1,45,1990\nShed,,7.5,old\nLoft,3,9,2001\n")
-shown = propose("house", "--type", "rent=decimal(3)", "--yes", file=CSV)
+shown = propose("house", "--type", "rent=decimal(3)", "--history-years", "6", "--sign", "Seen", "--locks", "--yes",
+                file=CSV)
+house = (FOLDER / "house.jot").read_text()
+assert "keep history 6 years {" in house and 'sign seen "Seen" by reviewer, locks;' in house, house
 for expected in ("the collection rooms.", "rent: private decimal(3);", "the cell in row 3 does not fit the type int.",
                  "The column id is not the key, because row 3 has no valid value."):
     assert expected in shown, shown

@@ -45,7 +45,7 @@ for source in FOLDER / "plain.jot", "membership":
 for name in "calibration", "membership", "plain":
     assert second.get(f"/v1/contracts/{name}")["description"]["compiler"] == 2
     second.cli("contract", "verify", name)
-key = (second.home / "api.key").read_text().strip()
+key = second.api_key()
 proposed = request_design(second, key, {}, b"Id,Name\n1,A\n")["proposal"]["source"]
 assert not request_design(second, key, {"source": proposed})["compiled"]["draft"]["obstacles"]
 assert request_design(second, key, {"history": True}, b"Id\n1\n")["refusal"]["code"] == "needs_protocol_3"
