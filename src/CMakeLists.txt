@@ -5,7 +5,8 @@ jot_module(oisc      PURE HOT USES base)
 jot_module(wire      PURE HOT USES base)
 jot_module(text      PURE     USES base                              LINKS PkgConfig::icu)
 jot_module(csv       PURE                                            TESTS_USE base)
-jot_module(sheets    PURE     USES base text csv                     LINKS PkgConfig::libzip PkgConfig::expat)
+jot_module(archive   PURE                                            LINKS PkgConfig::zlib)
+jot_module(sheets    PURE     USES base text csv archive             LINKS PkgConfig::libzip PkgConfig::expat)
 jot_module(disk      PURE     USES base)
 jot_module(templates PURE     USES base)
 jot_module(contract  PURE HOT USES base oisc)
@@ -18,6 +19,7 @@ jot_module(testnet   PURE TESTING USES base jose ledger chain)
 jot_module(vouchers  PURE     USES base jose chain disk              TESTS_USE ledger testnet LINKS OpenSSL::Crypto)
 jot_module(lang      PURE     USES base oisc contract)
 jot_module(registers PURE     USES base contract ledger lang)
+jot_module(statements PURE HOT USES base archive sheets contract ledger lang registers)
 jot_module(workbench PURE     USES base contract registers lang)
 jot_module(private_data PURE  USES base jose contract ledger chain wire disk hash_index
                          TESTS_USE testnet lang)
@@ -48,14 +50,16 @@ jot_module(client             USES base jose oisc wire text templates contract l
 jot_module(tables             USES base jose text csv sheets contract registers ledger api store read_model wallet log http client
                               templates
                          TESTS_USE lang)
+jot_module(statement_files    USES base jose archive sheets contract ledger chain lang registers statements api wallet
+                              http client tables)
 jot_module(design             USES base text sheets contract ledger lang api http client tables
                          TESTS_USE workbench)
 jot_module(node               USES base vouchers jose ledger chain wire private_data engine api read_model store swarm miner wallet
-                              contract disk chain_store log worker http attachments webhooks tables design
+                              contract disk chain_store log worker http attachments webhooks tables design statement_files
                          TESTS_USE testnet LINKS Threads::Threads PkgConfig::prometheus jot_allocator jot_built_in)
 jot_module(backup             USES base chain chain_store store wallet log attachments webhooks client)
-jot_module(certificates       USES base jose text contract registers lang ledger api store wallet log client
-                         TESTS_USE chain testnet LINKS jot_built_in PkgConfig::zlib)
+jot_module(certificates       USES base jose text archive contract registers lang ledger api store wallet log client
+                         TESTS_USE chain testnet LINKS jot_built_in)
 jot_module(setup              USES base jose templates ledger chain chain_store lang api store miner wallet http client
                               node)
 jot_module(notary             USES base jose text chain api wallet log client LINKS Threads::Threads)
@@ -73,6 +77,7 @@ set_source_files_properties(postgres/schema.cpp PROPERTIES COMPILE_OPTIONS "-Wa,
 set_source_files_properties(wallet/pkcs11.cpp PROPERTIES INCLUDE_DIRECTORIES "${p11kit_INCLUDE_DIRS}")
 if(JOT_TESTS)
     target_link_libraries(swarm_test PRIVATE PkgConfig::libtorrent)
+    target_link_libraries(certificates_test PRIVATE PkgConfig::zlib)
 endif()
 # The web page is part of the program: page.cpp tells the assembler to include these files.
 set(web ${PROJECT_SOURCE_DIR}/web)

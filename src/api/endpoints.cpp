@@ -399,6 +399,8 @@ constexpr std::array kEndpoints{
              "application/octet-stream", true},
     Endpoint{"POST", "/v1/workbook", ask_table_service, signed_in, "Returns rows as an .xlsx file.",
              "application/json", true},
+    Endpoint{"POST", "/v1/statements", ask_table_service, signed_in,
+             "Makes a file that proves whole collections and their changes.", "application/json"},
     Endpoint{"POST", "/v1/design/proposal", ask_table_service, signed_in,
              "Reads a spreadsheet, and proposes the source of a register for it.",
              "application/octet-stream", true},

@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "certificates/status_list.hpp"
 
-#include <zlib.h>
-
 #include <algorithm>
-#include <stdexcept>
 #include <vector>
 
+#include "archive/deflate.hpp"
 #include "base/base64url.hpp"
 #include "base/loose_json.hpp"
 
@@ -23,28 +21,21 @@ std::string write_jwt_input(const jose::Signer& signer, const char* typ, const J
            base::base64url(base::write_json(payload));
 }
 
-std::string compress_statuses(const std::vector<Bytef>& bytes) {
-    auto size = compressBound(bytes.size());
-    std::vector<Bytef> compressed(size);
-    if (compress2(compressed.data(), &size, bytes.data(), bytes.size(), Z_BEST_COMPRESSION) != Z_OK)
-        throw std::runtime_error{"The status list could not be compressed."};
-    compressed.resize(size);
-    return {compressed.begin(), compressed.end()};
-}
-
 }  // namespace
 
 Json describe_statuses(const std::map<std::int64_t, TokenStatus>& statuses) {
     constexpr std::size_t kStepBytes = 1'024;
-    constexpr Bytef kAllInvalid = 0b01'01'01'01;
+    constexpr std::uint8_t kAllInvalid = 0b01'01'01'01;
     const auto last = statuses.empty() ? 0 : static_cast<std::size_t>(statuses.rbegin()->first);
-    std::vector<Bytef> bytes((last / 4 / kStepBytes + 1) * kStepBytes, kAllInvalid);
+    std::vector<std::uint8_t> bytes((last / 4 / kStepBytes + 1) * kStepBytes, kAllInvalid);
     for (const auto& [index, status] : statuses) {
         auto& byte = bytes.at(static_cast<std::size_t>(index / 4));
         const auto shift = static_cast<unsigned>(index % 4) * 2;  // The first has the lowest bits.
-        byte = static_cast<Bytef>((byte & ~(3U << shift)) | static_cast<unsigned>(status) << shift);
+        byte = static_cast<std::uint8_t>((byte & ~(3U << shift)) | static_cast<unsigned>(status)
+                                                                       << shift);
     }
-    return Json::object({{"bits", 2}, {"lst", base::base64url(compress_statuses(bytes))}});
+    const auto packed = archive::compress_as_zlib(std::string(bytes.begin(), bytes.end()));
+    return Json::object({{"bits", 2}, {"lst", base::base64url(packed)}});
 }
 
 std::string sign_status_list(jose::Signer& signer, const std::string& issuer,

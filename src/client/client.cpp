@@ -83,10 +83,15 @@ Json read_reply(const http::HttpReply& reply) {
 }
 
 http::HttpReply get_with_retries(const std::string& url, std::string_view bearer) {
+    return send_with_retries("GET", url, {{}, {}, bearer});
+}
+
+http::HttpReply send_with_retries(std::string_view method, const std::string& url,
+                                  const http::HttpBody& body) {
     using std::chrono::steady_clock;
     const auto deadline = steady_clock::now() + std::chrono::minutes{2};
     for (int attempt = 1;; ++attempt) {
-        auto reply = send_request("GET", url, {{}, {}, bearer});
+        auto reply = send_request(method, url, body);
         const std::chrono::seconds delay{std::max(reply.retry_after_seconds, 1)};
         if ((reply.status != 503 && reply.status != 429) || reply.retry_after_seconds < 0 ||
             steady_clock::now() + delay > deadline)

@@ -38,8 +38,10 @@ http::HttpReply send_request(std::string_view method, const std::string& url, ht
 /// Tells `send_request` how to sign in to the node at this address.
 void remember_node(const std::string& url, const CommonOptions& common);
 
-/// Sends a GET request.  While the node answers 503 or 429 with Retry-After, for example because
-/// its read model is behind, sends the request again, for at most two minutes.
+/// Sends a request that changes nothing.  While the node answers 503 or 429 with Retry-After, for
+/// example because its read model is behind, sends the request again, for at most two minutes.
+http::HttpReply send_with_retries(std::string_view method, const std::string& url,
+                                  const http::HttpBody& body);
 http::HttpReply get_with_retries(const std::string& url, std::string_view bearer = {});
 
 }  // namespace client

@@ -331,6 +331,7 @@ HttpReply http_request(std::string_view method, const std::string& url, const Ht
 }
 
 HttpReply streamed_request(const std::string& url, const StreamedRequest& request) {
+    if (auto reply = InProcessServer::answer(url, request)) return std::move(*reply);
     const auto is_valid = [](const auto& header) { return is_visible_ascii(header.second); };
     if (!is_visible_ascii(request.bearer) || !std::ranges::all_of(request.headers, is_valid))
         throw ConnectionError{"A token or key contains characters that HTTP does not allow."};

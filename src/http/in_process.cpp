@@ -7,20 +7,29 @@ namespace http {
 
 namespace {
 
+constexpr std::string_view kInProcessPrefix{kInProcessUrl};
+
 thread_local const InProcessServer* server_of_thread = nullptr;
 
 }  // namespace
 
-InProcessServer::InProcessServer(Handler handler)
-    : handler_{std::move(handler)}, previous_{std::exchange(server_of_thread, this)} {}
+InProcessServer::InProcessServer(Handler handler, StreamHandler stream_handler)
+    : handler_{std::move(handler)},
+      stream_handler_{std::move(stream_handler)},
+      previous_{std::exchange(server_of_thread, this)} {}
 
 InProcessServer::~InProcessServer() { server_of_thread = previous_; }
 
 std::optional<HttpReply> InProcessServer::answer(std::string_view method, std::string_view url,
                                                  const HttpBody& body) {
-    constexpr std::string_view kPrefix{kInProcessUrl};
-    if (server_of_thread == nullptr || !url.starts_with(kPrefix)) return std::nullopt;
-    return server_of_thread->handler_(method, url.substr(kPrefix.size()), body);
+    if (server_of_thread == nullptr || !url.starts_with(kInProcessPrefix)) return std::nullopt;
+    return server_of_thread->handler_(method, url.substr(kInProcessPrefix.size()), body);
+}
+
+std::optional<HttpReply> InProcessServer::answer(std::string_view url,
+                                                 const StreamedRequest& request) {
+    if (server_of_thread == nullptr || !url.starts_with(kInProcessPrefix)) return std::nullopt;
+    return server_of_thread->stream_handler_(url.substr(kInProcessPrefix.size()), request);
 }
 
 }  // namespace http

@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "http/http_client.hpp"
+#include "http/streamed_request.hpp"
 
 namespace http {
 
@@ -20,7 +21,10 @@ class InProcessServer {
     using Handler = std::function<HttpReply(std::string_view method, std::string_view target,
                                             const HttpBody& body)>;
 
-    explicit InProcessServer(Handler handler);
+    /// The same for a GET of `streamed_request`.
+    using StreamHandler = std::function<HttpReply(std::string_view target, const StreamedRequest&)>;
+
+    explicit InProcessServer(Handler handler, StreamHandler stream_handler = {});
     ~InProcessServer();
     InProcessServer(const InProcessServer&) = delete;
     InProcessServer& operator=(const InProcessServer&) = delete;
@@ -28,9 +32,11 @@ class InProcessServer {
     /// Returns nothing if the URL is another one, or if this thread has no server.
     static std::optional<HttpReply> answer(std::string_view method, std::string_view url,
                                            const HttpBody& body);
+    static std::optional<HttpReply> answer(std::string_view url, const StreamedRequest& request);
 
   private:
     Handler handler_;
+    StreamHandler stream_handler_;
     const InProcessServer* previous_;
 };
 

@@ -3,8 +3,9 @@
 
 #include <zip.h>
 #include <algorithm>
-#include <stdexcept>
+#include <new>
 
+#include "archive/zip.hpp"
 #include "sheets/refusals.hpp"
 
 namespace sheets {
@@ -81,30 +82,11 @@ void ZipReader::read(const std::string& name,
 }
 
 std::string write_zip(const std::vector<std::pair<std::string, std::string>>& files) {
-    const auto check = [](bool is_done) {
-        if (!is_done) throw std::runtime_error{"libzip cannot write the workbook."};
-    };
-    const auto output = make_zip_source({});
-    std::unique_ptr<zip_t, void (*)(zip_t*)> archive{open_zip(output, ZIP_TRUNCATE), zip_discard};
-    check(archive != nullptr);
-    for (const auto& [name, content] : files) {
-        const auto source = make_zip_source(content);
-        const auto added = zip_file_add(archive.get(), name.c_str(), source.get(), 0);
-        check(added >= 0);
-        zip_source_keep(source.get());
-        const auto index = static_cast<zip_uint64_t>(added);
-        constexpr zip_uint16_t kFirstDayOf1980 = 1 << 5 | 1;  // equal rows give equal bytes
-        check(zip_file_set_dostime(archive.get(), index, 0, kFirstDayOf1980, 0) == 0);
-        check(zip_set_file_compression(archive.get(), index, ZIP_CM_DEFLATE, 3) == 0);
-    }
-    zip_t* const closing = archive.release();
-    if (zip_close(closing) != 0) archive.reset(closing);
-    zip_stat_t written;
-    check(!archive && zip_source_stat(output.get(), &written) == 0);
-    std::string bytes(written.size, '\0');
-    check(zip_source_open(output.get()) == 0);
-    check(std::cmp_equal(zip_source_read(output.get(), bytes.data(), bytes.size()), bytes.size()));
-    return bytes;
+    archive::Memory bytes;
+    archive::ZipWriter zip{bytes};
+    for (const auto& [name, content] : files) zip.add_part(name, content);
+    zip.finish();
+    return bytes.take();
 }
 
 }  // namespace sheets

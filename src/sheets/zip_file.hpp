@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Reads and writes ZIP archives in memory, with libzip.
+// Reads the ZIP archives of other programs from memory, with libzip.
 #pragma once
 #include <cstddef>
 #include <cstdint>
@@ -32,7 +32,7 @@ class ZipReader {
     std::uint64_t unpacked_bytes_ = 0;
 };
 
-/// `files` has names and contents.  Throws std::runtime_error if libzip lacks memory.
+/// `files` has names and contents.
 std::string write_zip(const std::vector<std::pair<std::string, std::string>>& files);
 
 }  // namespace sheets

@@ -53,6 +53,9 @@ void describe_vouchers(const Vouched& vouched, const vouchers::Outsiders& truste
         if (!lacks_quorum)
             statements.push_back({witness.time, "the outside witness " + witness.by});
     std::ranges::stable_sort(statements, {}, &Vouched::Statement::time);
+    if (const auto first = std::ranges::find_if(statements, &Vouched::Statement::is_trusted);
+        first != statements.end())
+        verdict.earliest = first->time;
     for (const auto& [time, by, is_trusted] : statements)
         if (is_trusted)
             verdict.vouched.push_back(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What `verify` says about the vouchers in a proof.
 #pragma once
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -20,6 +21,7 @@ struct VoucherVerdict {
     std::vector<std::string> vouched;  // "no later than …, according to …", the earliest first
     std::vector<std::string> notes;    // sentences about what does not count
     base::Json json;                   // null if the proof has no vouchers
+    std::optional<base::Time> earliest = {};  // the time in the first of `vouched`
 };
 /// Requires: `token` is that of the proof.  Throws UsageError.
 VoucherVerdict check_proof_vouchers(const VoucherOptions& options, std::string_view token,

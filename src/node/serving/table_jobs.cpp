@@ -16,6 +16,7 @@
 #include "ledger/functions.hpp"
 #include "node/serving/line_stream.hpp"
 #include "node/tick.hpp"
+#include "statement_files/service.hpp"
 #include "tables/table_call.hpp"
 #include "wallet/random.hpp"
 
@@ -81,10 +82,13 @@ class TableJobs::Job {
 
   private:
     api::Response serve() {
-        const http::InProcessServer server{std::bind_front(&Job::answer, this)};
+        const http::InProcessServer server{std::bind_front(&Job::answer, this),
+                                           std::bind_front(&Job::answer_download, this)};
         call_.stream = std::bind_front(&LineStream::write, &stream_);
         try {
-            return design::serve(call_);
+            return call_.route == statement_files::kStatementRoute
+                       ? statement_files::serve_statement(call_)
+                       : design::serve(call_);
         } catch (const http::ConnectionError&) {
             if (!is_signed_out_) throw;
             return api::unauthorized("The access token has ended during the check. Log in again.");
@@ -97,8 +101,8 @@ class TableJobs::Job {
         }
     }
 
-    http::HttpReply answer(std::string_view method, std::string_view target,
-                           const http::HttpBody& body) {
+    void begin_request(std::string_view method, std::string_view target,
+                       const http::HttpBody& body) {
         stream_.keep_alive();
         const auto mark = std::min(target.find('?'), target.size());
         request_.method = method;
@@ -106,8 +110,32 @@ class TableJobs::Job {
         request_.query = target.substr(std::min(mark + 1, target.size()));
         request_.content_type = body.type;
         request_.body = body.bytes;
+        request_.file_key.clear();
+    }
+
+    http::HttpReply answer_download(std::string_view target,
+                                    const http::StreamedRequest& download) {
+        constexpr std::uint64_t kDownloadPieceBytes = 256 << 10;
+        begin_request("GET", target, {});
+        for (const auto& [name, value] : download.headers)
+            if (name == "File-Key") request_.file_key = value;
+        const auto reply = dispatch();
+        if (reply->status != 200) return to_client_reply(*reply);
+        if (!reply->body.empty()) download.write_response(reply->body);
+        for (auto left = reply.streamed().bytes; left > 0; stream_.keep_alive()) {
+            std::string piece(std::min(left, kDownloadPieceBytes), '\0');
+            reply.streamed().read_next(piece);
+            download.write_response(piece);
+            left -= piece.size();
+        }
+        return {200, {}, {}};
+    }
+
+    http::HttpReply answer(std::string_view method, std::string_view target,
+                           const http::HttpBody& body) {
+        begin_request(method, target, body);
         return to_client_reply(api::answer_if_readable(
-            [this] { return request_.path == "/v1/dry-run" ? dry_run() : dispatch(); }));
+            [this] { return request_.path == "/v1/dry-run" ? dry_run() : *dispatch(); }));
     }
 
     api::Response dry_run() {
@@ -116,7 +144,7 @@ class TableJobs::Job {
                                    cache_);
     }
 
-    api::Response dispatch() {
+    http::Reply dispatch() {
         const auto promise = std::make_shared<std::promise<http::Reply>>();
         auto future = promise->get_future();
         jobs_.dispatch_(request_,
@@ -127,7 +155,7 @@ class TableJobs::Job {
         reply.finish();
         // The service would take a refusal for a missing role, and go on without private values.
         if ((is_signed_out_ = reply->status == 401)) throw http::ConnectionError{"Signed out."};
-        return {reply->status, reply->type, reply->body, reply->headers};
+        return reply;
     }
 
     TableJobs& jobs_;

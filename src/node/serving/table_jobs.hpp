@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Runs `design::serve` for the endpoints that read and write spreadsheets.
+// Runs the services of the endpoints that read and write spreadsheets, and that make statements.
 //
 // Such a job takes seconds and hundreds of megabytes, so each has a thread of its own, and their
 // number is limited.  A job takes its slot when its header arrives, before the node reads the body.

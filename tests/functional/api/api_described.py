@@ -56,6 +56,8 @@ post("/v1/exports", {"from": 0, "to": 1}, node.api_key())
 assert request_preview(node, alice.log_in(node), "add_course", "id,name,department\nC9,Art,Art", check=True).rows
 assert fetch(node.api + "/v1/workbook", b'{"name":"a","rows":[["id"]]}',
              {"Authorization": f"Bearer {node.api_key()}", "Content-Type": "application/json"})[0] == 200
+assert b'{"done":' in fetch(node.api + "/v1/statements", b'{"collections":["courses"]}',
+                            {"Authorization": f"Bearer {node.api_key()}", "Content-Type": "application/json"})[1]
 proposal = request_design(node, node.api_key(), {"title": "tools"}, b"id,maker\nT1,Kern\n")["proposal"]
 assert request_design(node, node.api_key(), {"source": proposal["source"]})["compiled"]["draft"]["functions"]
 fetch_torrent(node.api + "/v1/torrents/blocks.torrent")

@@ -5,11 +5,11 @@ import {sleep} from "jotchain/time";
 import type {Action} from "jotchain/types";
 import {useRef} from "preact/hooks";
 import {
-  type LastLine, type NodeRemark, type Options, type Question, readLines, throwIfRefused,
+  type LastLine, type NodeRemark, type Options, type Question, throwIfRefused,
   withOptions,
 } from "../import/preview";
 import {type Query, useQuery} from "../state/query";
-import {rethrow, upload} from "../state/upload";
+import {readLines, rethrow, upload} from "../state/upload";
 
 const TYPING_PAUSE_SECONDS = 0.4;
 

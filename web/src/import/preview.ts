@@ -4,7 +4,7 @@
 import {ApiError} from "jotchain/errors";
 import {apiPath} from "jotchain/transport";
 import type {Action, Problem} from "jotchain/types";
-import {rethrow, upload} from "../state/upload";
+import {readLines, rethrow, upload} from "../state/upload";
 
 export const FILE_MIB_MAX = 32;
 
@@ -56,27 +56,6 @@ export class FileError extends Error {
 }
 
 export const isOpen = (question: Question): boolean => question.proposal === undefined;
-
-/** Unlike a timer, a message is not delayed in a hidden tab. */
-const yieldToBrowser = () => new Promise<void>((resolve) => {
-  const {port1, port2} = new MessageChannel();
-  port1.addEventListener("message", () => resolve(port1.close()));
-  port1.start();
-  port2.postMessage(null);
-});
-
-export async function* readLines<T>(response: Response, signal: AbortSignal): AsyncGenerator<T> {
-  const reader = response.body!.pipeThrough(new TextDecoderStream()).getReader();
-  const read = () => reader.read().catch((cause: unknown) => rethrow(cause, signal));
-  let rest = "";
-  for (let piece; (piece = (await read()).value) !== undefined;) {
-    const lines = piece.split("\n");
-    lines[0] = rest + lines[0];
-    rest = lines.pop()!;
-    for (const line of lines) yield JSON.parse(line);
-    if (lines.length > 0) await yieldToBrowser();
-  }
-}
 
 export const withOptions = (options: object, file: Blob): Blob =>
   new Blob([JSON.stringify(options), "\n", file], {type: "application/octet-stream"});

@@ -26,6 +26,7 @@ import {FilterChips, listConditions, toWhere} from "./filters";
 import {type Offer, listOffers} from "./offers";
 import {RecordTable} from "./record_table";
 import {offerReferredMatches} from "./referred_matches";
+import {StatementButton} from "./statement";
 
 type Props = {collection: string; members: Member[]; view?: SavedView};
 type Part = {collection: string; added: ListAdditions};
@@ -41,6 +42,7 @@ function HeadButtons({collection, added}: Part): VNode {
   return <>
     {singular && hasRole("admin") &&
       <Button class="wide" href={linkTo("design", contract)}>{t.register.change}</Button>}
+    <StatementButton collection={collection}/>
     {create && <Button class="wide" icon="import" href={linkTo("import", create.name)}>
       {t.navigation.import}
     </Button>}

@@ -9,6 +9,7 @@ import organisationTexts from "./de_organisations";
 import pageTexts from "./de_pages";
 import registerTexts from "./de_register";
 import nodeSentences from "./de_sentences";
+import statementTexts from "./de_statement";
 
 const texts: Texts = {
   ...accountTexts,
@@ -19,6 +20,7 @@ const texts: Texts = {
   ...organisationTexts,
   ...pageTexts,
   ...registerTexts,
+  ...statementTexts,
   nodeSentences,
   locale: "de",
   labels: {

@@ -11,11 +11,12 @@ import type {MemberTexts} from "./en_members";
 import type {OrganisationTexts} from "./en_organisations";
 import type {PageTexts} from "./en_pages";
 import type {RegisterTexts} from "./en_register";
+import type {StatementTexts} from "./en_statement";
 import type {NodeSentences} from "./node_text";
 
 type CommonTexts = typeof english & AccountTexts & FileTexts & FormTexts & RegisterTexts;
 export type Texts = CommonTexts & DesignerTexts & MemberTexts & OrganisationTexts & PageTexts &
-  {nodeSentences?: NodeSentences};
+  StatementTexts & {nodeSentences?: NodeSentences};
 /** A template declares its own texts as members of this. */
 export interface TemplateTexts {}
 const en = english as Texts;

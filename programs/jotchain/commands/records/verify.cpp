@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "archive/zip.hpp"
 #include "base/base64url.hpp"
 #include "base/time_text.hpp"
 #include "chain/block.hpp"
@@ -27,6 +28,8 @@
 #include "notary/notary_files.hpp"
 #include "programs/jotchain/cli/exit_code.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/commands/records/statement.hpp"
+#include "statement_files/verifier.hpp"
 #include "store/format_0.hpp"
 #include "text/saved_text.hpp"
 
@@ -41,7 +44,8 @@ namespace {
 struct VerifyOptions {
     CommonOptions common;
     std::string file;
-    std::string proof;  // of `file`, if that was notarised
+    std::string proof;    // of `file`, if that was notarised
+    std::string earlier;  // a statement that `file` must continue
     TrustOptions trust;
 };
 
@@ -265,9 +269,47 @@ void refuse_format_0(const VerifyOptions& options, std::string_view text) {
         reject(options, why);
 }
 
+void print_outsiders(const statement_files::Verdict& verdict) {
+    for (const auto& name : verdict.findings.subject.collections) {
+        const auto seen = verdict.seen.find(name);
+        const auto sealed = verdict.sealed.find(name);
+        if (seen != verdict.seen.end())
+            print_row("seen", "The entries of " + name + " existed " + seen->second.phrase + '.');
+        print_row(
+            "sealed",
+            sealed != verdict.sealed.end()
+                ? "The list of the entries of " + name + " was fixed " + sealed->second.phrase + '.'
+                : "No outsider that you trust has vouched for the whole list of " + name + '.');
+        if (verdict.earlier)
+            print_row("earlier", verdict.continued.contains(name)
+                                     ? name + " continues the statement of " +
+                                           base::readable_time(*verdict.earlier) + '.'
+                                     : "The earlier statement is not about " + name + '.');
+    }
+    for (const auto& note : verdict.notes) print("note: " + note);
+}
+
+void verify_statement(const VerifyOptions& options, const InputFile& file) {
+    const auto verdict = statement_files::verify_statement(
+        file, {options.trust, options.common.home, options.earlier, options.common.json});
+    if (!verdict) reject(options, verdict.error());
+    if (options.common.json) return print_json(verdict->to_json());
+    print("VERIFIED");
+    print_findings(verdict->findings);
+    print_row("workbook", verdict->findings.subject.workbook
+                              ? "statement.xlsx has exactly the cells that the entries give."
+                              : "The file has none. --json prints the rows.");
+    if (verdict->proves_network) print_row("network", verdict->proof.proof.network.hex());
+    print_row("rests on", describe_basis(verdict->proof));
+    print_outsiders(*verdict);
+}
+
 void verify_file(const VerifyOptions& options) {
     const InputFile file{options.file};
     auto start = file.read_piece(kStartBytes);
+    if (archive::begins_like_zip(start)) return verify_statement(options, file);
+    if (!options.earlier.empty())
+        reject(options, file.name() + " is not a statement, so it cannot continue one.");
     if (begins_with_block(start)) {
         const BlocksInput blocks{file, start};
         refuse_format_0(options, blocks.text());
@@ -318,7 +360,8 @@ void add_voucher_options(cli::Command& command, VoucherOptions& options) {
 void add_verify(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "verify",
-         .summary = "Verify a proof, a notarised file or a file of blocks without a node.",
+         .summary =
+             "Verify a proof, a statement, a notarised file or a file of blocks without a node.",
          .details =
              "The first line of the output is VERIFIED, or NOT VERIFIED with the reason. The "
              "exit status is 0 only if the file is verified. For a file of blocks, the command "
@@ -328,12 +371,18 @@ void add_verify(cli::CommandLine& line) {
     auto& options = command.make_options<VerifyOptions>();
     command
         .add_text("file", options.file,
-                  "proof from `jotchain proof`, file of blocks that begins with block 0, or "
+                  "proof from `jotchain proof`, ZIP file from `jotchain statement`, file of blocks "
+                  "that begins with block 0, or "
                   "with --proof a notarised file or folder")
         .required();
-    command.add_text("--proof FILE", options.proof,
-                     "proof from `jotchain notarise` or `jotchain proof extract`. The output is "
-                     "one line that says when the file was recorded, and by whom.");
+    const auto proof = command.add_text(
+        "--proof FILE", options.proof,
+        "proof from `jotchain notarise` or `jotchain proof extract`. The output is "
+        "one line that says when the file was recorded, and by whom.");
+    command
+        .add_text("--earlier FILE", options.earlier,
+                  "an earlier statement that you have kept. The new one must continue its history.")
+        .excludes(proof);
     const auto network = command.add_text(
         "--network ID", options.trust.network,
         "id of the network that you trust (default: the network of the data directory)");

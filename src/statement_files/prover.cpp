@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "statement_files/prover.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <thread>
+#include <utility>
+
+#include "base/loose_json.hpp"
+#include "client/outsiders/vouched_proofs.hpp"
+#include "statement_files/proven_heads.hpp"
+#include "wallet/private_key.hpp"
+
+namespace statement_files {
+
+namespace loose = base::loose;
+using base::Json;
+
+namespace {
+
+constexpr int kProofKeyBits = 2'048;
+constexpr std::chrono::seconds kFinalityWait{30};
+constexpr std::chrono::milliseconds kFinalityPause{250};
+
+/// Returns the heads in the node's last block, which may not be final.
+ledger::TrailHeads request_newest_heads(const std::string& url,
+                                        const std::vector<std::string>& trails) {
+    ledger::TrailHeads heads;
+    for (const auto& name : trails) {
+        const auto record =
+            client::find(url, client::record_path("/v1/state", ledger::trail_key(name)));
+        if (const auto head = ledger::TrailHead::from_json(record.value_or(Json{})))
+            heads.emplace(name, *head);
+    }
+    return heads;
+}
+
+bool has_reached(const ledger::TrailHeads& heads, const ledger::TrailHeads& newest) {
+    return std::ranges::all_of(newest, [&](const auto& one) {
+        const auto found = heads.find(one.first);
+        return found != heads.end() && found->second.count >= one.second.count;
+    });
+}
+
+}  // namespace
+
+Prover::Prover(std::string url, std::optional<ledger::Checkpoint> pin)
+    : url_{std::move(url)},
+      pin_{pin},
+      signer_{jose::signer_from_der(wallet::generate_private_der(kProofKeyBits)).value()} {}
+
+client::SignedProof Prover::prove_heads(const std::vector<std::string>& trails,
+                                        std::optional<base::Time> at) {
+    const client::ProofSubject subject{list_proven_records(trails), "final", {}};
+    const auto sign = [&](const Json& payload) {
+        return client::sign_proof(*signer_, payload, subject, pin_);
+    };
+    const auto newest = request_newest_heads(url_, trails);
+    const base::Time last{
+        client::number_of(client::member_of(client::get(url_, "/v1/chain"), "head"), "iat")};
+    const auto is_after_day = [&](const chain::CheckedProof& proof) {
+        return at && proof.block.header.iat > *at;
+    };
+    const auto is_recent = [&](const chain::CheckedProof& proof) {
+        return at && last > *at ? is_after_day(proof)
+                                : has_reached(find_heads(proof, trails), newest);
+    };
+    auto payload = client::request_proof(url_, subject, pin_);
+    for (const auto end = std::chrono::steady_clock::now() + kFinalityWait;
+         !is_recent(sign(payload).content) && std::chrono::steady_clock::now() < end;
+         payload = client::request_proof(url_, subject, pin_))
+        std::this_thread::sleep_for(kFinalityPause);
+    // An earlier block can have vouchers, but it must not make the statement less complete.
+    if (auto vouched = client::move_to_vouched_block(url_, subject, pin_, payload);
+        is_after_day(sign(vouched).content))
+        payload = std::move(vouched);
+    client::add_vouchers(url_, payload);
+    return sign(payload);
+}
+
+std::optional<std::string> Prover::prove_old_head(const std::string& trail,
+                                                  const std::string& transaction) {
+    const client::ProofSubject subject{{}, "final", transaction};
+    auto payload = client::request_proof(url_, subject, pin_);
+    auto receipt = client::member_of(payload, "receipt");
+    if (loose::part_or_null(receipt, {"line", "trails", trail}).is_null()) return std::nullopt;
+    // The token has arguments that the statement does not show, and the secret of salts.
+    for (const char* member : {"entry", "entry_path"}) receipt.erase(member);
+    payload.set("receipt", std::move(receipt));
+    if (!client::add_vouchers(url_, payload)) return std::nullopt;
+    return client::sign_proof(*signer_, payload, subject, pin_).token;
+}
+
+}  // namespace statement_files

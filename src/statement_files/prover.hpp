@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+// Gets the proofs of a new statement from a node.  Its functions throw as those of client.hpp do.
+#pragma once
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "base/id.hpp"
+#include "client/proofs.hpp"
+#include "jose/jws.hpp"
+
+namespace statement_files {
+
+/// The signer of a proof vouches for nothing, and a node has no key of its caller.  So all proofs
+/// are signed by a new key, which is then forgotten.  All have the vouchers that the node has.
+class Prover {
+  public:
+    Prover(std::string url, std::optional<ledger::Checkpoint> pin);
+
+    /// Proves the heads in a final block.  Waits a while for changes that are not final yet.
+    client::SignedProof prove_heads(const std::vector<std::string>& trails,
+                                    std::optional<base::Time> at);
+    /// Returns nothing unless the receipt has the head of this trail, and an outsider has seen it.
+    std::optional<std::string> prove_old_head(const std::string& trail,
+                                              const std::string& transaction);
+
+  private:
+    std::string url_;
+    std::optional<ledger::Checkpoint> pin_;
+    std::unique_ptr<jose::Signer> signer_;
+};
+
+}  // namespace statement_files

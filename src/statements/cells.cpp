@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "statements/cells.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cctype>
+
+#include "base/loose_json.hpp"
+#include "contract/disclosure.hpp"
+#include "contract/file_schema.hpp"
+
+namespace statements {
+
+namespace loose = base::loose;
+using base::Json;
+
+namespace {
+
+constexpr std::size_t kWalletIdLength = 43;
+
+bool has_no_value(const Json& value) {
+    return value.is_null() || (value.array() != nullptr && value.array()->empty());
+}
+
+const std::string* find_label(const Scope& scope, const std::string& subject) {
+    const auto found = scope.labels.find(subject);
+    return found != scope.labels.end() ? &found->second : nullptr;
+}
+
+/// Returns the label of a choice, and any other text itself.
+const std::string& label_choice(const CellWriter& cells, const std::string& path,
+                                const std::string& text) {
+    if (cells.scope.description.type_of(path).choices.empty()) return text;
+    const auto* label = find_label(cells.scope, cells.trail + '.' + path + '=' + text);
+    return label != nullptr ? *label : text;
+}
+
+bool is_person(const CellWriter& cells, const std::string& text) {
+    return text.size() == kWalletIdLength && cells.people.find(text, 0) != nullptr;
+}
+
+std::string explain_digest(const CellWriter& cells, const std::string& key, const Record& record,
+                           const std::string& digest) {
+    const auto found = record.secrets.find(digest);
+    const auto fate =
+        found != record.secrets.end() ? cells.fates.explain(key, *found->second) : Fate{};
+    switch (fate.kind) {
+        case Fate::Kind::erased:
+            return cells.words.choose("[erased by entry ", "[gelöscht durch Eintrag ") +
+                   std::to_string(fate.erasure) + ']';
+        case Fate::Kind::expired: return cells.words.choose("[expired]", "[abgelaufen]");
+        case Fate::Kind::withheld: break;
+    }
+    return cells.words.choose("[withheld]", "[zurückgehalten]");
+}
+
+std::string write_file(const CellWriter& cells, const Record& record, const Json& file,
+                       const base::Hash& hash) {
+    const Json* secret = file.find(contract::kFileSecretMember);
+    const auto name =
+        loose::text_or_empty(secret != nullptr ? record.reveal(*secret) : file, "name");
+    if (cells.contents.files.contains(hash))
+        return guard_phrase(name) + " [" + name_file_part(hash) + ']';
+    return guard_phrase(name) + cells.words.choose(" [withheld: ", " [zurückgehalten: ") +
+           "SHA-256 " + base::hex(hash) + ']';
+}
+
+/// The signer's own entry must have set it, so the record's time is not shown.
+std::string write_sign_off(const CellWriter& cells, const Json& value, const SignOff& sign_off) {
+    return fmt::format("{} [{} {}; {}]", guard_phrase(loose::text_or_empty(value, "meaning")),
+                       cells.words.choose("signed by", "abgezeichnet von"),
+                       cells.identify_person(sign_off.wallet, sign_off.height),
+                       cells.words.write_time(sign_off.time));
+}
+
+}  // namespace
+
+std::string CellWriter::label_member(const std::string& path) const {
+    if (const auto* label = find_label(scope, trail + '.' + path)) return guard_phrase(*label);
+    auto name = path.substr(scope.description.types.contains(path) ? path.rfind('.') + 1 : 0);
+    if (name == "id") return "ID";
+    if (scope.declaration.is_null() || name.empty()) return guard_phrase(name);
+    std::ranges::replace(name, '_', ' ');
+    name[0] = static_cast<char>(std::toupper(static_cast<unsigned char>(name[0])));
+    return guard_phrase(name);
+}
+
+std::string CellWriter::label_action(const std::string& name) const {
+    const auto* label = find_label(scope, name);
+    return label != nullptr ? guard_phrase(*label) + " (" + guard_phrase(name) + ')'
+                            : guard_phrase(name);
+}
+
+std::string CellWriter::name_person(const std::string& id, std::int64_t height) const {
+    const Person* person = people.find(id, height);
+    if (person == nullptr) return {};
+    const auto name = guard_phrase(person->name);
+    return person->organisation.empty() ? name
+                                        : name + " (" + guard_phrase(person->organisation) + ')';
+}
+
+std::string CellWriter::identify_person(const std::string& id, std::int64_t height) const {
+    const auto name = name_person(id, height);
+    return name.empty() ? guard_phrase(id) : name + " [" + guard_phrase(id) + ']';
+}
+
+Json CellWriter::write_cell(const std::string& key, const Record& record,
+                            const std::string& member) const {
+    const Json& value = record.reveal(loose::member_or_null(record.members, member));
+    if (has_no_value(value)) return {};
+    if (const auto found = record.sign_offs.find(member); found != record.sign_offs.end())
+        return write_sign_off(*this, value, found->second);
+    if (value.integer() != nullptr || value.boolean() != nullptr) return value;
+    if (const auto* text = value.string(); text != nullptr && !is_person(*this, *text))
+        return guard_cell(label_choice(*this, member, *text));
+    return write_phrase(key, record, member, value);
+}
+
+std::string CellWriter::write_lines(const std::string& key, const Record& record,
+                                    const std::vector<std::string>& members) const {
+    std::string lines;
+    for (const auto& member : members)
+        if (const Json* value = record.members.find(member))
+            lines.append(lines.empty() ? "" : "\n")
+                .append(label_member(member))
+                .append(": ")
+                .append(write_phrase(key, record, member, *value));
+    return lines;
+}
+
+std::string CellWriter::write_phrase(const std::string& key, const Record& record,
+                                     const std::string& path, const Json& part) const {
+    const Json& value = record.reveal(part);
+    if (const auto* text = value.string())
+        return is_person(*this, *text) ? identify_person(*text, record.height)
+                                       : guard_phrase(label_choice(*this, path, *text));
+    if (has_no_value(value)) return words.choose("[none]", "[leer]");
+    if (const auto* digest = contract::digest_in(value))
+        return explain_digest(*this, key, record, *digest);
+    if (value.array() == nullptr && value.members() == nullptr) return base::write_json(value);
+    if (const auto hash = record.find_file_hash(value))
+        return write_file(*this, record, value, *hash);
+    if (const Json* secret = value.find(contract::kFileSecretMember);
+        secret != nullptr && value.find(contract::kFileRootMember) != nullptr)
+        return write_phrase(key, record, path, *secret);
+    std::vector<std::string> parts;
+    for (const Json& item : loose::items_or_none(value))
+        parts.push_back(write_phrase(key, record, path, item));
+    for (const auto& [name, member] : loose::members_or_none(value)) {
+        const auto inner = path + '.' + name;
+        parts.push_back(
+            (scope.description.types.contains(inner) ? label_member(inner) : guard_phrase(name)) +
+            ": " + write_phrase(key, record, inner, member));
+    }
+    return fmt::format("({})", fmt::join(parts, "; "));
+}
+
+}  // namespace statements

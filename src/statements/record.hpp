@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+// A record as a statement knows it: with the private values that are disclosed, and its sign-offs.
+#pragma once
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "base/id.hpp"
+#include "base/json.hpp"
+#include "statements/entry.hpp"
+
+namespace statements {
+
+/// A private value.  All versions of a record that have its digest without a break share it.
+struct Secret {
+    // The entry that has brought it, and its place in `Entry::digests`.
+    std::int64_t number = 0;
+    std::size_t index = 0;
+    base::Time time;
+    DigestPlace place;
+
+    std::optional<base::Json> value = {};
+    bool was_visited = false;  // by `visit_new_secrets`
+};
+using Secrets = std::map<std::string, std::shared_ptr<Secret>>;  // by digest
+
+struct SignOff {
+    std::string wallet;
+    base::Time time;
+    std::int64_t height = 0;
+};
+
+/// A record that is no object has this one member.
+inline constexpr const char* kWholeValue = "value";
+
+struct Record {
+    base::Json members = base::Json::object();
+    bool is_object = true;
+    bool may_name_files = false;
+    std::int64_t height = 0;  // of its last entry
+    Secrets secrets = {};
+    std::map<std::string, SignOff> sign_offs = {};  // those that count, by name
+
+    /// Returns the disclosed value in the place of a digest, and any other value itself.
+    [[nodiscard]] const base::Json& reveal(const base::Json& value) const;
+    /// Visits those secrets in a part of the record that no call has visited before.
+    void visit_new_secrets(const base::Json& part,
+                           const std::function<void(const Secret&)>& visit) const;
+
+    /// Returns the hash if this part of the record names a file.
+    [[nodiscard]] std::optional<base::Hash> find_file_hash(const base::Json& part) const;
+    /// Visits each file that it names.  The value has its secret revealed.
+    using FileVisitor = std::function<void(const base::Hash&, const base::Json& value)>;
+    void visit_files(const FileVisitor& visit) const;
+};
+
+}  // namespace statements

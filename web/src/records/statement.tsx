@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+// The button and the form with which a user makes a statement for an inspector.
+import type {VNode} from "preact";
+import {useEffect, useId, useState} from "preact/hooks";
+import {listCollections} from "../state/collections";
+import {describeCollection} from "../state/descriptions";
+import {me, network, organisations} from "../state/network";
+import {walletId} from "../state/session";
+import {language, t} from "../texts";
+import "../texts/en_statement";
+import {formatNumber} from "../texts/format";
+import {Button, Copyable, Facts, Note, downloadFile} from "../ui/basics";
+import {Field} from "../ui/field";
+import {Sheet, showDialog} from "../widgets/sheet";
+import {type Order, type Summary, requestStatement} from "./statement_request";
+
+const FIRST_PROTOCOL = 3;
+
+function Choice({name, label, hint}: {name: string; label: string; hint: string}): VNode {
+  const id = useId();
+  return <div class="field">
+    <label class="tickbox"><input type="checkbox" name={name} aria-describedby={id}/>{label}</label>
+    <p class="hint" id={id}>{hint}</p>
+  </div>;
+}
+
+function OwnerField(): VNode {
+  return <Field label={t.statement.owner} hint={t.statement.ownerHint}>{(control) =>
+    <select {...control} name="owner">
+      <option value="">{t.statement.allOwners}</option>
+      {[...organisations.value].map(([id, {name}]) =>
+        <option value={id} selected={id === me.peek()?.organisation}>{name}</option>)}
+    </select>}
+  </Field>;
+}
+
+function readOrder(form: HTMLFormElement, collections: string[]): Order {
+  const data = new FormData(form);
+  const read = (name: string): string | undefined => String(data.get(name) ?? "") || undefined;
+  const [at, from, owner] = [read("at"), read("from"), read("owner")];
+  if (!form.checkValidity()) throw new Error(t.statement.incompleteDay);
+  if (at && from && from > at) throw new Error(t.statement.lateBeginning);
+  return {collections, at, from, owner, all_owners: !owner, private: data.has("private"),
+    files: data.has("files"), language: language.value};
+}
+
+/** Returns a text such as `2027-03-31 23:59:59 UTC+02:00`, as the workbook has it. */
+function writeTime(time: number, minutes: number): string {
+  const write = (seconds: number): string => new Date(seconds * 1000).toISOString();
+  const offset = `${minutes < 0 ? "-" : "+"}${write(Math.abs(minutes) * 60).slice(11, 16)}`;
+  return `${write(time + minutes * 60).slice(0, 19).replace("T", " ")} UTC${minutes ? offset : ""}`;
+}
+
+function SavedSheet({name, summary}: {name: string; summary: Summary}): VNode {
+  const words = t.statement;
+  const given = (count: number, withheld: number): string =>
+    words.given(formatNumber(count), formatNumber(withheld));
+  return <Sheet title={words.title}>
+    <Note kind="good" title={words.saved(name)}/>
+    {summary.at - summary.complete > 1 && <Note kind="warn" title={words.incomplete}/>}
+    <Facts rows={[
+      [words.complete, writeTime(summary.complete, summary.utc_offset)],
+      [words.rows, formatNumber(summary.rows)],
+      [words.changes, formatNumber(summary.changes)],
+      [words.privateValues, given(summary.disclosed, summary.withheld)],
+      [words.attachedFiles, given(summary.files, summary.missing_files)],
+    ]}/>
+    <p>{words.howToCheck}</p>
+    <Copyable text={network.value.id}/>
+  </Sheet>;
+}
+
+function StatementSheet({collection}: {collection: string}): VNode {
+  const words = t.statement;
+  const [chosen, setChosen] = useState([collection]);
+  const [isMaking, setMaking] = useState(false);
+  const [closing] = useState(() => new AbortController());
+  useEffect(() => () => closing.abort(), []);
+  const others = listCollections().filter(({name}) => name !== collection);
+  const toggle = (name: string): void =>
+    setChosen(chosen.includes(name) ? chosen.filter((one) => one !== name) : [...chosen, name]);
+  async function make(form: HTMLFormElement): Promise<void> {
+    const order = readOrder(form, chosen);
+    setMaking(true);
+    const {file, summary} =
+      await requestStatement(order, closing.signal).finally(() => setMaking(false));
+    const name = `${collection}-${writeTime(summary.at, summary.utc_offset).slice(0, 10)}.zip`;
+    downloadFile(name, file);
+    showDialog(<SavedSheet name={name} summary={summary}/>);
+  }
+  return <Sheet title={words.title} action={words.make} onSubmit={make}>
+    <div role="status">{isMaking && <p>{words.making}</p>}</div>
+    <p>{words.about}</p>
+    <Field label={words.at} hint={words.atHint}>{(control) =>
+      <input {...control} type="date" name="at" max="9999-12-30"/>}</Field>
+    <Field label={words.from} hint={words.fromHint}>{(control) =>
+      <input {...control} type="date" name="from" max="9999-12-30"/>}</Field>
+    {others.length > 0 && <fieldset class="values">
+      <legend>{words.collections}</legend>
+      {others.map(({name, label}) => <label class="tickbox" key={name}>
+        <input type="checkbox" checked={chosen.includes(name)} onChange={() => toggle(name)}/>
+        {label}
+      </label>)}
+    </fieldset>}
+    {chosen.some((name) => describeCollection(name).isOwned) && <OwnerField/>}
+    {chosen.some((name) => describeCollection(name).hasPrivate) &&
+      <Choice name="private" label={words.private} hint={words.privateHint}/>}
+    <Choice name="files" label={words.files} hint={words.filesHint}/>
+  </Sheet>;
+}
+
+export function StatementButton({collection}: {collection: string}): VNode | null {
+  if (!walletId.value || network.value.protocol_version < FIRST_PROTOCOL) return null;
+  return <Button class="wide" icon="paper"
+    onClick={() => showDialog(<StatementSheet collection={collection}/>)}>
+    {t.statement.button}
+  </Button>;
+}

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+import type {StatementTexts} from "./en_statement";
+
+const texts: StatementTexts = {
+  statement: {
+    button: "Nachweis",
+    title: "Nachweis für eine Prüfung",
+    about: "Eine Datei belegt alle Zeilen an einem Tag, ihre Summen und alle Änderungen. Sie " +
+      "enthält eine Arbeitsmappe und die öffentlichen Werte aller früheren Einträge.",
+    at: "Zeilen am Ende des Tages",
+    atHint: "Ohne Angabe gilt der jetzige Stand.",
+    from: "Änderungen ab",
+    fromHint: "Ohne Angabe enthält er alle Änderungen.",
+    incompleteDay: "Geben Sie ein vollständiges Datum ein oder keines.",
+    lateBeginning: "Der Zeitraum beginnt nach seinem Ende.",
+    collections: "Außerdem aufnehmen",
+    owner: "Organisation",
+    allOwners: "Alle Organisationen",
+    ownerHint: "Von den Einträgen anderer zeigt er nur, wann sie geändert wurden.",
+    private: "Private Werte aufnehmen",
+    privateHint: "Wer die Datei erhält, kann die privaten Werte und Gründe darin lesen. Eine " +
+      "spätere Löschung erreicht die Datei nicht.",
+    files: "Anhänge aufnehmen",
+    filesHint: "Für eine private Datei braucht es auch die privaten Werte.",
+    make: "Nachweis erstellen",
+    making: "Der Knoten erstellt den Nachweis.",
+    saved: (name) => `${name} wurde gespeichert.`,
+    complete: "Vollständig bis",
+    incomplete: "Der Tag ist im Register noch nicht zu Ende. Spätere Änderungen können fehlen.",
+    rows: "Zeilen",
+    changes: "Änderungen",
+    privateValues: "Private Werte",
+    attachedFiles: "Anhänge",
+    given: (given, withheld) => `${given} aufgenommen, ${withheld} zurückgehalten`,
+    howToCheck: "Senden Sie die Datei unverändert. Sie wird mit der Seite verify.html oder mit " +
+      "jotchain verify geprüft. Dafür muss diese ID des Netzwerks aus einer anderen Quelle kommen:",
+  },
+};
+
+export default texts;

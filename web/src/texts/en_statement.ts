@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+// English texts of statements.  The first page does not load them.
+import en from "./en";
+
+const texts = {
+  statement: {
+    button: "Statement",
+    title: "Statement for an inspector",
+    about: "One file proves all rows on a day, their totals and all changes. It has a workbook, " +
+      "and the public values of all earlier entries.",
+    at: "Rows at the end of",
+    atHint: "Leave it empty for the present rows.",
+    from: "Changes from",
+    fromHint: "Leave it empty for all changes.",
+    incompleteDay: "Enter a whole date, or none.",
+    lateBeginning: "The period begins after its end.",
+    collections: "Also include",
+    owner: "Organisation",
+    allOwners: "All organisations",
+    ownerHint: "For the records of others, it shows only when they changed.",
+    private: "Include private values",
+    privateHint: "Everyone who gets the file can read the private values and reasons in it. " +
+      "A later erasure does not reach the file.",
+    files: "Include attached files",
+    filesHint: "A private file also needs the private values.",
+    make: "Make statement",
+    making: "The node is making the statement.",
+    saved: (name: string): string => `${name} was saved.`,
+    complete: "Complete up to",
+    incomplete: "The day has not ended in the ledger, so later changes may be missing.",
+    rows: "Rows",
+    changes: "Changes",
+    privateValues: "Private values",
+    attachedFiles: "Attached files",
+    given: (given: string, withheld: string): string => `${given} included, ${withheld} withheld`,
+    howToCheck: "Send the file as it is. The inspector checks it with the page verify.html or with " +
+      "jotchain verify, and needs this id of the network from another source:",
+  },
+};
+Object.assign(en, texts);
+
+export type StatementTexts = typeof texts;
