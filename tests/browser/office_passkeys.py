@@ -1,40 +1,22 @@
 """With Chromium's virtual authenticator, clerks sign in with one touch.  The browser keeps nothing that opens without
 the passkey.  Where no passkey works, the page says why, and can remember the locked file."""
 # Threat: kept-wallet
-import base64
-import hashlib
 import json
-import types
-
-from cryptography import x509
-from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
 from browser.devtools import Browser
 from browser.office import ANNA, IVO, PASSPHRASE, Page, create_office
+from browser.passkeys import RESOLVE, add_authenticator, make_certificate, start_trusting_browser, with_host_name
 from harness import FOLDER, cache_passphrase_keys
 from jotchain import Wallet, WrongPassphraseError
-from libraries import fails, run
+from libraries import fails
 
 cache_passphrase_keys()
 
 node = create_office("passkeys", *IVO.registration(IVO.roles))
-certificate, key_file = FOLDER / "api.crt", FOLDER / "api.pem"
-run("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj", "/CN=test",
-    "-addext", "subjectAltName=DNS:ledger.example", "-keyout", key_file, "-out", certificate)
-node.start("--alone", "--api-rate", 0, "--api-name", "ledger.example", "--tls-cert", certificate, "--tls-key", key_file)
-named = types.SimpleNamespace(api=node.api.replace("http://127.0.0.1", "https://ledger.example"))
-key = x509.load_pem_x509_certificate(certificate.read_bytes()).public_key()
-pin = base64.b64encode(hashlib.sha256(key.public_bytes(Encoding.DER, PublicFormat.SubjectPublicKeyInfo)).digest())
-RESOLVE = "--host-resolver-rules=MAP ledger.example 127.0.0.1"
-browser = Browser(RESOLVE, f"--ignore-certificate-errors-spki-list={pin.decode()}")
+node.start("--alone", "--api-rate", 0, *make_certificate())
+named = with_host_name(node)
+browser = start_trusting_browser()
 page = Page(browser, named)
-page.call("WebAuthn.enable")
-
-
-def add_authenticator(has_prf):
-    return page.call("WebAuthn.addVirtualAuthenticator", options={
-        "protocol": "ctap2", "ctap2Version": "ctap2_1", "transport": "internal", "hasResidentKey": True,
-        "hasUserVerification": True, "isUserVerified": True, "hasPrf": has_prf})
 
 
 def kept():
@@ -59,14 +41,14 @@ def expect_fallback(tab, reason):
     tab.sign_out()
 
 
-old = add_authenticator(has_prf=False)
+old = add_authenticator(page, has_prf=False)
 ask_for_passkey(page, IVO)
 expect_fallback(page, "lack the extension")
 assert not kept()
 page.call("WebAuthn.removeVirtualAuthenticator", **old)
 
 # The remembered file makes way for the passkey.  Its authenticator says nothing about `prf` before a sign-in.
-device = add_authenticator(has_prf=True)
+device = add_authenticator(page, has_prf=True)
 page.run("""{
   const create = navigator.credentials.create.bind(navigator.credentials);
   navigator.credentials.create = async (options) =>

@@ -1,10 +1,7 @@
 """Clerks give reasons, a reviewer signs, an officer erases, and an admin asks for all this in a new register."""
-import types
-
-from browser.devtools import Browser
-from browser.explorer import Explorer
 from browser.importer import ImportPage
 from browser.office import ANNA, INES, IVO, PASSPHRASE, SCREENSHOTS, Page
+from browser.passkeys import add_authenticator, make_certificate, start_trusting_browser, with_host_name
 from harness import FOLDER, wait_for
 from samples import find_last_reason, read_signed_actions, sample, start_samples
 
@@ -20,12 +17,10 @@ HIDE_SIGNER = """{
   };
 }"""
 
-node = start_samples()
+node = start_samples(*make_certificate())
 IVO.submit(node, *(sample(f"S{number}") for number in range(1, 7)))
-browser = Browser()
-clerk, officer = ImportPage(browser, node, IVO), Page(browser, node)
-# Passkeys need a name in the address.
-reviewer = Explorer(browser, types.SimpleNamespace(api=node.api.replace("127.0.0.1", "localhost")))
+browser = start_trusting_browser()
+clerk, officer, reviewer = ImportPage(browser, node, IVO), Page(browser, node), Page(browser, with_host_name(node))
 officer.sign_in(ANNA)
 reviewer.sign_in(INES)
 
@@ -119,10 +114,7 @@ def sign_only_what_is_shown() -> None:
 
 
 def sign_with_passkey_and_withdraw() -> None:
-    reviewer.call("WebAuthn.enable")
-    device = reviewer.call("WebAuthn.addVirtualAuthenticator", options={
-        "protocol": "ctap2", "ctap2Version": "ctap2_1", "transport": "internal", "hasResidentKey": True,
-        "hasUserVerification": True, "isUserVerified": True, "hasPrf": True})
+    device = add_authenticator(reviewer, has_prf=True)
     reviewer.sign_out()
     reviewer.go("#sign-in")
     reviewer.click("Use a passkey")
@@ -135,10 +127,6 @@ def sign_with_passkey_and_withdraw() -> None:
     reviewer.see(INES.name, ".me")
     reviewer.go("#records/samples/S4")
     reviewer.click("Sign: Checked")
-    reviewer.call("WebAuthn.setUserVerified", isUserVerified=False, **device)
-    reviewer.click("Sign")
-    reviewer.see("You have not confirmed the sign-off.")
-    reviewer.call("WebAuthn.setUserVerified", isUserVerified=True, **device)
     confirm(reviewer, "Sign")
     reviewer.click("Withdraw sign-off: Checked")
     reviewer.click("Withdraw sign-off")
@@ -147,6 +135,12 @@ def sign_with_passkey_and_withdraw() -> None:
     confirm(reviewer, "Withdraw sign-off")
     reviewer.see("Checked Not signed", ".signs")
     expect_reason("Too early", "S4")
+    reviewer.call("WebAuthn.setUserVerified", isUserVerified=False, **device)
+    reviewer.click("Sign: Checked")
+    reviewer.click("Sign")
+    reviewer.see("You have not confirmed the sign-off.")
+    confirm(reviewer, "Cancel")
+    assert "checked" not in node.records("samples")["S4"]
 
 
 def refuse_sign_off_of_another_wallet() -> None:

@@ -34,9 +34,11 @@ def sample(key: str, **others: str) -> dict:
     return {"action": "create_sample", "record": {"id": key, "name": "Serum", "donor": f"Donor of {key}", **others}}
 
 
-def start_samples() -> Node:
-    """Anna has all roles, and the node has her wallet.  Ivo is a clerk, and Ines a reviewer."""
-    node = create_office("Samples", template="none", organisation="alpha=Alpha Labs").start("--alone", "--api-rate", 0)
+def start_samples(*options: object) -> Node:
+    """Anna has all roles, and the node has her wallet.  Ivo is a clerk, and Ines a reviewer.  The options are for
+    the node."""
+    node = create_office("Samples", template="none", organisation="alpha=Alpha Labs")
+    node.start("--alone", "--api-rate", 0, *options)
     register_contract(node, CONTRACT)
     anna = sign_in(node, ANNA)
     roles = ["clerk", "officer", READS, "reviewer"]

@@ -14,7 +14,7 @@ AS_INES = "--home", INES.home, "--node", node.api
 def test_corrections_share_one_private_reason() -> None:
     sheet = Sheet(node.home, "corrections", "samples")
     sheet.write("id,name,reason,donor", "A1,Serum,Study,Zoë", "A2,Serum,,Tom").expect(new=2)
-    sheet.write("id,name,reason", "A1,Plasma,Trial", "A2,Plasma,")
+    sheet.write("id,name,reason,donor", "A1,Plasma,Trial,", "A2,Plasma,,")
     assert "needs a reason, which stays private" in sheet.run("--dry-run").stderr
     for options, message in [(["--yes"], "Pass --reason"), (["--yes", "--reason", " "], "is empty"),
                              (["--yes", "--reason", "x" * 1001], "1000")]:
@@ -59,7 +59,7 @@ def test_export_of_signed_records_is_unchanged() -> None:
     sheet.write(node.cli("export", "samples", "--where", "id=D1"))
     assert "checked.by" in sheet.file.read_text()
     sheet.expect(unchanged=1)
-    assert "Checked" in sheet.write(sheet.file.read_text().replace("Serum", "Blood")).expect(
+    assert "is locked" in sheet.write(sheet.file.read_text().replace("Serum", "Blood")).expect(
         "--reason", "Typo", faulty=1)[2]
     node.cli("export", "samples", "--labels", "-o", FOLDER / "all.xlsx")
     preview = node.cli("import", FOLDER / "all.xlsx", "--action", "samples", "--dry-run")
