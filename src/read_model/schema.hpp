@@ -11,7 +11,7 @@ namespace read_model {
 
 /// A file with an older version is made again.  Raise it when the schema changes.  A change of
 /// words or sort keys needs only another `terms_version`.
-inline constexpr std::int64_t kSchemaVersion = 6;
+inline constexpr std::int64_t kSchemaVersion = 7;
 inline constexpr std::int64_t kPositionsPerBlock = 1'000'000;
 inline constexpr std::int64_t kRecordsPerCollection = std::int64_t{1} << 40;
 /// Rows of `members` for one collection: two for its key, and the first 32 names in its records.
@@ -98,7 +98,6 @@ CREATE TABLE erasures (              -- of the earlier private values of a recor
     number     INTEGER NOT NULL,     -- in its transaction, from 0
     collection INTEGER NOT NULL,
     key        TEXT NOT NULL,
-    owner      TEXT NOT NULL,
     members    TEXT NOT NULL,        -- JSON: their names
     actions    TEXT NOT NULL,        -- as in `versions`
     PRIMARY KEY (position, number)
@@ -108,7 +107,9 @@ CREATE TABLE trail_entries (         -- numbers the versions and erasures as the
     id       INTEGER PRIMARY KEY,    -- collection * 2^40 + number
     position INTEGER NOT NULL,       -- for a seed, the first one of the first block with trails
     version  INTEGER,
-    erasure  INTEGER                 -- its `number`, if there is no version
+    erasure  INTEGER,                -- its `number`, if there is no version
+    key      TEXT NOT NULL,          -- with these two, a reader needs no random access
+    owner    TEXT                    -- `before` of the label
 );
 
 CREATE TABLE members (

@@ -18,9 +18,9 @@ enum TrailColumn : std::uint8_t {
     kIsSeed,
     kKey,
     kValue,
-    kOldValue,
     kErased,
-    kErasedOwner,
+    kHasOwnerBefore,
+    kOwnerBefore,
     kActions,
     kHeight,
     kTime,
@@ -31,17 +31,13 @@ enum TrailColumn : std::uint8_t {
     kProposer,
 };
 constexpr const char* kTrailEntries = R"(
-SELECT versions.position < entry.position, coalesce(records.key, erasures.key), value,
-       (SELECT value FROM versions AS older
-        WHERE versions.position = entry.position AND older.record = versions.record
-              AND older.position < entry.position ORDER BY older.position DESC LIMIT 1),
-       members, owner, coalesce(versions.actions, erasures.actions), blocks.height, time,
-       transactions.id, wallet, secret, approvals, proposer
+SELECT versions.position < entry.position, entry.key, value, members, owner IS NOT NULL, owner,
+       coalesce(versions.actions, erasures.actions), blocks.height, time, transactions.id, wallet,
+       secret, approvals, proposer
 FROM trail_entries AS entry
 CROSS JOIN blocks ON blocks.height = entry.position / 1000000
 LEFT JOIN transactions ON transactions.position = entry.position
 LEFT JOIN versions ON versions.id = version
-LEFT JOIN records ON records.id = versions.record
 LEFT JOIN erasures ON erasures.position = entry.position AND number = erasure
 WHERE entry.id > ? AND entry.id <= ? ORDER BY entry.id)";
 
@@ -68,9 +64,7 @@ ledger::TrailEntry read_transaction_entry(const Rows& row) {
     const auto secret = row.view(kSecret);
     if (secret.size() != entry.secret.size()) throw DamagedFile{"a transaction is missing"};
     std::ranges::copy(secret, entry.secret.begin());
-    if (!entry.erased.empty()) entry.owner_before = row.view(kErasedOwner);
-    if (const auto old = row.view(kOldValue); !old.empty())
-        entry.owner_before = ledger::find_owner(old);
+    if (row.integer(kHasOwnerBefore) != 0) entry.owner_before = row.view(kOwnerBefore);
     return entry;
 }
 
@@ -89,27 +83,18 @@ void TrailWriter::add_seeds(std::int64_t position) {
         "collection WHERE value IS NOT NULL ORDER BY collection, key");
     while (row.next())
         if (ledger::has_trail(row.view(1), row.view(2)))
-            add_version(row.integer(0), position, row.integer(3));
+            add({row.integer(0), position, row.view(2), row.integer(3)});
 }
 
-void TrailWriter::add_version(std::int64_t collection, std::int64_t position,
-                              std::int64_t version) {
-    add(collection, position, version, {});
-}
-
-void TrailWriter::add_erasure(std::int64_t collection, std::int64_t position, std::int64_t number) {
-    add(collection, position, {}, number);
-}
-
-void TrailWriter::add(std::int64_t collection, std::int64_t position, SqlValue version,
-                      SqlValue erasure) {
+void TrailWriter::add(const Entry& entry) {
     if (!has_trails_) return;
+    const auto& [collection, position, key, version, erasure, owner_before] = entry;
     const auto [count, is_new] = counts_.try_emplace(collection);
     if (is_new)
         count->second = count_trail_entries(database_, collection, {position / kPositionsPerBlock});
-    database_.run(
-        "INSERT INTO trail_entries VALUES (?, ?, ?, ?)",
-        {(collection * kRecordsPerCollection) + ++count->second, position, version, erasure});
+    const auto id = (collection * kRecordsPerCollection) + ++count->second;
+    database_.run("INSERT INTO trail_entries VALUES (?, ?, ?, ?, ?, ?)",
+                  {id, position, version, erasure, key, owner_before});
 }
 
 void TrailWriter::undo_above(base::Height height) {

@@ -6,6 +6,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 
 #include "api/records/queries.hpp"
 #include "chain/valid_block.hpp"
@@ -17,19 +18,27 @@ namespace read_model {
 /// Writes the table `trail_entries`.  The numbers are right only if the file begins with block 0.
 class TrailWriter {
   public:
+    /// A row of the table.  It has either `version` or `erasure`.
+    struct Entry {
+        std::int64_t collection = 0;
+        std::int64_t position = 0;
+        std::string_view key;
+        SqlValue version = {};
+        SqlValue erasure = {};
+        SqlValue owner_before = {};
+    };
+
     explicit TrailWriter(Database& database) : database_{database} {}
 
     /// Call this before the changes of a block are written.  `beginning` is that in the state of
     /// the tip.
     void begin_block(base::Height height, const std::optional<ledger::TrailsBeginning>& beginning);
-    /// These do nothing in a block without trails.
-    void add_version(std::int64_t collection, std::int64_t position, std::int64_t version);
-    void add_erasure(std::int64_t collection, std::int64_t position, std::int64_t number);
+    /// Does nothing in a block without trails.
+    void add(const Entry& entry);
     void undo_above(base::Height height);
 
   private:
     void add_seeds(std::int64_t position);
-    void add(std::int64_t collection, std::int64_t position, SqlValue version, SqlValue erasure);
 
     Database& database_;
     bool has_trails_ = false;

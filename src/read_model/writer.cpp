@@ -253,11 +253,16 @@ void Writer::add_changes(std::int64_t position, const ledger::RecordDiff& change
         if (!api::is_in_read_model(key.collection) || hidden_.contains(key.collection)) continue;
         auto [record, before] = find_or_add_record(key);
         if (before == text) continue;
-        index_.update(record, key.key, std::move(before), text);
         std::optional<std::string> actions;
         if (authorship != nullptr) actions = ledger::write_actions(*authorship, key);
         if (authorship != nullptr && ledger::has_trail(key.collection, key.key))
-            trails_.add_version(record / kRecordsPerCollection, position, next_version_);
+            trails_.add(
+                {.collection = record / kRecordsPerCollection,
+                 .position = position,
+                 .key = key.key,
+                 .version = next_version_,
+                 .owner_before = before ? SqlValue{ledger::find_owner(*before)} : SqlValue{}});
+        index_.update(record, key.key, std::move(before), text);
         database_.run(
             "INSERT INTO versions VALUES (?, ?, ?, ?, ?)",
             {next_version_++, record, position, text_or_null(actions), text_or_null(text)});
@@ -269,10 +274,14 @@ void Writer::add_erasures(std::int64_t position, const ledger::Authorship& autho
         for (const auto& erasure : action.erasures) {
             if (hidden_.contains(erasure.record.collection)) continue;
             const auto collection = find_or_add_collection(erasure.record.collection).id;
-            database_.run("INSERT INTO erasures VALUES (?, ?, ?, ?, ?, ?, ?)",
-                          {position, number, collection, erasure.record.key, erasure.owner,
+            database_.run("INSERT INTO erasures VALUES (?, ?, ?, ?, ?, ?)",
+                          {position, number, collection, erasure.record.key,
                            ledger::write_erased(erasure), ledger::write_actions(action)});
-            trails_.add_erasure(collection, position, number++);
+            trails_.add({.collection = collection,
+                         .position = position,
+                         .key = erasure.record.key,
+                         .erasure = number++,
+                         .owner_before = erasure.owner});
         }
 }
 
