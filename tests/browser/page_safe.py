@@ -2,6 +2,7 @@
 page notices if a node changes a block, a transaction or a key."""
 # Threat: script-in-record
 # Threat: altered-block-in-page
+import datetime
 import json
 from urllib.parse import quote
 
@@ -96,6 +97,8 @@ for short, long in zip(SHORT, LONG):
 visit(tab.issue_certificate("__proto__"), IMAGE, LINK)
 visit("#certificates", LINK)
 visit("#members", IMAGE, SCRIPT, SHORT[0])
+visit("#change-log", IMAGE, SCRIPT, *LONG)
+visit(f"#as-of/{datetime.datetime.now(datetime.UTC).date()}/students", *SHORT, *LONG)
 visit("#organisations")  # office_organisations.py has names that look like HTML
 visit("#views/students/<img>", "This page does not exist")  # office_register.py has a view that looks like HTML
 visit(f"#approvals/{change_id}", IMAGE, LINK)

@@ -21,6 +21,7 @@ import {openAction} from "./action_sheets";
 import {listAdding} from "./actions";
 import type {ListAdditions} from "./additions";
 import {ColumnsSheet, type TitledRow, addTitles, makeColumns} from "./columns";
+import {AsOfButton} from "./days";
 import {FilterSheet} from "./filter_sheet";
 import {FilterChips, listConditions, toWhere} from "./filters";
 import {type Offer, listOffers} from "./offers";
@@ -40,6 +41,8 @@ function HeadButtons({collection, added}: Part): VNode {
   const create = adding.find(({name}) => describeAction(name)?.verb);
   const main = create ?? (adding.length === 1 ? adding[0] : undefined);
   return <>
+    <AsOfButton collection={collection}/>
+    <Button class="wide" href={linkTo("change-log", collection)}>{t.navigation["change-log"]}</Button>
     {singular && hasRole("admin") &&
       <Button class="wide" href={linkTo("design", contract)}>{t.register.change}</Button>}
     <StatementButton collection={collection}/>

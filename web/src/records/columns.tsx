@@ -67,13 +67,15 @@ function Cell({member, row}: {member: Member; row: TitledRow}): VNode {
   </div>;
 }
 
-function makeFirstColumn(collection: string, first?: Member): Column<unknown> {
+function makeFirstColumn(
+  collection: string, linkOf: (key: string) => string, first?: Member,
+): Column<unknown> {
   const {key: parts} = describeCollection(collection);
   const isByKey = !first || (parts.length === 1 && first.schema.type === "string");
   return {
     title: first?.label ?? labelOf("id"), sort: isByKey ? "" : first.name,
     cell: ({key, value, height, titles}: TitledRow) => <div class="cell">
-      <a href={linkToRecord(collection, key)}>{!first ? <Value value={key}/>
+      <a href={linkOf(key)}>{!first ? <Value value={key}/>
         : <MemberValue member={first} value={memberOf(value, first.name) ?? key}
           titles={titles} isPlain/>}
       </a>{" "}
@@ -85,11 +87,13 @@ function makeFirstColumn(collection: string, first?: Member): Column<unknown> {
 /** `leftOut` names a member that is the same in all rows. */
 export function makeColumns(
   collection: string, members: Member[], leftOut?: string,
+  linkOf = (key: string): string => linkToRecord(collection, key),
 ): Column<unknown>[] {
   const name = nameOfFirst(collection, leftOut);
   const first = members.find((one) => one.name === name && one.scope.isDescribed);
   const shown = listOthers(members, name).filter((one) => isShown(one) && one.name !== leftOut);
-  return [makeFirstColumn(collection, first), ...shown.map((member): Column<unknown> => {
+  const firstColumn = makeFirstColumn(collection, linkOf, first);
+  return [firstColumn, ...shown.map((member): Column<unknown> => {
     const isSimple = !member.isList && member.members.length === 0 && member.schema.type !== "object";
     const {cellClass} = member.type;
     return {title: member.label,
@@ -101,9 +105,9 @@ export function makeColumns(
 
 /** Gives the rows the titles that their cells show in place of keys, and their signatures. */
 export async function addTitles(
-  members: Member[], rows: Row<unknown>[], signal: AbortSignal,
+  members: Member[], rows: Row<unknown>[], signal: AbortSignal, at?: number,
 ): Promise<TitledRow[]> {
-  const titles = await readTitles(members, rows.map(({value}) => value), {signal});
+  const titles = await readTitles(members, rows.map(({value}) => value), {at, signal});
   const titled = rows.map((row): TitledRow => ({...row, titles}));
   const collection = members.find(isSignOff)?.scope.name;
   const open = titled.values();

@@ -44,15 +44,15 @@ function exportCsv(name: string, rows: string[][]): void {
 }
 
 /** docs/SPEC.md describes these members of a request for a workbook. */
-type WorkbookOptions = {formats?: string[]; labels?: string};
+type WorkbookOptions = {formats?: string[]; labels?: string; at?: number};
 
-/** `name` has no extension.  The node writes a workbook, and only for a user who is signed in. */
+/** `file` has no extension.  The node writes a workbook, and only for a user who is signed in. */
 export async function downloadTable(
-  name: string, rows: Cell[][], format: ExportFormat, options?: WorkbookOptions,
+  name: string, rows: Cell[][], format: ExportFormat, options?: WorkbookOptions, file = name,
 ): Promise<void> {
-  if (format === "csv") return exportCsv(`${name}.csv`, rows.map((row) => row.map(String)));
+  if (format === "csv") return exportCsv(`${file}.csv`, rows.map((row) => row.map(String)));
   const body = new Blob([JSON.stringify({name, rows, ...options})], {type: "application/json"});
-  downloadFile(`${name}.xlsx`, await (await upload("/v1/workbook", body)).blob());
+  downloadFile(`${file}.xlsx`, await (await upload("/v1/workbook", body)).blob());
 }
 
 /** A cell has the names of its files, or the digest of one that the user cannot read. */
@@ -81,13 +81,15 @@ function findFormat(members: Member[], [name, ...rest]: string[]): string {
   return member && rest.length ? findFormat(member.members, rest) : member?.schema.format ?? "";
 }
 
-function toCell(value: unknown, isPrivate: boolean): Cell {
+export function toCell(value: unknown, isPrivate: boolean): Cell {
   if (value === undefined || value === null || isSealed(value)) return "";
   if (isPrivate && isEmptyList(value)) return "";
   return typeof value === "object" ? canonicalJson(value) : value as Cell;
 }
 
-async function exportRows(collection: string, rows: Row<unknown>[], format: ExportFormat) {
+async function exportRows(
+  collection: string, rows: Row<unknown>[], format: ExportFormat, at?: number, file?: string,
+) {
   const members =
     (await client.collections()).find((one) => one.name === collection)?.members ?? [];
   const privateNames = members.filter((one) => one.private).map((one) => one.name);
@@ -110,13 +112,13 @@ async function exportRows(collection: string, rows: Row<unknown>[], format: Expo
   const formats = columns.map((column) => findFormat(listMembers(collection), column.split(".")));
   await downloadTable(collection, [columns, ...cells], format, {
     formats: formats.some(Boolean) ? formats : undefined,
-    labels: isDeclared(collection) ? language.value : undefined,
-  });
+    labels: isDeclared(collection) ? language.value : undefined, at,
+  }, file);
 }
 
 /** Downloads all records that the options select.  `key` can have any number of keys. */
 export async function exportRecords(collection: string, options: ListOptions = {},
-  format: ExportFormat = "csv") {
+  format: ExportFormat = "csv", file = collection) {
   const {key: keys, sort, ...conditions} = options;
   if (keys) {
     const found = await readRecords(collection, keys, conditions);
@@ -131,6 +133,7 @@ export async function exportRecords(collection: string, options: ListOptions = {
     if (!sort) rows.sort((a, b) => compareTexts(a.key, b.key));  // as the page shows them
     // No record is missing or repeated, but one that has changed meanwhile can be out of order.
     if (!sort || attempt === SORT_ATTEMPTS_MAX || rows.every((row) => row.height <= height))
-      return exportRows(collection, rows, format);
+      return exportRows(collection, rows, format,
+        typeof options.at === "number" ? options.at : undefined, file);
   }
 }

@@ -1,26 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 // Who has changed a record, how and when.
 import {isSealed} from "jotchain";
-import {decodeJson} from "jotchain/encoding";
-import {apiPath} from "jotchain/transport";
 import type {Version} from "jotchain/types";
-import type {VNode} from "preact";
 import {useState} from "preact/hooks";
 import {listMembers, renameMembers} from "../registers/members";
 import {isEmptyList} from "../registers/schema";
 import {type Titles, readTitles} from "../registers/titles";
-import {describeCollection, itemsOf, memberOf, textOf} from "../state/descriptions";
-import {findFunction, network} from "../state/network";
+import {describeAction, describeCollection, memberOf} from "../state/descriptions";
+import {network} from "../state/network";
 import {useQuery} from "../state/query";
 import {listVersions} from "../state/records";
 import {linkTo} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_forms";
-import {formatDay, formatList, formatNumber, formatTime, labelOf} from "../texts/format";
+import {formatDay, formatNumber, formatTime} from "../texts/format";
 import {Avatar, Button} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
 import {Affiliation, HeightBadge} from "../widgets/values";
+import {Reasons, nameActions} from "./authorship";
 import {
   type Difference, DifferencesInWords, findDifferences, isContent, isSame,
 } from "./differences";
@@ -54,7 +52,7 @@ export const deletionDay = (time: number) =>
  * Compares two stored versions.  The first change under a new version of the contract also renames,
  * drops and fills members.  That is not the work of its author, so it is left out.
  */
-function compareVersions(collection: string, older: unknown, newer: unknown): Difference[] {
+export function compareVersions(collection: string, older: unknown, newer: unknown): Difference[] {
   const {was, removed, defaults} = describeCollection(collection);
   const isByContract = ({name, before, after}: Difference) => removed.includes(name)
     ? after === undefined : before === undefined && isSame(after, defaults.get(name));
@@ -66,37 +64,18 @@ function compareVersions(collection: string, older: unknown, newer: unknown): Di
     .map((one) => ({...one, formerName: findFormerName(one.name)}));
 }
 
-/**
- * The node names only the first action of a transaction, and not the one that wrote the record.  So
- * this returns all that use the collection, or those of them that have the key as an argument.
- */
-async function findActions(collection: string, key: string, transaction: string): Promise<string[]> {
-  const {token} = await client.request(apiPath("transactions", transaction));
-  const actions = itemsOf(memberOf(decodeJson(token.split(".")[1]), "actions"))
-    .map((action) => ({name: textOf(memberOf(action, "action")), text: JSON.stringify(action)}))
-    .filter(({name}) => findFunction(name)?.collections.includes(collection) ?? true);
-  const naming = actions.filter(({text}) => text.includes(JSON.stringify(key)));
-  return [...new Set((naming.length > 0 ? naming : actions).map(({name}) => name))];
-}
-
-type ActionProps = {collection: string; id: string; transaction: string};
-
-function ActionName({collection, id, transaction}: ActionProps): VNode | null {
-  const {data} = useQuery([], () => findActions(collection, id, transaction), [id, transaction]);
-  return !data?.length ? null
-    : <><b class="action">{formatList(data.map(labelOf), "disjunction")}</b>{" · "}</>;
-}
-
 type EntryProps = {
-  collection: string; id: string; version: Version<unknown>; older: unknown;
-  privateNames: string[]; titles: Titles;
+  collection: string; version: Version<unknown>; older: unknown; privateNames: string[];
+  titles: Titles;
 };
 
-function Entry({collection, id, version, older, privateNames, titles}: EntryProps) {
-  const {name, value, iat, height, transaction} = version;
+function Entry({collection, version, older, privateNames, titles}: EntryProps) {
+  const {name, value, iat, height, actions = []} = version;
   const author = name ?? t.records.theNetwork;
   const differences = compareVersions(collection, older, value);
-  const hasOldSecret = differences.some(({name, member, before}) =>
+  const isKept = describeCollection(collection).history &&
+    !actions.some((action) => describeAction(action.name)?.verb === "erase");
+  const hasOldSecret = !isKept && differences.some(({name, member, before}) =>
     (member.isPrivate || privateNames.includes(name)) &&
     before !== undefined && !isSealed(before) && !isEmptyList(before));
   const words = value === undefined ? t.records.deletedRecord
@@ -107,8 +86,9 @@ function Entry({collection, id, version, older, privateNames, titles}: EntryProp
     <div>
       {version.from_snapshot ? <p>{t.records.fromSnapshot}</p>
         : <p><b><bdi>{author}</bdi></b><Affiliation id={version.organisation}/> {words}</p>}
+      <Reasons version={version}/>
       <p class="under">
-        {transaction && <ActionName key={transaction} {...{collection, id, transaction}}/>}
+        {actions.length > 0 && <><b class="action">{nameActions(version)}</b>{" · "}</>}
         {formatTime(iat)}{" · "}
         <a href={linkTo("network", "block", height)}>{t.records.block(formatNumber(height))}</a>
         {" "}<HeightBadge height={height}/>
@@ -127,11 +107,13 @@ export function History({collection, id}: {collection: string; id: string}) {
     return {versions, titles: await readTitles(listMembers(collection), records, {signal})};
   }, [id, count]);
   const privateNames = usePrivateMembers(collection);
+  const {history, hasPrivate} = describeCollection(collection);
   return <section>
     <h2>{t.records.history}</h2>
+    {history && hasPrivate && <p class="under">{t.register.valuesStay(history.years)}</p>}
     <Loaded query={query}>{({versions, titles}) => <>
       <ol class="history">{versions.slice(0, count).map((version, index) =>
-        <Entry {...{collection, id, version, privateNames, titles}}
+        <Entry {...{collection, version, privateNames, titles}}
           older={versions[index + 1]?.value}/>)}
       </ol>
       {versions.length > count &&

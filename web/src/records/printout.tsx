@@ -10,7 +10,7 @@ import "../texts/en_register";
 import {formatNumber} from "../texts/format";
 import type {Column} from "../ui/table";
 
-const ROWS_MAX = 5000;
+export const PRINTED_ROWS_MAX = 5000;
 /** The widths of A4 and of Letter between the margins, whichever is less. */
 const PORTRAIT_PIXELS = 680, LANDSCAPE_PIXELS = 940;
 
@@ -21,12 +21,15 @@ export async function readPrintedRows<V>(
   const rows: Row<V>[] = [];
   const readPage = (page: ListOptions) => listRecords<V>(collection, {...page, limit: 1000});
   for await (const row of iterateRecords(readPage, options))
-    if (rows.push(row) > ROWS_MAX) throw new Error(t.register.tooManyToPrint(formatNumber(ROWS_MAX)));
+    if (rows.push(row) > PRINTED_ROWS_MAX)
+      throw new Error(t.register.tooManyToPrint(formatNumber(PRINTED_ROWS_MAX)));
   return rows;
 }
 
 /** Opens the browser's dialog when it appears.  No screen shows it. */
-export function Printout<V>({rows, columns}: {rows: Row<V>[]; columns: Column<V>[]}): VNode {
+export function Printout<V>(
+  {rows, columns, caption}: {rows: Row<V>[]; columns: Column<V>[]; caption?: string},
+): VNode {
   const element = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const {dataset} = element.current!;
@@ -37,7 +40,7 @@ export function Printout<V>({rows, columns}: {rows: Row<V>[]; columns: Column<V>
     print();
   }, [rows]);
   return <div class="printout" ref={element}>
-    <p>{t.register.records(rows.length)}</p>
+    <p>{caption ?? t.register.records(rows.length)}</p>
     <table>
       <thead><tr>{columns.map((column) => <th class={column.class}>{column.title}</th>)}</tr></thead>
       <tbody>{rows.map((row) => <tr>{columns.map((column) =>

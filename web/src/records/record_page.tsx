@@ -23,6 +23,7 @@ import {type TitledRecord, openActionOn} from "./action_sheets";
 import type {RecordAdditions} from "./additions";
 import {CertifyButton} from "./certify_button";
 import {CorrectSheet} from "./correct";
+import {AsOfButton} from "./days";
 import {History} from "./history";
 import {MemberFacts} from "./member_facts";
 import {MissingRecord} from "./missing_record";
@@ -100,6 +101,7 @@ function Record(props: Props & Found): VNode {
   return <>
     <Heading title={record.title} back={[linkToList(collection), labelOf(collection)]}
       under={<RecordBadge collection={collection} id={id} height={height}/>}>
+      <AsOfButton collection={collection} id={id}/>
       {me.value && <Button href={linkTo("data", collection, id)}>{t.records.allData}</Button>}
       {exists && !owner && <CertifyButton collection={collection} id={id}/>}
       {added.buttons}

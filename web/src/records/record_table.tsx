@@ -42,7 +42,7 @@ export function ExportButton({run, label = t.common.export}: ExportProps) {
 }
 
 /** It also takes the keys for printing.  The browser's menu cannot wait for further rows. */
-function PrintButton({run}: {run: () => Promise<unknown>}): VNode {
+export function PrintButton({run}: {run: () => Promise<unknown>}): VNode {
   const [start, text] = useTask(t.common.print, run);
   useLayoutEffect(() => {
     function onKeyDown(event: KeyboardEvent): void {

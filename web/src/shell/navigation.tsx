@@ -67,7 +67,7 @@ export function Sidebar() {
     <Group title={t.navigation.work} links={[pageLink("import", "import"),
       ...hasNotary() ? [pageLink("notarise", "check")] : [],
       pageLink("functions", "function"), ...hasRole("admin") ? [pageLink("design", "plus")] : [],
-      pageLink("guide", "book")]}/>
+      pageLink("change-log", "calendar"), pageLink("guide", "book")]}/>
     <Group title={t.navigation.network} links={[
       pageLink("members", "members", requests.filter(isForMe).length),
       ...hasOrganisations ? [pageLink("organisations", "building", unconfirmed.length)] : [],

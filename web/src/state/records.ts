@@ -2,11 +2,13 @@
 // Reads records, with their private values if the user may read them.
 import {iterateRecords} from "jotchain/paging";
 import {apiPath, fitsInPath} from "jotchain/transport";
-import type {ListOptions, Page, PageOptions, PrivateItem, Row, Version} from "jotchain/types";
+import type {
+  ChangeLogOptions, ChangeLogPage, ListOptions, Page, PageOptions, PrivateItem, Row, Version,
+} from "jotchain/types";
 import {t} from "../texts";
 import {writeToday} from "../texts/format";
 import {cleanText} from "../texts/unicode";
-import {mayRead} from "./network";
+import {mayRead, readableCollections} from "./network";
 import {client} from "./session";
 
 /** Says by digest why the node has not revealed a value to a reader. */
@@ -43,6 +45,9 @@ export function listVersions<V>(
   return client.history<V>(collection, key, {private: mayRead(collection), ...options})
     .then(noteMissing);
 }
+
+export const listChangeLog = (options: ChangeLogOptions): Promise<ChangeLogPage> =>
+  client.changeLog({private: !!readableCollections.value, ...options}).then(noteMissing);
 
 /** Reads all pages.  Use it only where a filter limits their number, or for an export. */
 export async function listAllRecords<V>(collection: string, options: ListOptions = {}) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {Texts} from ".";
 import accountTexts from "./de_account";
+import auditTexts from "./de_audit";
 import designerTexts from "./de_designer";
 import fileTexts from "./de_files";
 import formTexts from "./de_forms";
@@ -13,6 +14,7 @@ import statementTexts from "./de_statement";
 
 const texts: Texts = {
   ...accountTexts,
+  ...auditTexts,
   ...designerTexts,
   ...fileTexts,
   ...formTexts,
@@ -79,6 +81,8 @@ const texts: Texts = {
     network: "Netzwerk",
     design: "Neues Register",
     notarise: "Dateien nachweisen",
+    "change-log": "Änderungsprotokoll",
+    "as-of": "Stichtag",
     guide: "Anleitung",
     documentation: "Dokumentation (Englisch)",
     settings: "Einstellungen",

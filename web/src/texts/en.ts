@@ -58,6 +58,8 @@ const texts = {
     network: "Network",
     design: "New register",
     notarise: "Notarise",
+    "change-log": "Change log",
+    "as-of": "As of",
     guide: "Guide",
     documentation: "Documentation",
     settings: "Settings",

@@ -4,6 +4,7 @@
 import {signal} from "@preact/signals";
 import english from "./en";
 import type {AccountTexts} from "./en_account";
+import type {AuditTexts} from "./en_audit";
 import type {DesignerTexts} from "./en_designer";
 import type {FileTexts} from "./en_files";
 import type {FormTexts} from "./en_forms";
@@ -16,7 +17,7 @@ import type {NodeSentences} from "./node_text";
 
 type CommonTexts = typeof english & AccountTexts & FileTexts & FormTexts & RegisterTexts;
 export type Texts = CommonTexts & DesignerTexts & MemberTexts & OrganisationTexts & PageTexts &
-  StatementTexts & {nodeSentences?: NodeSentences};
+  AuditTexts & StatementTexts & {nodeSentences?: NodeSentences};
 /** A template declares its own texts as members of this. */
 export interface TemplateTexts {}
 const en = english as Texts;

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+// With which actions a record was written, why, and who has approved it.
+import type {Version} from "jotchain/types";
+import type {VNode} from "preact";
+import {t} from "../texts";
+import "../texts/en_audit";
+import {formatList, labelOf, showDirections} from "../texts/format";
+import {Value} from "../widgets/values";
+import {isSame} from "./differences";
+
+type Authorship = Pick<Version<unknown>, "actions" | "proposer" | "approvals">;
+
+export const nameActions = ({actions = []}: Authorship): string =>
+  formatList([...new Set(actions.map(({name}) => labelOf(name)))]);
+
+export const listReasons = ({actions = []}: Authorship): unknown[] =>
+  actions.map(({reason}) => reason).filter((reason, index, all) =>
+    !!reason && all.findIndex((other) => isSame(other, reason)) === index);
+
+export const describeApprovals = ({proposer, approvals = []}: Authorship): string => !proposer ? ""
+  : showDirections(t.audit.approved(proposer.name, formatList(approvals.map(({name}) => name))));
+
+export const Reasons = ({version}: {version: Authorship}): VNode => <>
+  {listReasons(version).map((reason) =>
+    <p class="reason"><span class="under">{t.audit.reason}:</span> <Value value={reason}/></p>)}
+  {version.proposer && <p class="under">{describeApprovals(version)}</p>}
+</>;
