@@ -34,8 +34,9 @@ async function* readPages(readPage, options, keys) {
     verify(!cursors.has(page.next) && idlePages < IDLE_PAGES_MAX,
       "The node repeats its pages, so the list would never end. Try again, or use another node.");
     cursors.add(page.next);
-    // Today's last block can change between two pages.
-    options = {...options, offset: undefined, after: page.next, ...page.as_of && {at: page.height}};
+    options = {...options, offset: undefined, after: page.next};
+    // Today's last block can change between two pages.  A view needs the day.
+    if (page.as_of && !options.view) options.at = page.height;
   }
 }
 

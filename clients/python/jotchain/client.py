@@ -250,5 +250,6 @@ def _iterate(member, read_page, query):
                "The node repeats its pages, so the list would never end. Try again, or use another node.")
         cursors.add(str(page["next"]))
         query = query | {"after": page["next"], "offset": None}
-        if "as_of" in page:
-            query["at"] = page["height"]  # Today's last block can change between two pages.
+        # Today's last block can change between two pages.  A view needs the day.
+        if "as_of" in page and not query.get("view"):
+            query["at"] = page["height"]

@@ -55,7 +55,8 @@ def test_filters() -> None:
     def keys(*options: str) -> list[str]:
         return [json.loads(line)["key"] for line in node.cli("change-log", "--json", *options).splitlines()]
     assert keys("instruments", "--until", day) == ["A3", "A2", "A1"]
-    assert keys("--person", IVO.name) == ["A3", "A3"]
+    assert keys("--person", IVO.name) == keys("--organisation", "alpha") == ["A3", "A3", IVO.id]
+    assert keys("--person", ANNA.name, "--organisation", "alpha") == []
     assert keys("--action", "delete_instrument") == ["A2"]
     assert keys("epochs", "functions") == ["contract.shop"]
     assert keys("wallets", "--limit", "1") == [IVO.id]

@@ -8,7 +8,7 @@ import {nameZone} from "../records/days";
 import {DifferenceInWords} from "../records/differences";
 import {PRINTED_ROWS_MAX, Printout} from "../records/printout";
 import {ExportButtons, PrintButton} from "../records/record_table";
-import type {Titles} from "../registers/titles";
+import {type Titles, showKeyBeside} from "../registers/titles";
 import {collections} from "../state/network";
 import {useQuery} from "../state/query";
 import {type PageProps, linkTo, linkToRecord} from "../state/router";
@@ -45,10 +45,11 @@ function When({change: {iat, height}, log}: CellProps): VNode {
 
 function Subject({change, log}: CellProps): VNode {
   const [kind, title] = nameSubject(change, log.titles);
+  const key = isOfProtocol(change) ? "" : showKeyBeside(change.collection, change.key, title);
   const text = <bdi>{showDirections(title)}</bdi>;
   return <>
     {isOfProtocol(change) ? text : <a href={linkToRecord(change.collection, change.key)}>{text}</a>}
-    {" "}<p class="under">{kind}</p>
+    {" "}<p class="under">{kind} <bdi>{showDirections(key)}</bdi></p>
   </>;
 }
 
