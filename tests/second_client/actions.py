@@ -10,6 +10,7 @@ from schema import check_params
 from state import PROTOCOL_COLLECTIONS
 from tokens import (are_names, check_function, check_vote, is_name, is_thumbprint, key_of_modulus,
                     open_token, open_wallet_token)
+from trails import Authorship, Trails
 
 REGISTRATION_SECONDS_MAX = 7_776_000
 ROLE_WALLETS_MAX = {"admin": 64, "miner": 256, "witness": 64}
@@ -28,11 +29,14 @@ class Context:
         self.transaction = self.sender = None
         self.is_only_action = False
         self.version = now.get("params", "now")["protocol_version"]
+        self.trails = Trails(now) if self.version >= 3 else None
+        self.authorship = Authorship()
 
     def begin_transaction(self, token, sender):
         """`sender` is the id of a wallet."""
         self.transaction, self.sender = token.id, sender
         self.is_only_action = len(token.payload["actions"]) == 1
+        self.authorship = Authorship()
 
 
 def check_arguments(action, **kinds):
@@ -161,7 +165,7 @@ def read_function(context, text):
     check_function(payload, PROTOCOL_COLLECTIONS)
     check_params(payload["params"], context.version)
     image = image_of_text(payload["image"])
-    require(image.ports == 1 or context.version >= 2, "5.12")
+    require(image.ports <= context.version, "5.12")
     require(max(1, len(image.cells)) <= payload["cells"] <= context.params["cells_max"], "5.13")
     require(1 <= payload["gas_max"] <= context.params["tx_gas_max"], "5.13")
     require(payload["name"] not in RESERVED, "5.09", "/name")
@@ -261,7 +265,8 @@ def is_admin(state, wallet_id):
     return has_role(state, wallet_id, "admin")
 
 
-Action = collections.namedtuple("Action", ("gas", "apply", "may_send"), defaults=(is_admin,))
+Action = collections.namedtuple("Action", ("gas", "apply", "may_send", "version"), defaults=(is_admin, 2))
+# `version` is the first one that has the action, if its name has a dot.
 # approvals.py adds the actions for changes, contracts and organisations.
 ACTIONS = {
     "evidence": Action(40_000, evidence),
@@ -280,7 +285,8 @@ RESERVED = {*ACTIONS, "approve_change", "propose_change", "withdraw_change", "ro
 
 def is_action(context, name):
     """Whether the protocol version of the block defines this action."""
-    return isinstance(name, str) and name in ACTIONS and ("." not in name or context.version >= 2)
+    return isinstance(name, str) and name in ACTIONS and (
+        "." not in name or context.version >= ACTIONS[name].version)
 
 
 def gas_of(context, action):

@@ -3,8 +3,7 @@ from actions import ACTIONS, Action, check_arguments, is_action
 from contracts import CONTRACT_ACTIONS
 from encoding import is_hex, require
 from finality import sort_ids
-from organisations import ORGANISATION_ACTIONS
-from tokens import key_of_modulus
+from organisations import ORGANISATION_ACTIONS, current_key
 
 ACTIONS_MAX, OPEN_MAX = 64, 8
 CHANGE_SECONDS, ABSENCE_SECONDS = 120 * 86_400, 90 * 86_400
@@ -58,14 +57,19 @@ def apply_all(context, actions):
         ACTIONS[action["action"]].apply(context, action)
 
 
+def apply_change(context, change):
+    """Requires that all approvals of the change count."""
+    context.authorship.change = {name: change[name] for name in ("approvals", "proposer")}
+    for action in change["actions"]:
+        before = context.now.copy()
+        apply_all(context, [action])
+        context.authorship.add(action, before, context.now)
+
+
 def is_approved(context, change):
     """Whether more than half of the current admins have approved the change."""
     current = admins(context)
     return 2 * len(set(change["approvals"]) & set(current)) > len(current)
-
-
-def current_key(context, wallet_id):
-    return key_of_modulus(context.now.get("wallets", wallet_id)["jwk"]["n"]).kid
 
 
 def counted_approvals(context, change):
@@ -117,10 +121,11 @@ def propose_change(context, action):
                             [context.sender])
     if context.version >= 2:
         change["admins"] = admins(context)
-    before, applies_now = context.now.copy(), is_approved(context, change)
-    apply_all(context, proposed)
-    if applies_now:
+    if is_approved(context, change):
+        apply_change(context, change)
         return
+    before = context.now.copy()
+    apply_all(context, proposed)
     context.now.restore(before)
     still_open = []
     for other in open_changes(context, context.sender):
@@ -165,7 +170,7 @@ def approve_change(context, action):
                 and are_others_absent(context, change))
     if is_approved(context, change) or is_alone:
         remove_change(context, action["change"], change["proposer"])
-        apply_all(context, change["actions"])
+        apply_change(context, change)
         return
     require(is_first, "5.21")
     context.now.set("changes", action["change"], change)

@@ -99,6 +99,8 @@ def execute(entries, parent, state, iat):
     height = parent.height + 1
     context = Context(parent.state, state, parent.network, params, height, iat,
                       expected_difficulty(parent, params))
+    if context.trails:
+        context.trails.add_seeds(parent)
     for index, entry in enumerate(entries):
         try:
             token = open_entry(entry)
@@ -110,9 +112,11 @@ def execute(entries, parent, state, iat):
         except RuleBroken as broken:
             broken.entry = index
             raise
-        receipts.append(receipt_line(receipt))
+        receipts.append(receipt)
+    if context.trails:
+        context.trails.finish()
     update_witnesses(state, height, params["finality_timeout_blocks"])
-    return receipts
+    return list(map(receipt_line, receipts))
 
 
 def validate_block(block, parent, now):

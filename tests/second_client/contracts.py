@@ -8,7 +8,7 @@ from state import PROTOCOL_COLLECTIONS
 from tokens import check_members, is_name
 
 UPLOADS_MAX, UPLOAD_SECONDS = 160, 150 * 86_400
-FUNCTIONS_MAX, COLLECTIONS_MAX, DEPTH_MAX = 64, 64, 24
+FUNCTIONS_MAX, COLLECTIONS_MAX, DEPTH_MAX, POWERFUL_ROLES_MAX = 64, 64, 24, 64
 
 
 def list_uploads(context: Context, wallet_id: str) -> list[Record]:
@@ -61,10 +61,10 @@ def is_description(value: object) -> bool:
                                            for flag in ("owned", "shared"))
 
 
-def check_contract(payload: Record) -> None:
+def check_contract(payload: Record, version: int = 3) -> None:
     """Rules 2.05 and 2.06, and then 5.09."""
     check_members(payload, ("name", "iat", "version", "source", "functions", "collections"),
-                  ("description",))
+                  ("description", "powerful_roles") if version >= 3 else ("description",))
     require(is_name(payload["name"]), "2.06", "/name")
     require(is_integer(payload["iat"]), "2.06", "/iat")
     require(is_integer(payload["version"], 1), "2.06", "/version")
@@ -77,6 +77,9 @@ def check_contract(payload: Record) -> None:
             and all(map(is_description, collections.values())), "2.06", "/collections")
     description = payload.get("description", {})
     require(isinstance(description, dict) and depth(description) <= DEPTH_MAX, "2.06", "/description")
+    roles = payload.get("powerful_roles", ["any"])
+    require(isinstance(roles, list) and 1 <= len(roles) <= POWERFUL_ROLES_MAX and all(map(is_name, roles))
+            and roles == sorted(set(roles)), "2.06", "/powerful_roles")
     require(not set(collections) & PROTOCOL_COLLECTIONS, "5.09", "/collections")
 
 
@@ -97,7 +100,7 @@ def register(context: Context, action: Record) -> None:
     check_arguments(action, token=str)
     token, signer = open_signed_token(context, action["token"], "contract+jwt")
     payload, state = token.payload, context.now
-    check_contract(payload)
+    check_contract(payload, context.version)
     name, source = payload["name"], payload["source"]
     earlier = state.get("epochs", "contract." + name)
     check_version(earlier, payload)
@@ -122,6 +125,8 @@ def register(context: Context, action: Record) -> None:
     record = {member: value for member, value in payload.items() if member != "iat"}
     state.set("epochs", "contract." + name, {**record, "functions": sorted(names),
                                              "height": context.height, "token": token.id})
+    for role in payload.get("powerful_roles", []):
+        state.set("roles", "granted." + role, {})
 
 
 def retire(context: Context, action: Record) -> None:

@@ -42,9 +42,12 @@ def apply_transaction(token, context):
               "organisation": wallet.get("organisation", "")}
     context.begin_transaction(token, sender)
     for index, (action, function) in enumerate(zip(actions, functions)):
+        before_action = context.now.copy()
         if function is None:
             check_approval(context, action)
             ACTIONS[action["action"]].apply(context, action)
+            if not context.authorship.change:
+                context.authorship.add(action, before_action, context.now)
             continue
         limit = min(function["gas_max"], context.params["tx_gas_max"] - gas)
         result = call(function, image_of(function["image"]), action, caller, context.now, limit,
@@ -54,7 +57,12 @@ def apply_transaction(token, context):
             context.now.restore(before)
             return receipt_of_failure(token, index, gas, result)
         events += [{"action": index, "data": data, "text": text} for text, data in result.events]
-    return {"events": events, "gas": gas, "id": token.id, "status": 0}
+        context.authorship.add(action, before_action, context.now)
+        context.authorship.erasures += [(action, place, erasure) for place, erasure in result.erasures]
+    receipt = {"events": events, "gas": gas, "id": token.id, "status": 0}
+    if context.trails:
+        context.trails.add_transaction(token.text, context, before, receipt)
+    return receipt
 
 
 def receipt_of_failure(token, index, gas, result):

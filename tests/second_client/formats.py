@@ -7,6 +7,7 @@ from encoding import canonical
 from tokens import is_name
 
 KEY_MAX, DIGITS_MAX = 128, 18
+DAY_SECONDS = 86_400
 EPOCH = datetime.date(1970, 1, 1)
 
 
@@ -36,6 +37,19 @@ def write_date(days: int) -> str | None:
         return None
 
 
+def read_instant(text: str) -> int | None:
+    found = re.fullmatch("(.*)T([01][0-9]|2[0-3]):([0-5][0-9]):([0-5][0-9])Z", text)
+    if not found or (days := read_date(found[1])) is None:
+        return None
+    return days * DAY_SECONDS + int(found[2]) * 3_600 + int(found[3]) * 60 + int(found[4])
+
+
+def write_instant(seconds: int) -> str | None:
+    days, rest = divmod(seconds, DAY_SECONDS)
+    date = write_date(days)
+    return date and f"{date}T{rest // 3_600:02}:{rest // 60 % 60:02}:{rest % 60:02}Z"
+
+
 def read_decimal(text: str, decimals: int) -> int | None:
     if not re.fullmatch(r"-?[0-9]{1,18}\.[0-9]{1,18}", text):
         return None
@@ -50,8 +64,10 @@ def write_decimal(units: int, decimals: int) -> str | None:
     return f"{'-' if units < 0 else ''}{whole}.{fraction:0{decimals}}"
 
 
-def is_format(name: object) -> bool:
-    return isinstance(name, str) and bool(
+def is_format(name: object, version: int) -> bool:
+    if name in ("instant", "organisation"):
+        return version >= 3
+    return version >= 2 and isinstance(name, str) and bool(
         re.fullmatch("date|decimal:[1-9]|key|text", name) or (name.startswith("ref:") and is_name(name[4:])))
 
 
@@ -59,6 +75,10 @@ def has_format(text: str, name: str) -> bool:
     kind, _, argument = name.partition(":")
     if kind == "date":
         return read_date(text) is not None
+    if kind == "instant":
+        return read_instant(text) is not None
+    if kind == "organisation":
+        return bool(is_name(text))
     if kind == "decimal":
         return read_decimal(text, int(argument)) is not None
     return kind == "text" or is_key(text)

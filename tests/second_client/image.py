@@ -50,7 +50,7 @@ def decode_image(octets):
     """Rule 5.12."""
     require(len(octets) <= IMAGE_MAX and octets.startswith(MAGIC), "5.12")
     (ports, entry, code, flag, count), at = read_varints(octets, len(MAGIC), 5)
-    require(ports in (1, 2) and flag in (0, 1) and 0 <= count <= CELLS_MAX, "5.12")
+    require(ports in (1, 2, 3) and flag in (0, 1) and 0 <= count <= CELLS_MAX, "5.12")
     require(0 <= entry < count and 0 <= code <= count, "5.12")
     cells, at = read_varints(octets, at, count)
     try:

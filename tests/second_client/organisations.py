@@ -1,13 +1,14 @@
 """SPEC section 5, Organisations."""
 from actions import (ROLES_MAX, Action, Context, add_wallet, check_arguments, find_wallet,
-                     open_registration)
+                     open_registration, update_role_records)
 from authority import NETWORK_ROLES, Record, find_organisation, is_manager, is_staff, read_wallet
 from encoding import is_integer, require
 from finality import sort_ids
-from tokens import are_names, is_label, is_name
+from tokens import are_names, is_label, is_name, key_of_modulus
 
 ORGANISATIONS_MAX, STAFF_MAX, MANAGERS_MAX = 256, 10_000, 16
 GRANTS_MAX, APPOINTMENTS_MAX, NODES_MAX = 64, 16, 64
+WAIT_SECONDS = 604_800
 
 
 class Organisation:
@@ -36,22 +37,57 @@ class Organisation:
 
     def enlist(self, text: object, post: str, kept_roles: list[str]) -> tuple[str, bool]:
         """Returns the id of the wallet, and whether it is new among the staff."""
+        wallet_id = self.find_signer(text, post)
+        return wallet_id, self.join(wallet_id, kept_roles)
+
+    def find_signer(self, text: object, post: str) -> str:
+        """Steps 1 to 3 of enlisting."""
         label, key = open_registration(self.context, text, f"{post}.{self.name}")
         if not self.state.has("keys", key.kid):
             add_wallet(self.context, label, key, [])
         owner = self.state.get("keys", key.kid)
         require("jwk" not in owner, "5.06")
-        wallet_id = owner["wallet"]
+        wallet_id: str = owner["wallet"]
         wallet = read_wallet(self.state, wallet_id)
         require(wallet.get("organisation", self.name) == self.name, "5.29")
         require("revoked" not in wallet, "5.14")
+        return wallet_id
+
+    def join(self, wallet_id: str, kept_roles: list[str]) -> bool:
+        """Steps 4 and 5 of enlisting."""
+        wallet = self.state.get("wallets", wallet_id)
         if "organisation" in wallet:
-            return wallet_id, False
+            return False
         require(self.record["staff"] < STAFF_MAX, "5.16")
         self.update(staff=self.record["staff"] + 1)
         update_wallet(self.context, wallet_id, organisation=self.name, roles=[
             role for role in wallet["roles"] if role in (*NETWORK_ROLES, *kept_roles)])
-        return wallet_id, True
+        return True
+
+    def take_office(self, wallet_id: str, number: int) -> None:
+        self.join(wallet_id, self.record["roles"])
+        self.add_manager(wallet_id)
+        rest_on(self.context, wallet_id, [number])
+
+    def find_waiting(self, wallet_id: str) -> int | None:
+        """The number of the appointment that waits for the current key of the wallet."""
+        key = current_key(self.context, wallet_id)
+        return next((number for number, one in enumerate(self.record["appointments"], 1) if one.get("key") == key),
+                    None)
+
+    def end_waiting(self, number: int, **members: object) -> None:
+        appointments = list(self.record["appointments"])
+        appointments[number - 1] = {name: value for name, value in appointments[number - 1].items()
+                                    if name not in ("key", "not_before")} | members
+        self.update(appointments=appointments)
+
+    def take_network_roles(self) -> None:
+        for wallet_id in {one for role in NETWORK_ROLES for one in self.state.get("roles", role)["wallets"]}:
+            wallet = self.state.get("wallets", wallet_id)
+            if wallet.get("organisation") == self.name:
+                update_role_records(self.context, wallet_id, [])
+                update_wallet(self.context, wallet_id,
+                              roles=[role for role in wallet["roles"] if role not in NETWORK_ROLES])
 
     def find_staff(self, wallet_id: object, *, is_revoked: bool = False) -> Record:
         require(isinstance(wallet_id, str), "5.03", "/wallet")
@@ -87,11 +123,18 @@ class Organisation:
         require(all(self.state.get("wallets", wallet_id).get("organisation") != self.name
                     for role in NETWORK_ROLES
                     for wallet_id in self.state.get("roles", role)["wallets"]), "5.31")
+        for number, appointment in enumerate(self.record["appointments"], 1):
+            if "key" in appointment:
+                self.end_waiting(number, cancelled=True)
         self.update(suspended=self.context.height)
 
 
 def update_wallet(context: Context, wallet_id: str, **members: object) -> None:
     context.now.set("wallets", wallet_id, {**context.now.get("wallets", wallet_id), **members})
+
+
+def current_key(context: Context, wallet_id: str) -> object:
+    return key_of_modulus(context.now.get("wallets", wallet_id)["jwk"]["n"]).kid
 
 
 def appointments_of(context: Context, wallet_id: str) -> list[int]:
@@ -143,9 +186,14 @@ def suspend(context: Context, action: Record) -> None:
 
 
 def resume(context: Context, action: Record) -> None:
-    organisation = named_organisation(context, action)
+    has_token = context.version >= 3 and "token" in action
+    organisation = named_organisation(context, action, **({"token": object} if has_token else {}))
     record = dict(organisation.record)
-    require(record.pop("suspended", None) is not None, "5.03")
+    height = record.pop("suspended", None)
+    require(height is not None and record.pop("left", False) == has_token, "5.03")
+    if has_token:
+        _, key = open_registration(context, action["token"], f"resume.{organisation.name}.{height}")
+        require(key.kid in [current_key(context, manager) for manager in record["managers"]], "5.29")
     organisation.write(record)
 
 
@@ -154,12 +202,26 @@ def appoint(context: Context, action: Record) -> None:
     record = organisation.record
     require("suspended" not in record, "5.27")
     require(len(record["appointments"]) < APPOINTMENTS_MAX, "5.16")
-    wallet_id, _ = organisation.enlist(action["token"], "manager", record["roles"])
-    organisation.add_manager(wallet_id)
-    appointments = [*record["appointments"],
-                    {"confirmed": False, "manager": wallet_id, "nodes": []}]
-    organisation.update(appointments=appointments)
-    rest_on(context, wallet_id, [len(appointments)])
+    wallet_id = organisation.find_signer(action["token"], "manager")
+    appointment = {"confirmed": False, "manager": wallet_id, "nodes": []}
+    if context.version >= 3:
+        require(wallet_id not in record["managers"] and not organisation.find_waiting(wallet_id), "5.03")
+        appointment |= {"key": current_key(context, wallet_id), "not_before": context.iat + WAIT_SECONDS}
+    else:
+        organisation.take_office(wallet_id, len(record["appointments"]) + 1)
+    organisation.update(appointments=[*record["appointments"], appointment])
+
+
+def accept(context: Context, action: Record) -> None:
+    """The appointee sends this action, and not an admin."""
+    organisation, sender = named_organisation(context, action), read_wallet(context.now, context.sender)
+    number = organisation.find_waiting(context.sender) or 0
+    require(number and "revoked" not in sender, "5.02")
+    appointment = organisation.record["appointments"][number - 1]
+    require(appointment["confirmed"] or context.iat >= appointment["not_before"], "5.02")
+    require(sender.get("organisation", organisation.name) == organisation.name, "5.29")
+    organisation.take_office(context.sender, number)
+    organisation.end_waiting(number)
 
 
 # Actions of an organisation
@@ -215,7 +277,18 @@ def set_manager(context: Context, action: Record) -> None:
 
 
 def leave(context: Context, action: Record) -> None:
-    own_organisation(context, action).suspend()
+    organisation = own_organisation(context, action)
+    if context.version >= 3:
+        organisation.take_network_roles()
+        organisation.update(left=True)
+    organisation.suspend()
+
+
+def cancel(context: Context, action: Record) -> None:
+    organisation = own_organisation(context, action, appointment=object)
+    appointments, number = organisation.record["appointments"], action["appointment"]
+    require(is_integer(number, 1, len(appointments)) and "key" in appointments[number - 1], "5.03", "/appointment")
+    organisation.end_waiting(number, cancelled=True)
 
 
 def confirm(context: Context, action: Record) -> None:
@@ -223,6 +296,7 @@ def confirm(context: Context, action: Record) -> None:
     appointments, sender = list(organisation.record["appointments"]), context.sender
     require(is_integer(action["appointment"], 1, len(appointments)), "5.03", "/appointment")
     appointment = appointments[action["appointment"] - 1]
+    require("cancelled" not in appointment, "5.03", "/appointment")
     require(not appointment["confirmed"], "5.21")
     if is_manager(context.now, sender) and all(appointments[number - 1]["confirmed"]
                                                for number in appointments_of(context, sender)):
@@ -236,7 +310,9 @@ def confirm(context: Context, action: Record) -> None:
 
 
 ORGANISATION_ACTIONS = {
+    "organisation.accept": Action(20_000, accept, lambda _state, _wallet_id: True, 3),
     "organisation.appoint": Action(20_000, appoint),
+    "organisation.cancel": Action(20_000, cancel, is_manager, 3),
     "organisation.confirm": Action(20_000, confirm, is_staff),
     "organisation.create": Action(40_000, create),
     "organisation.grant": Action(20_000, grant),

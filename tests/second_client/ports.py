@@ -3,14 +3,15 @@ import hashlib
 import math
 from fractions import Fraction
 
-from authority import NO_ACCESS, READ, WRITE
+from authority import NO_ACCESS, READ, WRITE, find_organisation
 from disclosures import has_digest_twice
 from encoding import NUMBER_MAX, canonical
-from formats import is_key, make_key, read_date, read_decimal, write_date, write_decimal
+from formats import is_key, make_key, read_date, read_decimal, read_instant, write_date, write_decimal, write_instant
 from machine import OUT_OF_GAS, REFUSED, TOP, TRAPPED, Gas, Halt, run, signed
+from tokens import is_name
 
 HANDLES_MAX, MADE_MAX, EVENTS_MAX, MESSAGE_MAX, STACK_MAX = 4_096, 2**20, 64, 256, 1_024
-DEPTH_MAX = 24
+DEPTH_MAX, ERASED_MAX, ERASED_BYTES_MAX = 24, 256, 64
 NUMBER, STRING, OBJECT, LIST, BOOLEAN = int, str, dict, list, bool
 
 
@@ -63,14 +64,17 @@ class Call:
         self.handles_end = len(constants) + HANDLES_MAX
         self.made = 0
         self.r = self.x = self.y = self.address = 0
-        self.stack, self.events = [], []
+        self.stack, self.events, self.erasures = [], [], []
         self.ports = self.table()
-        if image.ports == 2:
+        if image.ports >= 2:
             self.handles.append(context["organisation"])
             self.ports[-53] = (lambda: self.action + 2, None)
             for address, effect in {-54: self.date, -55: self.mkdate, -56: self.decimal, -57: self.mkdecimal,
                                     -58: self.scale, -59: self.unset, -60: self.key}.items():
                 self.ports[address] = (None, self.trigger(effect))
+        if image.ports >= 3:
+            self.ports |= {-61: (None, self.erase), -62: (None, self.trigger(self.instant)),
+                           -63: (None, self.trigger(self.mkinstant)), -64: (None, self.trigger(self.hasorg))}
 
     # handles
 
@@ -240,7 +244,20 @@ class Call:
         is_registered = len(found.encode()) == 43 and self.records.has("wallets", found)
         return int(is_registered and "revoked" not in self.records.get("wallets", found))
 
+    def hasorg(self, v):
+        self.charge(1000)
+        found = find_organisation(self.records, self.value(v, STRING))
+        return int(found is not None and "suspended" not in found)
+
     # formats
+
+    def instant(self, v):
+        self.charge(30)
+        return or_trap(read_instant(self.value(v, STRING)))
+
+    def mkinstant(self, v):
+        self.charge(120)
+        return self.add_value(or_trap(write_instant(v)))
 
     def date(self, v):
         self.charge(20)
@@ -304,6 +321,15 @@ class Call:
                     and not has_digest_twice(value))
         self.records.set(*record_key, value)
 
+    def erase(self, v):
+        self.charge(4000, 64, self.total_size(written, v))
+        record_key, erasure = self.record_key(self.y, WRITE), self.value(v, OBJECT)
+        trap_unless(set(erasure) == {"members", "owner"})
+        members, owner = erasure["members"], erasure["owner"]
+        trap_unless(type(members) is LIST and 1 <= len(members) <= ERASED_MAX and (owner == "" or is_name(owner))
+                    and all(type(name) is STRING and text_size(name) <= ERASED_BYTES_MAX for name in members))
+        self.erasures.append((record_key, erasure))
+
     # events and refusals
 
     def emit(self, v):
@@ -349,8 +375,9 @@ ARITHMETIC = {
 class CallResult:
     """`gas` is what was charged. `pc` and `message` are None unless the receipt has them."""
 
-    def __init__(self, status, gas, pc, message, events):
+    def __init__(self, status, gas, pc, message, events, erasures=()):
         self.status, self.gas, self.pc, self.message, self.events = status, gas, pc, message, events
+        self.erasures = erasures
 
 
 def call(function, image, action, caller, records, gas, access):
@@ -364,4 +391,4 @@ def call(function, image, action, caller, records, gas, access):
     state = Call(caller, records, access, image, action, memory, meter)
     status, pc, message = run(memory, image.read_only, image.entry, meter, state.ports)
     charged = gas if status == OUT_OF_GAS else gas - meter.left
-    return CallResult(status, charged, pc, message, state.events if status == 0 else [])
+    return CallResult(status, charged, pc, message, state.events if status == 0 else [], state.erasures)

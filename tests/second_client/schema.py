@@ -14,7 +14,7 @@ LENGTHS = ("minItems", "maxItems", "minLength", "maxLength")
 PYTHON_TYPES = {"array": list, "boolean": bool, "integer": int, "object": dict, "string": str}
 
 
-def check_schema(schema, version=2):
+def check_schema(schema, version=3):
     """Rule 5.11 for a schema and the schemas in it."""
     require(isinstance(schema, dict), "5.11")
     kind = schema.get("type")
@@ -26,7 +26,7 @@ def check_schema(schema, version=2):
         require(word not in schema or type(schema[word]) is int, "5.11", word)
     for word in ("title", "description"):
         require(isinstance(schema.get(word, ""), str), "5.11", word)
-    require("format" not in schema or (version >= 2 and is_format(schema["format"])), "5.11", "format")
+    require("format" not in schema or is_format(schema["format"], version), "5.11", "format")
     if "enum" in schema:
         require(isinstance(schema["enum"], list) and 1 <= len(schema["enum"]) <= 64, "5.11", "enum")
     if kind == "array":

@@ -97,6 +97,25 @@ def leaves(node):
             yield from leaves(side)
 
 
+def changed_leaves(one, other):
+    """Yields the leaves of both trees that the other one lacks."""
+    if one is other:
+        return
+    if type(one) is Branch and type(other) is Branch:
+        for sides in zip(one.sides, other.sides, strict=True):
+            yield from changed_leaves(*sides)
+        return
+    left, right = ({leaf.hash: leaf for leaf in leaves(tree)} for tree in (one, other))
+    yield from (left.get(known) or right[known] for known in left.keys() ^ right.keys())
+
+
+def changed_records(before, after):
+    """Returns the collection and the key of each record whose text differs."""
+    return {(leaf.collection, leaf.key)
+            for trees in ((before.protocol, after.protocol), (before.contracts, after.contracts))
+            for leaf in changed_leaves(*trees)}
+
+
 class State:
     """The records of a network. Copies share everything that does not change."""
 

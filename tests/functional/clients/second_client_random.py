@@ -1,4 +1,4 @@
-"""The program and the second client agree about random chains of both protocol versions. The second
+"""The program and the second client agree about random chains of all protocol versions. The second
 client builds chains with valid and invalid votes and follow-up blocks, changes of roles, approvals,
 and random programs. Both clients must find the same roots, and refuse invalid blocks by the same
 rules."""
@@ -200,7 +200,7 @@ def parse_block(lines):
 
 refused, final, segments, follow_ups = set(), 0, 0, 0
 for seed in range(1, 9):
-    network = RandomNetwork(seed, 1) if seed <= 4 else LedNetwork(seed, 2)
+    network = RandomNetwork(seed, 1) if seed <= 4 else LedNetwork(seed, 2 + seed % 2)
     network.grow(45)
     assert rule_of_program(network.chain.text()) is None, seed
     refused |= network.refused
@@ -214,7 +214,7 @@ assert final > 10 and segments > 10 and follow_ups > 40, (final, segments, follo
 assert refused >= {"1.02", "2.03", "3.02", "3.09", "3.11", "3.12", "3.14", "3.23", "4.02", "6.01",
                    "6.03", "6.04"}, refused
 
-for version, seeds in (1, [1]), (2, [1, 2, 3]):
+for version, seeds in (1, [1]), (2, [1, 2]), (3, [3, 4]):
     members = set()
     for seed in seeds:
         network = RandomAdmins(seed, version)
@@ -222,7 +222,7 @@ for version, seeds in (1, [1]), (2, [1, 2, 3]):
             network.step()
         assert rule_of_program(network.chain.text()) is None and "5.21" in network.refused, seed
         members |= network.members
-    assert members & {"admins", "keys"} == ({"admins", "keys"} if version == 2 else set()), members
+    assert members & {"admins", "keys"} == ({"admins", "keys"} if version >= 2 else set()), members
 
 # A chain switches to version 2, and reaches the end of the first lease. No vector has one that long.
 chain = ChainBuilder(FOUNDER, checkpoint_interval=2, difficulty_min=2)
@@ -238,7 +238,7 @@ chain.add(follows_up=True)
 assert rule_of_program(chain.text()) is None
 
 # Random programs. The gas and the pc in the receipts show whether the ports have the same prices,
-# results and traps.
+# results and traps. The heads show whether their writes give the same trails.
 KEYS_OF_RECORDS = ["k1", "k2", "", "x" * 128, "x" * 129, "a\x01", "a\x7f", "\U0001f600z"]
 DEEP = [1]
 for _ in range(23):
@@ -308,7 +308,7 @@ def register_function(name, image, gas_max):
     return {"action": "register_function", "token": token}
 
 
-rng, chain = random.Random(11), ChainBuilder(FOUNDER)
+rng, chain = random.Random(11), ChainBuilder(FOUNDER, protocol_version=3)
 chain.add()
 for number in range(120):
     gas_max = rng.choice([100_000, 100_000, rng.randrange(60, 600),

@@ -50,6 +50,19 @@ PortCases at_limits() {
          put_at("notes", "k") + Moves{{"t", X}, {"d", EMIT}, {"no", FAIL}}, "refused: no"},
         {"a trap drops records and events",
          put_at("notes", "k") + Moves{{"t", X}, {"d", EMIT}, {0, EMIT}}, "trap"},
+        {"an erasure leaves the record",
+         put_at("notes", "gone") + erase_at("notes", erasure_of(1, 1)) + Moves{{"gone", HAS}} +
+             kEmitNumber,
+         "1"},
+        {"an erasure with a third member",
+         erase_at("notes", R"({"members":["a"],"more":1,"owner":""})"), "trap"},
+        {"erasing 64 code points in 65 bytes",
+         erase_at("notes", R"({"owner":"","members":["\u00eb)" + std::string(63, 'm') + "\"]}"),
+         "trap"},
+        {"an erasure with an empty key",
+         {{"notes", X}, {"", Y}, {json(erasure_of(1, 1)), ERASE}},
+         "trap"},
+        {"makes instants endlessly", {{7, MKINSTANT}, {0, JMP}}, "trap"},
         {"reading NEW sets R", {{NEW, PTR}, {"t", X}, {R, EMIT}}, "{}"},
         {"reading LIST sets R", {{LIST, PTR}, {"t", X}, {R, EMIT}}, "[]"},
         {"MEM reads the cell at PTR", {{4, PTR}, {MEM, MKINT}, {"t", X}, {R, EMIT}}, "-18"},
@@ -86,8 +99,10 @@ void add_list_ports(VectorFiles& out) {
     add("makes numbers endlessly", 2, endless, "trap");
     add("reads ORGANISATION", 1, {{ORGANISATION, X}}, "trap");
     for (const auto& row : latest_port_list().rows())
-        if (row.first_list == 2 && row.writable())
-            add("writes " + std::string{row.name}, 1, {{1, X}, {1, Y}, {1, row.port}}, "trap");
+        if (row.first_list > 1 && row.writable())
+            add("writes " + std::string{row.name}, row.first_list - 1,
+                {{1, X}, {1, Y}, {1, row.port}}, "trap");
+    add("handle n + 3", 3, {{"t", X}, {4, EMIT}}, "\"alpha\"");
     add("makes dates endlessly", 2, {{7, MKDATE}, {0, JMP}}, "trap");
     add("writes ORGANISATION", 2, {{1, ORGANISATION}}, "trap");
 }
@@ -102,10 +117,10 @@ void add_ports(VectorFiles& out) {
     add(context_port_cases(base::text(key("alice").id())));
     for (const auto& cases :
          {number_port_cases(), value_port_cases(), record_port_cases(), date_port_cases(),
-          decimal_port_cases(), scale_port_cases(), key_port_cases()})
+          decimal_port_cases(), scale_port_cases(), key_port_cases(), trail_port_cases()})
         add(cases);
     for (const auto& cases : {context_port_traps(), number_port_traps(), value_port_traps(),
-                              record_port_traps(), format_port_traps()})
+                              record_port_traps(), format_port_traps(), trail_port_traps()})
         add(cases, true);
     add(at_limits());
     for (const auto& [name, moves, expected] : all) {
@@ -115,7 +130,8 @@ void add_ports(VectorFiles& out) {
             return c == Json{"things"} || c == Json{"secret"} || c == Json{kRegisteredWallet} ||
                    c == Json{kRevokedWallet};
         });
-        add_call(out, name, payload_of(function.image), expected, 1'000'000, reads);
+        add_call(out, name, payload_of(function.image), expected, 1'000'000,
+                 reads || function.image.ports == 3);
     }
     require_all_ports(all, out);
     add_list_ports(out);

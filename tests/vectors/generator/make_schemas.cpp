@@ -75,6 +75,24 @@ std::vector<ValidSchema> valid_schemas() {
         {"format ref",
          R"({"type":"array","items":{"type":"string","format":"ref:books"}})",
          {{R"(["no such book"])", nullptr}, {R"(["a",""])", "/1"}}},
+        {"format instant",
+         R"({"type":"string","format":"instant"})",
+         {{R"("0001-01-01T00:00:00Z")", nullptr},
+          {R"("9999-12-31T23:59:59Z")", nullptr},
+          {R"("2027-02-29T00:00:00Z")", ""},
+          {R"("2027-03-01T24:00:00Z")", ""},
+          {R"("2027-03-01T00:60:00Z")", ""},
+          {R"("2016-12-31T23:59:60Z")", ""},
+          {R"("2027-03-01T00:00:00")", ""},
+          {R"("2027-03-01t00:00:00z")", ""},
+          {R"("2027-03-01T00:00:00.0Z")", ""},
+          {R"("2027-03-01T00:00:00+00:00")", ""},
+          {R"("2027-03-01T+1:00:00Z")", ""},
+          {R"("2027-03-01T00:00:00Z\n")", ""},
+          {R"("2027-03-01")", ""}}},
+        {"format organisation",
+         R"({"type":"string","format":"organisation"})",
+         {{R"("lab_2")", nullptr}, {R"("")", ""}, {R"("Lab")", ""}, {R"("a.b")", ""}, {"1", ""}}},
         {"format text",
          R"({"type":"string","format":"text"})",
          {{R"("")", nullptr}, {R"("a\nb\u0001")", nullptr}, {"1", ""}}},
@@ -287,6 +305,7 @@ void add_valid_images(VectorFiles& out) {
     auto& many = cases.emplace_back("4,096 constants", small()).image;
     many.constants.assign(4'096, Json{1});
     cases.emplace_back("list 2 of ports", small()).image.ports = 2;
+    cases.emplace_back("list 3 of ports", small()).image.ports = 3;
     for (const auto& [name, image] : cases) {
         const auto text = oisc::encode(image);
         const auto read = oisc::decode(text);
@@ -319,7 +338,7 @@ void add_images(VectorFiles& out) {
              {"another version", "OISC\x02" + whole.substr(5)},
              {"magic only", "OISC\x01"},
              {"ports 0", bytes({0, 0, 0, 0, 2, 0}) + "[]"},
-             {"ports 3", bytes({6, 0, 0, 0, 2, 0}) + "[]"},
+             {"ports 4", bytes({8, 0, 0, 0, 2, 0}) + "[]"},
              {"entry below 0", bytes({2, 1, 0, 0, 2, 0}) + "[]"},
              {"entry after the cells", bytes({2, 2, 0, 0, 2, 0}) + "[]"},
              {"no cells", bytes({2, 0, 0, 0, 0}) + "[]"},

@@ -112,7 +112,9 @@ int write_or_check(const std::vector<std::string>& arguments) {
                       add_collection_access,
                       add_organisations,
                       add_staff_actions,
-                      add_version_differences})
+                      add_version_differences,
+                      add_trails,
+                      add_safeguards})
         add(out);
     check_rules(out);
     for (const auto& error : out.errors()) std::cerr << error << '\n';

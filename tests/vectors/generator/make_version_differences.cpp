@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What version 1 must not know of contracts, organisations and closed networks.
+// What each version must not know of the later ones.
 #include "chain/genesis.hpp"
 #include "contract/moves_fixture.hpp"
 #include "contract_parts.hpp"
@@ -56,6 +56,41 @@ void add_actions(VectorFiles& out, std::int64_t version) {
                     set_roles("founder", {"manager"})}}});
 }
 
+void add_third_version(VectorFiles& out, std::int64_t version) {
+    Network net{{}, kStart, {}, version};
+    net.mine({net.tx("founder", {register_function(trapping_function())})});
+    const BlockCases cases{out, "additions of 3 in version " + std::to_string(version), net};
+    const auto add = [&](const std::string& name, Rule before, const std::vector<Json>& actions) {
+        if (version < 3)
+            cases.refuse(name, before, "founder", actions);
+        else
+            cases.accept(name, {{"founder", actions}});
+    };
+    add("list 3 of ports", "5.12", {function_with_ports(3)});
+    cases.refuse("list 4 of ports", "5.12", "founder", {function_with_ports(4)});
+    for (const std::string format : {"instant", "organisation"})
+        add("the format " + format, "5.11",
+            {register_function(
+                with_member(idle_function("f", 1), "params",
+                            json(R"({"type":"object","additionalProperties":false,"properties":)"
+                                 R"({"a":{"type":"string","format":")" +
+                                 format + "\"}}}")))});
+    const auto function = idle_function("f", 1);
+    add("powerful_roles", "2.05",
+        {upload_source("source"), upload_function(function),
+         register_contract(with_member(contract_payload("c", 1, {function}), "powerful_roles",
+                                       json(R"(["auditor"])")))});
+    const auto accept = action_of("organisation.accept", R"({"organisation":"alpha"})");
+    const auto cancel = action_of("organisation.cancel", R"({"appointment":1})");
+    cases.refuse("organisation.accept", version < 3 ? "5.01" : "5.27", "founder", {accept});
+    cases.refuse("organisation.cancel", version < 3 ? "5.01" : "5.02", "founder", {cancel});
+    cases.refuse("organisation.accept in a change", "5.03", "founder", {propose({accept})});
+    cases.refuse("organisation.resume with a token", version < 3 ? "5.03" : "5.27", "founder",
+                 {action_of("organisation.resume", R"({"organisation":"alpha","token":""})")});
+    cases.accept("the gas of a failed transaction that proposes the new actions",
+                 {{"founder", {action_of("trap"), propose({accept, cancel})}, "trap"}});
+}
+
 void add_closed_networks(VectorFiles& out) {
     const auto closed = [](std::int64_t version, const Json& value, const char* who = "founder") {
         return [=](chain::Header& header) {
@@ -78,6 +113,7 @@ void add_closed_networks(VectorFiles& out) {
 
 void add_version_differences(VectorFiles& out) {
     for (const std::int64_t version : {1, 2}) add_actions(out, version);
+    for (const std::int64_t version : {2, 3}) add_third_version(out, version);
     add_closed_networks(out);
 }
 

@@ -26,8 +26,8 @@ Json probe_function() {
 
 }  // namespace
 
-BlockCases consortium(VectorFiles& out) {
-    Network net{{}, kStart, {}, 2};
+BlockCases consortium(VectorFiles& out, std::int64_t version, const char* topic) {
+    Network net{{}, kStart, {}, version};
     const auto file = with_member(idle_function("file", 1), "roles", json(R"(["clerk"])"));
     net.mine({net.tx("founder", install_contract("vault", 1, {probe_function(), file},
                                                  R"({"books":{},"secrets":{"owned":true}})"))});
@@ -37,7 +37,7 @@ BlockCases consortium(VectorFiles& out) {
                                  create_organisation(net, "alpha", "carol", {"clerk"})})});
     net.mine({net.tx("carol", {add_staff(net, "bob", {"clerk"}), add_staff(net, "erin"),
                                wallet_action("staff.revoke", "erin")})});
-    return {out, "organisations", net};
+    return {out, topic, net};
 }
 
 Json create_organisation(const Network& net, const char* id, const std::string& who,

@@ -13,7 +13,8 @@ namespace vectors {
 /// Alice is a clerk and a teacher without an organisation.  Frank has none and is revoked.
 /// The collection `secrets` is owned, and `books` is not.  The function `file` needs the role
 /// clerk.  `probe` emits the caller's organisation, whether it is a clerk, and WALLET for bob.
-BlockCases consortium(VectorFiles& out);
+BlockCases consortium(VectorFiles& out, std::int64_t version = 2,
+                      const char* topic = "organisations");
 
 // `who` is the key that signs the wallet token.
 Json create_organisation(const Network& net, const char* id, const std::string& who,
