@@ -60,7 +60,7 @@ async function mayKeepValues(collection: string, key: string): Promise<boolean> 
   const {history, hasPrivate} = describeCollection(collection);
   if (!history || !hasPrivate) return false;
   const [newest] = await readVersions(collection, key, 1);
-  return describeAction(newest?.action ?? "")?.verb !== "erase";
+  return !newest?.actions?.some(({name}) => describeAction(name)?.verb === "erase");
 }
 
 async function searchCollection(person: RecordName, collection: string, signal: AbortSignal) {

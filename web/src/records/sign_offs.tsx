@@ -5,6 +5,7 @@ import {findDigests} from "jotchain/disclosures";
 import {isSignedMember} from "jotchain/sign_offs";
 import type {Row, Version} from "jotchain/types";
 import type {VNode} from "preact";
+import {useLayoutEffect} from "preact/hooks";
 import {describeFailure} from "../forms/refusals";
 import {revisionOf} from "../forms/revisions";
 import type {Member} from "../registers/members";
@@ -17,7 +18,7 @@ import {linkToRecord} from "../state/router";
 import {client, reopeners} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_register";
-import {formatList, showDirections} from "../texts/format";
+import {formatList, labelOf, showDirections} from "../texts/format";
 import {formatDateIn} from "../texts/locale_spelling";
 import {Button, Facts, Icon, Note} from "../ui/basics";
 import {Field} from "../ui/field";
@@ -65,10 +66,12 @@ function SignSheet({offer, sign, ...shown}: Shown & {offer: Offer; sign: SignOff
     await confirmSigner(textOf(new FormData(form).get("passphrase")));
     const action =
       {action: offer.called.name, ...nameRecord(offer, record), revision: revisionOf(value)};
-    await save(action, {title: `${offer.label}: ${title}`, link: linkToRecord(collection, key),
-      records: [{collection, key}]}, [offer.called])
+    await save(action, {title: `${labelOf(offer.called.name)}: ${title}`,
+      link: linkToRecord(collection, key), records: [{collection, key}]}, [offer.called])
       .catch((error: unknown) => Promise.reject(new Error(describeFailure(error))));
   }
+  // The dialog has focused its last field, but the signer must begin with the first value.
+  useLayoutEffect(() => document.querySelector("dialog .body")?.scrollTo(0, 0), []);
   const signer = <><bdi>{me.value?.name}</bdi><Affiliation id={me.value?.organisation}/></>;
   return <Sheet title={t.signs.signTitle(title)} action={t.signs.sign} onSubmit={submit}>
     <Facts class="members signer" rows={[[t.signs.meaning, <bdi>{sign.meaning}</bdi>],
@@ -89,7 +92,7 @@ function State({claim, signature}: StateProps): VNode {
   if (!signature) return <p>{claim ? t.signs.notCounted : t.signs.notSigned}</p>;
   return <p>
     {t.signs.signedBy} <b><bdi>{nameSigner(signature)}</bdi></b>
-    <Affiliation id={signature.organisation}/>, {formatInstant(signature.iat)}
+    <Affiliation id={signature.organisation}/><br/>{formatInstant(signature.iat)}
   </p>;
 }
 
