@@ -2,6 +2,7 @@
 from browser.importer import ImportPage
 from browser.office import ANNA, INES, IVO, PASSPHRASE, SCREENSHOTS, Page
 from browser.passkeys import add_authenticator, make_certificate, start_trusting_browser, with_host_name
+from browser.terminal import Login
 from harness import FOLDER, wait_for
 from samples import find_last_reason, read_signed_actions, sample, start_samples
 
@@ -143,6 +144,28 @@ def sign_with_passkey_and_withdraw() -> None:
     assert "checked" not in node.records("samples")["S4"]
 
 
+def sign_in_terminal() -> None:
+    """The command reads its passphrase from a file, so changing that shows whether it asks again."""
+    file = FOLDER / "passphrase"
+    file.touch(0o600)
+    file.write_text(PASSPHRASE)
+    login = Login(INES.home, "--node", node.api, "--no-open", "--passphrase-file", file)
+    page = Page(browser, node, login.link.removeprefix(f"{node.api}/"))
+    page.see(INES.name, ".me")
+    page.go("#records/samples/S3")
+    page.click("Sign: Checked")
+    page.see("The terminal will ask for your passphrase.", "dialog")
+    for count, passphrase, result in (1, "not the passphrase", "not submitted"), (2, PASSPHRASE, "accepted"):
+        assert "checked" not in node.records("samples")["S3"]
+        file.write_text(passphrase)
+        page.click("Sign")
+        login.wait("Type yes or no.", count)
+        login.type("yes")
+        login.wait(result)
+    page.see("Signed by Ines Duarte", ".signs")
+    browser.call("Target.closeTarget", targetId=page.target)
+
+
 def refuse_sign_off_of_another_wallet() -> None:
     reviewer.run(HIDE_SIGNER % IVO.id)
     reviewer.go("#records/samples")
@@ -228,6 +251,7 @@ correct_with_reasons()
 sign()
 sign_only_what_is_shown()
 sign_with_passkey_and_withdraw()
+sign_in_terminal()
 refuse_sign_off_of_another_wallet()
 delete_and_erase()
 make_register()
