@@ -185,6 +185,8 @@ def delete_and_erase() -> None:
     officer.go("#records/samples/S5")
     officer.see("These were its last values. The private values stay in the history")
     officer.see("Donor of S5", ".facts")
+    officer.see("Spilled", ".history")
+    assert "will be deleted" not in officer.text(".history")
     officer.check_accessibility("deleted_record")
     officer.click("Erase private values")
     officer.see("The reason is public", "dialog")

@@ -70,8 +70,8 @@ function BulkButtons({collection, added, keys, onDone}: BulkProps): VNode {
       ({collection, key, stored: stored.get(key)?.value, title: titles[index]}))});
   }
   // A signer must see each record.
-  const offers = listOffers(collection)
-    .filter(({called, verb}) => verb !== "sign" && isOffered(added, called.name));
+  const offers =
+    listOffers(collection).filter(({called, sign}) => !sign && isOffered(added, called.name));
   return <>{added.bulk?.(keys)}{offers.map((offer) =>
     <Button class={offer.verb === "delete" ? "danger" : undefined}
       onClick={() => open(offer).catch((error: unknown) => showDialog(

@@ -81,8 +81,8 @@ const texts: DesignerTexts = {
       "wären es mehr. Jede Liste mit privaten Spalten braucht eine zum Lesen. Lassen Sie Listen " +
       "weg, oder entziehen Sie zuerst Rollen unter „Netzwerkmitglieder“.",
     managersGive: "In einer Organisation gibt die Leitung diese Rollen unter „Organisationen“ an " +
-      "ihr Personal und ihren Knoten weiter. Wenn Sie Ihre leiten, erhalten Sie und dieser " +
-      "Knoten sie sofort.",
+      "ihr Personal und ihren Knoten weiter. Wenn Sie Ihre leiten, können Sie und dieser " +
+      "Knoten sofort schreiben und lesen.",
     whatIsPublic: "Was öffentlich wird",
     keysArePublic:
       "Schlüssel und Verweise müssen öffentlich sein, ebenso die Namen der Listen und Spalten.",

@@ -83,7 +83,7 @@ const texts = {
       "“Network members”.",
     managersGive:
       "In an organisation, a manager passes these roles on to its staff and its node, " +
-      "under Organisations. If you manage yours, you and this node get them at once.",
+      "under Organisations. If you manage yours, you and this node can write and read at once.",
     whatIsPublic: "What becomes public",
     keysArePublic: "Keys and references must be public, and so are the names of lists and columns.",
     confirmPublic: "These columns may be public permanently",
