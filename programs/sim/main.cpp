@@ -43,7 +43,7 @@ jotchain-sim --attack NAME|all [--seed N] [--seeds COUNT]
 
   --seed N                 first seed (default: 1)
   --seeds COUNT            number of simulations, each with the next seed (default: 1)
-  --protocol-version N     version of the protocol (default: 2)
+  --protocol-version N     version of the protocol (default: 3)
   --nodes N                number of nodes (default: 5)
   --hours N                virtual time (default: 2)
   --partitions N           how often the network splits (default: 2)

@@ -66,6 +66,7 @@ void InvariantChecker::check_new_blocks(const chain::ValidBlock& tip) {
     History history = block == nullptr ? History{} : histories_.at(block->id());
     for (auto next = blocks.rbegin(); next != blocks.rend(); ++next) {
         read_entries(**next, history);
+        check_trails(**next, history);
         if ((*next)->parent != nullptr) check_finality(**next, history);
         const auto final = (*next)->finality.final.value;
         std::erase_if(history.votes, [&](const auto& of) { return of.first < final; });
@@ -95,6 +96,27 @@ void InvariantChecker::read_entries(const chain::ValidBlock& block, History& his
         if (!history.votes[vote->target.height.value].insert(base::text(vote->jws.kid)).second)
             add_fault(in_block(block) + "it contains a second vote of a witness for a checkpoint.");
     }
+}
+
+void InvariantChecker::check_trails(const chain::ValidBlock& block, History& history) {
+    constexpr std::string_view kPrefix = "trail.";
+    ledger::TrailHeads heads;
+    block.state.for_each_from(
+        ledger::trail_key(""), [&](auto collection, std::string_view key, auto text) {
+            if (collection != "finality" || !key.starts_with(kPrefix)) return false;
+            heads.emplace(key.substr(kPrefix.size()),
+                          ledger::TrailHead::from_json(*base::parse_json(text)).value());
+            return true;
+        });
+    ledger::TrailHeads in_receipts;
+    for (const auto& receipt : block.receipts)
+        for (const auto& [name, head] : receipt.trails)
+            if (!in_receipts.emplace(name, head).second || heads[name] != head)
+                add_fault(in_block(block) + "a receipt has a wrong head of " + name + '.');
+    for (const auto& [name, before] : history.heads)
+        if (in_receipts.contains(name) ? heads[name].count <= before.count : heads[name] != before)
+            add_fault(in_block(block) + "the trail " + name + " does not continue its parent's.");
+    history.heads = std::move(heads);
 }
 
 void InvariantChecker::check_finality(const chain::ValidBlock& block, const History& history) {

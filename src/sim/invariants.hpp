@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "engine/view.hpp"
+#include "ledger/trails/head.hpp"
 #include "ledger/vote.hpp"
 
 namespace sim {
@@ -22,6 +23,7 @@ class InvariantChecker {
     /// - the `seq` of each wallet increases by one with each transaction;
     /// - each vote is counted once, and only if it is in the chain;
     /// - every justified or final block has the votes of two thirds of the witnesses;
+    /// - the head of a trail changes exactly when it gets entries, and its count only grows;
     /// - all final blocks are in one chain, and the node's tip is in it too.
     void check(const engine::View& view);
     /// Checks that a vote of an honest witness does not contradict an earlier one.
@@ -38,11 +40,13 @@ class InvariantChecker {
     struct History {
         std::map<KeyText, std::int64_t> seqs;             // the last one of each key
         std::map<std::int64_t, std::set<KeyText>> votes;  // by the target's height
+        ledger::TrailHeads heads;
     };
 
     void check_final(const chain::ValidBlock& final);
     void check_new_blocks(const chain::ValidBlock& tip);
     void read_entries(const chain::ValidBlock& block, History& history);
+    void check_trails(const chain::ValidBlock& block, History& history);
     void check_finality(const chain::ValidBlock& block, const History& history);
 
     std::map<base::BlockId, std::pair<base::Hash, base::Hash>> roots_;

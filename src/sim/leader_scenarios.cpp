@@ -7,6 +7,7 @@
 #include <numeric>
 #include <string>
 
+#include "ledger/trails/head.hpp"
 #include "sim/leader_attackers.hpp"
 #include "sim/scenario_run.hpp"
 #include "testnet/testnet.hpp"
@@ -165,27 +166,57 @@ void leader_equivocates(ScenarioRun& run) {
     run.measurements().attacks = attacker.pairs();
 }
 
+void plan_switch(ScenarioRun& run, std::int64_t version) {
+    const auto changes = base::Json::object({{"protocol_version", version}});
+    run.submit(0,
+               base::Json::object({{"action", "set_params"}, {"after", 64}, {"changes", changes}}));
+    run.run_for(30 * kSeconds);
+}
+
+void wait_for_final_version(ScenarioRun& run, std::int64_t version) {
+    run.run_until("version " + std::to_string(version) + " is final", [&] {
+        return run.all_honest(
+            [&](const auto& view) { return view.final->rules.version == version; });
+    });
+}
+
+/// One node loses power as soon as it has the first block with trails.
+void switch_under_load(ScenarioRun& run) {
+    constexpr ScenarioRun::NodeIndex kCrashing = 3;
+    const auto state_of = [&](ScenarioRun::NodeIndex index) {
+        return run.network().node(index).view().tip->state;
+    };
+    run.remove_users(kCrashing);
+    start_load(run, kSeconds);
+    plan_switch(run, 3);
+    run.run_until("trails begin",
+                  [&] { return ledger::read_trails_beginning(state_of(kCrashing)).has_value(); });
+    run.crash(kCrashing);
+    run.run_for(10 * kSeconds);
+    run.restart(kCrashing);
+    wait_for_final_version(run, 3);
+    run.run_for(20 * kSeconds);
+    run.finish();
+    const auto state = state_of(0);
+    expect(run,
+           ledger::read_trail_head(state, "courses").count ==
+               std::ssize(state.collection("courses")),
+           "Courses are only added, but their trail does not have one entry for each.");
+}
+
 /// The seeds take turns: no part has two thirds, one part has them, or only one part knows the
 /// plan.
 void switch_in_split(ScenarioRun& run) {
-    const auto plan_switch = [&run] {
-        const auto changes = base::Json::object({{"protocol_version", 2}});
-        run.submit(
-            0, base::Json::object({{"action", "set_params"}, {"after", 64}, {"changes", changes}}));
-        run.run_for(30 * kSeconds);
-    };
     const auto variant = run.seed() % 3;
     start_with_tcp(run);
     run.run_for(30 * kSeconds);
-    if (variant != 2) plan_switch();
+    if (variant != 2) plan_switch(run, 2);
     run.split({0, 0, variant == 1 ? 0 : 1, 1});
-    if (variant == 2) plan_switch();
+    if (variant == 2) plan_switch(run, 2);
     run.run_until("one part has version 2", [&] { return has_leaders(run); });
     run.run_for(2 * kMinutes);
     run.heal_split();
-    run.run_until("version 2 is final", [&run] {
-        return run.all_honest([](const auto& view) { return view.final->rules.version == 2; });
-    });
+    wait_for_final_version(run, 2);
     run.run_for(kMinutes);
 }
 
@@ -228,6 +259,8 @@ std::vector<Scenario> leader_scenarios() {
          with_attacker, four, leader_equivocates},
         {"switch_in_split", "version 2 begins while the network is split", honest, four,
          switch_in_split, true},
+        {"switch_under_load", "version 3 begins under load, and a node loses power then", honest,
+         with_version(four, 2), switch_under_load, true},
     };
 }
 

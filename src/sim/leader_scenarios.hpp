@@ -7,7 +7,7 @@
 
 namespace sim {
 
-/// The scenarios about load, failing leaders and the switch to protocol version 2.  They are part
+/// The scenarios about load, failing leaders and switches of the protocol version.  They are part
 /// of `scenarios()`.
 std::vector<Scenario> leader_scenarios();
 

@@ -135,8 +135,9 @@ void majority_against_one(ScenarioRun& run) {
     const auto gets_secret = [&](const ledger::State& state, ScenarioRun::NodeIndex index) {
         return ledger::may_give(run.wallet_id(kVictim), all.wallet(state, index), secret);
     };
-    const auto confirm =
-        Consortium::act("organisation.confirm", Json::object({{"appointment", 1}}));
+    const auto answer = [](const char* action, int number) {
+        return Consortium::act(action, Json::object({{"appointment", number}}));
+    };
     run.remove_users(kHelper);
     run.start();
     all.apply_with_approval(all.create("alpha", kVictim));
@@ -148,19 +149,27 @@ void majority_against_one(ScenarioRun& run) {
           all.give("staff.set_roles", kVictim, "reads_students")})
         all.expect_refusal(0, Consortium::propose(action));
     all.apply_with_approval(all.give("set_roles", 0, "reads_students"));
-    all.apply_with_approval(Consortium::act(
+    const auto accept =
+        Consortium::act("organisation.accept", Json::object({{"organisation", "alpha"}}));
+    const auto take_role = all.give("staff.set_roles", kHelper, "reads_students");
+    const auto appoint = Consortium::act(
         "organisation.appoint",
         Json::object({{"organisation", "alpha"},
-                      {"token", all.consent(kHelper, "alpha", ledger::Post::manager)}})));
-    all.apply(kHelper, all.give("staff.set_roles", kHelper, "reads_students"));
-    all.apply(kHelper, confirm);
+                      {"token", all.consent(kHelper, "alpha", ledger::Post::manager)}}));
+    all.apply_with_approval(appoint);
+    for (const auto& action : {accept, take_role, answer("organisation.confirm", 1)})
+        all.expect_refusal(kHelper, action);
+    all.apply(kVictim, answer("organisation.cancel", 1));
     run.crash(kVictim);
     run.restart(kVictim);
     run.run_for(kMinutes);
     all.expect("the majority gets no value", [&](const ledger::State& state) {
         return !gets_secret(state, 0) && !gets_secret(state, kHelper);
     });
-    all.apply(kVictim, confirm);
+    all.apply_with_approval(appoint);
+    all.apply(kVictim, answer("organisation.confirm", 2));
+    all.apply(kHelper, accept);
+    all.apply(kHelper, take_role);
     all.expect("the confirmed manager gets it",
                [&](const ledger::State& state) { return gets_secret(state, kHelper); });
 }
@@ -192,7 +201,7 @@ void revoked_in_split(ScenarioRun& run) {
 }  // namespace
 
 std::vector<Scenario> organisation_scenarios() {
-    const auto open = with_version({.witnesses = 4, .witnesses_vote = true}, 2);
+    const auto open = with_version({.witnesses = 4, .witnesses_vote = true}, 3);
     auto three_admins = open;
     three_admins.admins = 3;
     auto closed = open;

@@ -7,7 +7,7 @@
 namespace sim {
 
 /// Managers and admins who exceed their rights, and a revocation in a closed network.  All of them
-/// have protocol version 2.
+/// have protocol version 3.
 std::vector<Scenario> organisation_scenarios();
 
 }  // namespace sim

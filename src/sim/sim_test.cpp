@@ -183,6 +183,22 @@ TEST(InvariantChecker, reports_contradicting_votes_but_not_a_repeated_one) {
     EXPECT_TRUE(checker.faults().front().starts_with("An honest witness"));
 }
 
+TEST(InvariantChecker, reports_a_trail_that_goes_back) {
+    chain::TestNetwork net{{}, 3};
+    const auto tip = net.mine({}).value();
+    const auto empty = base::write_json(ledger::TrailHead::start("wallets").to_json());
+    engine::View view;
+    view.final = tip->parent;
+    for (const bool is_forged : {false, true}) {
+        view.tip = std::make_shared<chain::ValidBlock>(
+            *tip, tip->parent,
+            is_forged ? tip->state.with({{ledger::trail_key("wallets"), empty}}) : tip->state);
+        InvariantChecker checker;
+        checker.check(view);
+        EXPECT_EQ(checker.faults().size(), is_forged ? 1U : 0U);
+    }
+}
+
 TEST(Clock, shows_a_wrong_time) {
     EXPECT_EQ(Clock{}.read(5'000), 5'000);
     EXPECT_EQ((Clock{-2'000, 100}.read(10'000'000)), 9'999'000);
