@@ -50,10 +50,10 @@ TEMPLATE_FOLDERS = ("src/certificates/", "src/sim/", "programs/sim/", "src/devne
                     "src/notary/")
 # Names in templates that also have a general meaning.
 GENERAL_NAMES = set(
-    "after amount block by certificate changed_by choice closed count credential day description due email file "
-    "foreign from height id issue joined key kid kind left left_out location manufacturer member members metadata "
-    "name new_id no number owner parts pins proposal proposals proven published record remarks replaces root serial "
-    "sha256 start state subject time to unit url vote votes wallet whole withdraw year yes".split())
+    "after amount block by certificate changed_by checked choice closed count credential day description due email "
+    "file foreign from height id issue joined key kid kind left left_out location manufacturer member members metadata "
+    "name new_id no number owner parts pins proposal proposals proven published reason record remarks replaces root "
+    "serial sha256 start state subject time to unit url vote votes wallet whole withdraw year yes".split())
 MODULE = re.compile(r"^jot_module\(([^)]*)\)", re.M)
 KEYWORDS = {"PURE", "HOT", "TESTING", "USES", "LINKS", "TESTS_USE"}
 

@@ -113,20 +113,21 @@ const audit = {
   "Keep it, and its right `erase`.": "Behalten Sie die Sammlung und ihr Recht `erase`.",
   "No action can then erase the earlier private values of {}.":
     "Keine Aktion kann dann die früheren privaten Werte von $1 löschen.",
-  "The sign-off {} of {} is new, and means {…}.": "Die Freigabe $1 von $2 ist neu und bedeutet $3.",
+  "The sign-off {} of {} is new, and means {…}.":
+    "Die Abzeichnung $1 von $2 ist neu und bedeutet $3.",
   "The sign-off {} of {} is removed, also from signed records.":
-    "Die Freigabe $1 von $2 entfällt, auch in freigegebenen Einträgen.",
-  "The sign-off {} of {} means {…}.": "Die Freigabe $1 von $2 bedeutet $3.",
-  "Signed records keep their meaning.": "Freigegebene Einträge behalten ihre Bedeutung.",
+    "Die Abzeichnung $1 von $2 entfällt, auch in abgezeichneten Einträgen.",
+  "The sign-off {} of {} means {…}.": "Die Abzeichnung $1 von $2 bedeutet $3.",
+  "Signed records keep their meaning.": "Abgezeichnete Einträge behalten ihre Bedeutung.",
   "The sign-off {} of {} refuses the authors of a record.":
-    "Wer einen Eintrag geschrieben hat, kann die Freigabe $1 von $2 nicht erteilen.",
+    "Wer einen Eintrag geschrieben hat, kann $1 von $2 nicht abzeichnen.",
   "The sign-off {} of {} refuses those who write a record from now on.":
-    "Wer künftig einen Eintrag schreibt, kann die Freigabe $1 von $2 nicht erteilen.",
+    "Wer künftig einen Eintrag schreibt, kann $1 von $2 nicht abzeichnen.",
   "The sign-off {} of {} no longer refuses the authors of a record.":
-    "Auch wer einen Eintrag geschrieben hat, kann jetzt die Freigabe $1 von $2 erteilen.",
-  "The sign-off {} of {} locks a record.": "Die Freigabe $1 von $2 sperrt einen Eintrag.",
+    "Auch wer einen Eintrag geschrieben hat, kann jetzt $1 von $2 abzeichnen.",
+  "The sign-off {} of {} locks a record.": "Die Abzeichnung $1 von $2 sperrt einen Eintrag.",
   "The sign-off {} of {} no longer locks a record.":
-    "Die Freigabe $1 von $2 sperrt einen Eintrag nicht mehr.",
+    "Die Abzeichnung $1 von $2 sperrt einen Eintrag nicht mehr.",
 };
 
 const certificates = {
