@@ -40,6 +40,7 @@ for given, message in [((*ANSWERS, "--sheet", "Read me"),
 assert "The sheet Read me is left out. No columns tell" in propose(*ANSWERS[:2], answer="n\n", code=1)
 assert "PUBLIC  tool: ref tools;" in propose(*ANSWERS, answer="n\n", code=1) and not SOURCE.exists()
 printed = propose(*ANSWERS, "--public", "tools.maker", answer="y\n")
+assert "pass --history" in printed and "keep history" not in SOURCE.read_text()
 assert "already exists" in propose(*ANSWERS, "--yes", code=1)
 
 CSV = FOLDER / "rooms.csv"
@@ -66,7 +67,7 @@ for command in imports:
 assert node.get("/v1/state/tools/T1")["maker"] == "Kern" and node.get("/v1/state/loans/L2")["tool"] == "T2"
 
 key = node.api_key()
-choices = {"title": WORKBOOK.stem, "sheets": [
+choices = {"title": WORKBOOK.stem, "history": False, "sheets": [
     {"name": "Loans", "date_order": "dmy"}, {"name": "Read me", "left_out": True},
     {"name": "Tools", "columns": [{"index": 1, "public": True}]}]}
 source = request_design(node, key, choices, WORKBOOK.read_bytes())["proposal"]["source"]

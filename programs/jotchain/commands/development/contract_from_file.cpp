@@ -66,12 +66,13 @@ std::string write_key_fault(const design::ProposedSheet& sheet) {
 design::AuditChoices choose_audit(const ProposalOptions& options) {
     auto audit = options.audit;
     const auto& sign_off = options.sign_off;
-    if (options.has_no_history && options.history_years)
-        throw UsageError{"Pass either --no-history or --history-years."};
+    // Without the option, the source also suits a network of protocol version 2.
+    audit.keeps_history = options.keeps_history || options.history_years.has_value();
+    if (!audit.keeps_history && audit.erase_role != design::kDefaultEraseRole)
+        throw UsageError{"--erase-role needs --history."};
     if (sign_off.meaning.empty() && (sign_off.excludes_authors || sign_off.locks ||
                                      sign_off.role != design::SignOffChoices{}.role))
         throw UsageError{"--sign-role, --not-author and --locks need --sign MEANING."};
-    audit.keeps_history = !options.has_no_history;
     audit.years = options.history_years.value_or(0);
     if (!sign_off.meaning.empty()) audit.sign_off = sign_off;
     return audit;
@@ -262,11 +263,14 @@ class ProposalCommand {
             "public; --key and --private choose others. The names of all columns are public too.");
         if (choices_.audit.keeps_history)
             print(fmt::format("Replaced and deleted private values stay {}until a wallet with the "
-                              "role {} erases them. With --no-history, nodes delete them.",
+                              "role {} erases them.",
                               options_.history_years
                                   ? fmt::format("for {} years, or ", *options_.history_years)
                                   : "",
                               choices_.audit.erase_role));
+        else if (std::ranges::any_of(proposal_.sheets, &design::ProposedSheet::has_private_members))
+            print(
+                "Nodes delete replaced private values. To keep them for an audit, pass --history.");
         if (options_.yes) return;
         require_yes("Write " + path + " with these public columns?", "nothing was written");
     }

@@ -24,7 +24,7 @@ struct ProposalOptions {
     std::string decimal_mark;
     std::optional<std::int64_t> header_row;
     std::optional<std::int64_t> history_years;
-    bool has_no_history = false;
+    bool keeps_history = false;
     design::AuditChoices audit;  // the two options above and `sign_off` complete it
     design::SignOffChoices sign_off;
     bool yes = false;

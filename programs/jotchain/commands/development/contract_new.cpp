@@ -94,10 +94,10 @@ void add_contract_new(cli::CommandLine& line) {
         "string, text, int, decimal, decimal(N), date, bool, choice or ref:COLLECTION");
     command.add_list("--omit COLUMN", from.omitted, "column to leave out");
     command.add_text("--role NAME", from.role, "role that may write (default: clerk)");
+    command.add_flag("--history", from.keeps_history,
+                     "keep earlier private values until they are erased");
     command.add_number("--history-years NUMBER", from.history_years, {1, lang::kHistoryYearsMax},
-                       "how long earlier private values stay (default: until they are erased)");
-    command.add_flag("--no-history", from.has_no_history,
-                     "let nodes delete earlier private values, as protocol version 2 requires");
+                       "keep them for at most this long");
     command.add_text("--erase-role NAME", from.audit.erase_role,
                      "role that may erase, with a history (default: admin)");
     command.add_flag("--reasons", from.audit.needs_reasons,
