@@ -4,7 +4,6 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <ctime>
 #include <filesystem>
 
 #include "cli/common_options.hpp"
@@ -14,8 +13,8 @@
 #include "client/contract_source.hpp"
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
-#include "contract/formats.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "registers/period.hpp"
 #include "workbench/given.hpp"
 
 namespace programs {
@@ -44,16 +43,11 @@ void read_records(const std::string& file, workbench::Session& session) {
 /// Reads `2027-03-01` or `2027-03-01T08:30:00Z`.
 base::Time parse_call_time(const std::string& text, lang::UtcOffset offset) {
     if (text.empty()) return now();
-    const auto days = contract::parse_date(text.substr(0, 10));
-    const auto clock = text.size() > 10 ? text.substr(10) : "T00:00:00Z";
-    std::tm parts{};
-    const char* end = ::strptime(clock.c_str(), "T%H:%M:%SZ", &parts);
-    if (!days || *days < 0 || end == nullptr || *end != '\0')
+    const auto moment = registers::Moment::parse(text);
+    if (!moment || moment->first({}).seconds < 0)
         throw UsageError{"--at must be a date from 1970 on, such as 2027-03-01, or a time in UTC, "
                          "such as 2027-03-01T08:30:00Z."};
-    if (text.size() == 10) return offset.start_of(*days);
-    const std::int64_t seconds = (((parts.tm_hour * 60) + parts.tm_min) * 60) + parts.tm_sec;
-    return {(*days * contract::kSecondsPerDay) + seconds};
+    return moment->first(offset);
 }
 
 workbench::Trace trace_action(const CallOptions& options, const Source& source,
