@@ -141,4 +141,5 @@ assert read_all_rows() == rows
 
 node.kill()
 node.start("--read-model", "off", mine=False)
+assert ask("trails/courses")[0] == ask("change-log")[0] == 501
 assert ask("records/courses")[0] == 501 and get("state/courses/C001")["name"] == "Ledgers"
