@@ -67,7 +67,8 @@ def measure_statements() -> None:
                      "--home", server.node.home)
         output = time_command(f"  verify its {file.stat().st_size / 2**20:.0f} MiB", 3, "verify", file,
                               "--network", network)
-        assert f"Rows: {OPTIONS.rows}. Changes: {OPTIONS.changes}." in output and f" {disclosed} shown" in output, output
+        for words in f"Rows: {OPTIONS.rows}. Changes: {OPTIONS.changes}.", f" {disclosed} shown":
+            assert words in output, output
     if OPTIONS.keep:
         shutil.copy(file, OPTIONS.keep)
         print(f"{OPTIONS.keep} is of the network {network}.")

@@ -12,6 +12,7 @@ import {formatNumber} from "../texts/format";
 import {Button, Copyable, Facts, Note, downloadFile} from "../ui/basics";
 import {Field} from "../ui/field";
 import {Sheet, showDialog} from "../widgets/sheet";
+import {DayField, ZoneField, findOffset, nameZone, readDay} from "./days";
 import {type Order, type Summary, requestStatement} from "./statement_request";
 
 const FIRST_PROTOCOL = 3;
@@ -34,21 +35,20 @@ function OwnerField(): VNode {
   </Field>;
 }
 
-function readOrder(form: HTMLFormElement, collections: string[]): Order {
+function readOrder(
+  form: HTMLFormElement, collections: string[], at?: string, from?: string,
+): Order {
   const data = new FormData(form);
-  const read = (name: string): string | undefined => String(data.get(name) ?? "") || undefined;
-  const [at, from, owner] = [read("at"), read("from"), read("owner")];
-  if (!form.checkValidity()) throw new Error(t.statement.incompleteDay);
+  const owner = String(data.get("owner") ?? "") || undefined;
   if (at && from && from > at) throw new Error(t.statement.lateBeginning);
-  return {collections, at, from, owner, all_owners: !owner, private: data.has("private"),
-    files: data.has("files"), language: language.value};
+  return {collections, at, from, utc_offset: findOffset(at), owner, all_owners: !owner,
+    private: data.has("private"), files: data.has("files"), language: language.value};
 }
 
 /** Returns a text such as `2027-03-31 23:59:59 UTC+02:00`, as the workbook has it. */
-function writeTime(time: number, minutes: number): string {
-  const write = (seconds: number): string => new Date(seconds * 1000).toISOString();
-  const offset = `${minutes < 0 ? "-" : "+"}${write(Math.abs(minutes) * 60).slice(11, 16)}`;
-  return `${write(time + minutes * 60).slice(0, 19).replace("T", " ")} UTC${minutes ? offset : ""}`;
+function writeTime(time: number, offset: number): string {
+  const local = new Date((time + offset * 60) * 1000).toJSON();
+  return `${local.slice(0, 10)} ${local.slice(11, 19)} ${nameZone(offset)}`;
 }
 
 function SavedSheet({name, summary}: {name: string; summary: Summary}): VNode {
@@ -73,28 +73,36 @@ function SavedSheet({name, summary}: {name: string; summary: Summary}): VNode {
 function StatementSheet({collection}: {collection: string}): VNode {
   const words = t.statement;
   const [chosen, setChosen] = useState([collection]);
+  const [days, setDays] = useState({at: "", from: ""});
+  const [faults, setFaults] = useState({at: "", from: ""});
   const [isMaking, setMaking] = useState(false);
   const [closing] = useState(() => new AbortController());
   useEffect(() => () => closing.abort(), []);
   const others = listCollections().filter(({name}) => name !== collection);
   const toggle = (name: string): void =>
     setChosen(chosen.includes(name) ? chosen.filter((one) => one !== name) : [...chosen, name]);
-  async function make(form: HTMLFormElement): Promise<void> {
-    const order = readOrder(form, chosen);
+  async function make(form: HTMLFormElement): Promise<boolean> {
+    const [at, from] = (["at", "from"] as const).map((name): ReturnType<typeof readDay> =>
+      days[name].trim() ? readDay(days[name], words[name]) : {fault: ""});
+    setFaults({at: at.fault, from: from.fault});
+    if (at.fault || from.fault) return false;
+    const order = readOrder(form, chosen, at.day, from.day);
     setMaking(true);
     const {file, summary} =
       await requestStatement(order, closing.signal).finally(() => setMaking(false));
     const name = `${collection}-${writeTime(summary.at, summary.utc_offset).slice(0, 10)}.zip`;
     downloadFile(name, file);
     showDialog(<SavedSheet name={name} summary={summary}/>);
+    return true;
   }
   return <Sheet title={words.title} action={words.make} onSubmit={make}>
     <div role="status">{isMaking && <p>{words.making}</p>}</div>
     <p>{words.about}</p>
-    <Field label={words.at} hint={words.atHint}>{(control) =>
-      <input {...control} type="date" name="at" max="9999-12-30"/>}</Field>
-    <Field label={words.from} hint={words.fromHint}>{(control) =>
-      <input {...control} type="date" name="from" max="9999-12-30"/>}</Field>
+    {(["at", "from"] as const).map((name) =>
+      <DayField key={name} label={words[name]} text={days[name]} error={faults[name]}
+        onChange={(text) => setDays({...days, [name]: text})}/>)}
+    <p class="hint">{words.daysHint}</p>
+    <ZoneField/>
     {others.length > 0 && <fieldset class="values">
       <legend>{words.collections}</legend>
       {others.map(({name, label}) => <label class="tickbox" key={name}>

@@ -7,8 +7,8 @@ import {readLines, rethrow, upload} from "../state/upload";
 
 /** /v1/openapi.json describes these two as StatementRequest and StatementSummary. */
 export type Order = {
-  collections: string[]; at?: string; from?: string; owner?: string; all_owners?: boolean;
-  private: boolean; files: boolean; language: string;
+  collections: string[]; at?: string; from?: string; utc_offset?: number; owner?: string;
+  all_owners: boolean; private: boolean; files: boolean; language: string;
 };
 export type Summary = {
   at: number; complete: number; utc_offset: number; rows: number; changes: number;
@@ -26,5 +26,6 @@ export async function requestStatement(
   for await (last of readLines<Line>(await upload("/v1/statements", body, signal), signal))
     if (last.bytes) pieces.push(fromBase64url(last.bytes));
   if (last.status) throw new ApiError(last as Problem, 0);
-  return {file: new Blob(pieces), summary: last.done ?? rethrow("The answer is incomplete.", signal)};
+  const summary = last.done ?? rethrow("The answer is incomplete.", signal);
+  return {file: new Blob(pieces), summary};
 }

@@ -8,10 +8,8 @@ const texts: StatementTexts = {
     about: "Eine Datei belegt alle Zeilen an einem Tag, ihre Summen und alle Änderungen. Sie " +
       "enthält eine Arbeitsmappe und die öffentlichen Werte aller früheren Einträge.",
     at: "Zeilen am Ende des Tages",
-    atHint: "Ohne Angabe gilt der jetzige Stand.",
     from: "Änderungen ab",
-    fromHint: "Ohne Angabe enthält er alle Änderungen.",
-    incompleteDay: "Geben Sie ein vollständiges Datum ein oder keines.",
+    daysHint: "Ohne diese Tage enthält er die jetzigen Zeilen und alle Änderungen.",
     lateBeginning: "Der Zeitraum beginnt nach seinem Ende.",
     collections: "Außerdem aufnehmen",
     owner: "Organisation",
@@ -33,7 +31,7 @@ const texts: StatementTexts = {
     attachedFiles: "Anhänge",
     given: (given, withheld) => `${given} aufgenommen, ${withheld} zurückgehalten`,
     howToCheck: "Senden Sie die Datei unverändert. Sie wird mit der Seite verify.html oder mit " +
-      "jotchain verify geprüft. Dafür muss diese ID des Netzwerks aus einer anderen Quelle kommen:",
+      "jotchain verify geprüft. Diese ID des Netzwerks muss aus einer anderen Quelle kommen:",
   },
 };
 

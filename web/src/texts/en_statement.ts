@@ -9,10 +9,8 @@ const texts = {
     about: "One file proves all rows on a day, their totals and all changes. It has a workbook, " +
       "and the public values of all earlier entries.",
     at: "Rows at the end of",
-    atHint: "Leave it empty for the present rows.",
     from: "Changes from",
-    fromHint: "Leave it empty for all changes.",
-    incompleteDay: "Enter a whole date, or none.",
+    daysHint: "Without these days, it has the present rows and all changes.",
     lateBeginning: "The period begins after its end.",
     collections: "Also include",
     owner: "Organisation",
@@ -33,8 +31,8 @@ const texts = {
     privateValues: "Private values",
     attachedFiles: "Attached files",
     given: (given: string, withheld: string): string => `${given} included, ${withheld} withheld`,
-    howToCheck: "Send the file as it is. The inspector checks it with the page verify.html or with " +
-      "jotchain verify, and needs this id of the network from another source:",
+    howToCheck: "Send the file as it is. The inspector checks it with the page verify.html or " +
+      "with jotchain verify, and needs this id of the network from another source:",
   },
 };
 Object.assign(en, texts);
