@@ -62,7 +62,8 @@ def measure_statements() -> None:
     harness.wait_until_idle([server.node], PATIENCE_SECONDS)
     file, network = harness.FOLDER / "statement.zip", server.node.network
     print(ROW.format(f"{OPTIONS.changes:,} changes of {OPTIONS.rows:,} rows", "seconds", "peak MiB", "target"))
-    for title, options, disclosed in ("without", [], 0), ("with", ["--disclose-all"], OPTIONS.changes):
+    for title, disclosed in ("without", 0), ("with", OPTIONS.changes):
+        options = ["--disclose-all"] if disclosed else []
         time_command(f"make {title} private values", 10, "statement", "students", *options, "-o", file,
                      "--home", server.node.home)
         output = time_command(f"  verify its {file.stat().st_size / 2**20:.0f} MiB", 3, "verify", file,

@@ -48,6 +48,13 @@ void check_chosen_members(const DisclosureChoice& choice,
     }
 }
 
+/// A node can still have an erased value for some days, but no new file should.
+bool is_erased(statements::Fates* fates, const Entry& entry, std::size_t index) {
+    return fates != nullptr && fates->explain(entry.key, {entry.number, index, entry.label.time,
+                                                          entry.digests.at(index)})
+                                       .kind == statements::Fate::Kind::erased;
+}
+
 Json describe_value(const Entry& entry, std::size_t index) {
     auto value = Json::object({{"digest", entry.digests.at(index).digest},
                                {"height", loose::number_or(entry.body, "height", 0)},
@@ -99,12 +106,14 @@ archive::Part TrailCopier::copy_collection(const std::string& name, const Scope&
         if (is_chosen(choice, scope, secret.place))
             wanted.emplace_back(secret.number, secret.index);
     };
+    bool has_erasures = false;
     std::set<std::string> own_keys;  // whose erasures explain a missing value
     const auto trail = copy_lines(name, discloses, [&](std::int64_t number, const Line& line) {
         const auto entry = Entry::parse(number, line);
         const auto transaction = loose::text_or_empty(entry.body, "transaction");
         if (scope.is_foreign(entry.label) && scope.is_covered(entry.label))
             foreign_transactions_.push_back(std::hash<std::string>{}(transaction));
+        has_erasures = has_erasures || entry.label.is_erasure;
         if (!scope.must_show(entry.label))
             return entry.label.is_erasure && own_keys.contains(entry.key);
         note_authors(entry);
@@ -117,10 +126,12 @@ archive::Part TrailCopier::copy_collection(const std::string& name, const Scope&
     if (!discloses) return trail.part;
     for (const auto& [key, record] : std::move(replay).finish())
         record.visit_new_secrets(record.members, want);
-    return add_disclosures(trail, std::move(wanted));
+    statements::Fates fates{trail, scope, proven_.time};
+    return add_disclosures(trail, std::move(wanted), has_erasures ? &fates : nullptr);
 }
 
-archive::Part TrailCopier::add_disclosures(const statements::Trail& draft, Wanted wanted) {
+archive::Part TrailCopier::add_disclosures(const statements::Trail& draft, Wanted wanted,
+                                           statements::Fates* fates) {
     std::ranges::sort(wanted);
     auto next = wanted.begin();
     std::vector<std::pair<std::string, std::size_t>> lines;  // with their numbers of `values`
@@ -139,8 +150,11 @@ archive::Part TrailCopier::add_disclosures(const statements::Trail& draft, Wante
         auto& waiting = lines.emplace_back(line.write(true), 0);
         const auto is_wanted = [&] { return next != wanted.end() && next->first == now.count; };
         if (is_wanted())
-            for (const auto entry = Entry::parse(now.count, line); is_wanted(); ++waiting.second)
-                values.push_back(describe_value(entry, next++->second));
+            for (const auto entry = Entry::parse(now.count, line); is_wanted(); ++next) {
+                if (is_erased(fates, entry, next->second)) continue;
+                values.push_back(describe_value(entry, next->second));
+                ++waiting.second;
+            }
         if (values.size() >= kWaitingValuesMax || lines.size() >= kWaitingLinesMax) write_waiting();
     });
     write_waiting();

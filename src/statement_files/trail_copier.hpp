@@ -16,6 +16,7 @@
 
 #include "archive/zip.hpp"
 #include "statement_files/node_source.hpp"
+#include "statements/fates.hpp"
 #include "statements/findings.hpp"
 #include "statements/scope.hpp"
 #include "statements/trail.hpp"
@@ -54,7 +55,9 @@ class TrailCopier {
     statements::Trail copy_lines(const std::string& name, bool is_draft, const LineFilter& shows);
     archive::Part copy_collection(const std::string& name, const statements::Scope& scope,
                                   const DisclosureChoice& choice);
-    archive::Part add_disclosures(const statements::Trail& draft, Wanted wanted);
+    /// `fates` is null if the trail has no erasure.
+    archive::Part add_disclosures(const statements::Trail& draft, Wanted wanted,
+                                  statements::Fates* fates);
     void note_authors(const statements::Entry& entry);
 
     NodeSource& node_;

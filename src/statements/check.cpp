@@ -107,7 +107,10 @@ class Checker {
         trail.read_entries([&](const Entry& entry) {
             scope.check_shown(trail, entry);
             if (scope.is_covered(entry.label)) ++found.covered;
-            if (entry.is_withheld()) return;
+            if (entry.is_withheld()) {
+                ++found.withheld;
+                return;
+            }
             if (!scope.is_foreign(entry.label)) people_.check_authors(trail, entry);
             const auto change = replay.apply(entry);
             count_change(scope, change, found);

@@ -431,6 +431,7 @@ TEST_F(StatementTest, writes_the_workbook_of_format_1) {
     add({"a", R"({"ok":{"by":"bob","meaning":"Checked"},)" + members, 200, "bob"});
     add({.key = "b", .value = R"({"n":<7>,"z":<8>})", .time = 300, .discloses = false});
     add({"b", "", 400});
+    add({"a", "", 1'200});
     add({.key = "b", .time = 1'500, .erased = R"(["n"])", .is_shown = true});
     std::string bytes;
     for (const char* language : {"en", "de"}) {
@@ -438,7 +439,7 @@ TEST_F(StatementTest, writes_the_workbook_of_format_1) {
         for (const auto& [name, xml] : unpack_parts(draft.write_workbook())) bytes += name + xml;
     }
     EXPECT_EQ(base::hex(base::sha256(bytes)),
-              "ba971d28044b3dd1c4a6261480f6b7ebb19ab873ee4fdf28ac5f7bd108dbe4cf");
+              "f1cf3566e5d0de7883bd3067ea2337551f096d881ddd3ba908f11783a9bf2476");
 }
 
 }  // namespace

@@ -56,6 +56,12 @@ void describe_collection(const CollectionFindings& found, const Subject& subject
                          const Wording& words, Sentences& out) {
     out.emplace_back(words.choose("collection", "Verzeichnis"),
                      describe_size(found, subject, words));
+    if (found.withheld > 0)
+        out.emplace_back(
+            words.choose("  withheld", "  zurückgehalten"),
+            say(words, "{} of {} entries, which are of a later time or of other owners",
+                "{} von {} Einträgen, die später sind oder andere Eigentümer betreffen",
+                found.withheld, found.entries));
     for (const auto& total : found.totals)
         out.emplace_back(words.choose("  total", "  Summe"),
                          guard_phrase(total.member) + ": " +

@@ -36,6 +36,7 @@ struct CollectionFindings {
     std::string name;
     std::int64_t entries = 0;
     std::int64_t covered = 0;
+    std::int64_t withheld = 0;
     std::int64_t last_replayed = 0;  // the number of this entry
     bool is_for_owner = false;       // the statement leaves out other owners
     bool names_owner = false;        // a covered entry does

@@ -95,7 +95,7 @@ def test_nothing_private_is_given_by_default() -> None:
 def test_only_values_that_the_workbook_shows_are_given() -> None:
     assert list_disclosed(make("member.zip", *PERIOD, "--disclose", "holder")) == ["=1+1", "Bob", "Carl"]
     file = make("all.zip", *PERIOD, "--disclose-all", "--files")
-    assert not {"Old holder", "early reason", "late reason"} & set(list_disclosed(file))
+    assert list_disclosed(file) == ["=1+1", "Bob", "Carl", "scan.pdf"]  # the reason and the note of T2 are erased
     name, = (name for name in zipfile.ZipFile(file).namelist() if name.startswith("files/"))
     assert zipfile.ZipFile(file).read(name) == SCAN
     header, first, second, total = read_sheet(file, "tools")
