@@ -121,7 +121,7 @@ def change_register() -> None:
     open_list("Nachweise", 4)
     page.click("Register ändern")
     page.click("Entfernen: Gebühr")
-    page.see("Die Spalte gebuhr von nachweise entfällt. Die Einträge behalten die privaten Werte", ".sentences")
+    page.see("Die Spalte gebuhr von nachweise entfällt. Ihre privaten Werte bleiben im Verlauf", ".sentences")
     assert not page.each(".sentences [lang=en]")
     page.check_accessibility("week_change")
 
