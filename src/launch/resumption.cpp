@@ -11,8 +11,10 @@
 #include "base/json.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
+#include "client/sign_in.hpp"
 #include "node/files/clock_jump_file.hpp"
 #include "node/files/second_copy_file.hpp"
+#include "store/api_key.hpp"
 #include "store/data_dir.hpp"
 #include "store/data_format.hpp"
 
@@ -27,7 +29,9 @@ namespace {
 std::optional<base::Json> ask_home_status(const std::string& home, const char* name) {
     std::string url;
     std::ifstream{home + "/api.url"} >> url;
-    const auto status = get(url, "/v1/status");
+    // A closed network shows its status only with a credential.
+    const auto key = store::find_api_key(home, url);
+    const auto status = key ? Credential{url, *key}.get("/v1/status") : get(url, "/v1/status");
     const auto* member = status.find(name);
     return member == nullptr ? std::nullopt : std::optional{*member};
 }

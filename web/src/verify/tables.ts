@@ -2,7 +2,7 @@
 // The tables that the page makes of a statement: rows, changes and authors.
 import {partOf, textsIn} from "jotchain/certificate_kinds";
 import {isObject} from "jotchain/encoding";
-import {isSameValue} from "jotchain/private_value";
+import {PrivateValue, isSameValue} from "jotchain/private_value";
 import {listSignOffs} from "jotchain/sign_offs";
 import type {Change, Statement, Table, TableRow, Total} from "jotchain/statement_types";
 import {type Place, memberOf} from "../registers/places";
@@ -81,12 +81,16 @@ function describeKind({erased, ownerBefore, ownerAfter}: Change): string {
     : `Handed over from ${ownerBefore || "nobody"} to ${ownerAfter || "nobody"}`;
 }
 
+/** A correction can submit the same private value again, which then has another digest. */
+const contentOf = (value: unknown): unknown =>
+  value instanceof PrivateValue && !value.missing ? value.value : value;
+
 function listDifferences(change: Change, form: Form, wording: Wording): Cell[][] {
   if (change.erased) return [[[change.erased.join(", ")], [], []]];
   const [before, after] = [change.before, change.after].map(form.listMembers);
   const isUnknown = change.ownerBefore !== undefined && change.before === undefined;
   const changed = [...new Set([...after.keys(), ...before.keys()])]
-    .filter((member) => !isSameValue(before.get(member), after.get(member)));
+    .filter((member) => !isSameValue(contentOf(before.get(member)), contentOf(after.get(member))));
   const shown = changed.length > 1 ? changed.filter((member) => member !== "revision") : changed;
   return shown.length === 0 ? [[[], [], []]] : shown.map((member) => {
     const place = memberOf(form.place, member);

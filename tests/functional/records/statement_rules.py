@@ -1,0 +1,206 @@
+"""The program, the offline page and the Python verifier agree on statements with entries that only a strange contract
+writes.  They refuse damaged, cut and oversized files."""
+import hashlib
+import json
+import os
+import random
+import struct
+import subprocess
+import sys
+import zipfile
+
+from cases import run_tests
+from harness import TESTS
+from statements.invented import AMY, ANN, BEGINS, BEN, DELETED, InventedLedger, private_schema
+from statements.verifiers import (Json, common_part, expect_refusal, expect_report, new_path, pack, read_trail,
+                                  verify_in_program, verify_in_python, verify_with_all, with_scope, with_trail, without)
+
+MIB = 2**20
+INTEGER, CENTS = {"type": "integer"}, {"type": "string", "format": "decimal:2"}
+SIGNED = {"signs": [{"name": "checked", "meaning": "Checked"}], "initial": ["state"]}
+
+
+def things(ledger: InventedLedger, **scope: object) -> Json:
+    parts, pin = ledger.make_statement(**scope)
+    return expect_report(pack(parts), pin)["collections"]["things"]
+
+
+def plain_statement() -> tuple[dict[str, bytes], str]:
+    ledger = InventedLedger({})
+    # The texts end at each position in a block of SHA-256, and the lines in many pieces of a stream.
+    for length in *range(130), 60_000, 60_001, 60_002:
+        ledger.write(f"k{length}", {"text": random.Random(length).randbytes(length).hex()[:length]})
+    return ledger.make_statement()
+
+
+PLAIN, PIN = plain_statement()
+
+
+def test_stored_and_deflated_parts_give_the_same_report() -> None:
+    report = expect_report(pack(PLAIN), PIN)
+    assert len(report["collections"]["things"]["rows"]) == 133
+    assert expect_report(pack(PLAIN, zipfile.ZIP_STORED), PIN) == report
+    command = [sys.executable, TESTS.parent / "verifiers/verify_statement.py", pack(PLAIN)]
+    assert common_part(json.loads(subprocess.check_output([*command, PIN]))) == report
+    refused = subprocess.run([*command, "0" * 64], capture_output=True, text=True)
+    assert refused.returncode == 1 and refused.stderr.startswith("refused: ")
+
+
+def test_totals_are_exact_or_absent() -> None:
+    members = {"id": INTEGER, "revision": INTEGER, "big": INTEGER, "debt": CENTS, "none": CENTS, "odd": CENTS,
+               "price": private_schema(CENTS), "secret": private_schema(INTEGER), "text": {"type": "string"}}
+    ledger = InventedLedger({"schema": {"properties": members}, "key": ["id"], "defaults": {"debt": "-0.01"}})
+    for number in range(1100):
+        ledger.write(f"big{number}", {"id": number, "revision": 1, "big": 2**53 - 1, "debt": "0.00"})
+    for index, odd in enumerate(["1.5", "-0.00", "01.00", 1, None, [{"disclosed": "1.00"}], "1.00"]):
+        price = [ledger.seal("2.25"), ledger.seal(None)] if index == 0 else []
+        ledger.write(f"odd{index}", {"odd": odd, "price": price and price[0], "none": price and price[1]})
+    ledger.write("secret", {"secret": ledger.seal(5, is_disclosed=False)})
+    ledger.write("no object", 7)
+    assert things(ledger)["totals"] == {
+        "big": {"sum": str(1100 * (2**53 - 1))}, "debt": {"sum": "-0.08"}, "none": {"sum": "0.00"},
+        "odd": {"missing": 6}, "price": {"sum": "2.25"}, "secret": {"missing": 1}}
+
+
+def test_rows_have_the_form_of_their_day() -> None:
+    ledger = InventedLedger({"defaults": {"colour": "red"}})
+    ledger.write("__proto__", {"maker": "Acme", "weight": 1, "__proto__": ledger.seal("private")})
+    first_day = ledger.time
+    ledger.describe({"was": {"brand": ["maker"]}, "removed": ["weight"], "defaults": {"colour": "blue"}})
+    private = {"__proto__": [{"disclosed": "private"}]}
+    assert things(ledger, at=first_day)["rows"] == \
+        {"__proto__": {"maker": "Acme", "weight": 1, "colour": "red"} | private}
+    assert things(ledger)["rows"] == {"__proto__": {"brand": "Acme", "colour": "blue"} | private}
+
+
+def test_a_description_can_be_any_json() -> None:
+    for odd in None, 7, "text", [None, 7, {"name": 7}], {"a": None, "b": 7, "properties": {"c": None, "d": 7}}:
+        members = ["schema", "was", "removed", "key", "initial", "signs", "history", "members"]
+        ledger = InventedLedger(dict.fromkeys(members, odd), labels=odd)
+        for number in 1, 2:
+            ledger.write("k", {"n": number})
+        assert things(ledger)["rows"] == {"k": {"n": 2}}, odd
+
+
+def test_only_the_signer_gives_a_sign_off() -> None:
+    ledger = InventedLedger(SIGNED)
+    record, signed = {"n": 1}, {"n": 1, "checked": {"by": AMY}}
+    histories = {
+        "signed": [(record, ANN), (signed, AMY)],
+        "issued": [(record, ANN), (signed, AMY), (signed | {"state": "issued", "revision": 3}, ANN)],
+        "by another": [(record, ANN), (signed, ANN)],
+        "at creation": [(signed, AMY)],
+        "with a change": [(record, ANN), (signed | {"n": 2}, AMY)],
+        "changed back": [(record, ANN), (signed, AMY), (signed | {"n": 2}, ANN), (signed, ANN)],
+        "of another type": [(record, ANN), (signed, AMY), (signed | {"n": True}, ANN)],
+        "restored": [(record, ANN), (signed, AMY), (DELETED, ANN), (signed, AMY)],
+    }
+    for key, steps in histories.items():
+        for value, wallet in steps:
+            ledger.write(key, value, wallet)
+    ledger.erase("signed", "former")
+    assert things(ledger)["signed"] == {"signed": ["checked"], "issued": ["checked"]}
+
+
+def test_a_record_that_comes_back_has_no_known_past() -> None:
+    ledger = InventedLedger(SIGNED | {"owned": True})
+    customer = ledger.seal("Example Ltd")
+    ledger.write("k", {"owner": "alpha", "customer": customer})
+    ledger.write("k", {"owner": "beta", "customer": customer})
+    ledger.write("k", {"owner": "beta", "customer": customer, "checked": {"by": BEN}}, AMY)
+    ledger.write("k", {"owner": "alpha", "customer": customer, "checked": {"by": BEN}}, BEN)
+    ledger.write("of beta", {"owner": "beta"}, BEN)
+    ledger.write("of nobody", {})
+    table = things(ledger, owner="alpha")
+    assert list(table["rows"]) == ["k", "of nobody"]
+    assert (table["changes"], table["signed"], table["undisclosed"]) == (4, {}, 1)
+    # Otherwise the maker could choose the old value of a change.
+    everything, pin = ledger.make_statement()
+    expect_refusal(pack(with_scope(everything, owner="alpha")), pin, "is shown, but")
+    ledger.describe(SIGNED)
+    assert "of beta" in things(ledger, owner="alpha")["rows"], "the owner is an ordinary member now"
+
+
+def test_an_erasure_for_another_owner_may_be_shown() -> None:
+    ledger = InventedLedger({"owned": True})
+    ledger.write("k", {"owner": "alpha"})
+    ledger.erase("k", "name", owner="beta")
+    everything, pin = ledger.make_statement()
+    table = expect_report(pack(with_scope(everything, owner="alpha")), pin)["collections"]["things"]
+    assert table == things(ledger, owner="alpha") and table["changes"] == 1
+
+
+def test_a_later_erasure_must_be_shown() -> None:
+    ledger = InventedLedger({})
+    ledger.write("k", {"name": ledger.seal("Ada", is_disclosed=False)})
+    day = ledger.time
+    ledger.write("k", {"name": []})
+    ledger.erase("k", "name")
+    table = things(ledger, at=day)
+    assert (table["changes"], table["undisclosed"], table["undisclosed_changes"]) == (1, 1, 1)
+    parts, pin = ledger.make_statement(at=day)
+    *lines, (label, body) = read_trail(parts, "things")
+    hidden = [*lines, [label, hashlib.sha256(body).hexdigest().encode()]]
+    expect_refusal(pack(with_trail(parts, "things", hidden)), pin, "withheld, but it must be shown")
+
+
+def test_a_statement_is_complete_only_before_its_block() -> None:
+    report = expect_report(pack(with_scope(PLAIN, at=BEGINS + 10**6)), PIN)
+    assert report["complete"] == report["block"]["iat"] - 1
+    expect_refusal(pack(with_scope(PLAIN, at=BEGINS - 1)), PIN, "before trails began")
+
+
+def test_wrong_members_and_parts_are_refused() -> None:
+    for members in ({"at": 2**53 - 1}, {"at": "1"}, {"from": 2**40}, {"utc_offset": 841}, {"owner": "No name"},
+                    {"language": "ä" * 9}, {"collections": []}, {"collections": ["things", "things"]},
+                    {"collections": ["things", "wallets"]}, {"signed": True}, {"language": None}):
+        expect_refusal(pack(with_scope(PLAIN, **members)), PIN, "members of statement.json")
+    expect_refusal(pack(with_scope(PLAIN, statement=2)), PIN, "newer format")
+    for name in PLAIN:
+        expect_refusal(pack(without(PLAIN, name)), PIN, name)
+    for name in "../proof.jwt", "readme.txt", "heads/01.jwt", "heads/17.jwt", "files/a":
+        expect_refusal(pack(PLAIN | {name: b""}), PIN, "unknown part")
+    expect_refusal(pack(PLAIN | {"trails/others.txt": b""}), PIN, "does not name")
+    expect_refusal(pack(PLAIN | {"statement.xlsx": b""}), PIN, "stated hash")
+    expect_refusal(pack(PLAIN | {"heads/1.jwt": PLAIN["proof.jwt"]}), PIN, "no receipt")
+    expect_refusal(pack(with_scope(PLAIN, collections=["others", "things"]) | {"trails/others.txt": b""}), PIN,
+                   "lacks the head")
+    expect_refusal(pack(PLAIN, zipfile.ZIP_BZIP2), PIN, "unknown method")
+    twice = pack(PLAIN | {"proof.jwx": PLAIN["proof.jwt"]})
+    twice.write_bytes(twice.read_bytes().replace(b"proof.jwx", b"proof.jwt"))
+    expect_refusal(twice, PIN, "twice")
+    renamed = pack(PLAIN)
+    renamed.write_bytes(renamed.read_bytes().replace(b"proof.jwt", b"proof.jwx", 1))
+    expect_refusal(renamed, PIN, "does not match the ZIP directory")
+
+
+def test_cut_and_damaged_files_are_refused() -> None:
+    whole, damaged, chance = pack(PLAIN).read_bytes(), new_path(), random.Random(1)
+    for length in 4, 21, 22, len(whole) // 2, len(whole) - 23, len(whole) - 1:
+        damaged.write_bytes(whole[:length])
+        expect_refusal(damaged, PIN, "The file is cut")
+    expect_refusal(pack(PLAIN | {"trails/things.txt": PLAIN["trails/things.txt"][:-1]}), PIN, "is cut")
+    # Some bytes of a ZIP file mean nothing, such as the time of a part.
+    report = expect_report(pack(PLAIN), PIN)
+    for at in [*chance.sample(range(4, len(whole)), 10), *chance.sample(range(len(whole) - 330, len(whole)), 30)]:
+        damaged.write_bytes(whole[:at] + bytes([whole[at] ^ 1 << chance.randrange(8)]) + whole[at + 1:])
+        for name, outcome in verify_with_all(damaged, PIN).items():
+            assert isinstance(outcome, str) or common_part(outcome) == report, (name, at)
+
+
+def test_oversized_files_are_refused() -> None:
+    expect_refusal(pack(PLAIN | {"statement.json": PLAIN["statement.json"] + b" " * 65_536}), PIN, "64 KiB")
+    expect_refusal(pack(PLAIN | {"proof.jwt": b"a" * (MIB + 1)}), PIN, "too large")
+    expect_refusal(pack(PLAIN | {"trails/things.txt": b"a" * 64 * MIB}), PIN, "The limit is 4 MiB")
+    endless = PLAIN | {"trails/things.txt": b"{}\t{}\n" * 4 * MIB}
+    expect_refusal(pack(endless), PIN, "more entries")
+    # The directory states less than the part has.
+    bomb = pack(PLAIN | {"statement.json": b" " * 64 * MIB})
+    bomb.write_bytes(bomb.read_bytes().replace(struct.pack("<I", 64 * MIB), struct.pack("<I", 100)))
+    expect_refusal(bomb, PIN, "does not match the ZIP directory")
+    # The test page_statement shows this file to the page.
+    os.truncate(huge := pack(PLAIN), 2048 * MIB + 1)
+    assert "2 GiB" in verify_in_program(huge, PIN) and "2 GiB" in verify_in_python(huge, PIN)
+
+
+run_tests()
