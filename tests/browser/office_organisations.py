@@ -1,7 +1,7 @@
 """Two organisations use a closed network with the web application, from their invitation until one of them leaves."""
 from browser.devtools import Browser
 from browser.office import ANNA, INES, IVO, OFFICES, PASSPHRASE, WEN, Page, Person
-from harness import FOLDER, Node, wait_for
+from harness import FOLDER, Node, claims_of, wait_for
 from laboratories import CONTRACT, instrument, register_contract, start_laboratories, wait_for_reader
 
 ALPHA = "<b>Alpha</b> Labs"
@@ -252,9 +252,9 @@ admin.click("Propose it")
 approve("approve_grant", "Loses clerk")
 clerk.see("A manager of your organisation can allow it")
 
-# A suspension takes the network roles of the staff in the same change.  Without them, the organisation can leave.
+# A suspension takes the network roles of the staff in the same change, and so would leaving.
 manager.click("Leave the network")
-manager.see("The admins must take these roles first.")
+manager.see("They lose these roles.")
 admin.go("#organisations/alpha")
 admin.click("Suspend")
 admin.see(f"These are admins, miners or witnesses: {OFFICE.name}.")
@@ -271,7 +271,7 @@ admin.click("Propose it")
 approve("approve_resume", f"Resume {ALPHA}")
 manager.sign_in(WEN)
 manager.click("Leave the network")
-manager.see("Only the admins can undo this.")
+manager.see("To come back, you need the admins.")
 manager.click("Leave the network")
 expect_sign_in(manager)
 
@@ -290,6 +290,18 @@ admin.click("It is the same")
 admin.click("Propose it")
 approve("approve_key", f"Replace the key of {ERIN.name}", guest.text(".big code"))
 guest.see(ERIN.name, ".me")
+
+# The organisation can come back only with the token of a manager.
+admin.go("#organisations/alpha")
+admin.click("Resume")
+left_at = anna.request("/v1/organisations/alpha")["suspended"]
+admin.see(f"--organisation alpha --resume {left_at}")
+claims = claims_of(WEN.registration_request(WEN.name, beta_node.network)) | {"sub": f"resume.alpha.{left_at}"}
+admin.fill("Token of the manager", WEN.sign_token("wallet+jwt", claims))
+admin.check_accessibility("organisation_return")
+admin.click("Propose it")
+find_change()
+assert "Take back the organisation alpha" in beta_node.cli("changes")
 
 admin.go("#settings")
 admin.click("Deutsch")
