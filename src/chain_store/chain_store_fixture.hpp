@@ -19,7 +19,8 @@ namespace chain_store {
 /// witness.
 class ExampleChain : public chain::TestNetwork {
   public:
-    explicit ExampleChain(std::int64_t height) : TestNetwork{{.segment_blocks_max = 7}} {
+    explicit ExampleChain(std::int64_t height, std::int64_t version = 1)
+        : TestNetwork{{.segment_blocks_max = 7}, version} {
         JOT_ASSERT(mine({tx("founder", 5, {set_roles("bob", {"witness"})}),
                          register_function_tx(private_note_payload(), 6)})
                        .has_value());

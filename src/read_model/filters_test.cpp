@@ -37,7 +37,7 @@ struct Filters : testing::Test {
     void put(const std::string& key, const std::optional<std::string>& text) {
         const auto id = ids.try_emplace(key, kRecordsPerCollection + std::ssize(ids)).first->second;
         database.run("INSERT OR IGNORE INTO records VALUES (?, 1, ?)", {id, key});
-        database.run("INSERT INTO versions VALUES (NULL, ?, ?, ?)",
+        database.run("INSERT INTO versions (id, record, position, value) VALUES (NULL, ?, ?, ?)",
                      {id, ++position, text ? SqlValue{*text} : SqlValue{}});
         index.update(id, key, std::exchange(texts[key], text), text);
     }

@@ -30,9 +30,12 @@ class ChainApi {
     ChainApi(const chain::Chain& chain, const std::string& path)
         : view_{view_of(chain)}, model_{path, view_, [](const std::string&) {}} {}
 
-    Json get(const std::string& path, const std::string& query = "") {
+    std::string get_text(const std::string& path, const std::string& query = "") {
         const api::Request request{"GET", path, query, "", "127.0.0.1", "127.0.0.1:1", true};
-        return *base::parse_json(api::answer_if_readable([&] { return respond(request); }).body);
+        return api::answer_if_readable([&] { return respond(request); }).body;
+    }
+    Json get(const std::string& path, const std::string& query = "") {
+        return *base::parse_json(get_text(path, query));
     }
     Json code_of(const std::string& path, const std::string& query = "") {
         const auto answer = get(path, query);
@@ -82,7 +85,7 @@ class ChainApi {
 };
 
 struct OldBlocks : testing::Test {
-    OldBlocks() {
+    explicit OldBlocks(std::int64_t version = 1) : example{34, version} {
         std::filesystem::create_directories(folder);
         StoringNode{disk, example}.catch_up();
     }
@@ -107,7 +110,7 @@ struct OldBlocks : testing::Test {
     }
 
     std::string folder = testing::TempDir() + "old_blocks_" + std::to_string(getpid());
-    chain_store::ExampleChain example{34};
+    chain_store::ExampleChain example;
     disk::MemoryDisk disk;
     std::string all_events = "collection=notes&wallet=" + base::text(example.key("alice").id()) +
                              "&last_event_id=" + example.at(1).id().hex() + ".0.0.0";
@@ -166,6 +169,29 @@ TEST_F(OldBlocks, are_missing_after_a_snapshot_until_the_history_is_there) {
     EXPECT_EQ(ChainApi(newcomer.chain, folder + "/b.db").code_of("/v1/records/notes"), Json{});
     ChainApi complete{*example.chain, folder + "/a.db"};
     EXPECT_EQ(complete.code_of("/v1/records/notes", "at=5"), Json{});
+}
+
+struct OldTrails : OldBlocks {
+    OldTrails() : OldBlocks{3} {}
+};
+
+TEST_F(OldTrails, are_the_same_from_the_disk_and_missing_after_a_snapshot) {
+    const auto first = create_snapshot();
+    {
+        const StoringNode newcomer{disk, example, {}, "snapshot"};
+        ChainApi early{newcomer.chain, folder + "/a.db"};
+        EXPECT_EQ(early.code_of("/v1/trails/notes"), Json{"before_snapshot"});
+        EXPECT_EQ(early.code_of("/v1/records/notes", "at=2023-11-14T22:13:22Z"),
+                  Json{"before_snapshot"});
+        EXPECT_EQ(*early.get("/v1/change-log").find("begins_at"), Json{first});
+    }
+    const StoringNode node{disk, example};
+    ChainApi saved{node.chain, folder + "/a.db"};
+    ChainApi memory{*example.chain, folder + "/memory.db"};
+    for (const char* path : {"/v1/trails/notes", "/v1/trails/wallets", "/v1/change-log"}) {
+        EXPECT_TRUE(saved.get_text(path).contains(R"("actions":[{)")) << path;
+        EXPECT_EQ(saved.get_text(path), memory.get_text(path)) << path;
+    }
 }
 
 // Threat: old-block-queries
