@@ -19,10 +19,10 @@ const FIRST_PROTOCOL = 3;
 
 function Choice({name, label, hint}: {name: string; label: string; hint: string}): VNode {
   const id = useId();
-  return <div class="field">
+  return <>
     <label class="tickbox"><input type="checkbox" name={name} aria-describedby={id}/>{label}</label>
-    <p class="hint" id={id}>{hint}</p>
-  </div>;
+    <p class="field hint" id={id}>{hint}</p>
+  </>;
 }
 
 function OwnerField(): VNode {
@@ -97,11 +97,11 @@ function StatementSheet({collection}: {collection: string}): VNode {
   }
   return <Sheet title={words.title} action={words.make} onSubmit={make}>
     <div role="status">{isMaking && <p>{words.making}</p>}</div>
-    <p>{words.about}</p>
+    <p class="field">{words.about}</p>
     {(["at", "from"] as const).map((name) =>
       <DayField key={name} label={words[name]} text={days[name]} error={faults[name]}
         onChange={(text) => setDays({...days, [name]: text})}/>)}
-    <p class="hint">{words.daysHint}</p>
+    <p class="field hint">{words.daysHint}</p>
     <ZoneField/>
     {others.length > 0 && <fieldset class="values">
       <legend>{words.collections}</legend>
