@@ -16,7 +16,7 @@ page = ImportPage(Browser(), node)
 
 def test_shared_cases():
     modules = "".join(f"export * from './src/{name}';" for name in (
-        "records/export", "registers/scope", "registers/types", "registers/types/date", "state/template"))
+        "ui/download", "registers/scope", "registers/types", "registers/types/date", "state/template"))
     esbuild = TESTS.parent / "web/node_modules/.bin/esbuild"
     page.run(subprocess.check_output([esbuild, "--bundle", "--global-name=tested"], input=modules, text=True,
                                      cwd=TESTS.parent / "web"))

@@ -12,7 +12,7 @@ export const escapeFormulas = (cell: string): string =>
   /^-[\d.]*$/.test(cell) ? cell : cell.replace(/(^|[,;\t\r\n])(?=['" ]*[=+@-])/g, "$1'");
 export const quoteCell = (text: string): string =>
   /[,;\t\r\n"]|^ | $/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
-const writeCell = (cell: string): string => quoteCell(escapeFormulas(cell));
+export const writeCell = (cell: string): string => quoteCell(escapeFormulas(cell));
 
 export const downloadCsv = (
   name: string, rows: string[][], separator = ",", write = writeCell,
