@@ -7,9 +7,9 @@ import sys
 import time
 
 from browser.devtools import Browser
-from statements.invented import AMY, InventedLedger, private_schema
-from statements.page import OfflinePage
-from statements.verifiers import pack
+from auditing.invented import AMY, InventedLedger, private_schema
+from auditing.page import OfflinePage
+from auditing.verifiers import pack
 
 REVISIONS = 4
 CENTS = {"type": "string", "format": "decimal:2"}

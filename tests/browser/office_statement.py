@@ -11,9 +11,9 @@ from browser.office import Page
 from cases import run_tests
 from harness import ENV, FOLDER, JOTCHAIN, Node, cache_passphrase_keys, preloading, wait_for, wait_until_idle
 from jotchain.encoding import from_base64url
-from statements.page import OfflinePage
-from statements.verifiers import expect_report, read_trail, unpack
-from statements.year import ERASED_CUSTOMER, REPORT, RIVALS, Register, add_up
+from auditing.page import OfflinePage
+from auditing.verifiers import expect_report, read_trail, unpack
+from auditing.year import ERASED_CUSTOMER, REPORT, RIVALS, Register, add_up
 
 # The year is the last one, so that it ends before the time of the browser.
 YEAR = datetime.date.today().year - 1

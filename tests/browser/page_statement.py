@@ -6,9 +6,9 @@ import os
 
 from browser.devtools import Browser
 from cases import run_tests
-from statements.invented import AMY, ANN, BEGINS, DAY, DELETED, InventedLedger, private_schema
-from statements.page import PAGE, OfflinePage
-from statements.verifiers import pack
+from auditing.invented import AMY, ANN, BEGINS, DAY, DELETED, InventedLedger, private_schema
+from auditing.page import PAGE, OfflinePage
+from auditing.verifiers import pack
 
 IMAGE = "<img src=x onerror=window.hacked=1>"
 page = OfflinePage(Browser())

@@ -16,9 +16,9 @@ from pathlib import Path
 from cases import run_cases
 from harness import FOLDER, wait_for, wait_until_idle
 from jotchain.encoding import from_base64url, to_base64url
-from statements.verifiers import (Json, Parts, expect_refusal, expect_report, pack, read_trail, unpack,
+from auditing.verifiers import (Json, Parts, expect_refusal, expect_report, pack, read_trail, unpack,
                                   verify_in_program, verify_in_python, with_scope, with_trail, without)
-from statements.year import REPORT, Register, add_up
+from auditing.year import REPORT, Register, add_up
 from verifypage import verify_in_page
 from vouchers import Authority
 

@@ -11,8 +11,8 @@ import zipfile
 
 from cases import run_tests
 from harness import TESTS
-from statements.invented import AMY, ANN, BEGINS, BEN, DELETED, InventedLedger, private_schema
-from statements.verifiers import (Json, common_part, expect_refusal, expect_report, new_path, pack, read_trail,
+from auditing.invented import AMY, ANN, BEGINS, BEN, DELETED, InventedLedger, private_schema
+from auditing.verifiers import (Json, common_part, expect_refusal, expect_report, new_path, pack, read_trail,
                                   verify_in_program, verify_in_python, verify_with_all, with_scope, with_trail, without)
 
 MIB = 2**20

@@ -6,7 +6,7 @@ from typing import Any
 
 from harness import claims_of
 from jotchain.encoding import to_base64url
-from statements.verifiers import Json, Parts
+from auditing.verifiers import Json, Parts
 from verify_proof import canonical, first_bits, sha256
 from wallets import Key
 

@@ -7,7 +7,7 @@ from pathlib import Path
 from competitors import Laboratory, give, start_laboratories, wait_for_each_other
 from harness import FOLDER, wait_for
 from laboratories import register_contract, sign_in
-from statements.verifiers import Json, new_path
+from auditing.verifiers import Json, new_path
 
 CONTRACT = """contract stock version 1;
 

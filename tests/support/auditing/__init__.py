@@ -1,0 +1,1 @@
+"""Makes, takes apart and verifies statements."""
