@@ -75,7 +75,7 @@ export class Replay {
     return [before, after].every((owner) => owner === undefined || this.#isOther(owner));
   }
 
-  /** Whether the body is shown or withheld as the rules of a collection say. @param {Entry} entry */
+  /** Whether the body is shown or withheld as it must be. @param {Entry} entry */
   allows({label, body}) {
     const isForeign = this.isForeign(label);
     if (label.erasure) return isForeign || !!body;

@@ -21,8 +21,8 @@ function describeScope({report, scope}: Statement, wording: Wording): HTMLElemen
       `${wording.zonedTime(complete)}, and all their changes ${since}.`),
     ...complete < at ? [paragraph("It also shows the changes of the next second, up to block " +
       `${report.block.height}. A later block of this second could have more.`)] : [],
-    ...report.block.iat < at ? [caution(`It was made for ${wording.zonedTime(at)}, but its proof ends ` +
-      `with a block of ${wording.zonedTime(report.block.iat)}. Changes after this block are not ` +
+    ...report.block.iat < at ? [caution(`It was made for ${wording.zonedTime(at)}, but its ` +
+      `proof ends with a block of ${wording.zonedTime(report.block.iat)}. Later changes are not ` +
       "shown, and it does not prove that there were none.")] : [],
     ...owner ? [paragraph("Where records belong to organisations, it shows only those of " +
       `“${owner}”, and those without an owner.`)] : [],
