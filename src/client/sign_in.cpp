@@ -10,7 +10,7 @@
 #include "client/node_reply.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "http/in_process.hpp"
-#include "ledger/login_token.hpp"
+#include "ledger/tokens/login_token.hpp"
 #include "store/api_key.hpp"
 #include "store/data_dir.hpp"
 

@@ -11,7 +11,7 @@
 #include "client/errors.hpp"
 #include "client/sign_in.hpp"
 #include "jose/jws.hpp"
-#include "ledger/login_token.hpp"
+#include "ledger/tokens/login_token.hpp"
 
 namespace client {
 

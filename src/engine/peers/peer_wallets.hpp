@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "ledger/apply.hpp"
-#include "ledger/link_token.hpp"
+#include "ledger/tokens/link_token.hpp"
 #include "wire/swarm.hpp"
 
 namespace engine {

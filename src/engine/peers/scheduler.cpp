@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "ledger/link_token.hpp"
+#include "ledger/tokens/link_token.hpp"
 
 namespace engine {
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "ledger/login_token.hpp"
+#include "ledger/tokens/login_token.hpp"
 
 namespace chain {
 struct ValidBlock;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // links.json: the tokens with which nodes prove their wallets (SPEC section 9).
 #include "base/base64url.hpp"
-#include "ledger/link_token.hpp"
+#include "ledger/tokens/link_token.hpp"
 #include "network.hpp"
 #include "token_vectors.hpp"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // logins.json: login tokens and access tokens (SPEC section 11).
-#include "ledger/login_token.hpp"
+#include "ledger/tokens/login_token.hpp"
 #include "network.hpp"
 #include "token_vectors.hpp"
 

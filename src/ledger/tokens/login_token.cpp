@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ledger/login_token.hpp"
+#include "ledger/tokens/login_token.hpp"
 
 #include <algorithm>
 #include <utility>

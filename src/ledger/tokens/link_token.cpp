@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ledger/link_token.hpp"
+#include "ledger/tokens/link_token.hpp"
 
 #include <utility>
 
