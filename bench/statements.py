@@ -65,7 +65,7 @@ def measure_statements() -> None:
     for title, disclosed in ("without", 0), ("with", OPTIONS.changes):
         options = ["--disclose-all"] if disclosed else []
         time_command(f"make {title} private values", 10, "statement", "students", *options, "-o", file,
-                     "--home", server.node.home)
+                     "--force", "--home", server.node.home)
         output = time_command(f"  verify its {file.stat().st_size / 2**20:.0f} MiB", 3, "verify", file,
                               "--network", network)
         for words in f"Rows: {OPTIONS.rows}. Changes: {OPTIONS.changes}.", f" {disclosed} shown":

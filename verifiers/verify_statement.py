@@ -261,7 +261,7 @@ def check_heads(file: ZipFile, scope: Json, trusted: str, earlier_path: str | No
 
 def verify_statement(path: str, trusted: str, earlier_path: str | None = None) -> str:
     """Returns the report."""
-    file, scope = open_statement(path)
+    (file, scope), trusted = open_statement(path), trusted.lower()
     proof = check_heads(file, scope, trusted, earlier_path)
     replay, collections = Replay(file, scope), {}
     contracts = sorted([body["value"] for _, body, _ in replay.read_shown("epochs", {})], key=itemgetter("height"))

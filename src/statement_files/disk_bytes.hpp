@@ -31,8 +31,8 @@ class DiskOutput : public archive::Output {
     [[nodiscard]] std::uint64_t size() const override { return size_; }
     [[nodiscard]] std::string read(std::uint64_t offset, std::size_t count) const override;
     void write(std::uint64_t offset, std::string_view bytes) override;
-    /// Replaces the file at the path.
-    void keep() const { file_.complete(true); }
+    /// Throws UsageError if the path exists and must not be replaced.
+    void keep(bool may_replace) const { file_.complete(may_replace); }
 
   private:
     std::string path_;

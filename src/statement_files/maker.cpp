@@ -145,6 +145,8 @@ MadeStatement make_statement(NodeSource& node, const Order& order, archive::Outp
     subject.at = at.value_or(proven.time);
     if (order.from) subject.from = clamp_time(order.from->first(subject.zone));
     if (subject.from > subject.at) throw UsageError{"The period begins after its end."};
+    if (subject.from > proven.time)
+        throw UsageError{"The period begins after the last final block."};
     check_size(order, proven);
     statements::check_proven(subject, proven);
 

@@ -54,8 +54,8 @@ statements::Proven read_proven(const chain::CheckedProof& proof,
     const auto begins =
         loose::number_or(parse_fact(found->second->text.value_or("null")), "iat", -1);
     if (begins < 0)
-        throw statements::Refusal{"the network has no trails in its final block. They begin with "
-                                  "protocol version 3."};
+        throw statements::Refusal{"the network keeps no trails yet. They begin when its switch to "
+                                  "protocol version 3 is final (docs/UPGRADING.md)."};
     return {proof.proof.network,    proof.block.id, proof.block.header.height,
             proof.block.header.iat, {begins},       std::move(heads)};
 }

@@ -24,13 +24,17 @@ std::string say(const Wording& words, const char* english, const char* german,
 
 void describe_times(const Findings& findings, const Wording& words, Sentences& out) {
     const auto& subject = findings.subject;
-    auto complete = words.write_time(findings.find_complete());
-    if (findings.find_complete() < subject.at)
+    const auto& proven = findings.proven;
+    auto complete = findings.find_complete() == subject.at
+                        ? words.write_time(subject.at)
+                        : say(words, "block {} of {}", "Block {} von {}", proven.height.value,
+                              words.write_time(proven.time));
+    if (proven.time < subject.at)
         complete += say(words, ". Later changes up to {} may be missing.",
                         ". Spätere Änderungen bis {} können fehlen.", words.write_time(subject.at));
     out.emplace_back(words.choose("complete up to", "vollständig bis"), std::move(complete));
-    auto from = words.write_time(std::max(subject.from, findings.proven.begins));
-    if (subject.from <= findings.proven.begins)
+    auto from = words.write_time(std::max(subject.from, proven.begins));
+    if (subject.from <= proven.begins)
         from += words.choose(". The trails began then, so no earlier change is known.",
                              ". Damals begann die Aufzeichnung; frühere sind nicht bekannt.");
     out.emplace_back(words.choose("changes from", "Änderungen ab"), std::move(from));

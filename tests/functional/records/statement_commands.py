@@ -131,8 +131,10 @@ def test_mistakes_are_named_and_leave_no_file() -> None:
     for arguments, code, words in (
             (["tool"], 1, "no collection called tool"), (["wallets"], 2, "belongs to the protocol"),
             (["tools", "--at", "2001-01-01"], 1, "began only on"), (["tools", "--at", "31.3.2027"], 2, "--at must be"),
-            (["tools", "--from", "2999-01-01"], 2, "begins after"), (["tools", "--disclose", "x"], 2, "no member x")):
+            (["tools", "--from", "2999-01-01"], 2, "begins after"), (["tools", "--disclose", "x"], 2, "no member x"),
+            (["tools", "--from", "2999-01-01", "--at", "2999-01-31"], 2, "after the last final block")):
         assert words in node.cli("statement", *arguments, "-o", FOLDER / "none.zip", code=code)
+    assert "--force" in node.cli("statement", "tools", "-o", EARLY, code=2)
     assert set(FOLDER.iterdir()) == before
     (FOLDER / "cut.zip").write_bytes(EARLY.read_bytes()[:-1])
     assert "it is cut off" in verify(FOLDER / "cut.zip", code=1)

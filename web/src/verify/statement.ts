@@ -13,17 +13,16 @@ const paragraph = (text: string): HTMLElement => element("p", {}, text);
 const caution = (text: string): HTMLElement => element("p", {class: "caution"}, text);
 
 function describeScope({report, scope}: Statement, wording: Wording): HTMLElement[] {
-  const {at, from, begins, complete, owner} = report;
+  const {at, from, begins, complete, owner, block} = report;
+  const end = complete === at ? `at ${wording.zonedTime(at)}`
+    : `after block ${block.height} of ${wording.zonedTime(block.iat)}`;
   const since = from > begins ? `from ${wording.zonedTime(from)} on`
     : `since their trails began at ${wording.zonedTime(begins)}`;
   return [
-    paragraph(`This statement shows all rows of ${scope.collections.join(", ")} at ` +
-      `${wording.zonedTime(complete)}, and all their changes ${since}.`),
-    ...complete < at ? [paragraph("It also shows the changes of the next second, up to block " +
-      `${report.block.height}. A later block of this second could have more.`)] : [],
-    ...report.block.iat < at ? [caution(`It was made for ${wording.zonedTime(at)}, but its ` +
-      `proof ends with a block of ${wording.zonedTime(report.block.iat)}. Later changes are not ` +
-      "shown, and it does not prove that there were none.")] : [],
+    paragraph(`This statement shows all rows of ${scope.collections.join(", ")} ${end}, and ` +
+      `all their changes ${since}.`),
+    ...block.iat < at ? [caution(`It was made for ${wording.zonedTime(at)}. Changes after its ` +
+      "block are not shown, and it does not prove that there were none.")] : [],
     ...owner ? [paragraph("Where records belong to organisations, it shows only those of " +
       `“${owner}”, and those without an owner.`)] : [],
   ];
@@ -83,10 +82,10 @@ function showTable(table: Table, statement: Statement): HTMLElement[] {
 
 export function showStatement(statement: Statement): HTMLElement[] {
   const wording = new Wording(statement);
-  const {at, complete} = statement.report;
+  const {at, complete, block} = statement.report;
+  const end = block.iat < at ? wording.zonedTime(complete) : `block ${block.height}`;
   return [
-    element("p", {class: "verdict yes"},
-      complete < at ? `Verified up to ${wording.zonedTime(complete)}` : "Verified"),
+    element("p", {class: "verdict yes"}, complete < at ? `Verified up to ${end}` : "Verified"),
     ...describeScope(statement, wording), ...describeGaps(statement),
     describeLimits(statement, wording),
     element("div", {class: "statement", "aria-live": "off"}, button("Print", () => print()),

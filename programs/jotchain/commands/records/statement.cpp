@@ -2,11 +2,13 @@
 #include "programs/jotchain/commands/records/statement.hpp"
 
 #include <algorithm>
+#include <filesystem>
 #include <string>
 #include <vector>
 
 #include "cli/command_line.hpp"
 #include "cli/common_options.hpp"
+#include "client/files/partial_file.hpp"
 #include "client/proofs.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/time_options.hpp"
@@ -27,6 +29,7 @@ struct StatementOptions {
     std::vector<std::string> disclose;
     std::string pin;
     std::string out;
+    bool force = false;
 };
 
 statement_files::Order read_order(const StatementOptions& options) {
@@ -55,17 +58,23 @@ void explain_omissions(const statement_files::Order& order,
         print_error("note: To give the attached files, add --files.");
     if (!made.file_problem.empty())
         print_error("warning: A file is withheld. " + made.file_problem);
+    if (made.findings.proven.time < made.findings.subject.at)
+        print_error(
+            "warning: The ledger has not reached the end of the period. Make the statement again "
+            "ten minutes after it.");
     if (!made.has_vouchers)
         print_error("note: The statement has no time stamp or cosignature of an outsider.");
 }
 
 void write_statement(const StatementOptions& options) {
     const auto order = read_order(options);
+    if (!options.force && std::filesystem::exists(options.out))
+        client::refuse_existing_file(options.out);
     statement_files::DiskOutput output{options.out};
     statement_files::DiskOutput draft{options.out};
     statement_files::NodeSource node{options.common};
     const auto made = statement_files::make_statement(node, order, output, draft);
-    output.keep();
+    output.keep(options.force);
     if (options.common.json) {
         print_json(made.summarise());
     } else {
@@ -128,6 +137,7 @@ void add_statement(cli::CommandLine& line) {
                      "begin the proofs with this published block (default: block 0)");
     command.add_text("-o,--out FILE", options.out, "ZIP file to write; only you can read it")
         .required();
+    command.add_flag("--force", options.force, "replace a file that exists");
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { write_statement(options); });
 }
