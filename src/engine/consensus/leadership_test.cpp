@@ -108,6 +108,17 @@ TEST_F(Leaders, an_idle_network_adds_one_follow_up_block_in_ten_minutes) {
     EXPECT_TRUE(nodes.view(kAlice).failed_leaders.empty());
 }
 
+TEST_F(Leaders, an_idle_network_makes_a_switch_of_its_version_final) {
+    start_both();
+    const auto plan =
+        base::Json::object({{"action", "set_params"},
+                            {"after", ledger::kNoticeBlocks},
+                            {"changes", base::Json::object({{"protocol_version", 3}})}});
+    nodes.handle(kFounder, TokenSubmitted{1, net.tx("founder", 5, {plan})});
+    nodes.run_seconds(400);
+    EXPECT_EQ(view().final->rules.version, 3);
+}
+
 TEST_F(Leaders, a_follower_executes_its_deferred_transactions_before_it_takes_over) {
     start_both();
     auto valid = load_follower();

@@ -182,6 +182,7 @@ bool is_finality_pending(const chain::Chain& chain, const std::vector<base::KeyI
     const auto& now = tip.finality;
     if (now.voters.empty()) return false;
     if (tip.last_transaction <= now.final && now.witnesses_changed <= now.final &&
+        chain.final()->rules.version == tip.rules.version &&
         !is_witness_joining(chain, own_witnesses, cache))
         return false;
     const auto justified = std::max(now.justified, chain.justified()->height());
