@@ -30,7 +30,7 @@ bool is_prose(const ArgumentField& field, std::string_view text, std::string_vie
     if (!takes_text(field) || field.is_date() || is_id_field(field) || name.ends_with("_id"))
         return false;
     if (trimmed.contains('\n')) return true;
-    if (name == "name" || name == "title") return false;
+    if (name == "name" || name == "title" || name == "reason") return false;
     const auto limit = field.schema.find("maxLength") ? number_of(field.schema, "maxLength")
                                                       : kUnstatedCharactersMax;
     if (limit != kUnstatedCharactersMax) return limit > kLineCharactersMax;

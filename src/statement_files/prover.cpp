@@ -35,6 +35,11 @@ ledger::TrailHeads request_newest_heads(const std::string& url,
     return heads;
 }
 
+bool is_finality_in_progress(const std::string& url) {
+    const auto status = client::get(url, "/v1/status");
+    return loose::part_or_null(status, {"finality", "in_progress"}) == Json{true};
+}
+
 bool has_reached(const ledger::TrailHeads& heads, const ledger::TrailHeads& newest) {
     return std::ranges::all_of(newest, [&](const auto& one) {
         const auto found = heads.find(one.first);
@@ -65,11 +70,15 @@ client::SignedProof Prover::prove_heads(const std::vector<std::string>& trails,
         return at && last > *at ? is_after_day(proof)
                                 : has_reached(find_heads(proof, trails), newest);
     };
-    auto payload = client::request_proof(url_, subject, pin_);
-    for (const auto end = std::chrono::steady_clock::now() + kFinalityWait;
-         !is_recent(sign(payload).content) && std::chrono::steady_clock::now() < end;
-         payload = client::request_proof(url_, subject, pin_))
-        std::this_thread::sleep_for(kFinalityPause);
+    Json payload;
+    for (const auto end = std::chrono::steady_clock::now() + kFinalityWait;;
+         std::this_thread::sleep_for(kFinalityPause)) {
+        // Nobody hurries to make the empty blocks of an idle network final.
+        const bool may_wait =
+            is_finality_in_progress(url_) && std::chrono::steady_clock::now() < end;
+        payload = client::request_proof(url_, subject, pin_);
+        if (!may_wait || is_recent(sign(payload).content)) break;
+    }
     // An earlier block can have vouchers, but it must not make the statement less complete.
     if (auto vouched = client::move_to_vouched_block(url_, subject, pin_, payload);
         is_after_day(sign(vouched).content))

@@ -147,8 +147,9 @@ TEST_F(StatementTest, is_complete_only_before_the_block_and_not_before_trails_be
     draft.proven.time = {1'000};
     EXPECT_EQ(draft.verify().find_complete().seconds, 999);
     EXPECT_THAT(read("About this statement", {1}),
-                testing::IsSupersetOf({testing::EndsWith(" of 1970-01-01 00:16:40 UTC"),
-                                       HasSubstr("never had an entry")}));
+                testing::IsSupersetOf({HasSubstr("block "), HasSubstr("never had an entry")}));
+    EXPECT_THAT(read("About this statement", {1}),
+                testing::Each(testing::Not(HasSubstr("may be missing"))));
     draft.proven.time = {999};
     EXPECT_THAT(read("About this statement", {1}), testing::Contains(HasSubstr("may be missing")));
     draft.proven.begins = {1'001};

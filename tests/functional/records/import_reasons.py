@@ -33,6 +33,7 @@ def test_column_and_field_named_reason_mean_the_member() -> None:
     Sheet(node.home, "members", "update_sample").write("id,Reason", "B1,Study").expect("--reason", "Late", corrected=1)
     assert (node.records("samples")["B1"]["reason"], find_last_reason(node, "B1")) == ("Study", "Late")
     assert "reason is missing" in node.cli("submit", "update_sample", "id=B1", "reason=Trial", code=1)
+    assert "reason" in node.cli("submit", "update_sample", "id=B1", "reason=Trial", "@reason=   ", code=1)
     node.cli("submit", "update_sample", "id=B1", "reason=Trial", "@reason=Renamed")
     assert (node.records("samples")["B1"]["reason"], find_last_reason(node, "B1")) == ("Trial", "Renamed")
 

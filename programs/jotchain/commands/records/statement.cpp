@@ -60,8 +60,8 @@ void explain_omissions(const statement_files::Order& order,
         print_error("warning: A file is withheld. " + made.file_problem);
     if (made.findings.proven.time < made.findings.subject.at)
         print_error(
-            "warning: The ledger has not reached the end of the period. Make the statement again "
-            "ten minutes after it.");
+            "warning: No block after the period is final yet. Make the statement again after the "
+            "first change that follows the period, or half an hour after its end.");
     if (!made.has_vouchers)
         print_error("note: The statement has no time stamp or cosignature of an outsider.");
 }

@@ -276,7 +276,7 @@ void print_outsiders(const statement_files::Verdict& verdict) {
         if (seen != verdict.seen.end())
             print_row("seen", "The entries of " + name + " existed " + seen->second.phrase + '.');
         print_row(
-            "sealed",
+            sealed != verdict.sealed.end() ? "sealed" : "not sealed",
             sealed != verdict.sealed.end()
                 ? "The list of the entries of " + name + " was fixed " + sealed->second.phrase + '.'
                 : "No outsider that you trust has vouched for the whole list of " + name + '.');
