@@ -37,6 +37,7 @@ def start(days, *readers):
     office.start("--alone", port=office.port or -1)
     for node in keeper, *readers:
         node.start("--member", link=office.magnet, mine=False)
+    wait_for("a member to confirm the time", lambda: "clock_jump" not in office.status())
 
 
 def submit(action, **arguments):
@@ -99,7 +100,8 @@ def test_only_a_reader_gets_disclosures():
 
     def ask(node, *values):
         body = json.dumps({"collection": "patients", "values": values}).encode()
-        status, answer = fetch(f"{node.api}/v1/disclosures", body, operator(node) | {"Content-Type": "application/json"})
+        headers = operator(node) | {"Content-Type": "application/json"}
+        status, answer = fetch(f"{node.api}/v1/disclosures", body, headers)
         return json.loads(answer)["items"] if status == 200 else status
     found, unknown = ask(newcomer, wanted, wanted | {"key": "other"})
     assert found["value"] == "First kept" and "value" not in unknown
