@@ -100,7 +100,8 @@ for node in founder, second:
     assert not node.status()["finality"]["evidence"] and not node.event("disconnected")
 for command, old in facts["answers"]:
     if command[0] in ("state", "history"):
-        assert json.loads(founder.cli(*command, "--json")) == old, command
+        added = {"actions": [{"name": old["action"]}]} if command[0] == "history" else {}
+        assert json.loads(founder.cli(*command, "--json")) == old | added, command
 assert founder.get(f"/v1/blocks/{facts['head']['height']}")["id"] == facts["head"]["head"]
 assert "Pending Name" in founder.cli("state", "students", "S002")
 founder.cli("proof", "students/S001", "--disclose", "name", "--out", files / "new.proof")

@@ -86,7 +86,8 @@ TEST(RegisterFields, have_the_declared_order_and_short_paths) {
     Lines paths;
     for (const auto& field : fields.fields()) paths.push_back(field.short_path());
     EXPECT_THAT(paths, ElementsAre("shelf", "slot", "price", "bought", "day", "grade", "notes",
-                                   "size.width", "size.depth", "offers", "supplier", "revision"));
+                                   "size.width", "size.depth", "offers", "supplier", "reason",
+                                   "revision"));
     const auto create = shop_fields("create_part");
     EXPECT_EQ(find_record_key(create, *create.make_action({{"record.slot", "7"}, {"shelf", "A"}})),
               R"(["A",7])");
