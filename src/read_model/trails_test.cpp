@@ -98,6 +98,7 @@ struct Histories : testing::Test {
         auto seq = ledger::last_seq(tip->state, {net.key(who).id().hash}).seq;
         const auto now = tip->header().iat;
         std::vector<std::string> entries;
+        entries.reserve(transactions.size());
         for (const auto& actions : transactions)
             entries.push_back(
                 net.tx(who, {net.network(), ++seq, now, {now.seconds + 600}, actions}));

@@ -29,8 +29,8 @@ const std::string* find_label(const Scope& scope, const std::string& subject) {
 }
 
 /// Returns the label of a choice, and any other text itself.
-const std::string& label_choice(const CellWriter& cells, const std::string& path,
-                                const std::string& text) {
+std::string label_choice(const CellWriter& cells, const std::string& path,
+                         const std::string& text) {
     if (cells.scope.description.type_of(path).choices.empty()) return text;
     const auto* label = find_label(cells.scope, cells.trail + '.' + path + '=' + text);
     return label != nullptr ? *label : text;
