@@ -40,6 +40,11 @@ std::int64_t read_digits(std::string_view digits) {
     return number;
 }
 
+/// Writes the number over the zeros before `end`.  `fmt::format` would cost more than the gas.
+void put_digits(std::string& text, std::size_t end, std::int64_t number) {
+    for (; number > 0; number /= 10) text[--end] = static_cast<char>('0' + (number % 10));
+}
+
 }  // namespace
 
 std::optional<std::int64_t> parse_date(std::string_view text) {
@@ -62,7 +67,11 @@ std::optional<std::string> write_date(std::int64_t days) {
     days -= days_before_year(year);
     auto month = (days / 31) + 1;  // the same holds here
     if (days_before_month(year, month + 1) <= days) ++month;
-    return fmt::format("{:04}-{:02}-{:02}", year, month, days - days_before_month(year, month) + 1);
+    std::string text = "0000-00-00";
+    put_digits(text, 4, year);
+    put_digits(text, 7, month);
+    put_digits(text, 10, days - days_before_month(year, month) + 1);
+    return text;
 }
 
 std::optional<std::int64_t> parse_instant(std::string_view text) {
@@ -83,8 +92,11 @@ std::optional<std::string> write_instant(std::int64_t seconds) {
     const auto day =
         write_date((seconds / kSecondsPerDay) - (seconds % kSecondsPerDay < 0 ? 1 : 0));
     if (!day) return std::nullopt;
-    return fmt::format("{}T{:02}:{:02}:{:02}Z", *day, in_day / 3'600, in_day / 60 % 60,
-                       in_day % 60);
+    auto text = *day + "T00:00:00Z";
+    put_digits(text, 13, in_day / 3'600);
+    put_digits(text, 16, in_day / 60 % 60);
+    put_digits(text, 19, in_day % 60);
+    return text;
 }
 
 std::int64_t power_of_ten(int exponent) {
