@@ -25,7 +25,7 @@ constexpr std::int64_t kYear = 31'557'600;
 
 Json json(const std::string& text) { return base::parse_json(text).value(); }
 
-/// An entry.  In its texts, `<5>` stands for the digest of the private value 5.
+/// An entry.  In its texts, `<5>` becomes the digest of the private value 5.
 struct Step {
     std::string key;
     std::string value = {};  // empty for a deletion and an erasure

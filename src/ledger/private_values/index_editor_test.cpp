@@ -13,7 +13,7 @@ namespace ledger {
 
 namespace {
 
-/// Adds one block for each call.  A letter stands for a digest.
+/// Adds one block for each call.  Each letter is a digest.
 class EarlierValues : public testing::Test {
   protected:
     static constexpr std::int64_t kWeek = std::int64_t{7} * 86'400;

@@ -14,7 +14,7 @@ class Trails : public Consortium {
     explicit Trails(std::int64_t version = 3) : Consortium{version} {}
 
     [[nodiscard]] TrailHead head(const char* name) const { return read_trail_head(state(), name); }
-    /// Returns the head after an entry with these texts.  SALT stands for the salt.
+    /// Returns the head after an entry with these texts.  It replaces SALT by the salt.
     static TrailHead extend(TrailHead head, const std::string& name, const std::string& token,
                             const std::string& label, std::string body) {
         const auto secret = base::sha256(jose::parse_jws(token)->signature);
