@@ -8,6 +8,7 @@
 #include <limits>
 
 #include "base/hash.hpp"
+#include "base/id.hpp"
 #include "contract/contract.hpp"
 
 namespace contract {
@@ -159,6 +160,7 @@ std::optional<Format> Format::parse(std::string_view name) {
     if (name == "key") return Format{Kind::key};
     if (name == "instant") return Format{Kind::instant};
     if (name == "organisation") return Format{Kind::organisation};
+    if (name == "wallet") return Format{Kind::wallet};
     const auto argument = name.substr(name.find(':') + 1);
     if (name.starts_with("ref:") && is_name(argument))
         return Format{Kind::ref, 0, std::string{argument}};
@@ -179,6 +181,8 @@ std::string Format::find_error(std::string_view value) const {
         case Kind::instant:
             return parse_instant(value) ? "" : "must be a time such as 2027-03-01T09:30:00Z";
         case Kind::organisation: return is_name(value) ? "" : "must be the id of an organisation";
+        case Kind::wallet:
+            return base::id_from_text<base::WalletId>(value) ? "" : "must be the id of a wallet";
         case Kind::decimal:
             if (parse_decimal(value, decimals)) break;
             return fmt::format("must be a number such as 12.{:0<{}}, with at most {} digits", 5,

@@ -43,7 +43,7 @@ std::string key_of_parts(const base::Json& parts);
 
 /// The keyword `format` of a schema.
 struct Format {
-    enum class Kind { text, date, decimal, key, ref, instant, organisation };
+    enum class Kind { text, date, decimal, key, ref, instant, organisation, wallet };
     Kind kind = Kind::text;
     int decimals = 0;             // of a decimal
     std::string collection = {};  // of a ref
@@ -53,7 +53,7 @@ struct Format {
     static std::optional<Format> of_schema(const base::Json& schema);
     /// The first protocol version that has this format.
     [[nodiscard]] std::int64_t first_version() const {
-        return kind == Kind::instant || kind == Kind::organisation ? 3 : 2;
+        return kind == Kind::instant || kind == Kind::organisation || kind == Kind::wallet ? 3 : 2;
     }
     /// Returns what the value must be, or an empty text if it has this format.
     [[nodiscard]] std::string find_error(std::string_view value) const;

@@ -126,8 +126,8 @@ base::RuleResult<void> check_schema(const Json& schema, const std::string& at,
     const auto format = Format::of_schema(schema);
     if (schema.find("format") != nullptr && !format)
         return bad(at,
-                   "format must be date, decimal:N, instant, key, organisation, ref:COLLECTION or "
-                   "text");
+                   "format must be date, decimal:N, instant, key, organisation, ref:COLLECTION, "
+                   "text or wallet");
     if (format && format->first_version() > version)
         return bad(at, "this format needs protocol version 3");
     if (*type->string() == "object") return check_object_schema(schema, at, version);

@@ -71,6 +71,7 @@ FieldDescription ActionDescription::describe_field(const std::string& path) cons
     const auto member = path.substr(prefix.size());
     const Json& described = entry(collection_);
     field.is_key = std::ranges::count(key(), member) > 0;
+    field.is_number = field.is_key && described.find("number") != nullptr;
     field.is_always_stored = requires_member(loose::member_or_null(described, "schema"), member);
     field.position = find_described_position(
         loose::part_or_null(described, {described.find("order") != nullptr ? "order" : "members"}),

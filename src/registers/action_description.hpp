@@ -21,6 +21,7 @@ inline constexpr const char* kRevisionArgument = "revision";
 struct FieldDescription {
     bool is_generated = false;
     bool is_key = false;
+    bool is_number = false;         // a running number, which the contract gives if it is absent
     bool is_always_stored = false;  // each record has this member
     std::size_t position = SIZE_MAX;
     std::string hint = {};

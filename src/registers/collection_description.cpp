@@ -47,6 +47,12 @@ CollectionDescription CollectionDescription::parse(const Json& entry) {
     description.is_owned = entry.find("owned") != nullptr;
     description.singular = loose::text_or_empty(entry, "singular");
     description.key = loose::list_texts(entry, "key");
+    description.is_numbered = entry.find("number") != nullptr && description.key.size() == 1;
+    description.number_pattern =
+        loose::text_or_empty(loose::member_or_null(entry, "number"), "pattern");
+    for (const auto& [name, formula] : loose::members_or_none(entry, "computed"))
+        if (formula.string() != nullptr) description.computed[name] = *formula.string();
+    description.readers = loose::list_texts(entry, "readers");
     description.removed = loose::list_texts(entry, "removed");
     for (const auto& [name, former] : loose::members_or_none(entry, "was"))
         description.former_names[name] = loose::list_texts(former);

@@ -30,6 +30,10 @@ struct CollectionDescription {
     std::vector<std::string> removed = {};
     std::map<std::string, base::Json> defaults = {};
     std::string singular = {};
+    bool is_numbered = false;         // the contract gives the only key member
+    std::string number_pattern = {};  // such as `TR-{year}-{0000}`; empty for a plain number
+    std::map<std::string, std::string> computed = {};  // the source text of each formula
+    std::vector<std::string> readers = {};  // members that name readers of its private values
 
     /// `entry` is a member of `collections` in a contract token, or null.
     static CollectionDescription parse(const base::Json& entry);

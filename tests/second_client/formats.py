@@ -65,7 +65,7 @@ def write_decimal(units: int, decimals: int) -> str | None:
 
 
 def is_format(name: object, version: int) -> bool:
-    if name in ("instant", "organisation"):
+    if name in ("instant", "organisation", "wallet"):
         return version >= 3
     return version >= 2 and isinstance(name, str) and bool(
         re.fullmatch("date|decimal:[1-9]|key|text", name) or (name.startswith("ref:") and is_name(name[4:])))
@@ -79,6 +79,8 @@ def has_format(text: str, name: str) -> bool:
         return read_instant(text) is not None
     if kind == "organisation":
         return bool(is_name(text))
+    if kind == "wallet":  # the last character has two bits that must be 0
+        return bool(re.fullmatch("[A-Za-z0-9_-]{42}[AEIMQUYcgkosw048]", text))
     if kind == "decimal":
         return read_decimal(text, int(argument)) is not None
     return kind == "text" or is_key(text)

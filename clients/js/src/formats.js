@@ -28,6 +28,8 @@ export function findFormatMismatch(format, text) {
     return "must be a time in UTC such as 2027-03-01T14:30:00Z";
   if (format === "organisation" && !/^[a-z][a-z0-9_]{0,63}$/.test(text))
     return "must be the id of an organisation";
+  if (format === "wallet" && !/^[\w-]{42}[AEIMQUYcgkosw048]$/.test(text))
+    return "must be the id of a wallet";
   const decimals = Number(/^decimal:([1-9])$/.exec(format)?.[1]);
   if (decimals && !isDecimal(text, decimals))
     return `must be a number such as 12.${"5".padEnd(decimals, "0")}, with at most 18 digits`;

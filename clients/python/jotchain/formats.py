@@ -31,6 +31,8 @@ def find_format_mismatch(name: str, text: str) -> str | None:
         return "must be a time in UTC such as 2027-03-01T14:30:00Z"
     if name == "organisation" and not re.fullmatch("[a-z][a-z0-9_]{0,63}", text):
         return "must be the id of an organisation"
+    if name == "wallet" and not re.fullmatch("[A-Za-z0-9_-]{42}[AEIMQUYcgkosw048]", text):
+        return "must be the id of a wallet"
     if (decimal := re.fullmatch("decimal:([1-9])", name)) and not _is_decimal(text, int(decimal[1])):
         return f"must be a number such as 12.{'5':0<{decimal[1]}}, with at most 18 digits"
     if (name == "key" or name.startswith("ref:")) and not _is_key(text):

@@ -68,7 +68,7 @@ void add_third_version(VectorFiles& out, std::int64_t version) {
     };
     add("list 3 of ports", "5.12", {function_with_ports(3)});
     cases.refuse("list 4 of ports", "5.12", "founder", {function_with_ports(4)});
-    for (const std::string format : {"instant", "organisation"})
+    for (const std::string format : {"instant", "organisation", "wallet"})
         add("the format " + format, "5.11",
             {register_function(
                 with_member(idle_function("f", 1), "params",
