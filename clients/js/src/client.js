@@ -5,7 +5,7 @@ import {isObject} from "./encoding.js";
 import {SignedOutError, hasStatus, isAbsent} from "./errors.js";
 import {followTransaction} from "./follow.js";
 import {iterateRecords} from "./paging.js";
-import {checkReceiver} from "./readers.js";
+import {prepareDryRun} from "./readers.js";
 import {Session} from "./session.js";
 import {TaskQueue} from "./time.js";
 import {Transport, apiPath} from "./transport.js";
@@ -213,8 +213,8 @@ export class Client {
   async dryRun(actions, {wallet, each, signal} = {}) {
     wallet ??= (await this.#requireSession().validLogin()).wallet;
     const copy = structuredClone([actions].flat());  // The check must see what is sent.
-    await checkReceiver(this, wallet, copy);
-    return this.request("/v1/dry-run", {body: {wallet, each, actions: copy}, signal});
+    const body = {wallet, each, actions: await prepareDryRun(this, wallet, copy)};
+    return this.request("/v1/dry-run", {body, signal});
   }
 
   /**

@@ -20,6 +20,7 @@ export {downloadFile, uploadFile} from "./files.js";
 export {listJoinRequests, readJoinRequest, requestToJoin} from "./join_requests.js";
 export * from "./notarise.js";
 export {extractFile, hashFile, isNotaryProof, verifyNotaryProof} from "./notary_proof.js";
+export {listCreatedKeys} from "./outcome.js";
 export {PrivateValue} from "./private_value.js";
 export {createRecordCertificate} from "./record_certificates.js";
 export {verifyRecordCredential} from "./record_credential.js";

@@ -13,3 +13,12 @@ export function decideOutcome({status, shared, final, receipt}) {
   if (final) return isApplied ? "final" : "refused";
   return isApplied && shared ? "saved" : "waiting";
 }
+
+/**
+ * Returns the keys of the records that generated actions have created, such as running numbers.
+ * They can still change until the transaction is final.
+ * @param {Pick<import("./types.js").Transaction, "receipt">} transaction @returns {string[]}
+ */
+export const listCreatedKeys = ({receipt}) => (receipt?.events ?? [])
+  .filter(({text, data}) => text.startsWith("Created ") && Object(data).key !== undefined)
+  .map(({data}) => String(Object(data).key));

@@ -1,11 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // A node sees the private values that it receives (docs/SPEC.md, "Values of organisations").
 /** @import {Client} from "./client.js" */
-/** @import {Action, LedgerFunction} from "./types.js" */
+/** @import {Action, LedgerFunction, Schema} from "./types.js" */
 import {isProtocolAction} from "./actions.js";
+import {isObject} from "./encoding.js";
 import {NewReadersError, WrongOrganisationError, isAbsent} from "./errors.js";
-import {READERS, Sealer, isRestricted} from "./schema.js";
+import {READERS, Sealer, findArgument, isRestricted, listReaderSources} from "./schema.js";
 import {apiPath} from "./transport.js";
+
+/** @param {unknown} error @returns {undefined} */
+function ignoreAbsent(error) {
+  if (!isAbsent(error)) throw error;
+}
 
 /** @param {Client} client @param {Action} call */
 async function hasRestrictedValues(client, {action, ...values}) {
@@ -18,10 +24,52 @@ async function hasRestrictedValues(client, {action, ...values}) {
 
 /** @param {Client} client @param {string} sender a wallet or its key */
 async function findOrganisation(client, sender) {
-  const member = await client.member(sender).catch((error) => {
-    if (!isAbsent(error)) throw error;
-  });
-  return member?.organisation;
+  return (await client.member(sender).catch(ignoreAbsent))?.organisation;
+}
+
+/**
+ * A digest counts too, because a contract cannot tell it from a new value.
+ * @param {Schema | undefined} schema @param {unknown} value @returns {boolean}
+ */
+function hasPrivateValues(schema, value) {
+  if (!schema || value === undefined) return false;
+  if (schema.items?.properties?.["..."]) return !Array.isArray(value) || value.length > 0;
+  if (Array.isArray(value)) return value.some((item) => hasPrivateValues(schema.items, item));
+  return isObject(value) &&
+    Object.entries(schema.properties ?? {}).some(([name, part]) => hasPrivateValues(part, value[name]));
+}
+
+/**
+ * Returns the call with the readers that its function takes from arguments and stored records.
+ * @param {Client} client @param {Schema} schema @param {Action} call @returns {Promise<Action>}
+ */
+export async function addDeclaredReaders(client, schema, call) {
+  const sources = listReaderSources(schema);
+  const given = call[READERS] ?? [];
+  if (sources.length === 0 || !Array.isArray(given) || !hasPrivateValues(schema, call)) return call;
+  const found = await Promise.all(sources.map(async ({argument, collection, key, member}) => {
+    const [named, id] = [findArgument(call, argument), findArgument(call, key)];
+    if (named !== undefined || !collection || !["string", "number"].includes(typeof id)) return named;
+    return findArgument(await client.record(collection, String(id), {current: true}), member);
+  }));
+  const declared = found.filter((id) => typeof id === "string" && id);
+  return {...call, [READERS]: [...new Set([...given, ...declared])]};
+}
+
+/**
+ * Returns the actions as `submit` would complete them.  Throws as `checkReceiver` does.
+ * @param {Client} client @param {string} sender a wallet or its key @param {Action[]} actions
+ */
+export async function prepareDryRun(client, sender, actions) {
+  if (!await findOrganisation(client, sender)) return actions;
+  const names = new Set(actions.map(({action}) => action).filter((name) => !isProtocolAction(name)));
+  // The node explains an unknown function better.
+  const schemas = new Map(await Promise.all([...names].map(async (name) => /** @type {const} */ (
+    [name, (await client.request(apiPath("functions", name)).catch(ignoreAbsent))?.params]))));
+  const completed = await Promise.all(
+    actions.map((call) => addDeclaredReaders(client, schemas.get(call.action) ?? {}, call)));
+  await checkReceiver(client, sender, completed);
+  return completed;
 }
 
 /**

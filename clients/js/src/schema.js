@@ -38,6 +38,26 @@ export const READERS = "@readers";
 /** Whether the private values of a call are only for organisations. @param {Schema} schema */
 export const isRestricted = ({properties = {}}) => Object.hasOwn(properties, READERS);
 
+/**
+ * Says where the readers are that a call must have (docs/SPEC.md, "Readers that follow from a
+ * member").  Any admin can write this list, so its parts can be missing.
+ * @param {Schema} schema of the arguments
+ * @returns {Partial<Record<"argument" | "collection" | "key" | "member", string>>[]}
+ */
+export function listReaderSources({properties}) {
+  const [, text] = /^readers (\[.*)/s.exec(properties?.[READERS]?.description ?? "") ?? [];
+  try {
+    return !text ? [] : JSON.parse(text).map((/** @type {unknown} */ source) => Object.fromEntries(
+      Object.entries(Object(source)).filter(([, part]) => typeof part === "string")));
+  } catch {
+    return [];
+  }
+}
+
+/** @param {unknown} values @param {string} [path] such as `record.buyer` @returns {unknown} */
+export const findArgument = (values, path) => path === undefined ? undefined : path.split(".")
+  .reduce((part, name) => isObject(part) && Object.hasOwn(part, name) ? part[name] : undefined, values);
+
 /** @param {number} size @param {string} what */
 function checkRange(size, what, min = -Infinity, max = Infinity) {
   if (size < min) return `must ${what} at least ${min}`;

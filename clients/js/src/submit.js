@@ -11,7 +11,7 @@ import {
   ApiError, ArgumentError, FunctionChangedError, InputError, NetworkError, RefusedError,
   UnconfirmedError, VerificationError, isAbsent,
 } from "./errors.js";
-import {checkReaders, checkReceiver} from "./readers.js";
+import {addDeclaredReaders, checkReaders, checkReceiver} from "./readers.js";
 import {findRival} from "./rivals.js";
 import {READERS, Sealer} from "./schema.js";
 import {CLOCK_TOLERANCE_SECONDS, nowSeconds} from "./time.js";
@@ -58,8 +58,10 @@ export async function sealEach(client, sender, actions, options) {
     if (!isProtocolAction(action) && !schemas.has(action))
       schemas.set(action, await requestSchema(action));
   }
+  const calls = await Promise.all(
+    actions.map((call) => addDeclaredReaders(client, schemas.get(call.action) ?? {}, call)));
   // A browser hashes on another thread, so the actions must not wait for each other.
-  const results = await Promise.allSettled(actions.map(async (call) => {
+  const results = await Promise.allSettled(calls.map(async (call) => {
     if (isProtocolAction(call.action)) return {sealed: checkProposal(call), disclosures: []};
     const {action, ...values} = call;
     const sealer = new Sealer();
@@ -71,7 +73,7 @@ export async function sealEach(client, sender, actions, options) {
     if (result.reason instanceof ArgumentError) result.reason.action = index;
     throw result.reason;
   });
-  const restricted = actions.filter((_, index) => READERS in all[index].sealed);
+  const restricted = calls.filter((_, index) => READERS in all[index].sealed);
   if (restricted.length > 0) await checkReceiver(client, sender, restricted);
   return all;
 }

@@ -6,5 +6,6 @@ from .errors import (ApiError, ArgumentError, CertificateError, InputError, Jotc
                      RefusedError, SignedOutError, UnconfirmedError, VerificationError, WrongOrganisationError,
                      WrongPassphraseError)
 from .files import file_details
+from .outcome import list_created_keys
 from .proofs import verify_proof
 from .wallet import Wallet

@@ -14,3 +14,10 @@ def decide_outcome(transaction: dict[str, Any]) -> Outcome:
     if transaction["final"]:
         return "final" if is_applied else "refused"
     return "saved" if is_applied and transaction["shared"] else "waiting"
+
+
+def list_created_keys(transaction: dict[str, Any]) -> list[str]:
+    """Returns the keys of the records that generated actions have created, such as running numbers.  They can still
+    change until the transaction is final."""
+    return [str(event["data"]["key"]) for event in transaction.get("receipt", {}).get("events", ())
+            if event["text"].startswith("Created ") and isinstance(event["data"], dict) and "key" in event["data"]]

@@ -8,7 +8,7 @@ from typing import Any
 from .attempts import Attempt, AttemptLog
 from .encoding import sha256
 from .errors import ApiError, JotchainError, UnconfirmedError
-from .readers import check_readers, check_receiver
+from .readers import add_declared_readers, check_readers, check_receiver
 from .schema import READERS
 from .tokens import is_signed_by, read_token, signing_input
 from .transactions import seal_actions, send_transaction
@@ -105,11 +105,14 @@ class Submission:
 
     def _send(self, member: Document) -> Document | None:
         """Returns None if another program was faster."""
-        sealed, disclosures = seal_actions(self._client, self._actions)
+        actions = self._actions
+        if member.get("organisation"):
+            actions = add_declared_readers(self._client, member["id"], actions)
+        sealed, disclosures = seal_actions(self._client, actions)
         if member.get("organisation") and not self._accepts_new_readers:
             check_readers(self._client, self._actions)
         if any(READERS in action for action in sealed):
-            check_receiver(self._client, member["id"], self._actions)
+            check_receiver(self._client, member["id"], actions)
         token = sign_unique(self._wallet, self._client.network_id(), member["next_seq"], sealed)
         attempt = Attempt(id=sha256(token).hex(), seq=member["next_seq"], exp=int(time.time()) + TRANSACTION_SECONDS,
                           proposed=False)

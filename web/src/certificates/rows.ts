@@ -7,7 +7,7 @@ import {resolveShown} from "jotchain/shown_values.js";
 import type {CertificateKind, CertifiedContent, ShownMember} from "jotchain/types";
 import {type Place, findLabel, inWords, itemOf, memberOf, plainSchemaOf} from "../registers/places";
 import {propertiesOf} from "../registers/properties";
-import {formatDateIn, formatDecimalIn} from "../texts/locale_spelling";
+import {formatDateIn, formatDecimalIn, formatInstantIn} from "../texts/locale_spelling";
 
 export type Language = {code: string; locale: string; yes: string; no: string};
 export type Shown = Pick<CertifiedContent, "record" | "members" | "values">;
@@ -81,6 +81,7 @@ export class CertificateWording {
     if (typeof value !== "string") return typeof value === "number" ? String(value) : "";
     const [format = ""] = textsIn([partOf(plainSchemaOf(place.schema), "format")]);
     if (format === "date") return formatDateIn(locale, value);
+    if (format === "instant") return formatInstantIn(locale, value, "UTC");
     if (format.startsWith("decimal:")) return formatDecimalIn(locale, value);
     return this.findLabel(`${place.path}=${value}`) ?? value;
   }

@@ -2,6 +2,7 @@
 // Forms that call a function of a contract.
 import {signal} from "@preact/signals";
 import {ArgumentError, RefusedError} from "jotchain";
+import {listCreatedKeys} from "jotchain/outcome";
 import {READERS, isRestricted} from "jotchain/schema";
 import type {Action, LedgerFunction, Schema} from "jotchain/types";
 import type {ComponentChildren as Children, VNode} from "preact";
@@ -9,28 +10,38 @@ import {useState} from "preact/hooks";
 import {propertiesOf, withProperties} from "../registers/properties";
 import {createsRecord, findSubject, findWrapper} from "../registers/schema";
 import {scopeOf} from "../registers/scope";
-import {makeTitle} from "../registers/titles";
+import {makeTitle, showKeyBeside} from "../registers/titles";
 import {type Change, type Description, save} from "../state/changes";
 import {describeCollection, memberOf} from "../state/descriptions";
 import {findFunction} from "../state/network";
 import {linkToList, linkToRecord} from "../state/router";
 import {t} from "../texts";
 import {labelOf} from "../texts/format";
+import {Note} from "../ui/basics";
 import {Sheet, showDialog} from "../widgets/sheet";
 import {Draft} from "./draft";
-import {Fields} from "./fields";
-import {ReaderFields, findObstacle} from "./readers";
+import {Fields, type FieldsOptions} from "./fields";
+import {ReaderFields, findObstacle, listNamedReaders} from "./readers";
 import {REASON, Reason, ReasonField} from "./reason";
 import {describeRefusal, locateRefusal} from "./refusals";
+import {MemberError, warnOfFormerReaders} from "./revisions";
 import {compareWithStoredKeys, warnOfLookAlikes} from "./typed_keys";
 
-function describeCreation(
-  {name}: LedgerFunction, collection: string, record: unknown,
+/** Only the receipt has a running number. */
+export function describeCreation(
+  called: LedgerFunction, collection: string, record: unknown,
 ): Description {
-  const parts = describeCollection(collection).key.map((member) => memberOf(record, member));
-  const title = `${labelOf(name)}: ${makeTitle(collection, parts.join(), record)}`;
+  const {key: names, number} = describeCollection(collection);
+  const label = labelOf(called.name);
+  const parts = names.map((member) => memberOf(record, member));
+  if (number && parts[0] === undefined) return {title: label, link: linkToList(collection),
+    describeApplied: (transaction) => describeCreation(called, collection,
+      {...record as object, [names[0]]: listCreatedKeys(transaction).at(0)})};
+  const key = parts.join();
+  const shown = makeTitle(collection, key, record);
+  const title = `${label}: ${[number && showKeyBeside(collection, key, shown), shown]
+    .filter(Boolean).join(" · ")}`;
   if (parts.length !== 1) return {title, link: linkToList(collection)};
-  const key = String(parts[0]);
   return {title, link: linkToRecord(collection, key), records: [{collection, key}]};
 }
 
@@ -53,7 +64,8 @@ export class Call {
     this.reason = new Reason(scope.isDescribed ? [called] : []);
     this.draft =
       new Draft(this.reason.draft ? withoutReason(called.params) : called.params, values, {scope});
-    this.readers.value = readers;
+    // A reader that a member names must not stay when the member changes.
+    this.readers.value = readers.filter((one) => !listNamedReaders(called, values).includes(one));
     const id = this.draft.find(["id"]);
     if (id?.kind === "string" && !id.scope.isDescribed && !createsRecord(called))
       id.collection = findSubject(called);
@@ -124,6 +136,10 @@ export class Call {
 
   #locate(error: unknown): [Draft, string] | undefined {
     if (error instanceof RefusedError) return locateRefusal(this.draft, error.failure);
+    if (error instanceof MemberError) {
+      const named = this.draft.find(["record", error.member]);
+      return named && [named, error.message];
+    }
     if (!(error instanceof ArgumentError)) return;
     const field = this.draft.find(error.path);
     return field && [field, `${field.label} ${error.reason}.`];
@@ -142,11 +158,20 @@ export class Call {
   }
 }
 
-/** The user cannot change the members whose names are in `fixed`. */
-export const CallFields = ({call, fixed}: {call: Call; fixed?: string[]}): VNode => <>
-  <Fields draft={call.draft} fixed={fixed}/>
+function FormerReaders({draft}: {draft: Draft}): VNode {
+  const edits = new Map(draft.find(["record"])?.parts.value.map((one) => [one.name, one.value]));
+  const warning = warnOfFormerReaders(draft.scope.name, memberOf(draft.initial, "record"), edits);
+  return <div role="status">{warning && <Note kind="warn" title={warning}/>}</div>;
+}
+
+export const CallFields = ({call, ...options}: FieldsOptions & {call: Call}): VNode => <>
+  <Fields draft={call.draft} {...options}/>
   <ReasonField reason={call.reason}/>
-  {call.needsReaders && <ReaderFields called={call.called} chosen={call.readers}/>}
+  {call.needsReaders &&
+    <ReaderFields called={call.called} chosen={call.readers} draft={call.draft}/>}
+  {call.draft.scope.verb === "update" &&
+    describeCollection(call.draft.scope.name).readers.length > 0 &&
+    <FormerReaders draft={call.draft}/>}
 </>;
 
 type CallSheetProps = {

@@ -100,6 +100,13 @@ export class Draft {
       describeCollection(this.scope.name).key.includes(this.place);
   }
 
+  /** The contract gives a running number, and lets nobody change a member that was replaced. */
+  get isAsked(): boolean {
+    if (!this.scope.verb) return true;
+    const {number, replaced} = describeCollection(this.scope.name);
+    return !(number && this.isNewKey) && !replaced.has(this.place);
+  }
+
   /** The contract computes a value if there is none, such as today's date. */
   get hasComputedDefault() {
     return this.scope.verb === "create" && this.isOptional && this.#default === undefined &&
@@ -179,7 +186,7 @@ export class Draft {
 
   focusFirstField() {
     this.focus();
-    this.parts.value.at(0)?.focusFirstField();
+    this.parts.value.find(({isAsked}) => isAsked)?.focusFirstField();
   }
 
   /** Returns a field whose file is chosen, but not uploaded yet. */

@@ -3,10 +3,12 @@
 import type {ComponentChildren as Children} from "preact";
 import {useLayoutEffect, useState} from "preact/hooks";
 import {FileInput} from "../files/file_input";
+import {listMembers} from "../registers/members";
 import {findWrapper, isWallet, targetOf} from "../registers/schema";
 import {hintIn, labelChoice} from "../registers/scope";
+import {showValue} from "../registers/titles";
 import {formatDate} from "../registers/types/date";
-import {describeCollection} from "../state/descriptions";
+import {describeCollection, memberOf} from "../state/descriptions";
 import {t} from "../texts";
 import "../texts/en_register";
 import {asSentence, writeToday} from "../texts/format";
@@ -45,7 +47,7 @@ function describeChoice({scope, path}: Draft, choice: unknown) {
     : JSON.stringify(choice);
 }
 
-function Input({draft, control, isFixed}: Omit<PartProps, "label"> & {control: Control}) {
+export function Input({draft, control, isFixed}: Omit<PartProps, "label"> & {control: Control}) {
   const {schema, choices, collection} = draft;
   const value = draft.text.value;
   function onChange(text: string) {
@@ -97,8 +99,9 @@ function List({draft, label}: PartProps) {
 }
 
 const Members = ({draft, fixed}: {draft: Draft; fixed?: string[]}) => <>
-  {draft.parts.value.map((part) =>
-    <Part key={part.id} draft={part} label={part.label} isFixed={fixed?.includes(part.name)}/>)}
+  {draft.parts.value.map((part) => part.isAsked
+    ? <Part key={part.id} draft={part} label={part.label} isFixed={fixed?.includes(part.name)}/>
+    : part.isNewKey && <p key={part.id} class="hint">{t.register.numberFollows(part.label)}</p>)}
 </>;
 
 export function Part({draft, label, isFixed, advice}: PartProps) {
@@ -124,11 +127,31 @@ export function Part({draft, label, isFixed, advice}: PartProps) {
   </Field>;
 }
 
-/** The user cannot change the members whose names are in `fixed`. */
-export function Fields({draft, fixed}: {draft: Draft; fixed?: string[]}) {
+/** Shows the members that the contract computes, with their values in `record`. */
+function ComputedMembers({collection, record}: {collection: string; record: unknown}) {
+  const {computed} = describeCollection(collection);
+  return <>{listMembers(collection).map((member) => computed.has(member.name) &&
+    <Field key={member.name} label={member.label}
+      hint={t.register.computed(computed.get(member.name)!)}>
+      {(control) => <input {...control} readOnly tabIndex={record ? undefined : -1}
+        value={showValue(member, memberOf(record, member.name))}/>}
+    </Field>)}
+  </>;
+}
+
+export type FieldsOptions = {
+  /** The names of the members that the user cannot change. */
+  fixed?: string[];
+  /** The record that the form corrects. */
+  record?: unknown;
+};
+
+export function Fields({draft, fixed, record}: FieldsOptions & {draft: Draft}) {
   const top = findWrapper(draft.schema) !== undefined && draft.parts.value[0] || draft;
   return <div class="fields">
     {top.choices ? <Part draft={top} label={top.label}/> : <Members draft={top} fixed={fixed}/>}
+    {(draft.scope.verb === "create" || !!record) &&
+      <ComputedMembers collection={draft.scope.name} record={record}/>}
     {top.parts.value.length > 0 && <p class="hint">{t.forms.publicAdvice}</p>}
   </div>;
 }

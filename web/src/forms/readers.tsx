@@ -2,10 +2,10 @@
 // Says who will read the private values of a call (docs/SPEC.md, "Values of organisations").
 import type {Signal} from "@preact/signals";
 import {findDigests} from "jotchain/disclosures";
-import {isRestricted} from "jotchain/schema";
+import {findArgument, isRestricted, listReaderSources} from "jotchain/schema";
 import type {LedgerFunction} from "jotchain/types";
 import {listArguments} from "../registers/schema";
-import {labelIn, scopeOf} from "../registers/scope";
+import {labelIn, scopeOf, scopeOfCollection} from "../registers/scope";
 import {me, nameOrganisation, organisations, status} from "../state/network";
 import {isAccepted, needsAcceptance, setAccepted} from "../state/readers";
 import {valueReaders} from "../state/records";
@@ -13,12 +13,13 @@ import {t} from "../texts";
 import "../texts/en_organisations";
 import {formatList, showDirections} from "../texts/format";
 import {Note} from "../ui/basics";
+import type {Draft} from "./draft";
 
 type CallProps = {called: LedgerFunction};
 
 const FURTHER_READERS_MAX = 8;
 
-const showName = (id: string) => showDirections(nameOrganisation(id));
+export const showOrganisation = (id: string): string => showDirections(nameOrganisation(id));
 
 /** Returns why the private values must not go to this node, or "". */
 function findNodeObstacle({params}: LedgerFunction, further: string[]): string {
@@ -26,7 +27,7 @@ function findNodeObstacle({params}: LedgerFunction, further: string[]): string {
   if (!isRestricted(params)) return "";
   if (!own) return t.readers.notStaff;
   return [own, ...further].includes(status.value.organisation ?? "") ? ""
-    : `${t.readers.otherNode} ${t.readers.otherNodeAdvice(showName(own))}`;
+    : `${t.readers.otherNode} ${t.readers.otherNodeAdvice(showOrganisation(own))}`;
 }
 
 /** Returns why the page must not send the call, or "". */
@@ -48,13 +49,28 @@ function ChangeNote({called}: CallProps) {
   </Note>;
 }
 
-function ReaderNote({called, further}: CallProps & {further: string[]}) {
+/** Returns the readers that the arguments name.  The library adds them to the call. */
+export const listNamedReaders = ({params}: LedgerFunction, values: unknown): string[] =>
+  listReaderSources(params).map(({argument}) => findArgument(values, argument))
+    .filter((id) => typeof id === "string");
+
+/** Describes the readers that the library takes from a stored record. */
+const describeStoredReaders = ({params}: LedgerFunction): string[] => listReaderSources(params)
+  .filter(({argument}) => !argument).flatMap(({collection = "", member}) => !member ? []
+    : t.readers.namedIn(labelIn(scopeOfCollection(collection), [member])));
+
+function ReaderNote({called, further, draft}: CallProps & {further: string[]; draft?: Draft}) {
   const obstacle = findNodeObstacle(called, further);
   const own = me.value?.organisation;
   if (obstacle) return <Note kind="warn" title={obstacle}/>;
   if (!own || !listArguments(called.params).some((one) => one.isPrivate)) return null;
-  return <Note kind="lock" title={isRestricted(called.params)
-    ? t.readers.only(formatList([own, ...further].map(showName))) : t.readers.common}/>;
+  if (!isRestricted(called.params)) return <Note kind="lock" title={t.readers.common}/>;
+  const follows = listReaderSources(called.params).length > 0;
+  const ids = new Set([own, ...follows ? listNamedReaders(called, draft?.value) : [], ...further]);
+  const names = [...[...ids].map(showOrganisation), ...describeStoredReaders(called)];
+  return <Note kind="lock" title={t.readers.only(formatList(names))}>
+    {follows && !scopeOf(called).verb && t.readers.earlierStay}
+  </Note>;
 }
 
 function FurtherReaders({chosen}: {chosen: Signal<string[]>}) {
@@ -69,7 +85,7 @@ function FurtherReaders({chosen}: {chosen: Signal<string[]>}) {
     {others.map(({id}) => <label class="tickbox" key={id}>
       <input type="checkbox" checked={chosen.value.includes(id)}
         disabled={isFull && !chosen.value.includes(id)} onChange={() => toggle(id)}/>
-      <span><bdi>{showName(id)}</bdi> <small>{id}</small></span>
+      <span><bdi>{showOrganisation(id)}</bdi> <small>{id}</small></span>
     </label>)}
   </fieldset>;
 }
@@ -86,16 +102,18 @@ export function listFurtherReaders(stored: unknown): string[] {
 }
 
 export function StoredReaders({stored}: {stored: unknown}) {
-  const names = [...new Set(listStoredReaders(stored).flat())].map(showName);
+  const names = [...new Set(listStoredReaders(stored).flat())].map(showOrganisation);
   return names.length > 0 ? <Note kind="lock" title={t.readers.stored(formatList(names))}/> : null;
 }
 
 /** Without `chosen`, the user cannot add organisations. */
-export const ReaderFields = ({called, chosen}: CallProps & {chosen?: Signal<string[]>}) => <>
+export const ReaderFields = (
+  {called, chosen, draft}: CallProps & {chosen?: Signal<string[]>; draft?: Draft},
+) => <>
   {chosen && me.value?.organisation && isRestricted(called.params) &&
     <FurtherReaders chosen={chosen}/>}
   <div role="status">
     <ChangeNote called={called}/>
-    <ReaderNote called={called} further={chosen?.value ?? []}/>
+    <ReaderNote called={called} further={chosen?.value ?? []} draft={draft}/>
   </div>
 </>;

@@ -22,7 +22,7 @@ export function findReason(called: LedgerFunction): Schema | undefined {
   return type === "string" && !choices && format === "text" && !isKey ? schema : undefined;
 }
 
-const needsReason = (called: LedgerFunction): boolean =>
+export const needsReason = (called: LedgerFunction): boolean =>
   !!findReason(called) && !!called.params.required?.includes(REASON);
 
 /** Adds what a dry run needs besides the arguments that name the record. */

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Shows the refusals of generated code at their field, and in the user's language.  The node gives
 // them codes and values (docs/SPEC.md, "Reason of a failure").
-import {RefusedError} from "jotchain/errors";
+import {ArgumentError, RefusedError} from "jotchain/errors";
 import type {Failure} from "jotchain/types";
 import {labelIn, scopeOfCollection} from "../registers/scope";
 import {showKey} from "../registers/titles";
@@ -11,10 +11,13 @@ import {t} from "../texts";
 import "../texts/en_register";
 import {asSentence, formatList, labelOf} from "../texts/format";
 import type {Draft} from "./draft";
+import {showOrganisation} from "./readers";
+import {MemberError} from "./revisions";
 
 export type Refusal = Partial<Failure>;
 
-export const isAboutOwner = (refusal?: Refusal): boolean => refusal?.code === "record_foreign";
+export const isAboutOwner = (refusal?: Refusal): boolean =>
+  refusal?.code === "record_foreign" || refusal?.code === "record_not_addressed";
 export const isAboutRevision = (refusal?: Refusal): boolean => refusal?.code === "record_changed";
 export const isAboutReferences = (refusal?: Refusal): boolean =>
   refusal?.code === "record_referred_to";
@@ -24,13 +27,20 @@ function wordReason(subject: string, {code, values = {}, message = ""}: Refusal)
     case "record_referred_to": return t.register.isReferredTo(subject, labelOf(values.referrer));
     case "value_used": return t.register.isUsed(subject);
     case "reference_missing": return t.register.refersToNothing(subject);
+    case "organisation_unknown": return t.register.unknownOrganisation(subject);
+    case "wallet_unknown": return t.register.unknownWallet(subject);
+    case "readers_changed": return t.register.readersChanged(subject);
     default: return asSentence(values.reason ? `${subject} ${values.reason}` : message);
   }
 }
 
 /** A message that the author of the contract has written keeps its words. */
 export function describeRefusal(refusal: Refusal): string {
+  if (refusal.code === "record_not_addressed") return t.register.isNotAddressed;
   if (isAboutOwner(refusal)) return t.register.isForeign;
+  if (refusal.code === "number_refused") return t.register.numberRefused;
+  if (refusal.code === "reader_missing")
+    return t.register.readerMissing(showOrganisation(refusal.values?.organisation ?? ""));
   if (isAboutRevision(refusal)) return t.register.hasChanged;
   if (refusal.code === "record_locked") return t.signs.refusedAsLocked;
   if (refusal.code === "signer_is_author") return t.signs.isAuthor;
@@ -43,6 +53,14 @@ export function describeRefusal(refusal: Refusal): string {
 
 export const describeFailure = (error: unknown): string =>
   error instanceof RefusedError ? describeRefusal(error.failure) : describeError(error);
+
+/** Returns the member of the record that an error or a failure is about, if it names one. */
+export function findRefusedMember(error: unknown): string | undefined {
+  if (error instanceof MemberError) return error.member;
+  if (error instanceof ArgumentError) return error.path[0] === "record" ? error.path[1] : undefined;
+  const {values}: Refusal = error instanceof RefusedError ? error.failure : Object(error);
+  return values?.path?.split(".")[1];
+}
 
 const listDrafts = (draft: Draft): Draft[] => [draft, ...draft.parts.value.flatMap(listDrafts)];
 
@@ -62,7 +80,8 @@ export function locateRefusal(form: Draft, refusal: Refusal): [Draft, string] | 
       fields.filter((one) => one.place === steps.join("."));
     const steps = path.slice(1).split(".");
     const field = named(steps).length === 1 ? named(steps)[0] : named(steps.slice(0, 1)).at(0);
-    return field && [field, wordReason(labelIn(form.scope, steps, field.collection), refusal)];
+    return field && [field, code === "reader_missing" ? describeRefusal(refusal)
+      : wordReason(labelIn(form.scope, steps, field.collection), refusal)];
   }
   const key = code === "record_exists" ? fields.filter((one) => one.isNewKey) : [];
   const wordUse = key.length > 1 ? t.register.areUsed : t.register.isUsed;

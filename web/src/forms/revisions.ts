@@ -1,13 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 // The arguments of a generated `update`.  It names the revision of the record that the user has
 // seen, so the contract refuses it if a colleague was faster.
+import {findDigests} from "jotchain/disclosures";
 import {FILE_ROOT, isFile} from "jotchain/file_values";
 import {READERS, isRestricted} from "jotchain/schema";
 import type {Action, LedgerFunction} from "jotchain/types";
 import {isPrivate, propertiesOf, propertyOf, withProperties} from "../registers/properties";
 import {REMOVE_FILES, takesFiles} from "../registers/schema";
-import {scopeOf} from "../registers/scope";
-import {describeCollection, entriesOf, itemsOf, memberOf} from "../state/descriptions";
+import {labelIn, scopeOf} from "../registers/scope";
+import {
+  type Verb, describeCollection, entriesOf, itemsOf, memberOf, textOf,
+} from "../state/descriptions";
+import {functions, mayCall, me} from "../state/network";
+import {t} from "../texts";
+import "../texts/en_organisations";
+import {formatList} from "../texts/format";
+import {listFurtherReaders, showOrganisation} from "./readers";
+import {REASON, findReason} from "./reason";
+
+const hasDigests = (value: unknown): boolean => findDigests(value).length > 0;
 
 export const revisionOf = (record: unknown): number => Number(memberOf(record, "revision") ?? 0);
 
@@ -33,22 +44,88 @@ export function withoutRevision(called: LedgerFunction): LedgerFunction {
 const keepStoredFiles = (edited: unknown, stored: unknown): unknown[] => itemsOf(edited).map((file) =>
   itemsOf(stored).find((one) => isFile(one) && one[FILE_ROOT] === memberOf(file, FILE_ROOT)) ?? file);
 
-/** An undefined edit removes its member.  A private value or a file that is left out stays. */
+/** The new values of members.  An undefined value removes its member. */
+type Edits = Map<string, unknown>;
+
+/** Says what the user must do about one member. */
+export class MemberError extends Error {
+  constructor(readonly member: string, message: string) {
+    super(message);
+  }
+}
+
+const findGenerated = (collection: string, verb: Verb): LedgerFunction | undefined =>
+  functions.value.find((called) => scopeOf(called).verb === verb &&
+    scopeOf(called).name === collection && mayCall(called.name));
+
+/** These two return the generated action if the user may call it. */
+export const findCreate = (collection: string): LedgerFunction | undefined =>
+  findGenerated(collection, "create");
+export const findUpdate = (collection: string): LedgerFunction | undefined =>
+  findGenerated(collection, "update");
+
+/** Returns the members that name a reader, and that the edits change. */
+const listChangedReaders = (collection: string, stored: unknown, edits: Edits): string[] =>
+  describeCollection(collection).readers
+    .filter((name) => edits.has(name) && edits.get(name) !== memberOf(stored, name));
+
+/** Returns "" unless the edits replace an organisation that reads the private values. */
+export function warnOfFormerReaders(collection: string, stored: unknown, edits: Edits): string {
+  const former = listChangedReaders(collection, stored, edits)
+    .map((name) => textOf(memberOf(stored, name)))
+    .filter((id) => id && id !== me.value?.organisation);
+  return former.length > 0 ? t.readers.formerKeep(formatList(former.map(showOrganisation))) : "";
+}
+
+/** A value has the readers of the call that has brought it, so new readers need it again. */
+function repeatPrivateValues(
+  called: LedgerFunction, stored: unknown, edits: Edits, shown: unknown,
+): [string, unknown][] {
+  const properties = propertiesOf(propertyOf(called.params, "record"));
+  return entriesOf(stored)
+    .filter(([name, value]) => properties.has(name) && !edits.has(name) && hasDigests(value))
+    .map(([name]) => {
+      const value = memberOf(shown, name);
+      if (value === undefined || hasDigests(value))
+        throw new MemberError(name, t.readers.needsValue(labelIn(scopeOf(called), [name])));
+      return [name, value];
+    });
+}
+
+/** The values that are replaced decide, or else all private values of the record. */
+function listKeptReaders(stored: unknown, edits: Edits): string[] {
+  const replaced = [...edits.keys()].map((name) => memberOf(stored, name)).filter(hasDigests);
+  return listFurtherReaders(replaced.length > 0 ? replaced : stored);
+}
+
+/**
+ * Returns the update of some members.  `stored` has digests, and `shown` the private values that
+ * the user can read.  A private value or a file that is left out stays, and a new one gets the
+ * readers of the old one.  If a member that names a reader changes, the record alone says who
+ * reads, and all private values are submitted again.  Throws MemberError if one is not known.
+ */
 export function makeUpdate(
-  called: LedgerFunction, stored: unknown, edits: Map<string, unknown>,
+  called: LedgerFunction, stored: unknown, edits: Edits,
+  {shown, reason}: {shown?: unknown; reason?: string} = {},
 ): Action {
   const properties = propertiesOf(propertyOf(called.params, "record"));
+  const hasNewReaders = listChangedReaders(scopeOf(called).name, stored, edits).length > 0;
   const takes = ([name]: [string, unknown]): boolean => properties.has(name);
   const kept = entriesOf(stored).filter(takes)
     .filter(([name]) => !isPrivate(properties.get(name)!) && !takesFiles(properties.get(name)!));
   const edited = [...edits].filter(takes).map(([name, value]): [string, unknown] => {
     const schema = properties.get(name)!;
     if (schema.items && takesFiles(schema))
-      return [name, keepStoredFiles(value, memberOf(stored, name))];
+      return [name, keepStoredFiles(value, hasNewReaders ? [] : memberOf(stored, name))];
     return [name, value ?? (isPrivate(schema) ? [] : undefined)];
   });
   const removed = edited.filter(([name, value]) => !value && takesFiles(properties.get(name)!));
   if (removed.length > 0) edited.push([REMOVE_FILES, removed.map(([name]) => name)]);
-  return {action: called.name, record: Object.fromEntries([...kept, ...edited]),
-    revision: revisionOf(stored), ...isRestricted(called.params) && {[READERS]: []}};
+  if (hasNewReaders) edited.push(...repeatPrivateValues(called, stored, edits, shown));
+  return {
+    action: called.name, record: Object.fromEntries([...kept, ...edited]),
+    revision: revisionOf(stored), ...reason && findReason(called) && {[REASON]: reason},
+    ...isRestricted(called.params) &&
+      {[READERS]: hasNewReaders ? [] : listKeptReaders(stored, edits)},
+  };
 }

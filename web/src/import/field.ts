@@ -44,6 +44,13 @@ export class Field {
     return (this.isText ? t.import.mustHave : t.forms.mustBe)(this.label, limits);
   }
 
+  /** Dates and numbers keep the spelling that is saved.  A time or an id would tell nothing. */
+  show(value: unknown): string {
+    const {schema: {format = ""}, type} = this.#draft;
+    const isTranslated = ["instant", "organisation", "wallet"].includes(format) && !!value;
+    return (isTranslated && type.show?.(asText(value))) || asText(value);
+  }
+
   getFrom(values: unknown) {
     return this.steps.reduce(memberOf, values);
   }

@@ -88,7 +88,9 @@ export class Journal {
   }
 
   async #identify(row: Finding) {
-    return row.fingerprint ??= await this.fingerprint(row.given ?? row.action);
+    const values = row.given ?? row.action;
+    row.fingerprint ??= await this.fingerprint(row.occurrence ? [values, row.occurrence] : values);
+    return row.fingerprint;
   }
 
   /** Gives a receipt to each row that an earlier import has saved. */

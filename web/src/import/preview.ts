@@ -32,6 +32,8 @@ export type CheckedRow = {
   record?: string; changes?: Difference[]; gas?: number;
   /** The row only writes its values to a record that has others.  Repeating it is safe. */
   only_assigns?: boolean;
+  /** How many earlier rows have the same values.  Only rows without a running number can. */
+  occurrence?: number;
   /** Rows with a lower one must be sent first. */
   level?: number;
 };
@@ -39,7 +41,9 @@ export type Options = {
   sheet?: string; encoding?: string; date_order?: string; decimal_mark?: string;
   header_row?: number; maps?: string[]; joins?: string[];
   check?: boolean; edits?: {row: number; column: number; text: string}[]; left_out?: number[];
-  allow_revert?: boolean; restore_erased?: boolean;
+  allow_revert?: boolean; restore_erased?: boolean; add_unnumbered?: boolean;
+  /** The node proposes the user's own zone for times without one. */
+  time_zone?: string; own_time_zone?: string;
 };
 export type LastLine = Partial<Problem> & {refusal?: NodeRemark};
 type Line = LastLine & {file?: Layout; checked?: number; rows?: CheckedRow[]; done?: boolean};

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Says the remarks of the node in the user's language, with the labels and controls of the page.
 import {hasStatus} from "jotchain/errors";
+import {labelIn, scopeOf} from "../registers/scope";
 import {describeError} from "../state/errors";
 import {t} from "../texts";
 import {asSentence} from "../texts/format";
@@ -12,7 +13,8 @@ const keyOf = (record: unknown = "") => String(record).replace(/^[^/]*\//, "");
 
 export function describeRemark({code, message, params}: NodeRemark, source?: Source): string {
   const field = source?.findField(params.field);
-  const label = field?.label ?? String(params.label ?? "");
+  const label = field?.label ?? (source && params.member
+    ? labelIn(scopeOf(source.target), [String(params.member)]) : String(params.label ?? ""));
   if (field && ["invalid", "not_a_date", "not_a_whole_number"].includes(code))
     return field.describeLimits();
   if (code === "missing") return t.forms.missing(label);

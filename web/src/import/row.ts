@@ -6,7 +6,7 @@ export type Remark = {text: string; column?: number};
 /** `action` is the position of the row in the transaction. */
 export type Receipt = {transaction: string; action: number; height?: number};
 /** What a row does only if the user allows it. */
-export type Risk = "restore" | "revert" | "repeat";
+export type Risk = "restore" | "revert" | "repeat" | "unnumbered";
 
 /** What the node and the journal say about a row. */
 export type Finding = CheckedRow & {

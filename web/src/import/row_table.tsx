@@ -8,7 +8,7 @@ import {Button} from "../ui/basics";
 import {Value} from "../widgets/values";
 import type {Job} from "./job";
 import type {Difference} from "./preview";
-import {type Finding, type Row, asText, isChange} from "./row";
+import {type Finding, type Row, isChange} from "./row";
 import type {Source} from "./source";
 
 const PAGE_ROWS = 10;
@@ -69,7 +69,7 @@ function SavedValue(props: {source: Source; finding: Finding; column: number}) {
   const {source, finding, column} = props;
   const field = source.findField(source.layout.value!.columns[column].field)!;
   const cell = finding.cells[column]?.trim();
-  const value = asText(field.getFrom(finding.action));
+  const value = field.show(field.getFrom(finding.action));
   const isShown = !field.isText && cell && value && value !== cell;
   return isShown ? <p class="hint">{t.import.readAs(value)}</p> : null;
 }

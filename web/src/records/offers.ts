@@ -42,7 +42,8 @@ function makeOffer(called: LedgerFunction, collection: string, value: unknown): 
   if (described?.verb) {
     const {verb, sign} = described;
     const isUsable = verb !== "update" || propertyOf(called.params, "record").type === "object";
-    if (described.collection !== collection || verb === "create" || !isUsable) return;
+    if (described.collection !== collection || !isUsable) return;
+    if (verb === "create" || verb === "recompute") return;
     return {called, verb, sign: sign?.name,
       label: t.register.verbs[verb] + (sign ? `: ${sign.meaning}` : "")};
   }
@@ -85,7 +86,8 @@ async function findRefusal(
     (await client.dryRun(completeForDryRun(called, action), {signal})).failure;
   const isDescribed = !!describeAction(called.name);
   // An action that takes values of an organisation is never `for any owner`.
-  if (isForeign(record) && isRestricted(called.params) && (verb === "update" || argument === "id"))
+  if (isForeign(record) && isRestricted(called.params) && (verb === "update" || argument === "id") &&
+    !describeAction(called.name)?.isForAddressee)
     return {code: "record_foreign"};
   if (isDescribed && verb === "update") {
     if (listGivenSignOffs(record.collection, record.stored).some(({locks}) => locks))

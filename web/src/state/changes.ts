@@ -26,6 +26,8 @@ export type Description = {
   link?: string;
   /** The records that show the badge of this change. */
   records?: RecordName[];
+  /** Returns a better description when the transaction has a receipt. */
+  describeApplied?: (transaction: Transaction) => Description;
 };
 
 /** Something that the user should check although the change is saved. */
@@ -91,7 +93,11 @@ export class Change {
   /** Why the node has not accepted it. */
   error?: unknown;
 
-  constructor(readonly description: Description) {}
+  #describeApplied: Description["describeApplied"];
+
+  constructor(public description: Description) {
+    this.#describeApplied = description.describeApplied;
+  }
 
   /** Waits for a block.  Returns false if the change is refused instead. */
   async waitUntilSaved() {
@@ -174,6 +180,8 @@ export class Change {
     const outcome = decideOutcome(transaction);
     if (outcome === "lost" || outcome === "refused")
       return this.#refuse(asSentence(failure?.message ?? reason ?? t.states.refused));
+    if (outcome !== "waiting")
+      this.description = this.#describeApplied?.(transaction) ?? this.description;
     // No event says that a second node has received the block.
     if (status === "in_block" && !shared) setTimeout(notify, 500, [id]);
     const state = outcome !== "waiting" && transaction.private === "only_here" ? "alone" : outcome;

@@ -39,11 +39,19 @@ export type Description = {
   /** Earlier private values stay for these years, or else until they are erased. */
   history?: {years?: number};
   signs: SignOff[];
+  /** The contract gives the key, which is a running number.  The pattern can be empty. */
+  number?: {pattern: string};
+  /** The formula of each member that the contract computes. */
+  computed: Map<string, string>;
+  /** The members that name an organisation that reads the private values, besides the owner. */
+  readers: string[];
+  /** The successor of each member that can no longer be changed. */
+  replaced: Map<string, string>;
   /** The description as the contract has it, for the functions of the library. */
   entry: unknown;
 };
 
-const VERBS = ["create", "update", "delete", "erase", "sign", "unsign"] as const;
+const VERBS = ["create", "update", "delete", "erase", "sign", "unsign", "recompute"] as const;
 export type Verb = typeof VERBS[number];
 
 export type ActionDescription = {
@@ -52,9 +60,16 @@ export type ActionDescription = {
   order: string[];
   /** The sign-off that it gives or withdraws. */
   sign?: SignOff;
+  /** It also changes records of other owners, if they name the caller's organisation. */
+  isForAddressee?: boolean;
 };
 
-export type SavedView = {name: string; collection: string; sort: string; where: unknown[]};
+export type SavedView = {
+  name: string; collection: string; sort: string; where: unknown[];
+  attention: boolean; columns: string[];
+  /** It is empty, `MEMBER`, `month:MEMBER` or `year:MEMBER`. */
+  group: string;
+};
 
 /** The newest first, because a contract can take over the collection of a retired one. */
 export const contracts = signal<Contract[]>([]);
@@ -69,6 +84,8 @@ const partOf = (contract: unknown, name: string): unknown =>
 function readDescription(contract: Contract | undefined, name: string): Description {
   const entry = memberOf(contract?.collections, name);
   const part = (member: string): unknown => memberOf(entry, member);
+  const textsByName = (member: string): Map<string, string> =>
+    new Map(entriesOf(part(member)).map(([key, text]) => [key, textOf(text)]));
   return {
     name, contract: contract?.name ?? "", text: textOf(part("description")),
     schema: Object(part("schema")), required: textsOf(memberOf(part("schema"), "required")),
@@ -82,7 +99,10 @@ function readDescription(contract: Contract | undefined, name: string): Descript
     was: new Map(entriesOf(part("was")).map(([member, names]) => [member, textsOf(names)])),
     history: isObject(part("history"))
       ? {years: Number(memberOf(part("history"), "years")) || undefined} : undefined,
-    signs: listSignOffs(entry), entry,
+    number: isObject(part("number"))
+      ? {pattern: textOf(memberOf(part("number"), "pattern"))} : undefined,
+    computed: textsByName("computed"), replaced: textsByName("replaced"),
+    readers: textsOf(part("readers")), signs: listSignOffs(entry), entry,
   };
 }
 
@@ -118,7 +138,8 @@ export function describeAction(name: string): ActionDescription | undefined {
   const sign = describeCollection(collection).signs
     .find((one) => one.name === memberOf(action, "sign"));
   return verb && owns(contract, collection) ? {verb, collection, order: [], sign}
-    : {collection: "", order: textsOf(memberOf(action, "order"))};
+    : {collection: "", order: textsOf(memberOf(action, "order")),
+      isForAddressee: textsOf(memberOf(action, "for")).length > 0};
 }
 
 /** Also those of retired contracts, whose certificates stay valid. */
@@ -136,6 +157,8 @@ export const savedViews = computed(() => current.value.flatMap((contract) =>
   itemsOf(partOf(contract, "views")).map((view): SavedView => ({
     name: textOf(memberOf(view, "name")), collection: textOf(memberOf(view, "collection")),
     sort: textOf(memberOf(view, "sort")), where: itemsOf(memberOf(view, "where")),
+    attention: memberOf(view, "attention") === true, columns: textsOf(memberOf(view, "columns")),
+    group: textOf(memberOf(view, "group")),
   })).filter(({name, collection}) => name && owns(contract, collection))));
 
 /** The label of one record of a collection. */

@@ -217,6 +217,13 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
   readers: {
     title: "Wer die privaten Werte lesen kann",
     only: (names) => `Die privaten Werte, die Sie hier eingeben, sind nur für ${names} lesbar.`,
+    namedIn: (label) => `die Organisation in „${label}“`,
+    earlierStay: "Wer einen früheren Wert lesen konnte, behält ihn.",
+    formerKeep: (names) =>
+      `Für ${names} bleiben die privaten Werte von vor dieser Änderung lesbar.`,
+    needsValue: (label) => "Der Kreis der Lesenden ändert sich, daher werden die privaten Werte " +
+      `neu gespeichert. „${label}“ können Sie nicht lesen. Geben Sie den Wert neu ein, oder ` +
+      "leeren Sie ihn.",
     also: "Auch diese Organisationen dürfen sie lesen. Das lässt sich nicht zurücknehmen.",
     limit: (count) => `Sie können höchstens ${count} wählen.`,
     common: "Die privaten Werte sind nicht auf Ihre Organisation beschränkt. Jedes Mitglied mit " +

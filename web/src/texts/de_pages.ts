@@ -99,6 +99,21 @@ const texts: PageTexts = {
       several_columns: ({label}) => `Mehrere Spalten passen zu „${label}“. Welche ist es?`,
       several_fields: ({column}) => `Was bedeutet die Spalte „${column}“?`,
       join: ({label}) => `Welche Spalten ergeben „${label}“?`,
+      time_zone_of_times: ({label}) => `In welcher Zeitzone stehen die Zeiten in „${label}“?`,
+      not_a_time: ({label}) => `„${label}“ muss ein Tag mit Uhrzeit sein, etwa 31.12.2027 14:30.`,
+      skipped_time: ({label}) =>
+        `„${label}“ ist eine Uhrzeit, die es wegen der Zeitumstellung nicht gibt.`,
+      repeated_time: ({label}) => `„${label}“ kommt wegen der Zeitumstellung zweimal vor. Die ` +
+        "frühere Zeit wird gespeichert. Ergänzen Sie für die spätere den Versatz, etwa +01:00.",
+      no_time: ({label}) => `„${label}“ hat keine Uhrzeit. Gespeichert wird Mitternacht.`,
+      unknown_party: ({label, meant}) => `${label}: Niemand hat diesen Namen oder diese ID.` +
+        (meant ? ` Meinten Sie ${meant}?` : ""),
+      ambiguous_party: ({label}) => `${label}: Mehrere haben diesen Namen. Schreiben Sie die ID.`,
+      similar_party: ({label, meant}) => `„${label}“ wird als ${meant} gelesen.`,
+      no_number: () => "Die Zeile hat keine laufende Nummer, und die Sammlung hat schon Einträge. " +
+        "Sie könnte einer davon sein.",
+      computed_differs: ({label, value}) =>
+        `„${label}“ wird berechnet, daher zählt diese Zelle nicht. Das Ergebnis ist ${value || "leer"}.`,
       date_order: ({label}) => `In welcher Reihenfolge ist „${label}“ geschrieben?`,
       decimal_mark: ({label}) => `Welches Zeichen steht in „${label}“ vor den Nachkommastellen?`,
       title_row: ({row}) => `Zeile ${row} sieht wie ein Titel aus und wird übersprungen.`,
@@ -175,6 +190,7 @@ const texts: PageTexts = {
     allow: {
       restore: "Auch Zeilen speichern, die gelöschte Werte wiederherstellen",
       revert: "Auch Zeilen speichern, die eine Korrektur rückgängig machen",
+      unnumbered: "Zeilen ohne laufende Nummer als neue Einträge anlegen",
       repeat: "Die Zeilen des früheren Imports ein zweites Mal speichern",
     },
     save: (count: string) => count === "1" ? "1 Zeile speichern" : `${count} Zeilen speichern`,

@@ -44,7 +44,7 @@ const texts: RegisterTexts = {
     variables: {caller: "Ihr Wallet", organisation: "Ihre Organisation"},
 
     verbs: {update: "Korrigieren", delete: "Löschen", erase: "Private Werte löschen",
-      sign: "Abzeichnen", unsign: "Abzeichnung zurücknehmen"},
+      sign: "Abzeichnen", unsign: "Abzeichnung zurücknehmen", recompute: "Neu berechnen"},
     onRecord: (verb) => `Öffnen Sie einen Eintrag und wählen Sie „${verb}“`,
     deleteTitle: (what) => `${what} löschen?`,
     deleteEffect: "Ein gelöschter Eintrag verschwindet aus allen Listen. Sein Verlauf bleibt und " +
@@ -88,6 +88,9 @@ const texts: RegisterTexts = {
     decimal: (decimals, example) =>
       `eine Zahl wie ${example} mit höchstens ${decimals} Nachkommastelle${decimals === 1 ? "" : "n"}`,
     instant: (example) => `ein Tag mit Uhrzeit wie ${example}`,
+    chooseFromList: (label) => `${label}: Wählen Sie aus der Liste.`,
+    numberFollows: (label) => `„${label}“ wird beim Speichern vergeben.`,
+    computed: (formula) => `Das wird beim Speichern berechnet: ${formula}`,
     calendar: (label) => `Kalender für ${label}`,
     defaultDay: (day) => `Bleibt das Feld leer, wird der ${day} gespeichert.`,
     hasDefault: "Bleibt das Feld leer, wird es für Sie ausgefüllt.",
@@ -96,6 +99,16 @@ const texts: RegisterTexts = {
     refersToNothing: (label) => `${label}: Wählen Sie einen Eintrag aus der Liste.`,
     isReferredTo: (record, collection) =>
       `${record} lässt sich nicht löschen, solange ein Eintrag in „${collection}“ darauf verweist.`,
+    unknownOrganisation: (label) =>
+      `${label}: Diese Organisation ist unbekannt oder gesperrt. Wählen Sie eine andere.`,
+    unknownWallet: (label) =>
+      `${label}: Diese Person ist unbekannt oder kein Mitglied mehr. Wählen Sie eine andere.`,
+    readersChanged: (label) =>
+      `„${label}“ bekommt andere Lesende. Geben Sie den Wert neu ein, oder leeren Sie ihn.`,
+    readerMissing: (name) => `Die privaten Werte müssen für ${name} lesbar sein. Vielleicht wurde ` +
+      "der Eintrag gerade geändert. Sehen Sie ihn an, und versuchen Sie es noch einmal.",
+    numberRefused: "Diese laufende Nummer lässt sich nicht wählen. Ohne sie wird die nächste vergeben.",
+    isNotAddressed: "Dieser Eintrag ist nicht an Ihre Organisation gerichtet.",
     isForeign: "Dieser Eintrag gehört einer anderen Organisation.",
     hasChanged: "Jemand hat diesen Eintrag gerade geändert. Prüfen Sie ihn und versuchen Sie es erneut.",
     notSaved: (title) => `Ihre Korrektur von ${title} wurde nicht gespeichert.`,

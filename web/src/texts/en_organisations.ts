@@ -171,6 +171,12 @@ const texts = {
   readers: {
     title: "Who can read the private values",
     only: (names: string) => `Only ${names} can read the private values that you enter here.`,
+    namedIn: (label: string) => `the organisation in “${label}”`,
+    earlierStay: "Anyone who could read an earlier value keeps it.",
+    formerKeep: (names: string) =>
+      `${names} can still read the private values as they were before this change.`,
+    needsValue: (label: string) => "The readers change, so the private values must be saved " +
+      `again. You cannot read ${label}. Enter it again, or empty it.`,
     also: "Also let these organisations read them. You cannot take that back.",
     limit: (count: number) => `You can choose at most ${count}.`,
     common: "The private values are not limited to your organisation. Every member with the " +

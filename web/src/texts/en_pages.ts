@@ -87,6 +87,22 @@ const texts = {
       several_columns: ({label}: Values) => `Several columns can mean ${label}. Which one is it?`,
       several_fields: ({column}: Values) => `What does the column ${column} mean?`,
       join: ({label}: Values) => `Which columns make up ${label}?`,
+      time_zone_of_times: ({label}: Values) => `In which time zone are the times in ${label}?`,
+      not_a_time: ({label}: Values) =>
+        `${label} must be a day and a time, such as 2027-12-31 14:30.`,
+      skipped_time: ({label}: Values) =>
+        `${label} is a time that does not exist, because the clocks were put forward.`,
+      repeated_time: ({label}: Values) => `${label} occurs twice, because the clocks were put ` +
+        "back. The earlier one is saved. For the later one, add its offset, such as +01:00.",
+      no_time: ({label}: Values) => `${label} has no time of day, so midnight is saved.`,
+      unknown_party: ({label, meant}: Values) => `${label}: nobody has this name or ID.` +
+        (meant ? ` Did you mean ${meant}?` : ""),
+      ambiguous_party: ({label}: Values) => `${label}: several have this name. Write the ID.`,
+      similar_party: ({label, meant}: Values) => `${label} is read as ${meant}.`,
+      no_number: () => "The row has no running number, and the collection already has records. " +
+        "It may be one of them.",
+      computed_differs: ({label, value}: Values) =>
+        `${label} is calculated, so this cell is ignored. The result is ${value || "empty"}.`,
       date_order: ({label}: Values) => `In which order is ${label} written?`,
       decimal_mark: ({label}: Values) => `Which sign comes before the decimals in ${label}?`,
       title_row: ({row}: Values) => `Row ${row} looks like a title, and is skipped.`,
@@ -158,6 +174,7 @@ const texts = {
     allow: {
       restore: "Also save rows that bring back erased values",
       revert: "Also save rows that undo a correction",
+      unnumbered: "Add the rows without a running number as new records",
       repeat: "Save the rows of the earlier import a second time",
     },
     save: (count: string) => count === "1" ? "Save 1 row" : `Save ${count} rows`,

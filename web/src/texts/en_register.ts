@@ -47,7 +47,7 @@ const texts = {
     variables: {caller: "you", organisation: "your organisation"},
 
     verbs: {update: "Correct", delete: "Delete", erase: "Erase private values", sign: "Sign",
-      unsign: "Withdraw sign-off"},
+      unsign: "Withdraw sign-off", recompute: "Recalculate"},
     onRecord: (verb: string): string => `Open a record, or tick several, and choose “${verb}”`,
     deleteTitle: (what: string): string => `Delete ${what}?`,
     deleteEffect: "A deleted record leaves all lists. Its history stays, and shows its public values.",
@@ -89,6 +89,9 @@ const texts = {
     decimal: (decimals: number, example: string): string =>
       `a number with at most ${decimals} ${decimals === 1 ? "decimal" : "decimals"}, such as ${example}`,
     instant: (example: string): string => `a day and a time such as ${example}`,
+    chooseFromList: (label: string): string => `${label}: choose one from the list.`,
+    numberFollows: (label: string): string => `${label} is given when you save.`,
+    computed: (formula: string): string => `It is calculated when you save: ${formula}`,
     calendar: (label: string): string => `Calendar for ${label}`,
     defaultDay: (day: string): string => `If you leave it empty, ${day} is saved.`,
     hasDefault: "If you leave it empty, it is filled in for you.",
@@ -97,6 +100,16 @@ const texts = {
     refersToNothing: (label: string): string => `${label}: choose a record from the list.`,
     isReferredTo: (record: string, collection: string): string =>
       `${record} cannot be deleted while a record in ${collection} refers to it.`,
+    unknownOrganisation: (label: string): string =>
+      `${label}: this organisation is unknown or suspended. Choose another one.`,
+    unknownWallet: (label: string): string =>
+      `${label}: this person is unknown or no longer a member. Choose another one.`,
+    readersChanged: (label: string): string =>
+      `${label} gets other readers. Enter the value again, or empty it.`,
+    readerMissing: (name: string): string => `${name} must be able to read the private values. ` +
+      "The record may have changed just now. Look at it, and try again.",
+    numberRefused: "This running number cannot be chosen. Leave it out to get the next one.",
+    isNotAddressed: "This record is not addressed to your organisation.",
     isForeign: "This record belongs to another organisation.",
     hasChanged: "Somebody has changed this record just now. Look at it, and try again.",
     notSaved: (title: string): string => `Your correction of ${title} was not saved.`,

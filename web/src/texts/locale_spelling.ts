@@ -21,3 +21,12 @@ export function formatDecimalIn(locale: string, decimal: string, useGrouping = t
     : sign + BigInt(whole).toLocaleString(locale, {useGrouping}) +
       findSign(locale, "decimal") + fraction;
 }
+
+/** Names the offset of the time zone, which is the user's by default.  Leaves out 0 seconds. */
+export function formatInstantIn(locale: string, instant: string, timeZone?: string): string {
+  if (!isExistingDay(instant.slice(0, 10)) || isNaN(Date.parse(instant))) return instant;
+  return new Date(instant).toLocaleString(locale, {
+    year: "numeric", month: "short", day: "numeric", hour: "2-digit", minute: "2-digit",
+    second: instant.endsWith(":00Z") ? undefined : "2-digit",
+    timeZone, timeZoneName: timeZone ? "short" : "shortOffset"});
+}

@@ -39,7 +39,7 @@ function isMonthFirst(text: string, first: number, second: number): boolean | un
  * Reads year-month-day, or day and month before the year.  The browser's locale gives the order of
  * these two if both are numbers.  Any other text is returned as it is.
  */
-function parseDate(text: string): string {
+export function parseDate(text: string): string {
   const parts = text.split(/[\s.,/-]+/);
   if (parts.length !== 3) return text;
   const hasYearFirst = /^\d{4}$/.test(parts[0]);

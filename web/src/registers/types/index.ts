@@ -7,6 +7,7 @@ import {DATE_TYPE, PRESUMED_DATE_TYPE} from "./date";
 import {makeDecimalType} from "./decimal";
 import {INSTANT_TYPE} from "./instant";
 import {makeIntegerType} from "./integer";
+import {ORGANISATION_TYPE, WALLET_TYPE} from "./parties";
 import {makeTextType} from "./text";
 import type {ValueType} from "./value_type";
 
@@ -16,6 +17,8 @@ export function typeOf(schema: Schema, name: string, scope: Scope): ValueType {
   if (schema.type === "integer") return makeIntegerType(schema);
   if (format === "date") return DATE_TYPE;
   if (format === "instant") return INSTANT_TYPE;
+  if (format === "organisation") return ORGANISATION_TYPE;
+  if (format === "wallet") return WALLET_TYPE;
   if (format === "decimal" && /^[1-9]$/.test(detail)) return makeDecimalType(Number(detail));
   if (isPresumedDate(name, schema, scope)) return PRESUMED_DATE_TYPE;
   return makeTextType(schema,

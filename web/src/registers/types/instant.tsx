@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Times in the user's time zone.  The ledger has texts in UTC, such as "2027-01-25T13:30:00Z".
 import {findFormatMismatch} from "jotchain/formats";
+import type {VNode} from "preact";
 import {t} from "../../texts";
 import "../../texts/en_register";
-import {type ValueType, makeAttributes} from "./value_type";
+import {formatInstantIn} from "../../texts/locale_spelling";
+import {formatDate, parseDate} from "./date";
+import {type InputProps, type ValueType, makeAttributes} from "./value_type";
 
 const isInstant = (text: string): boolean => !findFormatMismatch("instant", text);
 const writeInstant = (time: Date): string => time.toJSON()?.replace(/\.\d+/, "") ?? "";
@@ -24,17 +27,25 @@ function edit(stored: string): string {
 
 /** Without an offset, it is the user's local time.  Any other text is returned as it is. */
 function read(text: string): string {
-  const [, day, clock, seconds = ":00", zone = ""] =
-    /^(\S{10})[ T](\d\d:\d\d)(:\d\d)? ?(Z|[+-]\d\d:\d\d)?$/.exec(text) ?? [];
-  const time = `${day}T${clock}${seconds}`;
-  return (isInstant(`${time}Z`) && writeInstant(new Date(time + zone))) || text;
+  const [, day = "", clock = "", seconds = ":00", zone = ""] =
+    /^(.+?),?[ T](\d?\d:\d\d)(:\d\d)? ?(Z|[+-]\d\d:\d\d)?$/.exec(text) ?? [];
+  const time = `${parseDate(day)}T${clock.padStart(5, "0")}${seconds}`;
+  const instant = isInstant(`${time}Z`) && writeInstant(new Date(time + zone));
+  // The browser would move a time that the clocks skip in spring.
+  return instant && (zone || edit(instant).startsWith(time.replace("T", " "))) ? instant : text;
+}
+
+/** The stored spelling shows how the text was understood. */
+function Input(props: InputProps): VNode {
+  const respell = (stored = read(props.value.trim())): unknown =>
+    isInstant(stored) && edit(stored) !== props.value && props.onChange(edit(stored));
+  return <input {...makeAttributes(props)} onBlur={() => respell()}/>;
 }
 
 export const INSTANT_TYPE: ValueType = {
-  edit, read, condition: "range", cellClass: "whole",
-  show: (stored) => isInstant(stored) ? formatInstant(Date.parse(stored) / 1000) : stored,
-  describeLimits: () => t.register.instant("2027-12-31 14:30"),
+  edit, read, Input, condition: "range", cellClass: "whole",
+  show: (stored) => formatInstantIn(t.locale, stored),
+  describeLimits: () => t.register.instant(`${formatDate("2027-12-31")} 14:30`),
   findFault: (value, label, limits) =>
     isInstant(String(value)) ? "" : t.forms.mustBe(label, limits),
-  Input: (props) => <input {...makeAttributes(props)}/>,
 };

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+// One member of a record, as a cell of a table edits it.  It is the field that a form has.
+import type {LedgerFunction} from "jotchain/types";
+import type {VNode} from "preact";
+import {propertiesOf, propertyOf} from "../registers/properties";
+import {scopeOf} from "../registers/scope";
+import {describeCollection} from "../state/descriptions";
+import type {Control} from "../ui/field";
+import {Draft} from "./draft";
+import {Input} from "./fields";
+import {withoutRevision} from "./revisions";
+
+/** `called` is a generated `create` or `update`.  Returns nothing if it cannot set the member. */
+export function makeCellDraft(
+  called: LedgerFunction, name: string, value?: unknown,
+): Draft | undefined {
+  const scope = scopeOf(called);
+  const record = propertyOf(withoutRevision(called).params, "record");
+  const schema = propertiesOf(record).get(name);
+  if (!schema || (scope.verb === "update" && describeCollection(scope.name).key.includes(name)))
+    return undefined;
+  const draft = new Draft(schema, value,
+    {name, scope, path: ["record", name], isOptional: !record.required?.includes(name)});
+  return draft.isAsked ? draft : undefined;
+}
+
+/** Lists, objects and files need a form. */
+export const isSimple = ({kind}: Draft): boolean => !["array", "object", "file"].includes(kind);
+
+/** Requires: the draft is simple. */
+export function CellInput({draft, control}: {draft: Draft; control?: Partial<Control>}): VNode {
+  const attributes = {id: draft.id, "aria-label": draft.label, "aria-describedby": "",
+    "aria-invalid": !!draft.error.value, ...control};
+  return <Input draft={draft} control={attributes}/>;
+}

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+// Organisations and wallets.  The ledger has their ids, and people see their names.
+import {type ReadonlySignal, computed} from "@preact/signals";
+import type {VNode} from "preact";
+import {members, organisations} from "../../state/network";
+import {t} from "../../texts";
+import "../../texts/en_register";
+import {cleanText, compareTexts} from "../../texts/unicode";
+import type {InputProps, ValueType} from "./value_type";
+
+/** `detail` tells it from others with the same name. */
+type Party = {id: string; name: string; detail: string; isActive: boolean};
+
+/** Returns the parties by id, in the order of their names.  `text` identifies each one. */
+function indexParties(all: Party[]): Map<string, Party & {text: string}> {
+  const uses = new Map<string, number>();
+  for (const {id, name} of all)
+    for (const text of new Set([id, cleanText(name)])) uses.set(text, (uses.get(text) ?? 0) + 1);
+  return new Map(all.toSorted((a, b) => compareTexts(a.name, b.name)).map((one) => {
+    const name = cleanText(one.name);
+    return [one.id, {...one, text: name && uses.get(name) === 1 ? name : one.id}];
+  }));
+}
+
+function makePartyType(all: ReadonlySignal<Party[]>): ValueType {
+  const parties = computed(() => indexParties(all.value));
+  const read = (text: string): string =>
+    [...parties.value.values()].find((one) => one.text === text)?.id ?? text;
+  function show(id: string): string {
+    const {name = id, text = id, detail} = parties.value.get(id) ?? {};
+    return text === id && name !== id ? `${name} (${detail})` : name;
+  }
+  function Input({control, value, onChange}: InputProps): VNode {
+    const chosen = parties.value.get(read(value));
+    const offered = [...parties.value.values()].filter((one) => one.isActive || one === chosen);
+    return <select {...control} value={chosen?.text ?? ""}
+      onChange={(event) => onChange(event.currentTarget.value)}>
+      <option value="">{t.forms.choose}</option>
+      {offered.map(({id, text}) => <option key={id} value={text}>{show(id)}</option>)}
+    </select>;
+  }
+  return {
+    read, show, Input, condition: "oneOf", describeLimits: () => "",
+    edit: (id) => parties.value.get(id)?.text ?? id,
+    findFault: (id, label) => parties.value.has(String(id)) ? "" : t.register.chooseFromList(label),
+  };
+}
+
+export const ORGANISATION_TYPE = makePartyType(computed(() => [...organisations.value.values()]
+  .map(({id, name, suspended}) => ({id, name, detail: id, isActive: !suspended}))));
+
+export const WALLET_TYPE = makePartyType(computed(() => [...members.value.values()]
+  .map(({id, name, revoked, organisation}) => ({id, name, isActive: !revoked,
+    detail: [organisation ?? [], id.slice(0, 8)].flat().join(", ")}))));
