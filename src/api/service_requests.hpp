@@ -22,6 +22,7 @@ enum class WorkerRequest : std::uint8_t {
     list_join_requests,
     add_join_request,
     decline_join_requests,
+    mail,  // any endpoint below /v1/mail
 };
 
 /// A request to read or write a spreadsheet.  Its body can be larger than that of any other.

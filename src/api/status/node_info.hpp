@@ -100,6 +100,17 @@ struct WebhookInfo {
     std::string problem = {};    // why the last attempt has failed, and what to do
 };
 
+/// The daily mail.  It names no server and no address, because anyone may read the status.
+struct MailInfo {
+    std::int64_t subscribers = 0;
+    std::int64_t refused = 0;   // subscribers whose last mail the server has not accepted
+    std::int64_t sent = 0;      // since the node has opened its API
+    std::int64_t failures = 0;  // the same for failed attempts
+    std::string problem = {};   // why nobody gets mail
+
+    [[nodiscard]] bool is_failing() const { return refused > 0 || !problem.empty(); }
+};
+
 /// The contents of .torrent files, by name.
 using TorrentTexts = std::map<std::string, std::shared_ptr<const std::string>>;
 
@@ -152,6 +163,7 @@ struct NodeInfo {
     std::shared_ptr<const VoucherInfo> vouchers;  // may be null
     AttachmentInfo attachments;
     std::vector<WebhookInfo> webhooks;
+    std::optional<MailInfo> mail;
     std::int64_t attempts = 0;  // of the miner, since the start
     std::int64_t attempts_per_second = 0;
     std::int64_t disk_free = 0;         // bytes, on the disk of the data directory

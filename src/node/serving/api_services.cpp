@@ -81,6 +81,7 @@ api::Response ApiServices::answer(api::WorkerRequest what, const api::Request& r
         case add_join_request:
             return join_requests_.add(request, chain::next_block_context(tip, now), cache_);
         case decline_join_requests: return join_requests_.decline(request, tip.state);
+        case mail: break;  // no endpoint asks for it
     }
     std::unreachable();
 }
