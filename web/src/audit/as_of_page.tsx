@@ -83,7 +83,7 @@ function EarlierList({found}: {found: Found}): VNode {
           <p role="status">{(hasMore ? t.audit.firstRecords : t.register.records)(rows.length)}</p>
           <div class="exports">
             <ExportButtons run={async (format) =>
-              (await import("../records/export")).exportRecords(collection, {at}, format, file)}/>
+              (await import("../records/export")).exportRecords(collection, {at}, format, {file})}/>
             <PrintButton run={printAll}/>
           </div>
         </div>

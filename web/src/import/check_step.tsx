@@ -10,7 +10,7 @@ import type {Job} from "./job";
 import {isOpen} from "./preview";
 import {Progress, Stopped} from "./progress";
 import {FileNotes, OpenQuestions, Questions} from "./questions";
-import {type Row, isChange} from "./row";
+import {type Risk, type Row, isChange} from "./row";
 import {RowTable} from "./row_table";
 import type {Asked} from "./source";
 
@@ -35,7 +35,7 @@ function CorrectionsNote({job}: {job: Job}) {
   </Note>;
 }
 
-function Summary({rows}: {rows: Row[]}) {
+export function Summary({rows}: {rows: Row[]}) {
   const open = rows.filter(needsAttention);
   const ready = rows.filter(isChange).length;
   const readyText = ready ? t.import.ready(formatNumber(ready)) : t.import.nothingToSave;
@@ -57,16 +57,17 @@ const LISTS: {name: keyof typeof t.import.lists; counts: RowTest; keeps?: RowTes
   {name: "unchanged", counts: (row) => row.status === "unchanged"},
 ];
 
-function Lists({job}: {job: Job}) {
+export function Lists({job, first}: {job: Job; first?: keyof typeof t.import.lists}) {
   const lists = LISTS.map(({name, counts, keeps}) =>
     ({name, counts, rows: job.rows.value.filter((row) => counts(row) || keeps?.(row))}))
     .filter(({rows}) => rows.length > 0);
-  const [chosen, setChosen] = useState(lists.at(0)?.name);
+  const [chosen, setChosen] = useState(first ?? lists.at(0)?.name);
   if (lists.length === 0) return null;
   const shown = lists.find(({name}) => name === chosen) ?? lists[0];
   return <>
     <div class="segments">{lists.map(({name, rows, counts}) =>
-      <button key={name} aria-pressed={name === shown.name} onClick={() => setChosen(name)}>
+      <button key={name} type="button" aria-pressed={name === shown.name}
+        onClick={() => setChosen(name)}>
         {formatNumber(rows.filter(counts).length)}{" "}
         {t.import.lists[name]}
       </button>)}
@@ -76,8 +77,10 @@ function Lists({job}: {job: Job}) {
   </>;
 }
 
-function Permissions({job}: {job: Job}) {
-  const risks = new Set([...job.rows.value.flatMap(({risk}) => risk ?? []), ...job.allowed].sort());
+/** The user is not asked about the risks in `given`. */
+export function Permissions({job, given}: {job: Job; given?: Risk[]}) {
+  const risks = new Set([...job.rows.value.flatMap(({risk}) => risk ?? []), ...job.allowed]
+    .filter((risk) => !given?.includes(risk)).sort());
   return <div class="after">{[...risks].map((risk) => <label key={risk} class="tickbox">
     <input type="checkbox" checked={job.allowed.has(risk)}
       onChange={({currentTarget}) => job.setAllowed(risk, currentTarget.checked)}/>

@@ -49,7 +49,11 @@ export class Job {
   #timer?: number;
   #reasons = new Map<string, Reason>();  // by the names of their functions
 
-  constructor(readonly source: Source) {
+  /** `title` stands among the user's changes. */
+  constructor(
+    readonly source: Source,
+    readonly title = `${t.navigation.import}: ${labelOf(source.target.name)}`,
+  ) {
     this.#functions = [source.target, ...functions.value];
   }
 
@@ -218,7 +222,6 @@ export class Job {
   }
 
   #showChange(accepted: Accepted) {
-    const title = `${t.navigation.import}: ${labelOf(this.source.target.name)}`;
-    this.lastChange.value = track(accepted, {title});
+    this.lastChange.value = track(accepted, {title: this.title});
   }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The forms that apply an action to one record, or to each of several.
-import type {Action} from "jotchain/types";
+import {signal} from "@preact/signals";
+import {READERS} from "jotchain/schema";
+import type {Action, LedgerFunction} from "jotchain/types";
 import type {VNode} from "preact";
 import {useState} from "preact/hooks";
 import {Call, CallFields} from "../forms/call";
@@ -11,41 +13,90 @@ import {describeFailure} from "../forms/refusals";
 import {makeUpdate, withoutRevision} from "../forms/revisions";
 import {takesFiles} from "../registers/schema";
 import {labelIn, rankIn, scopeOfCollection} from "../registers/scope";
-import {type Description, save} from "../state/changes";
-import {describeCollection, memberOf} from "../state/descriptions";
+import {type Description, save, unlessOffline} from "../state/changes";
+import {describeCollection, memberOf, textsOf} from "../state/descriptions";
 import {linkToList, linkToRecord, navigate} from "../state/router";
 import {t} from "../texts";
-import "../texts/en_register";
+import "../texts/en_transfer";
 import {labelOf} from "../texts/format";
 import {Button, Note} from "../ui/basics";
-import {Sheet, showDialog} from "../widgets/sheet";
+import {Progress} from "../ui/progress";
+import {Sheet, openDialog, showDialog} from "../widgets/sheet";
 import {listErasable} from "./actions";
 import {deletionDay} from "./history";
 import {type Offer, type StoredRecord, listGivenSignOffs, listOffers, nameRecord} from "./offers";
-import {saveEach} from "./save_each";
+import {awaitRefusals, saveEach} from "./save_each";
 
-export type TitledRecord = StoredRecord & {title: string};
-type Props = {
-  offer: Offer; records: TitledRecord[];
-  /** Gets the keys of the records that were refused. */
-  onDone?: (refused: string[]) => void;
-};
+/** `shown` has the private values that the user can read. */
+export type TitledRecord = StoredRecord & {title: string; shown?: unknown};
+/** Gets the keys of the records that were refused, and the other records. */
+export type OnDone = (refused: string[], done: TitledRecord[]) => void;
+type Props = {offer: Offer; records: TitledRecord[]; onDone?: OnDone};
+type MakeActions = (record: TitledRecord) => Action | Action[];
 
-const NAMED_MAX = 10;
+const NAMED_MAX = 10, REFUSALS_MAX = 200;
+
+/** The records of the open sheet, while they are saved. */
+const progress = signal<{records: TitledRecord[]; done: number} | undefined>(undefined);
 
 const describeRecords = (records: TitledRecord[]): string =>
   records.length === 1 ? records[0].title : t.register.records(records.length);
 
-const Names = ({records}: {records: TitledRecord[]}): VNode | null => records.length < 2 ? null
-  : <ul class="names">
+function Names({records}: {records: TitledRecord[]}): VNode | null {
+  if (progress.value?.records === records) return <>
+    <Progress done={progress.value.done} all={records.length} describe={t.batches.progress}/>
+    <p class="hint batches">{t.batches.stopAdvice}</p>
+  </>;
+  return records.length < 2 ? null : <ul class="names">
     {records.slice(0, NAMED_MAX).map(({title}) => <li><bdi>{title}</bdi></li>)}
     {records.length > NAMED_MAX && <li>{t.register.andMore(records.length - NAMED_MAX)}</li>}
   </ul>;
+}
+
+function showRefusals({offer, records}: Props, refusals: Map<string, string>): void {
+  const refused = records.filter(({key}) => refusals.has(key));
+  const partly = offer.verb === "delete" ? t.register.partlyDeleted : t.register.partlyDone;
+  showDialog(<Sheet title={offer.label}>
+    <Note kind="warn" title={partly(records.length - refused.length, records.length)}>
+      {t.register.stillSelected}
+    </Note>
+    <dl class="reasons" tabIndex={0}>{refused.slice(0, REFUSALS_MAX).map(({key, title}) =>
+      <><dt><bdi>{title}</bdi></dt><dd>{refusals.get(key)}</dd></>)}
+    </dl>
+    {refused.length > REFUSALS_MAX && <p>{t.register.andMore(refused.length - REFUSALS_MAX)}</p>}
+  </Sheet>);
+}
+
+/** Closing the sheet stops it.  Returns why it is not done, for each such record. */
+async function applyToEach(
+  records: TitledRecord[], makeActions: MakeActions,
+  describe: (count: number) => Description, seen: LedgerFunction[],
+): Promise<Map<string, string>> {
+  const [actions, refusals] = [new Map<string, Action | Action[]>(), new Map<string, string>()];
+  for (const record of records) {
+    try {
+      actions.set(record.key, makeActions(record));
+    } catch (error) {
+      refusals.set(record.key, describeFailure(error));
+    }
+  }
+  const sheet = openDialog.value;
+  const outcomes = await saveEach(records[0].collection, actions, describe, seen, (done) => {
+    progress.value = {records, done};
+    return done === 0 || openDialog.value === sheet;
+  });
+  // While the node does not answer, the changes wait in this tab.
+  const refused = await unlessOffline(() => awaitRefusals(outcomes));
+  for (const key of actions.keys()) {
+    const refusal = !outcomes.has(key) ? t.batches.stopped
+      : refused?.get(key) ?? outcomes.get(key)!.refusal;
+    if (refusal) refusals.set(key, refusal);
+  }
+  return refusals;
+}
 
 /** The refusal of a single record stays in its form.  Those of several get a report. */
-async function apply(
-  props: Props, makeActions: (record: TitledRecord) => Action | Action[], also?: Offer,
-): Promise<void> {
+async function apply(props: Props, makeActions: MakeActions, also?: Offer): Promise<void> {
   const {offer, records, onDone} = props;
   const [{collection, key}] = records;
   const seen = also ? [offer.called, also.called] : [offer.called];
@@ -54,23 +105,14 @@ async function apply(
   if (records.length === 1) {
     await save(makeActions(records[0]), {records: [{collection, key}],
       ...describe(records[0].title, linkToRecord(collection, key))}, seen);
-    onDone?.([]);
+    onDone?.([], records);
     return;
   }
-  const actions = new Map(records.map((one) => [one.key, makeActions(one)]));
-  const outcomes = await saveEach(collection, actions,
-    (count) => describe(t.register.records(count), linkToList(collection)), seen);
-  const refused = records.filter((one) => outcomes.get(one.key)?.refusal);
-  onDone?.(refused.map((one) => one.key));
-  const partly = offer.verb === "delete" ? t.register.partlyDeleted : t.register.partlyDone;
-  if (refused.length > 0) showDialog(<Sheet title={offer.label}>
-    <Note kind="warn" title={partly(records.length - refused.length, records.length)}>
-      {t.register.stillSelected}
-    </Note>
-    <dl class="reasons">{refused.map((one) =>
-      <><dt><bdi>{one.title}</bdi></dt><dd>{outcomes.get(one.key)!.refusal}</dd></>)}
-    </dl>
-  </Sheet>);
+  const refusals = await applyToEach(records, makeActions,
+    (count) => describe(t.register.records(count), linkToList(collection)), seen)
+    .finally(() => progress.value = undefined);
+  onDone?.([...refusals.keys()], records.filter((one) => !refusals.has(one.key)));
+  if (refusals.size > 0) showRefusals(props, refusals);
 }
 
 /** Says what becomes of the private values. */
@@ -162,9 +204,16 @@ function SameValueSheet(props: Props): VNode {
   const choose = (index: number): unknown => record.parts.value = fields.slice(index, index + 1);
   useState(() => choose(0));
   const [field] = record.parts.value;
-  const submit = (): unknown => call.submit(() => apply(props, ({stored}) => ({
-    ...makeUpdate(called, stored, new Map([[field.name, memberOf(record.value, field.name)]])),
-    ...call.sharedArguments})));
+  function submit(): unknown {
+    const added = call.readers.value;
+    return call.submit(() => apply(props, ({stored, shown}) => {
+      const edits = new Map([[field.name, memberOf(record.value, field.name)]]);
+      const update = call.reason.read()(makeUpdate(called, stored, edits, {shown}));
+      // Each record keeps its own readers.
+      return added.length === 0 ? update
+        : {...update, [READERS]: [...new Set([...textsOf(update[READERS]), ...added])]};
+    }));
+  }
   return <Sheet title={t.forms.correctTitle(describeRecords(records))}
     action={field && t.common.save} onSubmit={submit}>
     <Names records={records}/>

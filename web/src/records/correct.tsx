@@ -89,7 +89,8 @@ async function saveCorrection({called, seen, edits: newEdits, shared, title}: Co
     const stored = await readRecord(collection, key, {private: false});
     if (!stored) throw new Error(t.forms.deletedMeanwhile);
     const missing = savedAt && stored.height >= savedAt ? newEdits : edits;
-    if (takesRevision(called)) return [{...makeUpdate(called, stored.value, missing), ...shared,
+    if (takesRevision(called)) return [{
+      ...makeUpdate(called, stored.value, missing, {shown: seen.value}), ...shared,
       revision: await findRevision(seen, stored.value)}];
     return [{...toArguments(called, key, stored.value, missing), ...shared, action: called.name}];
   }
@@ -193,7 +194,7 @@ export function CorrectSheet(props: CorrectSheetProps & {readers?: string[]}) {
   return <Sheet title={title ?? t.forms.correctTitle(recordTitle)} action={t.common.save}
     onSubmit={submit}>
     {given.length > 0 && <Note kind="warn" title={t.signs.changeRemoves(formatList(given))}/>}
-    <CallFields call={call}
+    <CallFields call={call} record={value}
       fixed={takesRevision(called) ? describeCollection(collection).key : ["id"]}/>
     <p class="hint">{t.forms.staysInHistory}</p>
   </Sheet>;

@@ -47,12 +47,16 @@ function exportCsv(name: string, rows: string[][]): void {
 type WorkbookOptions = {formats?: string[]; labels?: string; at?: number};
 
 /** `file` has no extension.  The node writes a workbook, and only for a user who is signed in. */
+export async function downloadWorkbook(file: string, request: object): Promise<void> {
+  const body = new Blob([JSON.stringify(request)], {type: "application/json"});
+  downloadFile(`${file}.xlsx`, await (await upload("/v1/workbook", body)).blob());
+}
+
 export async function downloadTable(
   name: string, rows: Cell[][], format: ExportFormat, options?: WorkbookOptions, file = name,
 ): Promise<void> {
   if (format === "csv") return exportCsv(`${file}.csv`, rows.map((row) => row.map(String)));
-  const body = new Blob([JSON.stringify({name, rows, ...options})], {type: "application/json"});
-  downloadFile(`${file}.xlsx`, await (await upload("/v1/workbook", body)).blob());
+  await downloadWorkbook(file, {name, rows, ...options});
 }
 
 /** A cell has the names of its files, or the digest of one that the user cannot read. */
@@ -87,8 +91,12 @@ export function toCell(value: unknown, isPrivate: boolean): Cell {
   return typeof value === "object" ? canonicalJson(value) : value as Cell;
 }
 
+/** `hidden` names members that get no column. */
+type Output = {file?: string; hidden?: string[]};
+
 async function exportRows(
-  collection: string, rows: Row<unknown>[], format: ExportFormat, at?: number, file?: string,
+  collection: string, rows: Row<unknown>[], format: ExportFormat, {file, hidden}: Output,
+  at?: number,
 ) {
   const members =
     (await client.collections()).find((one) => one.name === collection)?.members ?? [];
@@ -105,7 +113,8 @@ async function exportRows(
   const hasKeyAsId = rows.every(({key, value}) =>
     memberOf(value, "id") === key && memberOf(value, "key") === undefined);
   if (hasKeyAsId || describeCollection(collection).key.length === 1) names.delete("key");
-  const columns = [...names].filter((column) => !unreadable.has(column))
+  const columns = [...names]
+    .filter((column) => !unreadable.has(column) && !hidden?.includes(column.split(".")[0]))
     .sort().sort((a, b) => rankColumn(collection, a) - rankColumn(collection, b));
   const cells = records.map((record) =>
     columns.map((column) => toCell(record.get(column), privateNames.includes(column))));
@@ -118,11 +127,11 @@ async function exportRows(
 
 /** Downloads all records that the options select.  `key` can have any number of keys. */
 export async function exportRecords(collection: string, options: ListOptions = {},
-  format: ExportFormat = "csv", file = collection) {
+  format: ExportFormat = "csv", output: Output = {}) {
   const {key: keys, sort, ...conditions} = options;
   if (keys) {
     const found = await readRecords(collection, keys, conditions);
-    return exportRows(collection, keys.flatMap((key) => found.get(key) ?? []), format);
+    return exportRows(collection, keys.flatMap((key) => found.get(key) ?? []), format, output);
   }
   // The node can read all pages from one block only if it need not search or sort.
   const isPlain = !sort && Object.values(conditions).every((one) =>
@@ -133,7 +142,7 @@ export async function exportRecords(collection: string, options: ListOptions = {
     if (!sort) rows.sort((a, b) => compareTexts(a.key, b.key));  // as the page shows them
     // No record is missing or repeated, but one that has changed meanwhile can be out of order.
     if (!sort || attempt === SORT_ATTEMPTS_MAX || rows.every((row) => row.height <= height))
-      return exportRows(collection, rows, format,
-        typeof options.at === "number" ? options.at : undefined, file);
+      return exportRows(collection, rows, format, output,
+        typeof options.at === "number" ? options.at : undefined);
   }
 }

@@ -2,6 +2,7 @@
 // Who has changed a record, how and when.
 import {isSealed} from "jotchain";
 import type {Version} from "jotchain/types";
+import type {ComponentChildren as Children} from "preact";
 import {useState} from "preact/hooks";
 import {listMembers, renameMembers} from "../registers/members";
 import {isEmptyList} from "../registers/schema";
@@ -25,13 +26,19 @@ import {
 
 const PAGE_SIZE = 20;
 
-/** Returns the newest `count` versions, the newest first. */
-export async function readVersions(collection: string, key: string, count = Infinity) {
+type VersionOptions = {private?: boolean; isLast?: (version: Version<unknown>) => boolean};
+
+/** Returns the newest `count` versions, the newest first.  `isLast` can end them earlier. */
+export async function readVersions(
+  collection: string, key: string, count = Infinity, {isLast, ...options}: VersionOptions = {},
+) {
   const versions: Version<unknown>[] = [];
   let after: string | undefined;
   do {
     const limit = Math.min(100, count - versions.length);
-    const page = await listVersions(collection, key, {limit, after});
+    const page = await listVersions(collection, key, {...options, limit, after});
+    const last = isLast ? page.versions.findIndex(isLast) : -1;
+    if (last >= 0) return [...versions, ...page.versions.slice(0, last + 1)];
     versions.push(...page.versions);
     after = page.next;
   } while (after && versions.length < count);
@@ -66,10 +73,10 @@ export function compareVersions(collection: string, older: unknown, newer: unkno
 
 type EntryProps = {
   collection: string; version: Version<unknown>; older: unknown; privateNames: string[];
-  titles: Titles;
+  titles: Titles; children: Children;
 };
 
-function Entry({collection, version, older, privateNames, titles}: EntryProps) {
+function Entry({collection, version, older, privateNames, titles, children}: EntryProps) {
   const {name, value, iat, height, actions = []} = version;
   const author = name ?? t.records.theNetwork;
   const differences = compareVersions(collection, older, value);
@@ -94,11 +101,18 @@ function Entry({collection, version, older, privateNames, titles}: EntryProps) {
         {" "}<HeightBadge height={height}/>
       </p>
       {hasOldSecret && <p class="under">{t.records.oldValueUntil(deletionDay(iat))}</p>}
+      {children}
     </div>
   </li>;
 }
 
-export function History({collection, id}: {collection: string; id: string}) {
+type HistoryProps = {
+  collection: string; id: string;
+  /** Returns a button for each version but the newest. */
+  offer?: (version: Version<unknown>) => Children;
+};
+
+export function History({collection, id, offer}: HistoryProps) {
   const [count, setCount] = useState(PAGE_SIZE);
   // The last entry needs one more version to compare with.
   const query = useQuery([collection], async (signal) => {
@@ -114,7 +128,7 @@ export function History({collection, id}: {collection: string; id: string}) {
     <Loaded query={query}>{({versions, titles}) => <>
       <ol class="history">{versions.slice(0, count).map((version, index) =>
         <Entry {...{collection, version, privateNames, titles}}
-          older={versions[index + 1]?.value}/>)}
+          older={versions[index + 1]?.value}>{index > 0 && offer?.(version)}</Entry>)}
       </ol>
       {versions.length > count &&
         <Button onClick={() => setCount(2 * count)}>{t.records.older}</Button>}

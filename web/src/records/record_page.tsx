@@ -1,21 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 // One record of any collection: its members, what refers to it, its actions and its history.
-import type {Collection, Row} from "jotchain/types";
+import type {Collection, Row, Version} from "jotchain/types";
 import type {VNode} from "preact";
 import {StoredReaders, listFurtherReaders} from "../forms/readers";
 import {describeRefusal, isAboutOwner} from "../forms/refusals";
+import {findCreate, revisionOf, takesRevision} from "../forms/revisions";
 import {type Member, toCurrentForm} from "../registers/members";
 import {type Titles, makeTitle, readTitles} from "../registers/titles";
 import {findChange} from "../state/changes";
-import {describeCollection} from "../state/descriptions";
+import {describeCollection, entriesOf, memberOf} from "../state/descriptions";
 import {me, nameOrganisation} from "../state/network";
 import {useQuery} from "../state/query";
 import {listVersions, readRecord} from "../state/records";
 import {linkTo, linkToList} from "../state/router";
 import {t} from "../texts";
-import "../texts/en_register";
+import "../texts/en_transfer";
 import {labelOf, showDirections} from "../texts/format";
 import {Button, Heading, Note} from "../ui/basics";
+import {Menu} from "../ui/menu";
 import {Loaded} from "../widgets/loaded";
 import {showDialog} from "../widgets/sheet";
 import {Badge, HiddenNote, RecordBadge} from "../widgets/values";
@@ -24,11 +26,13 @@ import type {RecordAdditions} from "./additions";
 import {CertifyButton} from "./certify_button";
 import {CorrectSheet} from "./correct";
 import {AsOfButton} from "./days";
+import {findErased, keepsPrivateValues, withoutPrivate} from "./erasures";
 import {History} from "./history";
 import {MemberFacts} from "./member_facts";
 import {MissingRecord} from "./missing_record";
 import {type Offer, findOwner, isForeign, useOffers} from "./offers";
 import {Referring} from "./referring";
+import {openRestore} from "./restore_sheet";
 import {LockNote, SignOffs} from "./sign_offs";
 import {type Signatures, readSignatures} from "./signatures";
 
@@ -40,7 +44,18 @@ type Props = {
 type Found = {
   value?: unknown; stored?: unknown; height: number; titles?: Titles; isDeleted?: boolean;
   signatures?: Signatures;
+  /** The history of the deleted record has nothing left to erase. */
+  isErased?: boolean;
 };
+
+/** Nodes still send an erased value for some days, but it is no value of the record any more. */
+async function hideErased(collection: string, id: string, value: unknown): Promise<unknown> {
+  const erased = await findErased(collection, id);
+  const {versions} = await listVersions(collection, id, {limit: 2, private: false});
+  const stored = toCurrentForm(collection, versions.at(1)?.value);
+  return Object.fromEntries(entriesOf(value).map(([name, member]) =>
+    [name, erased.has(name) ? withoutPrivate(memberOf(stored, name)) : member]));
+}
 
 async function readFound(
   {collection, id, members}: Props, signal: AbortSignal,
@@ -52,8 +67,11 @@ async function readFound(
     titles: await readTitles(members, [shown.value], {signal})};
   const {versions} = await listVersions(collection, id, {limit: 2, signal});
   if (!versions.length) return null;
-  const value = toCurrentForm(collection, versions.find((one) => one.value !== undefined)?.value);
-  return {value, height: versions[0].height, isDeleted: true,
+  const last = toCurrentForm(collection, versions.find((one) => one.value !== undefined)?.value);
+  const {hasPrivate, singular} = describeCollection(collection);
+  const [value, mayErase] = !hasPrivate || !singular || last === undefined ? [last, true]
+    : await Promise.all([hideErased(collection, id, last), keepsPrivateValues(collection, id)]);
+  return {value, height: versions[0].height, isDeleted: true, isErased: !mayErase,
     titles: await readTitles(members, [value], {signal})};
 }
 
@@ -65,8 +83,17 @@ function OfferButton(
     showDialog(<CorrectSheet name={offer.called.name} collection={collection}
       id={key} value={value} recordTitle={title} readers={listFurtherReaders(stored)}/>);
   if (offer.verb === "update") return <Button class="main" onClick={correct}>{offer.label}</Button>;
-  return <Button class={offer.verb === "delete" ? "danger" : undefined}
-    onClick={() => openActionOn(offer, record)}>{offer.label}</Button>;
+  return <Button onClick={() => openActionOn(offer, record)}>{offer.label}</Button>;
+}
+
+const isRare = ({verb}: Offer): boolean => verb === "delete" || verb === "erase";
+
+function RestoreButton({record, version}: {record: TitledRecord; version: Version<unknown>}) {
+  const revision = revisionOf(version.value);
+  return revision === 0 ? null : <Button class="restore unprinted"
+    label={t.restore.restoreRevision(revision)} onClick={() => openRestore(record, revision)}>
+    {t.restore.restore}
+  </Button>;
 }
 
 /** A note already says that a record belongs to another organisation. */
@@ -80,9 +107,10 @@ function Unavailable({offers}: {offers: Offer[]}): VNode | null {
   </details>;
 }
 
-function describeLastValues(collection: string): string {
+function describeLastValues({collection, isErased}: Props & Found): string {
   const {history, hasPrivate} = describeCollection(collection);
   if (!hasPrivate) return t.register.lastValues;
+  if (isErased) return `${t.register.lastValues} ${t.restore.wereErased}`;
   return `${t.register.lastValues} ` +
     (history ? t.register.valuesStay(history.years) : t.register.keptBriefly);
 }
@@ -98,6 +126,12 @@ function Record(props: Props & Found): VNode {
   const offers = (all ?? []).flatMap((offer) => !added.correction ? offer
     : offer.called.name === added.correction ? {...offer, label: t.register.verbs.update} : []);
   const owner = isForeign(record) && findOwner(record);
+  const usable = offers.filter(({refusal, sign, verb}) =>
+    !refusal && !sign && !(verb === "erase" && props.isErased));
+  const toButton = (offer: Offer): VNode =>
+    <OfferButton key={offer.called.name} {...{offer, record, value}}/>;
+  const mayRestore = exists ? usable.some(({called}) => takesRevision(called))
+    : value !== undefined && !owner && !!findCreate(collection);
   return <>
     <Heading title={record.title} back={[linkToList(collection), labelOf(collection)]}
       under={<RecordBadge collection={collection} id={id} height={height}/>}>
@@ -105,8 +139,12 @@ function Record(props: Props & Found): VNode {
       {me.value && <Button href={linkTo("data", collection, id)}>{t.records.allData}</Button>}
       {exists && !owner && <CertifyButton collection={collection} id={id}/>}
       {added.buttons}
-      {offers.filter(({refusal, sign}) => !refusal && !sign).toReversed().map((offer) =>
-        <OfferButton key={offer.called.name} {...{offer, record, value}}/>)}
+      {usable.filter((offer) => !isRare(offer)).toReversed().map(toButton)}
+      {!exists && mayRestore &&
+        <Button class="main" onClick={() => openRestore(record)}>{t.restore.restore}</Button>}
+      {usable.some(isRare) && <Menu label={t.navigation.more}>
+        {usable.filter(isRare).map(toButton)}
+      </Menu>}
     </Heading>
     {owner &&
       <Note kind="lock" title={t.readers.belongsTo(showDirections(nameOrganisation(owner)))}/>}
@@ -119,7 +157,7 @@ function Record(props: Props & Found): VNode {
     <div class="split">
       {!exists ? <div>
         <Note kind="lock" title={t.records.isDeleted}>
-          {value !== undefined && describeLastValues(collection)}
+          {value !== undefined && describeLastValues(props)}
         </Note>
         {value !== undefined && <section><MemberFacts {...props}/></section>}
       </div> : <div>
@@ -128,16 +166,21 @@ function Record(props: Props & Found): VNode {
         {added.sections}
         <Referring record={record} listed={listed}/>
       </div>}
-      <aside>{added.aside}<History collection={collection} id={id}/></aside>
+      <aside>
+        {added.aside}
+        <History collection={collection} id={id}
+          offer={(version) => mayRestore && <RestoreButton record={record} version={version}/>}/>
+      </aside>
     </div>
   </>;
 }
 
 export function RecordPage(props: Props): VNode {
   const {collection, id, members} = props;
-  const query = useQuery([collection, "epochs", ...members.flatMap(({target}) => target ?? [])],
-    (signal) => readFound(props, signal));
   const change = findChange(collection, id);
+  // The erasure of a deleted record changes no record, so no event tells of it.
+  const query = useQuery([collection, "epochs", ...members.flatMap(({target}) => target ?? [])],
+    (signal) => readFound(props, signal), [change?.state.value === "waiting"]);
   const missing = !change?.isOpen ? <MissingRecord collection={collection} id={id}/>
     : <Heading title={change.description.title} under={<Badge state={change.state.value}/>}/>;
   return <Loaded query={query}>

@@ -42,7 +42,9 @@ export function ExportButton({run, label = t.common.export}: ExportProps) {
 }
 
 /** It also takes the keys for printing.  The browser's menu cannot wait for further rows. */
-export function PrintButton({run}: {run: () => Promise<unknown>}): VNode {
+export function PrintButton(
+  {run, takesKeys = true}: {run: () => Promise<unknown>; takesKeys?: boolean},
+): VNode {
   const [start, text] = useTask(t.common.print, run);
   useLayoutEffect(() => {
     function onKeyDown(event: KeyboardEvent): void {
@@ -50,7 +52,7 @@ export function PrintButton({run}: {run: () => Promise<unknown>}): VNode {
       event.preventDefault();
       void start();
     }
-    addEventListener("keydown", onKeyDown);
+    if (takesKeys) addEventListener("keydown", onKeyDown);
     return () => removeEventListener("keydown", onKeyDown);
   });
   return <Button class="wide" icon="print" onClick={start}>{text}</Button>;

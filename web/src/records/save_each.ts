@@ -8,9 +8,13 @@ import {findFunction} from "../state/network";
 
 /** This many actions also fit into one request to `jotchain login --browser`. */
 const ACTIONS_PER_TRANSACTION = 48;
+/** More transactions would only wait in the node, where the user cannot stop them. */
+const PENDING_MAX = 8;
 const NO_COST: Cost = {tokenBytes: 0, disclosureBytes: 0, gas: 0};
 
 export type Outcome = {change?: Change; refusal?: string};
+/** Gets the number of keys that are done.  If it returns false, the others get no outcome. */
+type OnProgress = (done: number) => boolean;
 
 /** `save` reports what is wrong with an action that cannot be measured. */
 const findCost = (action: Action): Promise<Cost> =>
@@ -29,10 +33,12 @@ function findRefusedAction(error: unknown) {
  */
 export async function saveEach(
   collection: string, actions: Map<string, Action | Action[]>,
-  describe: (count: number) => Description, seen?: LedgerFunction[],
+  describe: (count: number) => Description, seen?: LedgerFunction[], onProgress?: OnProgress,
 ) {
   const outcomes = new Map<string, Outcome>();
-  while (outcomes.size < actions.size) {
+  const changes: Change[] = [];
+  while (outcomes.size < actions.size && (onProgress?.(outcomes.size) ?? true)) {
+    await changes.at(-PENDING_MAX)?.waitUntilSaved();
     const open = [...actions.keys()].filter((key) => !outcomes.has(key));
     const next = open.slice(0, ACTIONS_PER_TRANSACTION)
       .flatMap((key) => [actions.get(key)!].flat().map((action) => ({key, action})));
@@ -45,6 +51,7 @@ export async function saveEach(
     const description = {...describe(keys.length), records: keys.map((key) => ({collection, key}))};
     try {
       const change = await save(sent.map(({action}) => action), description, seen);
+      changes.push(change);
       for (const key of keys) outcomes.set(key, {change});
     } catch (error) {
       const refused = sent[findRefusedAction(error) ?? -1]?.key;
@@ -53,4 +60,12 @@ export async function saveEach(
     }
   }
   return outcomes;
+}
+
+/** Waits for the blocks, which can still refuse a change.  Returns the refusals by key. */
+export async function awaitRefusals(outcomes: Map<string, Outcome>): Promise<Map<string, string>> {
+  const changes = new Set([...outcomes.values()].flatMap(({change}) => change ?? []));
+  await Promise.all([...changes].map((change) => change.waitUntilSaved()));
+  return new Map([...outcomes].flatMap(([key, {change, refusal}]) =>
+    change && change.state.value !== "refused" ? [] : [[key, refusal ?? change!.note.value]]));
 }

@@ -11,6 +11,7 @@ import pageTexts from "./de_pages";
 import registerTexts from "./de_register";
 import nodeSentences from "./de_sentences";
 import statementTexts from "./de_statement";
+import transferTexts from "./de_transfer";
 
 const texts: Texts = {
   ...accountTexts,
@@ -23,6 +24,7 @@ const texts: Texts = {
   ...pageTexts,
   ...registerTexts,
   ...statementTexts,
+  ...transferTexts,
   nodeSentences,
   locale: "de",
   labels: {

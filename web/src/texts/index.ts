@@ -13,9 +13,11 @@ import type {OrganisationTexts} from "./en_organisations";
 import type {PageTexts} from "./en_pages";
 import type {RegisterTexts} from "./en_register";
 import type {StatementTexts} from "./en_statement";
+import type {TransferTexts} from "./en_transfer";
 import type {NodeSentences} from "./node_text";
 
-type CommonTexts = typeof english & AccountTexts & FileTexts & FormTexts & RegisterTexts;
+type CommonTexts =
+  typeof english & AccountTexts & FileTexts & FormTexts & RegisterTexts & TransferTexts;
 export type Texts = CommonTexts & DesignerTexts & MemberTexts & OrganisationTexts & PageTexts &
   AuditTexts & StatementTexts & {nodeSentences?: NodeSentences};
 /** A template declares its own texts as members of this. */

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+// Makes the action that gives a record its earlier values.  It is an ordinary `update`, or `create`
+// for a deleted record, so it can restore only what these take.
+import {findDigests} from "jotchain/disclosures";
+import {READERS, isRestricted} from "jotchain/schema";
+import type {Action, LedgerFunction} from "jotchain/types";
+import {listFurtherReaders} from "../forms/readers";
+import {
+  findCreate, findUpdate, makeUpdate, revisionOf, warnOfFormerReaders,
+} from "../forms/revisions";
+import {
+  type Member, isRevision, isSignOff, listMembers, toCurrentForm,
+} from "../registers/members";
+import {propertiesOf, propertyOf} from "../registers/properties";
+import {isEmptyList} from "../registers/schema";
+import {type Titles, readTitles, showValue} from "../registers/titles";
+import {describeCollection, memberOf} from "../state/descriptions";
+import {me} from "../state/network";
+import {readRecord} from "../state/records";
+import {t} from "../texts";
+import "../texts/en_transfer";
+import {inWords} from "../texts/format";
+import {type Difference, isSame} from "./differences";
+import {findErased, isRevisionOf, withoutPrivate} from "./erasures";
+import {readVersions} from "./history";
+import {listGivenSignOffs} from "./offers";
+
+export type Restoration = {
+  called: LedgerFunction;
+  /** It has the readers, but no reason. */
+  action: Action;
+  /** A sentence for each value that does not come back. */
+  lost: string[];
+  /** Says who keeps the private values although the record no longer names them, or is "". */
+  warning: string;
+  differences: Difference[]; titles: Titles;
+  revision: number; time: number;
+};
+
+/** A record in its current form: as the user reads it, and with digests. */
+type Values = {shown: unknown; stored: unknown};
+type Earlier = Values & {time: number; erased: Set<string>; removed: string[]};
+type Task = {called: LedgerFunction; earlier: Earlier; present?: Values; titles: Titles};
+
+async function readEarlier(collection: string, key: string, revision?: number): Promise<Earlier> {
+  const isLast = isRevisionOf(revision);
+  const find = async (options: object) =>
+    (await readVersions(collection, key, Infinity, {...options, isLast})).find(isLast);
+  const [shown, stored] = await Promise.all([find({}), find({private: false})]);
+  if (!shown || !stored) throw new Error(t.restore.notFound);
+  return {
+    shown: toCurrentForm(collection, shown.value), stored: toCurrentForm(collection, stored.value),
+    time: stored.iat, erased: findDigests(stored.value).length === 0 ? new Set()
+      : await findErased(collection, key, revisionOf(stored.value)),
+    removed: describeCollection(collection).removed
+      .filter((name) => memberOf(stored.value, name) !== undefined),
+  };
+}
+
+async function readPresent(collection: string, key: string): Promise<Values | undefined> {
+  const [shown, stored] = await Promise.all(
+    [readRecord(collection, key), readRecord(collection, key, {private: false})]);
+  return shown && stored ? {shown: shown.value, stored: stored.value} : undefined;
+}
+
+/** A private member that was cleared is `[]`. */
+function valueIn(record: unknown, {name, isPrivate, isList}: Member): unknown {
+  const value = memberOf(record, name);
+  return isPrivate && !isList && isEmptyList(value) ? undefined : value;
+}
+
+/** Returns why the earlier value of a member cannot come back, or "". */
+function findLoss(member: Member, {called, earlier, present, titles}: Task): string {
+  const {name, label, isOwner, scope} = member;
+  const {defaults, replaced} = describeCollection(scope.name);
+  const value = valueIn(earlier.shown, member);
+  const isTaken = propertiesOf(propertyOf(called.params, "record")).has(name);
+  if (present && (!isTaken || replaced.has(name) || (value === undefined && defaults.has(name))))
+    return t.restore.stays(label);
+  if (!isTaken) return isSame(value, isOwner ? me.value?.organisation : defaults.get(name)) ? ""
+    : t.restore.isReset(label, showValue(member, value, titles));
+  if (earlier.erased.has(name)) return t.restore.isErased(label);
+  return findDigests(value).length > 0 ? t.restore.isUnreadable(label) : "";
+}
+
+function makeAction({called, earlier, present}: Task, edits: Map<string, unknown>): Action {
+  const readers = isRestricted(called.params) && {[READERS]: listFurtherReaders(earlier.stored)};
+  // Like any correction, it keeps the present readers.  A record without private values has none.
+  if (present) return {...makeUpdate(called, present.stored, edits, {shown: present.shown}),
+    ...findDigests(present.stored).length === 0 && readers};
+  const schema = propertyOf(called.params, "record");
+  const record = [...propertiesOf(schema).keys()].map((name) => [name, edits.get(name) ??
+    (schema.required?.includes(name) ? withoutPrivate(memberOf(earlier.stored, name)) : undefined)]);
+  return {action: called.name, ...readers,
+    record: Object.fromEntries(record.filter(([, value]) => value !== undefined))};
+}
+
+/** Without a revision, it brings back a deleted record with its last values and its number. */
+export async function planRestore(
+  collection: string, key: string, revision?: number,
+): Promise<Restoration> {
+  const [earlier, present] =
+    await Promise.all([readEarlier(collection, key, revision), readPresent(collection, key)]);
+  if (present && revision === undefined) throw new Error(t.restore.exists);
+  const called = present ? findUpdate(collection) : findCreate(collection);
+  if (!called) throw new Error(t.restore.notAllowed);
+  const {computed} = describeCollection(collection);
+  const members = listMembers(collection).filter((one) =>
+    !isRevision(one) && !isSignOff(one) && !computed.has(one.name) &&
+    !isSame(valueIn(earlier.shown, one), valueIn(present?.shown, one)));
+  const titles = await readTitles(members, [earlier.shown, present?.shown]);
+  const task = {called, earlier, present, titles};
+  const taken = propertiesOf(propertyOf(called.params, "record"));
+  const differences = members.filter((one) => taken.has(one.name) && !findLoss(one, task))
+    .map((member) => ({name: member.name, member, before: valueIn(present?.shown, member),
+      after: valueIn(earlier.shown, member)}));
+  const signOffs = describeCollection(collection).signs.filter((one) =>
+    listGivenSignOffs(collection, present?.stored).includes(one) ? differences.length > 0
+      : listGivenSignOffs(collection, earlier.stored).includes(one));
+  const lost = [...members.map((one) => findLoss(one, task)).filter(Boolean),
+    ...earlier.removed.map((name) => t.restore.isRemoved(inWords(name))),
+    ...signOffs.map(({meaning}) => t.restore.signOff(meaning))];
+  const edits = new Map(differences.map(({name, after}) => [name, after]));
+  return {called, action: makeAction(task, edits), lost, differences, titles,
+    warning: warnOfFormerReaders(collection, present?.stored, edits),
+    revision: revisionOf(earlier.stored), time: earlier.time};
+}

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+import {READERS} from "jotchain/schema";
+import type {VNode} from "preact";
+import {useState} from "preact/hooks";
+import {Call} from "../forms/call";
+import {ReaderFields, findObstacle} from "../forms/readers";
+import {ReasonField} from "../forms/reason";
+import {describeFailure} from "../forms/refusals";
+import {save} from "../state/changes";
+import {textsOf} from "../state/descriptions";
+import {linkToRecord} from "../state/router";
+import {t} from "../texts";
+import "../texts/en_transfer";
+import {formatTime} from "../texts/format";
+import {Note} from "../ui/basics";
+import {Sheet, showDialog} from "../widgets/sheet";
+import type {TitledRecord} from "./action_sheets";
+import {reportFailure} from "./failure";
+import {MemberValue} from "./member_value";
+import {type Restoration, planRestore} from "./restore";
+
+function Changes({plan: {differences, titles}}: {plan: Restoration}): VNode {
+  const hasPresent = differences.some(({before}) => before !== undefined);
+  return <table class="restored">
+    <thead><tr>
+      <th>{t.register.column}</th>{hasPresent && <th>{t.restore.now}</th>}
+      <th>{t.restore.afterwards}</th>
+    </tr></thead>
+    <tbody>{differences.map(({member, before, after}) => <tr>
+      <th scope="row">{member.label}</th>
+      {[...hasPresent ? [before] : [], after].map((value) => <td>
+        {value === undefined ? <span class="under">{t.records.empty}</span>
+          : <MemberValue {...{member, value, titles}} isPlain/>}
+      </td>)}
+    </tr>)}</tbody>
+  </table>;
+}
+
+function RestoreSheet({record, plan}: {record: TitledRecord; plan: Restoration}): VNode {
+  const {collection, key, title} = record;
+  const {called, action, lost, warning, revision} = plan;
+  const [call] = useState(() => {
+    const made = new Call(called, action, textsOf(action[READERS]));
+    if (made.reason.draft) made.reason.draft.text.value = t.restore.reason(revision);
+    return made;
+  });
+  function submit(): unknown {
+    const obstacle = findObstacle(called, call.readers.value);
+    if (obstacle) throw new Error(obstacle);
+    const description = {title: t.restore.done(title), link: linkToRecord(collection, key),
+      records: [{collection, key}]};
+    return call.reason.validate() && save({...action, ...call.sharedArguments}, description, [called])
+      .catch((error: unknown) => Promise.reject(new Error(describeFailure(error))));
+  }
+  const hasChanges = plan.differences.length > 0;
+  return <Sheet title={t.restore.title(title)} action={hasChanges ? t.restore.restore : undefined}
+    onSubmit={submit}>
+    {lost.length > 0 && <Note kind="warn" title={t.restore.lost}>
+      {lost.map((sentence) => <span class="line">{sentence} </span>)}
+    </Note>}
+    <p>{hasChanges ? t.restore.effect(revision, formatTime(plan.time)) : t.restore.nothing}</p>
+    {hasChanges && <>
+      <Changes plan={plan}/>
+      <ReasonField reason={call.reason}/>
+      <ReaderFields called={called} chosen={call.readers} draft={call.draft}/>
+      {warning && <Note kind="warn" title={warning}/>}
+    </>}
+  </Sheet>;
+}
+
+/** Without a revision, the record is deleted, and gets its last values. */
+export const openRestore = (record: TitledRecord, revision?: number): Promise<void> =>
+  planRestore(record.collection, record.key, revision).then(
+    (plan) => showDialog(<RestoreSheet record={record} plan={plan}/>),
+    reportFailure(t.restore.title(record.title)));

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copies a range so that a spreadsheet reads the same values, and that it pastes back unchanged.
+import {findDigests} from "jotchain/disclosures";
+import {canonicalJson} from "jotchain/encoding";
+import {isFile} from "jotchain/file_values";
+import type {Row} from "jotchain/types";
+import {membersOf} from "../records/differences";
+import {reportFailure} from "../records/failure";
+import {type Member, isSignOff} from "../registers/members";
+import {isEmptyList} from "../registers/schema";
+import {labelChoice} from "../registers/scope";
+import {showValue} from "../registers/titles";
+import {memberOf, textOf} from "../state/descriptions";
+import {t} from "../texts";
+import "../texts/en_transfer";
+import {fold, formatNumber} from "../texts/format";
+import {findSign} from "../texts/locale_spelling";
+import {type CopiedCell, writeHtmlRange, writeRange} from "./range_text";
+import type {GridRange} from "./shown_list";
+
+export const RANGE_ROWS_MAX = 5000, RANGE_CHARACTERS_MAX = 4_000_000;
+/** Spreadsheet programs round longer numbers, and disagree about earlier days. */
+const DIGITS_MAX = 15, FIRST_DAY = "1900-03-01";
+
+export function checkSize(rows: number, characters = 0): void {
+  if (rows > RANGE_ROWS_MAX || characters > RANGE_CHARACTERS_MAX) throw new Error(
+    t.clipboard.tooLarge(formatNumber(RANGE_ROWS_MAX), formatNumber(RANGE_CHARACTERS_MAX)));
+}
+
+/** The import takes a label only if it can mean nothing else. */
+function spellChoice({scope, path, schema}: Member, choice: string): string {
+  const label = labelChoice(scope, path, choice);
+  const isAmbiguous = schema.enum!.map(String).some((other) => other !== choice &&
+    [other, labelChoice(scope, path, other)].map(fold).includes(fold(label)));
+  return isAmbiguous ? choice : label;
+}
+
+/** A reference has its key, because titles need not differ.  What the user cannot read is empty. */
+function spell(member: Member, value: unknown): string {
+  const items = [value].flat();
+  if (items.length > 0 && items.every(isFile))
+    return items.map((file) => showValue(member, file)).join(", ");
+  if (value === undefined || isEmptyList(value) || findDigests(value).length > 0) return "";
+  if (isSignOff(member)) return textOf(memberOf(value, "meaning"));
+  if (typeof value === "object") return canonicalJson(value);
+  if (typeof value !== "string" || member.isOwner) return showValue(member, value);
+  if (member.schema.enum) return spellChoice(member, value);
+  return member.schema.format === "date" ? value : member.type.edit?.(value) ?? value;
+}
+
+export function copyCell(member: Member, record: unknown): CopiedCell {
+  const value = membersOf(record).get(member.name);
+  const [text, stored] = [spell(member, value), String(value)];
+  const isNumber = member.type.cellClass === "number" || typeof value === "number";
+  if (isNumber && /^-?[\d.]+$/.test(stored) && stored.replace(/\D/g, "").length <= DIGITS_MAX)
+    return {text, kind: "number", value: stored};
+  const isDate = member.schema.format === "date" && text === value && text >= FIRST_DAY;
+  return isDate ? {text, kind: "date", value: text} : {text, kind: "text"};
+}
+
+function writeFlavours(range: GridRange, rows: Row<unknown>[]): Record<string, string> {
+  const columns = range.list.columns.slice(range.column, range.column + range.columnCount);
+  const cells = rows.map(({key, value}) => columns.map(({member}, index): CopiedCell =>
+    member ? copyCell(member, value) : {text: range.column + index === 0 ? key : "", kind: "text"}));
+  const mark = findSign(t.locale, "decimal") === "," ? "comma" : "point";
+  return {"text/plain": writeRange(cells), "text/html": writeHtmlRange(cells, mark)};
+}
+
+/** It must be called while the event is handled.  The rows may still have to be read. */
+export function copyRange(range: GridRange, event: ClipboardEvent): void {
+  event.preventDefault();
+  if (range.rowCount === 0) return;
+  const flavours = (async () => {
+    checkSize(range.rowCount);
+    return writeFlavours(range, await range.readRows(range.rowCount));
+  })();
+  const item = new ClipboardItem(Object.fromEntries(["text/plain", "text/html"].map((type) =>
+    [type, flavours.then((texts) => new Blob([texts[type]], {type}))])));
+  Promise.all([flavours, navigator.clipboard.write([item])]).catch(reportFailure(t.common.copy));
+}

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+// Turns pasted cells into a file for the importer.  A paste means positions, and the importer means
+// keys and names.  So the file gets a header, and each row the key of the record below it.
+import type {LedgerFunction, Row} from "jotchain/types";
+import {findCreate, findUpdate} from "../forms/revisions";
+import {type Field, listFields} from "../import/field";
+import {type Finding, asText, isChange} from "../import/row";
+import {listGivenSignOffs} from "../records/offers";
+import type {Member} from "../registers/members";
+import {propertyOf} from "../registers/properties";
+import {describeCollection} from "../state/descriptions";
+import {t} from "../texts";
+import "../texts/en_transfer";
+import {formatList} from "../texts/format";
+import {escapeFormulas, quoteCell} from "../ui/download";
+import {copyCell} from "./copy";
+import type {GridRange} from "./shown_list";
+
+/**
+ * A pasted row.  `texts` has only the cells that differ from those of the record below it.  A row
+ * is displaced if it has another key than that record, and then it counts as a new one.
+ */
+type Line = {below?: Row<unknown>; texts: Map<string, string>; isDisplaced?: boolean};
+
+type Cell = [Member, string];
+
+/** The header is row 1 of the file. */
+const FIRST_ROW = 2;
+
+/** Repeats the cells if they fit into the selection several times, as a single one does. */
+export function fillSelection(cells: string[][], {rowCount, columnCount}: GridRange): string[][] {
+  const repeat = <T>(items: T[], size: number): T[] => size > 0 && size % items.length === 0
+    ? Array.from({length: size}, (_, index) => items[index % items.length]) : items;
+  const fits = rowCount % cells.length === 0 && columnCount % cells[0].length === 0;
+  return fits ? repeat(cells, rowCount).map((row) => repeat(row, columnCount)) : cells;
+}
+
+const pathOf = (name: string): string => `record.${name}`;
+
+export class PastePlan {
+  readonly called: LedgerFunction;
+  /** The columns of the file. */
+  readonly fields: Field[];
+  #notes = new Set<string>();
+  #lines: Line[];
+  #members: Member[];
+  #key: string[];
+  #collection: string;
+
+  /** `rows` are the records below the first pasted rows.  The other pasted rows are new. */
+  constructor({list, column}: GridRange, cells: string[][], rows: Row<unknown>[]) {
+    const {key, replaced} = describeCollection(list.collection);
+    const [create, update] = [findCreate(list.collection), findUpdate(list.collection)];
+    if (!create && !update) throw new Error(t.clipboard.notAllowed);
+    [this.#collection, this.#key, this.#members] = [list.collection, key, list.members];
+
+    const width = Math.max(...cells.map((row) => row.findLastIndex(Boolean) + 1));
+    const columns = list.columns.slice(column, column + Math.max(width, cells[0].length));
+    if (width > columns.length) this.#notes.add(t.clipboard.tooWide(width - columns.length));
+    if (cells.some((row) => row.length !== cells[0].length)) this.#notes.add(t.clipboard.ragged);
+    const members = columns.flatMap(({member}) => member ?? []);
+    this.#lines = cells.map((row, index) => this.#readLine(rows[index], columns.flatMap(
+      ({member}, at): Cell[] => member && at < row.length ? [[member, row[at]]] : [])));
+
+    const paths = new Set(listFields((create ?? update)!).map(({path}) => path));
+    const fixed = members.filter(({name}) =>
+      (!paths.has(pathOf(name)) || replaced.has(name)) && this.#isPasted(name));
+    const isEmpty = this.isEmpty;
+    for (const {texts} of this.#lines) for (const {name} of fixed) texts.delete(name);
+    if (this.isEmpty && !isEmpty) throw new Error(t.clipboard.noColumns);
+    if (fixed.length > 0)
+      this.#notes.add(t.clipboard.readOnly(this.#label(fixed.map(({name}) => name))));
+
+    const mayAdd = this.#lines.some(({texts, below}) => texts.size > 0 && !below);
+    this.called = (mayAdd ? create ?? update : update ?? create)!;
+    // The preview gets a cell for each value that a new row lacks.
+    const required = this.called === create ? propertyOf(create.params, "record").required : [];
+    this.fields = listFields(this.called).filter(({steps: [argument, name]}) =>
+      argument === "record" && (key.includes(name) || this.#isPasted(name) || required?.includes(name)));
+  }
+
+  /** Whether the table has all these values already. */
+  get isEmpty(): boolean {
+    return this.#lines.every(({texts}) => texts.size === 0);
+  }
+
+  /** A row without changes is a blank line, so that the others keep their numbers. */
+  writeFile(): Blob {
+    const lines = this.#lines.map((line) =>
+      line.texts.size === 0 ? [] : this.fields.map((field) => this.#writeCell(line, field)));
+    return new Blob(["\ufeffsep=,\n", ...[this.fields.map(({path}) => path), ...lines]
+      .map((cells) => cells.map(quoteCell).join() + "\n")]);
+  }
+
+  /** Returns a sentence for each surprise that the importer cannot know of. */
+  listNotes(findings: Finding[]): string[] {
+    const notes = new Set(this.#notes);
+    const stays = new Set<string>(), others = new Set<string>();
+    for (const {number, status, changes = []} of findings) {
+      const line = this.#lines[number - FIRST_ROW];
+      const changed = changes.map(({member}) => member);
+      if (line.isDisplaced) notes.add(t.clipboard.otherKeys(this.#label(this.#key)));
+      else if (!line.below && status !== "new" && status !== "faulty") notes.add(t.clipboard.exists);
+      if (!line.below || status === "faulty") continue;
+      for (const [name, text] of line.texts)
+        if (!text.trim() && !changed.includes(name)) stays.add(name);
+      for (const name of changed)
+        if (!line.texts.has(name) && this.fields.some(({steps}) => steps[1] === name))
+          others.add(name);
+      if (isChange({status}) && listGivenSignOffs(this.#collection, line.below.value).length > 0)
+        notes.add(t.signs.someAreSigned);
+    }
+    if (stays.size > 0) notes.add(t.clipboard.stays(this.#label([...stays])));
+    if (others.size > 0) notes.add(t.clipboard.alsoChanges(this.#label([...others])));
+    return [...notes];
+  }
+
+  /** The importer also warns of the stored keys and values that the file repeats. */
+  hasWarning({warnings = []}: Finding): boolean {
+    return warnings.some(({column}) =>
+      column === undefined || this.#isPasted(this.fields[column].steps[1]));
+  }
+
+  #readLine(below: Row<unknown> | undefined, cells: Cell[]): Line {
+    const isKey = ({name}: Member): boolean => this.#key.includes(name);
+    const toTexts = (some: Cell[]): Map<string, string> =>
+      new Map(some.map(([{name}, text]) => [name, text]));
+    const changed = cells.filter(([member, text]) => {
+      const shown = copyCell(member, below?.value).text;
+      return text !== shown && text !== escapeFormulas(shown) && (text.trim() || !isKey(member));
+    });
+    if (!below || !changed.some(([member]) => isKey(member))) return {below, texts: toTexts(changed)};
+    const key = this.#members.filter(isKey)
+      .map((member): Cell => [member, escapeFormulas(copyCell(member, below.value).text)]);
+    return {isDisplaced: true, texts: toTexts([...key, ...cells.filter(([, text]) => text)])};
+  }
+
+  #isPasted(name: string): boolean {
+    return this.#lines.some(({texts}) => texts.has(name));
+  }
+
+  #label(names: string[]): string {
+    return formatList(names.map((name) =>
+      this.#members.find((member) => member.name === name)?.label ?? name));
+  }
+
+  #writeCell({below, texts}: Line, field: Field): string {
+    const [, name, ...inner] = field.steps;
+    if (texts.has(name)) return texts.get(name)!;
+    const member = this.#members.find((one) => one.name === name);
+    return escapeFormulas(member && inner.length === 0 ? copyCell(member, below?.value).text
+      : asText(field.getFrom({record: below?.value})));
+  }
+}
