@@ -5,10 +5,12 @@ import {setRoles} from "jotchain/actions";
 import type {Action} from "jotchain/types";
 import type {ComponentChildren as Children, JSX} from "preact";
 import {nameMember, showOrganisation, sortedMembers} from "../members/common";
+import {describeCollection} from "../state/descriptions";
 import {isManager, me, members, organisations, status} from "../state/network";
 import {t} from "../texts";
 import {formatList} from "../texts/format";
 import {Note} from "../ui/basics";
+import type {Compiled} from "./requests";
 
 /** Of one wallet, by the consensus rules. */
 const ROLES_MAX = 16;
@@ -58,6 +60,15 @@ function gets(party: Party, right: Right, roles: Roles, ticks: Ticks): boolean {
 const listNewRoles = (party: Party, roles: Roles, ticks: Ticks): string[] =>
   [...new Set(listRights(roles).filter((right) => gets(party, right, roles, ticks))
     .flatMap((right) => roles[right]!))].filter((role) => !party.roles.includes(role)).toSorted();
+
+/** A tick in a form must not make anybody an admin. */
+export const listGivenRole = (role?: string): string[] => role && role !== "admin" ? [role] : [];
+
+/** A collection that gets its first private member has no readers yet. */
+export const listNewReadingRoles = (compiled?: Compiled): string[] =>
+  Object.entries(compiled?.draft?.contract.collections ?? {})
+    .filter(([name, one]) => one.private && !describeCollection(name).hasPrivate)
+    .map(([name]) => `reads_${name}`);
 
 /** Returns the actions that belong into the same change as the contract. */
 export function listGrants(roles: Roles, ticks: Ticks): Action[] {

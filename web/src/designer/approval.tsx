@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+import type {Contract} from "jotchain/types";
 import type {JSX} from "preact";
 import {useEffect, useState} from "preact/hooks";
 import {readEndedChange} from "../members/ended_changes";
@@ -10,6 +11,20 @@ import {linkTo} from "../state/router";
 import {t} from "../texts";
 import {Button, Loading, Note} from "../ui/basics";
 import {type Roles, listOwnGrants} from "./access";
+
+/**
+ * Returns the id of the change that will register the next version of a contract, if there is one.
+ * It may come from another browser.  The function notes one that this page has just sent.
+ */
+export function useOpenChange(
+  {name, version}: Contract,
+): [string | undefined, (id: string) => void] {
+  const [sent, setSent] = useState<{id: string; version: number}>();
+  const open = attention.value.changes.find(({contracts}) =>
+    contracts?.some((one) => one.name === name && (one.version ?? 0) > version));
+  return [open?.id ?? (sent?.version === version ? sent.id : undefined),
+    (id) => setSent({id, version})];
+}
 
 /** Says what has become of a change whose contract is not registered. */
 export function Approval({id, advice}: {id: string; advice?: string}): JSX.Element {

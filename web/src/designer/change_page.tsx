@@ -3,32 +3,33 @@
 import {apiPath} from "jotchain/transport";
 import type {Contract} from "jotchain/types";
 import type {JSX} from "preact";
-import {useState} from "preact/hooks";
+import {useEffect, useRef, useState} from "preact/hooks";
 import {contracts, describeCollection, isDeclared, namesCompiler} from "../state/descriptions";
 import {useQuery} from "../state/query";
 import {type PageProps, useLeaveWarning} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_organisations";
-import {labelOf} from "../texts/format";
 import {NodeText} from "../texts/node_text";
 import {Heading, NotFound, Note} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
-import {Access, type Roles, type Ticks, listGrants} from "./access";
-import {Approval, OwnGrants} from "./approval";
-import {CollectionForm} from "./collection_form";
+import {
+  Access, type Roles, type Ticks, listGivenRole, listGrants, listNewReadingRoles,
+} from "./access";
+import {Approval, OwnGrants, useOpenChange} from "./approval";
+import {CollectionForm, type Edits, NewCollections} from "./collection_form";
+import {ConversionPage} from "./conversion_page";
+import {isCompleteEdit} from "./edit_forms";
+import {Recomputation} from "./recompute";
 import {register} from "./registration";
 import {type Compiled, type Edit, compile, useAnswer} from "./requests";
-import {SourceButton, Submit, findObstacle} from "./submit";
+import {SourceButton, Submit, findObstacle, titleChange} from "./submit";
 
 type Sent = {change: string; sourceId: string; roles: Roles};
 type Props = {contract: Contract; source: string; onSent: (sent: Sent) => void};
 
-/** A collection that gets its first private member has no readers yet. */
-const listNewReadingRoles = (compiled?: Compiled): string[] =>
-  Object.entries(compiled?.draft?.contract.collections ?? {})
-    .filter(([name, one]) => one.private && !describeCollection(name).hasPrivate)
-    .map(([name]) => `reads_${name}`);
+/** The other edits name columns as they are called now. */
+const rankEdit = ({verb}: Edit): number => Number(verb === "rename" || verb === "remove");
 
 /** Such changes only follow from those of the columns. */
 const isAboutProgram = (sentence: string): boolean =>
@@ -57,29 +58,33 @@ function Differences({compiled}: {compiled?: Compiled}): JSX.Element {
 }
 
 function Form({contract, source, onSent}: Props): JSX.Element {
-  const [edits, setEdits] = useState<Edit[]>([]);
+  const [entered, setEntered] = useState<Edits>(new Map());
   const [ticks, setTicks] = useState<Ticks>({});
+  const edits = [...entered.values()].toSorted((a, b) => rankEdit(a) - rankEdit(b));
   useLeaveWarning(edits.length > 0 && t.designer.leave);
   // The first generation of the compiler is not named.  A new version corrects its faults.
   const isOld = !namesCompiler(contract);
   const sent = edits.length === 0 && isOld ? [{verb: "correct" as const}] : edits;
-  const isComplete = sent.length > 0 && edits.every(({label}) => label?.trim() !== "");
+  const isComplete = sent.length > 0 && edits.every(isCompleteEdit);
   const answer = useAnswer(edits, async (signal) =>
     ({compiled: isComplete ? await compile(source, sent, signal) : undefined}));
   const compiled = answer.data?.compiled;
-  const roles = {write: [], read: listNewReadingRoles(compiled)};
+  const roles = {write: [], read: listNewReadingRoles(compiled),
+    sign: edits.flatMap(({sign}) => listGivenRole(sign?.role))};
   const names = Object.keys(contract.collections).filter(isDeclared);
   async function submit(version: Compiled): Promise<void> {
-    const title = `${t.designer.change}: ${labelOf(contract.name)}`;
-    const {accepted} = await register(version, listGrants(roles, ticks), title);
-    onSent({change: accepted.value!.id, sourceId: version.draft!.contract.source, roles});
+    const change = await register(version, listGrants(roles, ticks), titleChange(contract.name));
+    onSent({change, sourceId: version.draft!.contract.source, roles});
   }
   if (names.length === 0) return <Note kind="lock" title={t.designer.notDeclared}/>;
+  const shared = {edits: entered, onChange: setEntered};
   return <>
     {isOld && <Note kind="warn" title={t.designer.isOld}>{t.designer.correctOld}</Note>}
-    {names.map((name) => <CollectionForm key={name} collection={describeCollection(name)}
-      targets={names} edits={edits} onChange={setEdits}/>)}
-    {roles.read.length > 0 && <Access roles={roles} ticks={ticks} onChange={setTicks}/>}
+    {names.map((name) =>
+      <CollectionForm key={name} collection={describeCollection(name)} {...shared}/>)}
+    <NewCollections collection={describeCollection(names[0])} {...shared}/>
+    {roles.read.length + roles.sign.length > 0 &&
+      <Access roles={roles} ticks={ticks} onChange={setTicks}/>}
     <Differences compiled={compiled}/>
     <Submit name={contract.name} compiled={compiled} error={answer.error} onSubmit={submit}
       isReady={!answer.isLoading} labels={[t.designer.apply, t.designer.proposeChange]}
@@ -89,28 +94,37 @@ function Form({contract, source, onSent}: Props): JSX.Element {
 
 function ChangeRegister({contract}: {contract: Contract}): JSX.Element {
   const [sent, setSent] = useState<Sent>();
+  const [open] = useOpenChange(contract);
+  const status = useRef<HTMLDivElement>(null);
   const query = useQuery([], (): Promise<Contract & {source: string}> =>
     client.request(apiPath("contracts", contract.name)), [contract.source_id]);
   const isApplied = sent?.sourceId === contract.source_id;
+  const waiting = open ?? (isApplied ? undefined : sent?.change);
+  // The button that has sent the change is gone.
+  useEffect(() => void (sent && status.current?.focus()), [sent]);
   return <div class="import designer">
-    <Heading title={`${t.designer.change}: ${labelOf(contract.name)}`}
-      under={t.designer.version(contract.version)}>
+    <Heading title={titleChange(contract.name)} under={t.designer.version(contract.version)}>
       {query.data && <SourceButton name={contract.name} source={query.data.source}/>}
     </Heading>
-    <div role="status">
+    <div role="status" ref={status} tabIndex={-1}>
       {isApplied &&
         <><Note kind="good" title={t.designer.changed}/><OwnGrants roles={sent.roles}/></>}
-      {sent && !isApplied && <Approval id={sent.change}/>}
+      {waiting && <Approval id={waiting}/>}
+      {Object.keys(contract.collections).filter((name) => describeCollection(name).computed.size)
+        .map((name) => <Recomputation key={`${name} ${contract.version}`} collection={name}
+          startsAtOnce={isApplied}/>)}
     </div>
-    {(!sent || isApplied) && <Loaded query={query}>{({source, source_id: id}) =>
+    {!waiting && <Loaded query={query}>{({source, source_id: id}) =>
       <Form key={id} contract={contract} source={source} onSent={setSent}/>}
     </Loaded>}
   </div>;
 }
 
-export function ChangeRegisterPage({args: [name]}: PageProps): JSX.Element {
+export function ChangeRegisterPage({args: [name, collection, member]}: PageProps): JSX.Element {
   const contract = contracts.value.find((one) => one.name === name && !one.retired);
   if (!contract) return <NotFound/>;
+  if (member) return <ConversionPage key={`${collection}.${member}`} contract={contract}
+    collection={collection} member={member}/>;
   const obstacle = findObstacle();
   return obstacle ? <><Heading title={t.designer.change}/>{obstacle}</>
     : <ChangeRegister contract={contract}/>;

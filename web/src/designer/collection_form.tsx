@@ -1,38 +1,71 @@
 // SPDX-License-Identifier: Apache-2.0
-// The members of a registered collection, and the user's edits of them.
-import type {JSX} from "preact";
-import {propertyOf} from "../registers/properties";
-import {isShownAsPrivate} from "../registers/schema";
-import {labelIn, scopeOfCollection} from "../registers/scope";
-import type {Description} from "../state/descriptions";
+// The members, checks and views of a registered collection, and the user's edits of them.
+import type {ComponentChildren as Children, JSX} from "preact";
+import {isSignOff} from "../registers/members";
+import {type Description, memberOf, savedViews, textsOf} from "../state/descriptions";
 import {language, t} from "../texts";
-import {labelOf} from "../texts/format";
+import {labelOf, labelOfView} from "../texts/format";
 import {Button} from "../ui/basics";
+import {
+  type TypedColumn, hasProtocol3, listColumns, listNextTypes, nameType, typeOfColumn,
+} from "./columns";
+import {startConditions} from "./conditions";
+import {ConversionNote, linkToConversion} from "./conversion_note";
+import {EditForm, hasForm, listFormulaInputs} from "./edit_forms";
 import type {Edit} from "./requests";
-import {DecimalsSelect, nameType} from "./sheet_form";
+import {startSignOff} from "./trail_form";
 
-const KINDS = ["string", "text", "int", "decimal", "date", "bool", "choice", "file"];
-const DECIMALS_MAX = 9;
+/** The edits of all collections, by a text that identifies their controls. */
+export type Edits = Map<string, Edit>;
 
-type Props = {
-  collection: Description;
-  /** The collections of the contract, to which a new member can refer. */
-  targets: string[];
-  /** Those of all collections. */
-  edits: Edit[]; onChange: (edits: Edit[]) => void;
-};
+type Props = {collection: Description; edits: Edits; onChange: (edits: Edits) => void};
 
-const replace = (edits: Edit[], before?: Edit, after?: Edit): Edit[] => before
-  ? edits.flatMap((one) => one === before ? after ?? [] : one)
-  : [...edits, ...after ? [after] : []];
+export function withEdit(edits: Edits, id: string, edit?: Edit): Edits {
+  const changed = new Map(edits);
+  if (edit) changed.set(id, edit);
+  else changed.delete(id);
+  return changed;
+}
 
-function MemberRow({collection, edits, onChange, member}: Props & {member: string}): JSX.Element {
-  const label = labelIn(scopeOfCollection(collection.name), [member]);
-  const edit = edits.find((one) => one.collection === collection.name && one.member === member);
+const startFormula = (inputs: TypedColumn[]): Edit["formula"] =>
+  ({left: inputs[0].name, op: "+", right: ""});
+
+function ColumnButtons(props: Props & {column: TypedColumn}): JSX.Element {
+  const {collection, edits, onChange, column} = props;
+  const {name, label, kind, decimals} = column;
+  const inputs = listFormulaInputs(listColumns(collection.name), name);
+  const offer = (title: string, edit: Omit<Edit, "collection">): JSX.Element => {
+    const id = `${edit.verb} ${collection.name}.${name}`;
+    const added = edits.get(id) ?? {...edit, collection: collection.name, member: name};
+    return <Button class="quiet" label={`${title}: ${label}`}
+      onClick={() => onChange(withEdit(edits, id, added))}>{title}</Button>;
+  };
+  const {designer} = t;
+  return <>
+    {kind === "choice" && offer(designer.addChoice, {verb: "add_choice"})}
+    {collection.computed.has(name) && inputs.length > 0 &&
+      offer(designer.changeFormula, {verb: "compute", decimals, formula: startFormula(inputs)})}
+    {hasProtocol3() && collection.replaced.size === 0 &&
+      listNextTypes(collection, column).length > 0 &&
+      <Button class="quiet" label={`${designer.conversion.title}: ${label}`}
+        href={linkToConversion(collection, name)}>{designer.conversion.title}</Button>}
+  </>;
+}
+
+function describeType({computed, number, key}: Description, column: TypedColumn): string {
+  const {types} = t.designer;
+  if (computed.has(column.name)) return types.computed;
+  if (number && key.includes(column.name)) return types.number;
+  return nameType(typeOfColumn(column));
+}
+
+function MemberRow(props: Props & {column: TypedColumn}): JSX.Element {
+  const {collection, edits, onChange, column: {name, label, isPrivate}} = props;
+  const id = `${collection.name}.${name}`;
+  const edit = edits.get(id);
   const change = (after?: Omit<Edit, "collection">): void =>
-    onChange(replace(edits, edit, after && {...after, collection: collection.name, member}));
-  const schema = propertyOf(collection.schema, member);
-  const isKey = collection.key.includes(member);
+    onChange(withEdit(edits, id, after && {...after, collection: collection.name, member: name}));
+  const isKey = collection.key.includes(name);
   const isRemoved = edit?.verb === "remove";
   return <tr>
     <th scope="row">
@@ -40,103 +73,88 @@ function MemberRow({collection, edits, onChange, member}: Props & {member: strin
         disabled={isRemoved} onInput={({currentTarget: {value}}) => change(value === label
           ? undefined : {verb: "rename", label: value, language: language.value})}/>
     </th>
+    <td data-name={t.designer.type}>{describeType(collection, props.column)}</td>
     <td data-name={t.import.visibility}>
-      {isShownAsPrivate(schema) ? t.import.private : t.import.public}
-      {isKey && ` · ${t.designer.key}`}
+      {isPrivate ? t.import.private : t.import.public}{isKey && ` · ${t.designer.key}`}
     </td>
     <td data-name={t.designer.remove}>
       <input type="checkbox" aria-label={`${t.designer.remove}: ${label}`} checked={isRemoved}
-        disabled={isKey} onChange={() => change(isRemoved ? undefined : {verb: "remove"})}/>
+        disabled={isKey || [...collection.replaced.values()].includes(name)}
+        onChange={() => change(isRemoved ? undefined : {verb: "remove"})}/>
     </td>
+    <td class="offers"><ColumnButtons {...props}/></td>
   </tr>;
 }
 
-type ValueProps = {edit: Edit; change: (part: Partial<Edit>) => void};
-
-function ValueField({edit, change}: ValueProps): JSX.Element {
-  const choices = edit.type === "bool" ? [["true", t.common.yes], ["false", t.common.no]]
-    : edit.type === "choice" && edit.choices?.map((one) => [one.trim(), one]);
-  const update = ({currentTarget}: {currentTarget: {value: string}}): void =>
-    change({value: currentTarget.value});
-  const type = edit.type === "date" ? "date"
-    : ["int", "decimal"].includes(edit.type!) ? "number" : "text";
-  return <div class="field">
-    <label for={`value-${edit.member}`}>{t.designer.oldRecordsGet}</label>
-    {choices ? <select id={`value-${edit.member}`} value={edit.value} onChange={update}>
-      <option value="">{t.designer.noValue}</option>
-      {choices.map(([value, name]) => value && <option value={value}>{name}</option>)}
-    </select> : <input id={`value-${edit.member}`} type={type as "text"} step="any"
-      value={edit.value}
-      placeholder={t.designer.noValue} onInput={update}/>}
-  </div>;
+function Rules({collection: {name, entry}, edits, onChange}: Props): JSX.Element | null {
+  const {designer} = t;
+  const item = (verb: Edit["verb"], value: string, text: Children): JSX.Element => {
+    const id = `${verb} ${name} ${value}`;
+    const toggle = (): void =>
+      onChange(withEdit(edits, id, edits.has(id) ? undefined : {verb, collection: name, value}));
+    return <label key={id} class="tickbox">
+      <input type="checkbox" checked={edits.has(id)} onChange={toggle}/><span>{text}</span>
+    </label>;
+  };
+  const items = [
+    ...savedViews.value.filter(({collection}) => collection === name).map((view) =>
+      item("remove_view", view.name,
+        <>{designer.removeView} <bdi>{labelOfView(view.name)}</bdi></>)),
+    ...textsOf(memberOf(entry, "checks")).map((check) =>
+      item("remove_check", check, <>{designer.removeCheck} <code>{check}</code></>)),
+  ];
+  return items.length === 0 ? null
+    : <details class="after"><summary>{designer.viewsAndChecks}</summary>{items}</details>;
 }
 
-function NewMember({targets, edits, onChange, edit}: Props & {edit: Edit}): JSX.Element {
-  const change = (part: Partial<Edit>): void => onChange(replace(edits, edit, {...edit, ...part}));
-  const mustBePublic = edit.type === "ref" || edit.type === "choice";
-  function chooseType(value: string): void {
-    const [type, target] = value.split(":");
-    change({type, target, value: "", public: type === "ref" || type === "choice"});
-  }
-  return <fieldset class="group">
-    <legend>{t.designer.newColumn}</legend>
-    <div class="row">
-      <label class="field">{t.designer.newName}
-        <input dir="auto" value={edit.label}
-          onInput={({currentTarget}) => change({label: currentTarget.value})}/>
-      </label>
-      <div class="field">
-        <label for={`type-${edit.member}`}>{t.designer.type}</label>
-        <select id={`type-${edit.member}`} value={edit.target ? `ref:${edit.target}` : edit.type}
-          onChange={({currentTarget}) => chooseType(currentTarget.value)}>
-          {[...KINDS, ...targets.map((name) => `ref:${name}`)].map((type) =>
-            <option value={type}>{nameType(type, labelOf)}</option>)}
-        </select>
-      </div>
-      {edit.type === "decimal" && <div class="field">
-        <label for={`decimals-${edit.member}`}>{t.designer.decimals}</label>
-        <DecimalsSelect id={`decimals-${edit.member}`} value={edit.decimals ?? 2} min={1}
-          max={DECIMALS_MAX} onChange={(decimals) => change({decimals})}/>
-      </div>}
-      {edit.type === "choice" && <label class="field">{t.designer.choices}
-        <input dir="auto" value={edit.choices?.join(";")}
-          onInput={({currentTarget}) =>
-            change({choices: currentTarget.value.split(";"), value: ""})}/>
-      </label>}
-      {edit.public && edit.type !== "ref" && edit.type !== "file" &&
-        <ValueField edit={edit} change={change}/>}
-    </div>
-    {edit.type === "decimal" && <p class="under">{t.designer.decimalsStay}</p>}
-    <div class="row">
-      <label class="tickbox">
-        <input type="checkbox" checked={edit.public} disabled={mustBePublic}
-          onChange={({currentTarget}) => change({public: currentTarget.checked, value: ""})}/>
-        <span>{t.import.public} <small class="under">{t.import.publicAdvice}</small></span>
-      </label>
-      <Button onClick={() => onChange(replace(edits, edit))}>{t.designer.remove}</Button>
-    </div>
-  </fieldset>;
-}
-
-let addedMembers = 0;
+let addedEdits = 0;
 
 export function CollectionForm(props: Props): JSX.Element {
   const {collection, edits, onChange} = props;
-  const members = [...new Set(collection.order)].filter((name) =>
-    !name.includes(".") && name !== "revision" && !(collection.isOwned && name === "owner"));
-  // The node names a new member after its label.  Until then, a number identifies its controls.
-  const add = (): void => onChange([...edits, {verb: "add", collection: collection.name,
-    member: String(++addedMembers), label: "", type: "string", public: false}]);
+  const {designer} = t;
+  const columns = listColumns(collection.name);
+  const shown = columns
+    .filter((one) => !one.isOwner && !isSignOff(one) && !collection.replaced.has(one.name));
+  const inputs = listFormulaInputs(columns);
+  const offer = (title: string, edit: Omit<Edit, "collection">): JSX.Element =>
+    <Button icon="plus" onClick={() =>
+      onChange(withEdit(edits, String(++addedEdits), {...edit, collection: collection.name}))}>
+      {title}
+    </Button>;
   return <section>
     <h2><bdi>{labelOf(collection.name)}</bdi></h2>
+    <ConversionNote collection={collection.name}/>
     <table class="stack grid members">
       <thead><tr>
-        <th>{t.designer.name}</th><th>{t.import.visibility}</th><th>{t.designer.remove}</th>
+        <th>{designer.name}</th><th>{designer.type}</th><th>{t.import.visibility}</th>
+        <th>{designer.remove}</th><td/>
       </tr></thead>
-      <tbody>{members.map((member) => <MemberRow key={member} {...props} member={member}/>)}</tbody>
+      <tbody>{shown.map((one) => <MemberRow key={one.name} {...props} column={one}/>)}</tbody>
     </table>
-    {edits.filter((edit) => edit.verb === "add" && edit.collection === collection.name)
-      .map((edit) => <NewMember key={edit.member} {...props} edit={edit}/>)}
-    <p class="after"><Button icon="plus" onClick={add}>{t.designer.addColumn}</Button></p>
+    <Rules {...props}/>
+    {[...edits].filter(([, edit]) => edit.collection === collection.name && hasForm(edit.verb) &&
+      edit.verb !== "add_collection").map(([id, edit]) => <EditForm key={id} edit={edit}
+      onChange={(changed) => onChange(withEdit(edits, id, changed))}/>)}
+    <div class="buttons after">
+      {offer(designer.addColumn, {verb: "add", label: "", type: "string", public: false})}
+      {hasProtocol3() && inputs.length > 0 &&
+        offer(designer.addFormula, {verb: "compute", formula: startFormula(inputs)})}
+      {offer(designer.addView, {verb: "add_view", where: startConditions(shown)})}
+      {offer(designer.addCheck, {verb: "add_check", where: startConditions(shown)})}
+      {hasProtocol3() && offer(designer.addSignOff, {verb: "add_sign_off", sign: startSignOff()})}
+    </div>
+  </section>;
+}
+
+/** A new collection follows this one in its roles. */
+export function NewCollections({collection, edits, onChange}: Props): JSX.Element {
+  const add = (): void => onChange(withEdit(edits, String(++addedEdits), {verb: "add_collection",
+    collection: collection.name, label: t.designer.name, number_label: t.designer.numberLabel}));
+  if (!hasProtocol3()) return <p class="under after">{t.designer.needsVersion3}</p>;
+  return <section>
+    {[...edits].filter(([, {verb}]) => verb === "add_collection").map(([id, edit]) =>
+      <EditForm key={id} edit={edit}
+        onChange={(changed) => onChange(withEdit(edits, id, changed))}/>)}
+    <p class="after"><Button icon="plus" onClick={add}>{t.designer.addList}</Button></p>
   </section>;
 }

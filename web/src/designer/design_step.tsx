@@ -4,11 +4,12 @@ import {useState} from "preact/hooks";
 import type {ChosenFile} from "../import/file_drop";
 import {describeFailure} from "../import/remarks";
 import {contracts} from "../state/descriptions";
-import {network} from "../state/network";
 import {useLeaveWarning} from "../state/router";
 import {t} from "../texts";
 import {Button, Loading, Note} from "../ui/basics";
-import {Access, type Roles, type Ticks, listGrants} from "./access";
+import {Access, type Roles, type Ticks, listGivenRole, listGrants} from "./access";
+import {hasProtocol3} from "./columns";
+import {TextField} from "./controls";
 import {type Plan, planSheets} from "./plan";
 import {register} from "./registration";
 import {
@@ -17,7 +18,7 @@ import {
 } from "./requests";
 import {SheetForm, nameColumn} from "./sheet_form";
 import {Submit} from "./submit";
-import {TextField, TrailForm} from "./trail_form";
+import {TrailForm} from "./trail_form";
 
 type Design = {proposal: Proposal; compiled?: Compiled};
 type Props = {file: ChosenFile; onBack: () => void; onProposed: (plan: Plan) => void};
@@ -26,18 +27,15 @@ type FormProps = Props & {
 };
 
 function listPublicColumns({order, sheets}: Proposal): string[] {
-  return order.map((index) => sheets[index]).map(({label, columns}) => `${label}: ` + columns
-    .flatMap((one, at) => one.public && !one.left_out ? nameColumn(one, at) : []).join(", "));
+  return order.map((index) => sheets[index]).map(({label, columns, number}) => `${label}: ` + [
+    ...number ? [t.designer.numberLabel] : [],
+    ...columns.flatMap((one, at) => one.public && !one.left_out ? nameColumn(one, at) : []),
+  ].join(", "));
 }
 
 const listReadingRoles = ({sheets}: Proposal): string[] => sheets
   .filter(({columns}) => columns.some((one) => !one.public && !one.left_out))
   .map(({collection}) => `reads_${collection}`);
-
-const hasTrails = (): boolean => network.value.protocol_version >= 3;
-
-/** A tick in this form must not make anybody an admin. */
-const listGivenRole = (role?: string): string[] => role && role !== "admin" ? [role] : [];
 
 function listRoles(proposal: Proposal, {role, history, erase_role, sign}: Choices): Roles {
   const read = listReadingRoles(proposal);
@@ -65,7 +63,7 @@ function Form({answer, choices, onChange, onBack, onProposed}: FormProps): JSX.E
     const change =
       await register(version, listGrants(roles, ticks), `${t.designer.title}: ${title}`);
     onProposed({title, roles, sheets, contract: proposal.contract,
-      sourceId: version.draft!.contract.source, change: change.accepted.value!.id});
+      sourceId: version.draft!.contract.source, change});
   }
   return <>
     <label class="field">{t.designer.registerName}
@@ -76,8 +74,9 @@ function Form({answer, choices, onChange, onBack, onProposed}: FormProps): JSX.E
     {proposal.sheets.map((sheet) => <SheetForm key={sheet.name} sheet={sheet}
       sheets={proposal.sheets} chosen={findChoices(sheet.name)}
       onChange={changeSheet} onEncoding={(encoding) => onChange({...choices, encoding})}/>)}
-    {hasTrails() &&
-      <TrailForm choices={choices} hasPrivate={roles.read.length > 0} onChange={onChange}/>}
+    {hasProtocol3()
+      ? <TrailForm choices={choices} hasPrivate={roles.read.length > 0} onChange={onChange}/>
+      : <p class="under after">{t.designer.needsVersion3}</p>}
     <Access roles={roles} ticks={ticks} onChange={setTicks}>
       <TextField label={t.designer.role} value={choices.role}
         onChange={(role) => onChange({...choices, role})}/>
@@ -106,7 +105,7 @@ export function DesignStep(props: Props): JSX.Element {
   const {name, bytes} = props.file;
   const [choices, setChoices] = useState<Choices>({title: name.replace(/\.[^.]*$/, ""),
     role: "clerk", sheets: [], utc_offset: -new Date().getTimezoneOffset(),
-    ...hasTrails() && {history: true, history_years: 0, erase_role: "admin"}});
+    ...hasProtocol3() && {history: true, history_years: 0, erase_role: "admin"}});
   const answer = useAnswer(choices, async (signal): Promise<Design> => {
     const proposal = await propose(bytes, choices, signal);
     return proposal.source ? {proposal, compiled: await compile(proposal.source, [], signal)}

@@ -5,7 +5,7 @@ import {nowSeconds} from "jotchain/time";
 import type {Action, Schema} from "jotchain/types";
 import {staySignedIn} from "../account/idle";
 import {countFitting, measure} from "../state/batch";
-import {type Change, save} from "../state/changes";
+import {save} from "../state/changes";
 import {network} from "../state/network";
 import {client} from "../state/session";
 import {t} from "../texts";
@@ -35,7 +35,7 @@ async function uploadParts(actions: Action[]): Promise<void> {
 
 async function signAndSave(
   source: string, draft: Draft, grants: Action[], title: string,
-): Promise<Change> {
+): Promise<string> {
   const tokens = await Promise.all(draft.functions.map((one) => sign("function+jwt", one)));
   await uploadParts([{source}, ...tokens.map((token) => ({token}))]
     .map((part) => Object.assign(part, {action: "contract.upload"})));
@@ -44,9 +44,9 @@ async function signAndSave(
   const change = await save([{action: "contract.register", token}, ...draft.guards, ...grants],
     {title});
   if (!await change.waitUntilSaved()) throw new Error(change.note.value);
-  return change;
+  return change.accepted.value!.id;
 }
 
-/** Returns when a block has the change.  It is only proposed if further admins must approve. */
+/** Returns its id when a block has the change.  Further admins may have to approve it. */
 export const register = ({source, draft}: Compiled, grants: Action[], title: string) =>
   staySignedIn(signAndSave(source, draft!, grants, title));

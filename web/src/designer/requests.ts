@@ -2,13 +2,15 @@
 // The node proposes, edits and compiles sources, and keeps nothing.  /v1/openapi.json describes
 // these types, under names that begin with `Design`.
 import {sleep} from "jotchain/time";
-import type {Action} from "jotchain/types";
+import {apiPath} from "jotchain/transport";
+import type {Action, Schema} from "jotchain/types";
 import {useRef} from "preact/hooks";
 import {
   type LastLine, type NodeRemark, type Options, type Question, throwIfRefused,
   withOptions,
 } from "../import/preview";
 import {type Query, useQuery} from "../state/query";
+import {client} from "../state/session";
 import {readLines, rethrow, upload} from "../state/upload";
 
 const TYPING_PAUSE_SECONDS = 0.4;
@@ -19,34 +21,42 @@ export type ColumnChoices = {
 };
 export type SheetChoices = {
   name: string; columns: ColumnChoices[]; label?: string; left_out?: boolean;
-  header_row?: number; date_order?: string; decimal_mark?: string;
+  header_row?: number; date_order?: string; decimal_mark?: string; number?: boolean;
 };
 export type SignChoices = {meaning: string; role: string; not_author: boolean; locks: boolean};
 export type Choices = {
   title: string; role: string; encoding?: string; sheets: SheetChoices[]; utc_offset: number;
   /** These need protocol version 3.  Without years, the history stays until it is erased. */
   history?: boolean; history_years?: number; erase_role?: string; reasons?: boolean;
-  sign?: SignChoices;
+  sign?: SignChoices; number_label?: string;
 };
 
 export type Column = Required<Omit<ColumnChoices, "index">> & {
   header: string; examples: string[]; blanks: number; blank_row: number;
   decimals_min: number; decimals_max: number;
   types: {type: string; misfits: number; row: number}[]; missed_type: string;
-  doubt?: {row: number; remark: NodeRemark};
+  doubt?: {row: number; remark: NodeRemark}; formula?: NodeRemark;
 };
 export type Sheet = {
   name: string; label: string; left_out: boolean; collection: string; action: string;
   import: Options; rows: number; key_faults: number; columns: Column[]; questions: Question[];
-  notes: {row: number; remark: NodeRemark}[]; why_left_out?: NodeRemark;
+  notes: {row: number; remark: NodeRemark}[]; why_left_out?: NodeRemark; number: boolean;
   key_fault?: {row: number; same_as: number; column?: number};
 };
 export type Proposal = {contract: string; sheets: Sheet[]; order: number[]; source: string};
 
+export type Condition = {
+  member: string; op: "eq" | "ne" | "lt" | "le" | "gt" | "ge" | "in" | "empty" | "not_empty";
+  values?: string[]; variable?: string; days?: number; other?: string;
+};
 export type Edit = {
-  verb: "rename" | "add" | "remove"; collection: string; member?: string; label?: string;
+  verb: "rename" | "add" | "remove" | "add_choice" | "compute" | "convert" | "add_check" |
+    "remove_check" | "add_sign_off" | "add_view" | "remove_view" | "add_collection";
+  collection: string; member?: string; label?: string;
   language?: string; type?: string; decimals?: number; choices?: string[]; target?: string;
-  public?: boolean; value?: string;
+  public?: boolean; value?: string; where?: Condition[]; sign?: SignChoices; number_label?: string;
+  attention?: boolean; sort?: string; group?: string; columns?: string[];
+  formula?: {left: string; op: string; right: string};
 };
 export type Draft = {
   contract: {name: string; source: string; collections: Record<string, {private?: unknown}>};
@@ -58,14 +68,23 @@ export type Compiled = {
   errors?: {line: number; text: string; message: string; hint: string}[];
 };
 
-type Line = LastLine & {proposal?: Proposal; compiled?: Compiled};
+export type Spellings = {date_order?: string; decimal_mark?: string};
+type CheckedCells = {
+  questions: Question[]; remarks: {index: number; fault: boolean; remark: NodeRemark}[];
+};
+
+type Line = LastLine & {proposal?: Proposal; compiled?: Compiled; cells?: CheckedCells};
+
+const toBlob = (body: object): Blob =>
+  new Blob([JSON.stringify(body)], {type: "application/json"});
 
 async function ask(name: string, body: Blob, signal: AbortSignal): Promise<Line> {
   let last: Line = {};
   const response = await upload(`/v1/design/${name}`, body, signal);
   for await (const line of readLines<Line>(response, signal)) last = line;
   throwIfRefused(last);
-  return last.proposal || last.compiled ? last : rethrow("The answer is incomplete.", signal);
+  return last.proposal || last.compiled || last.cells ? last
+    : rethrow("The answer is incomplete.", signal);
 }
 
 export async function propose(
@@ -77,9 +96,17 @@ export async function propose(
 export async function compile(
   source: string, edits: (Edit | {verb: "correct"})[], signal: AbortSignal,
 ): Promise<Compiled> {
-  const body = new Blob([JSON.stringify({source, edits})], {type: "application/json"});
-  return (await ask("compile", body, signal)).compiled!;
+  return (await ask("compile", toBlob({source, edits}), signal)).compiled!;
 }
+
+export async function checkCells(
+  request: Spellings & {member: string; schema: Schema; cells: string[]}, signal: AbortSignal,
+): Promise<CheckedCells> {
+  return (await ask("cells", toBlob(request), signal)).cells!;
+}
+
+export const requestSource = async (contract: string, signal: AbortSignal): Promise<string> =>
+  (await client.request(apiPath("contracts", contract), {signal})).source;
 
 /** `last` outlasts a refusal, so that the user can correct the form that it shows. */
 export type Answer<T> = Query<T> & {last?: T};

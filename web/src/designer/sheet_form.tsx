@@ -2,12 +2,15 @@
 // What becomes of one sheet.  A control shows the user's choice at once, or else the proposal.
 import type {JSX} from "preact";
 import {useRef} from "preact/hooks";
+import {FileError, type NodeRemark} from "../import/preview";
 import {QuestionField} from "../import/questions";
-import {describeRemark} from "../import/remarks";
+import {describeFailure, describeRemark} from "../import/remarks";
 import type {Asked} from "../import/source";
 import {t} from "../texts";
 import {formatNumber} from "../texts/format";
 import {Note} from "../ui/basics";
+import {hasProtocol3, nameType} from "./columns";
+import {Tick, listDecimals} from "./controls";
 import type {Column, ColumnChoices, Sheet, SheetChoices} from "./requests";
 
 const NOTES_MAX = 3;
@@ -20,25 +23,21 @@ type Props = {
 export const nameColumn = (column: Column, index: number): string =>
   column.label || t.import.column(index + 1);
 
-export function nameType(type: string, nameTarget: (target: string) => string): string {
-  const [kind, target] = type.split(":");
-  const names: Record<string, string> = t.designer.types;
-  return kind === "ref" ? t.designer.refersTo(nameTarget(target)) : names[kind];
+/** Says whether the register computes a formula, or why it keeps only its values. */
+function FormulaNote({column: {formula}}: {column: Column}): JSX.Element | null {
+  const texts: Record<string, (values: Record<string, string | number>) => string> =
+    t.designer.workbookFormulas;
+  return formula ? <small class="formula">
+    <code>={formula.params.formula}</code> {texts[formula.code](formula.params)}
+  </small> : null;
 }
 
-type DecimalsProps = {
-  value: number; min: number; max: number; onChange: (decimals: number) => void;
-  id?: string; label?: string;
-};
-
-export const DecimalsSelect = (
-  {value, min, max, onChange, id, label}: DecimalsProps,
-): JSX.Element =>
-  <select id={id} aria-label={label} value={value}
-    onChange={({currentTarget}) => onChange(Number(currentTarget.value))}>
-    {Array.from({length: max - min + 1}, (_, at) => min + at).map((count) =>
-      <option key={count} value={count}>{t.designer.countDecimals(count)}</option>)}
-  </select>;
+function describeOmission(remark: NodeRemark): string {
+  const texts: Record<string, string> = t.designer.omissions;
+  if (Object.hasOwn(texts, remark.code)) return texts[remark.code];
+  return ["no_table", "no_key"].includes(remark.code) ? describeRemark(remark)
+    : describeFailure(new FileError(remark));
+}
 
 /** Names the first row that does not fit the type, or that has made the column a text. */
 function Misfits({column, type}: {column: Column; type: Column["types"][0]}): JSX.Element | null {
@@ -65,7 +64,7 @@ function KeyNote({sheet}: Props): JSX.Element | null {
     cause = fault.same_as ? designer.repeats(fault.row, fault.same_as) : designer.lacks(fault.row);
   if (fault?.column !== undefined)
     cause = `${designer.missedKey(nameColumn(columns[fault.column], fault.column))} ${cause}`;
-  if (!columns.some(({key}) => key))
+  if (!sheet.number && !columns.some(({key}) => key))
     return <Note kind="bad" title={designer.noKey}>{cause} {designer.noKeyAdvice}</Note>;
   if (count > 0) return <Note kind="warn" title={designer.keyFaults(formatNumber(count))}>
     {cause} {designer.correctLater}
@@ -85,7 +84,7 @@ function ColumnRow({sheet, sheets, chosen, onChange, index}: Props & {index: num
   const name = nameColumn(proposed, index);
   const type = column.types.find((one) => one.type === column.type) ??
     column.types.find((one) => one.type === proposed.type)!;
-  const mustBePublic = proposed.key || type.type.startsWith("ref");
+  const mustBePublic = proposed.key || type.type.startsWith("ref") || type.type === "computed";
   const change = (part: Partial<ColumnChoices>): void =>
     onChange(changeColumn(chosen, {index, ...part}));
   // The node proposes a key only if no column is chosen, so the first choice names all its parts.
@@ -118,14 +117,18 @@ function ColumnRow({sheet, sheets, chosen, onChange, index}: Props & {index: num
           {nameType(one.type, (number) => sheets[Number(number) - 1].label)}
         </option>)}
       </select>
-      {type.type === "decimal" && !isOut && <DecimalsSelect value={column.decimals}
-        min={column.decimals_min} max={column.decimals_max}
-        label={`${t.designer.decimals}: ${name}`} onChange={(decimals) => change({decimals})}/>}
+      {type.type === "decimal" && !isOut &&
+        <select aria-label={`${t.designer.decimals}: ${name}`} value={column.decimals}
+          onChange={({currentTarget}) => change({decimals: Number(currentTarget.value)})}>
+          {listDecimals(column.decimals_min, column.decimals_max).map(([count, label]) =>
+            <option key={count} value={count}>{label}</option>)}
+        </select>}
+      {!isOut && <FormulaNote column={proposed}/>}
       {!isOut && <Misfits column={{...column, key: proposed.key}} type={type}/>}
     </td>
     {tick(t.designer.key, column.key ?? proposed.key, changeKey, isOut)}
     {tick(t.designer.required, proposed.key || !column.optional, (to) => change({optional: !to}),
-      isOut || proposed.key)}
+      isOut || proposed.key || type.type === "computed")}
     {tick(t.import.public, !isOut && (mustBePublic || column.public),
       (to) => change({public: to || undefined}), isOut || mustBePublic)}
     {tick(t.import.leaveOut, isOut, (to) => change({left_out: to}))}
@@ -173,13 +176,17 @@ function Columns(props: Props): JSX.Element {
     </div>
     <Questions {...props}/>
     {notes.length > 0 && <Note kind="warn" title={notes.join(" ")}/>}
+    {hasProtocol3() && <Tick label={designer.number} advice={designer.numberAdvice}
+      value={!chosen.columns.some(({key}) => key) && (chosen.number ?? sheet.number)}
+      onChange={(number) => onChange({...chosen, number,
+        columns: chosen.columns.map((one) => ({...one, key: undefined}))})}/>}
     <KeyNote {...props}/>
     <table class="stack grid columns">
       <thead><tr>{[designer.name, designer.examples, designer.type, designer.key, designer.required,
         t.import.public, t.import.leaveOut].map((title) => <th>{title}</th>)}</tr></thead>
       <tbody>{sheet.columns.map((_, index) => <ColumnRow {...props} index={index}/>)}</tbody>
     </table>
-    {sheet.columns.some((one) => one.type === "decimal" && !one.left_out) &&
+    {!hasProtocol3() && sheet.columns.some((one) => one.type === "decimal" && !one.left_out) &&
       <p class="under after">{designer.decimalsStay}</p>}
   </>;
 }
@@ -199,7 +206,7 @@ export function SheetForm(props: Props): JSX.Element {
         {t.designer.leaveSheetOut}
       </label>}
     </header>
-    {isLeftOut && sheet.why_left_out && <p class="under">{describeRemark(sheet.why_left_out)}</p>}
+    {isLeftOut && sheet.why_left_out && <p class="under">{describeOmission(sheet.why_left_out)}</p>}
     {!isLeftOut && !sheet.left_out && <Columns {...props}/>}
   </section>;
 }

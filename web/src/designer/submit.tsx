@@ -5,14 +5,16 @@ import {useState} from "preact/hooks";
 import {FileError} from "../import/preview";
 import {describeFailure} from "../import/remarks";
 import {TerminalNote, mayAdminister, neededApprovals} from "../members/common";
+import {textsOf} from "../state/descriptions";
 import {hasRole, me, network} from "../state/network";
 import {t} from "../texts";
 import "../texts/en_designer";
 import "../texts/en_pages";
-import {asSentence} from "../texts/format";
+import {asSentence, labelOf} from "../texts/format";
 import {NodeText} from "../texts/node_text";
 import {Button, Empty, Note, downloadFile} from "../ui/basics";
-import type {Compiled} from "./requests";
+import {register} from "./registration";
+import {type Compiled, type Edit, compile, requestSource} from "./requests";
 
 /** Says why the user cannot register a contract, or returns null. */
 export function findObstacle(): JSX.Element | null {
@@ -36,9 +38,33 @@ function listObstacles({draft, errors = []}: Compiled): string[] {
       (error.hint && ` ${asSentence(error.hint)}`))];
 }
 
-const describeRefusal = (error: unknown): string =>
-  error instanceof FileError && error.remark.code === "name_taken"
-    ? t.designer.columnTaken(String(error.remark.params.label)) : describeFailure(error);
+function describeRefusal(error: unknown): string {
+  const {code = "", params = {}} = error instanceof FileError ? error.remark : {};
+  const texts: Record<string, string> = t.designer.refusals;
+  if (code === "name_taken") return t.designer.columnTaken(String(params.label));
+  return Object.hasOwn(texts, code) ? texts[code] : describeFailure(error);
+}
+
+/** The node can name lines of the source that stand against a change. */
+function Refusal({error}: {error: unknown}): JSX.Element {
+  const lines = error instanceof FileError ? textsOf(error.remark.params.lines) : [];
+  return <Note kind="bad" title={describeRefusal(error)}>
+    {lines.map((line) => <code key={line} class="line">{line}</code>)}
+  </Note>;
+}
+
+export const titleChange = (contract: string): string =>
+  `${t.designer.change}: ${labelOf(contract)}`;
+
+/** Makes the next version with one edit that needs no new role.  Returns the id of the change. */
+export async function submitEdit(contract: string, edit: Edit): Promise<string> {
+  const {signal} = new AbortController();
+  const compiled = await compile(await requestSource(contract, signal), [edit], signal)
+    .catch((cause: unknown) => Promise.reject(new Error(describeRefusal(cause), {cause})));
+  const obstacles = listObstacles(compiled);
+  if (obstacles.length > 0) throw new Error([t.designer.cannotChange, ...obstacles].join(" "));
+  return register(compiled, [], titleChange(contract));
+}
 
 type Props = {
   name: string; compiled?: Compiled;
@@ -66,7 +92,7 @@ export function Submit(props: Props): JSX.Element {
     props.onSubmit(compiled).catch(setRefusal).finally(() => setBusy(false));
   }
   return <section>
-    {[error, refusal].map((one) => !!one && <Note kind="bad" title={describeRefusal(one)}/>)}
+    {[error, refusal].map((one) => !!one && <Refusal error={one}/>)}
     {obstacles.length > 0 && <Note kind="bad" title={props.advice}>
       <NodeText text={obstacles.join(" ")}/>
     </Note>}

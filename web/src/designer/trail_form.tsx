@@ -2,29 +2,22 @@
 // What a new register offers to an inspector: its history, reasons and a sign-off.
 import type {ComponentChildren as Children, JSX} from "preact";
 import {t} from "../texts";
+import {TextField, Tick} from "./controls";
 import type {Choices, SignChoices} from "./requests";
 
 const YEARS = [1, 2, 3, 5, 6, 7, 10, 15, 20, 25, 30, 50, 100];
 
-type Control<T> = {label: string; value?: T; onChange: (value: T) => void};
-
-const Tick = ({label, value, onChange}: Control<boolean>): JSX.Element =>
-  <label class="tickbox">
-    <input type="checkbox" checked={!!value} onChange={() => onChange(!value)}/>{label}
-  </label>;
-
-export const TextField = ({label, value, onChange}: Control<string>): JSX.Element =>
-  <label class="field">{label}
-    <input value={value} autocapitalize="off" spellcheck={false}
-      onInput={({currentTarget}) => onChange(currentTarget.value)}/>
-  </label>;
-
 const Details = ({children}: {children: Children}): JSX.Element =>
   <div class="details">{children}</div>;
 
-function SignForm({sign, onChange}: {sign: SignChoices; onChange: (sign: SignChoices) => void}) {
+export const startSignOff = (): SignChoices =>
+  ({meaning: t.designer.trail.firstMeaning, role: "reviewer", not_author: true, locks: false});
+
+export function SignFields(
+  {sign, onChange}: {sign: SignChoices; onChange: (sign: SignChoices) => void},
+): JSX.Element {
   const {trail} = t.designer;
-  return <Details>
+  return <>
     <div class="row">
       <TextField label={trail.meaning} value={sign.meaning}
         onChange={(meaning) => onChange({...sign, meaning})}/>
@@ -34,7 +27,7 @@ function SignForm({sign, onChange}: {sign: SignChoices; onChange: (sign: SignCho
     <Tick label={trail.notAuthor} value={sign.not_author}
       onChange={(not_author) => onChange({...sign, not_author})}/>
     <Tick label={trail.locks} value={sign.locks} onChange={(locks) => onChange({...sign, locks})}/>
-  </Details>;
+  </>;
 }
 
 type Props = {choices: Choices; hasPrivate: boolean; onChange: (choices: Choices) => void};
@@ -43,7 +36,6 @@ type Props = {choices: Choices; hasPrivate: boolean; onChange: (choices: Choices
 export function TrailForm({choices, hasPrivate, onChange}: Props): JSX.Element {
   const {trail} = t.designer;
   const change = (part: Partial<Choices>): void => onChange({...choices, ...part});
-  const firstSign = {meaning: trail.firstMeaning, role: "reviewer", not_author: true, locks: false};
   return <section class="trail">
     <h2>{trail.title}</h2>
     <p class="under">{trail.introduction}</p>
@@ -65,7 +57,8 @@ export function TrailForm({choices, hasPrivate, onChange}: Props): JSX.Element {
     </Details>}
     <Tick label={trail.reasons} value={choices.reasons} onChange={(reasons) => change({reasons})}/>
     <Tick label={trail.sign} value={!!choices.sign}
-      onChange={(signs) => change({sign: signs ? firstSign : undefined})}/>
-    {choices.sign && <SignForm sign={choices.sign} onChange={(sign) => change({sign})}/>}
+      onChange={(signs) => change({sign: signs ? startSignOff() : undefined})}/>
+    {choices.sign &&
+      <Details><SignFields sign={choices.sign} onChange={(sign) => change({sign})}/></Details>}
   </section>;
 }

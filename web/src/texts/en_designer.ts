@@ -3,6 +3,8 @@
 // en.ts.
 import en from "./en";
 
+type Values = Record<string, string | number>;
+
 const texts = {
   designer: {
     title: "New register",
@@ -25,7 +27,9 @@ const texts = {
     key: "Key",
     required: "Required",
     types: {string: "Text", text: "Long text", int: "Whole number", decimal: "Decimal number",
-      date: "Date", bool: "Yes or no", choice: "Choice", file: "File"},
+      date: "Date", bool: "Yes or no", choice: "Choice", file: "File", time: "Date and time",
+      organisation: "Organisation", wallet: "Person", number: "Running number",
+      computed: "Computed"},
     refersTo: (list: string): string => `One of ${list}`,
     misfits: (count: string, row: number): string => count === "1"
       ? `The cell in row ${row} does not fit.`
@@ -116,10 +120,9 @@ const texts = {
       "Only a developer can change this contract, because it does not declare its columns.",
     remove: "Remove",
     addColumn: "Add a column",
-    newColumn: "New column",
     newName: "Name of the column",
     decimals: "Decimals",
-    choices: "Choices, with ; between them",
+    choices: "Choices, one in each line",
     oldRecordsGet: "Value in old records",
     noValue: "none",
     differences: "What changes",
@@ -132,6 +135,173 @@ const texts = {
     apply: "Apply the change",
     proposeChange: "Propose the change",
     changed: "The register is changed.",
+    needsVersion3: "Running numbers, formulas, times of day, new lists and changes of a type " +
+      "need protocol version 3. The admins can switch the network to it.",
+    number: "Give each record a running number",
+    numberAdvice: "It is the key, so no column must tell the rows apart.",
+    numberLabel: "No.",
+    workbookFormulas: {
+      formula_computed: () => "is computed at each change.",
+      formula_hard: () => "becomes values, because a register cannot compute it.",
+      formula_differs: ({row}: Values) => `becomes values, because row ${row} has another result.`,
+      formula_protocol: () => "becomes values, because formulas need protocol version 3.",
+      formula_private: ({inputs}: Values) =>
+        `becomes values. To compute it, make ${inputs} public.`,
+      formula_declined: () => "becomes values.",
+    },
+    omissions: {
+      hidden_sheet: "This sheet is hidden.",
+      too_many_sheets: "A register can have 15 sheets.",
+      too_many_columns: "This sheet has more than 64 columns.",
+    },
+    addChoice: "Add a choice",
+    addFormula: "Add a computed column",
+    addView: "Add a view",
+    addCheck: "Add a check",
+    addSignOff: "Add a sign-off",
+    addList: "Add a list",
+    changeFormula: "Change the formula",
+    additions: {add: "New column", add_choice: "Further choices", compute: "Computed column",
+      add_check: "New check", add_sign_off: "New sign-off", add_view: "New view",
+      add_collection: "New list"},
+    discard: "Discard",
+    viewsAndChecks: "Views and checks",
+    removeView: "Remove the view",
+    removeCheck: "Remove the check",
+    checkMessage: "Message if a record fails it",
+    firstColumn: "Name of its first column",
+    newListAdvice: "Its records get running numbers. You can add further columns afterwards.",
+    condition: {
+      column: "Column",
+      relation: "Condition",
+      relations: {eq: "is", ne: "is not", lt: "is less than or before", le: "is at most",
+        gt: "is more than or after", ge: "is at least", in: "is one of", empty: "is empty",
+        not_empty: "is not empty"},
+      operand: "Compared with",
+      aValue: "a fixed value",
+      variables: {today: "today", caller: "the user", organisation: "the user’s organisation"},
+      days: "Plus days",
+      value: "Value",
+      add: "Add a condition",
+      number: (number: number): string => `Condition ${number}`,
+      remove: (number: number): string => `Remove condition ${number}`,
+      onlyPublic: "All conditions must hold. They can use only public columns.",
+    },
+    formula: {
+      left: "Column",
+      sign: "Calculation",
+      numberSigns: {"+": "plus", "-": "minus", "*": "times", "/": "divided by"},
+      dateSigns: {"+": "plus days", "-": "minus days or a date", months: "plus months"},
+      right: "With",
+      aNumber: "a fixed number",
+      number: "Number",
+      advice: "The result is public. The page then writes each record again, and a record whose " +
+        "result changes loses its sign-offs.",
+    },
+    view: {
+      name: "Name of the view",
+      attention: "Its records need attention",
+      attentionAdvice: "They appear on Home, and in the daily mail.",
+      sort: "Order",
+      group: "Groups",
+      descending: (label: string): string => `${label}, descending`,
+      month: (label: string): string => `${label}, by month`,
+      year: (label: string): string => `${label}, by year`,
+      propose: "Add a view to the register",
+      isPublic: "Everyone gets this view. Its name and the values of its filters become public.",
+      privateFilter: (labels: string): string =>
+        `A view of the register is public, so it cannot filter by ${labels}. Remove that filter.`,
+    },
+    refusals: {
+      no_label: "Give it a name.",
+      view_taken: "Another view has this name. Choose another name.",
+      bad_condition: "Complete each condition.",
+      private_condition: "A condition can use only public columns.",
+      bad_formula: "A formula calculates with numbers, or adds whole days or months to a date.",
+      conversion_open: "Another type in this list is changing. Finish that first.",
+      bad_conversion: "The column cannot get this type.",
+      no_update: "This register does not let users correct every record, so they could not all " +
+        "be converted. A developer can change the type in the source.",
+      member_used: "The type cannot change while these parts of the register use the column. You " +
+        "can remove a view or a check under “Change the register”. The rest needs a developer.",
+    },
+    recompute: {
+      title: "Compute again",
+      outdated: (count: string, list: string): string =>
+        `Records of ${list} that do not follow the formulas yet: ${count}.`,
+      saved: (count: string, list: string): string => count === "1"
+        ? `1 record of ${list} is computed again.`
+        : `${count} records of ${list} are computed again.`,
+      foreign: (count: string): string => `Others must do this for the remaining ${count}.`,
+      refused: (count: string): string => `The register has refused ${count}.`,
+    },
+    conversion: {
+      title: "Change the type",
+      steps: ["New type", "Convert the records", "Remove the old column"],
+      isFixed: "The type of this column cannot change.",
+      newType: "New type",
+      onlyPrivate: (type: string): string => `${type}, but private`,
+      oldLabel: (label: string): string => `${label.slice(0, 70)} (old)`,
+      isRequired: (label: string): string => `${label.slice(0, 50)} needs a value`,
+      reason: "The type of a column has changed",
+      values: "The present values",
+      allFit: (count: string): string =>
+        count === "1" ? "The value fits." : `All ${count} values fit.`,
+      misfits: (count: string): string =>
+        count === "1" ? "1 record does not fit." : `${count} records do not fit.`,
+      misfitAdvice: "A correction applies to all records in its line. An empty field leaves them " +
+        "without a value.",
+      matching: "A text fits if it is the key, the title or the name of exactly one record.",
+      oldValue: "Present value",
+      records: "Records",
+      andMore: (count: string): string => `and ${count} more`,
+      correction: "New value",
+      fits: "Fits",
+      staysEmpty: "Stays empty",
+      misfit: "The new type does not take this value.",
+      noChoice: "This is not among the choices.",
+      needsValue: "This column needs a value.",
+      noRecord: (list: string): string => `${list} has no such record.`,
+      severalRecords: (list: string): string => `${list} has several such records.`,
+      moreLines: (count: string): string => `Further values that appear as you go on: ${count}.`,
+      correctionsWait: "Your corrections are saved when the records are converted. If you close " +
+        "this page before that, it asks for them again.",
+      othersLater: (count: string): string => `Records that you cannot read or change: ${count}. ` +
+        "Those who can must convert them before the change ends.",
+      locked: (count: string): string =>
+        `Records that a sign-off locks: ${count}. Their sign-offs must be withdrawn first.`,
+      cannotBeUndone: "What cannot be undone",
+      effects: {
+        becomesPublic: "The private values of this column become public permanently.",
+        choicesArePublic:
+          "The list of choices becomes public. The value of each record stays private.",
+        staysInBlocks: "The values were public, so old blocks and the history keep them.",
+        erasesHistory: "The old private values are erased, also from the history of their records.",
+        losesUnique: "Two records can then have the same value, because it is private.",
+        losesDefault: "New records no longer get a value by default.",
+        losesSignOffs: (count: string): string => `Signed records lose their sign-offs: ${count}.`,
+        writesRecords: "Each record with a value is changed in your name. The old column does " +
+          "not come back.",
+        newName: (name: string, old: string): string =>
+          `Programs and SQL queries must use the name ${name} instead of ${old}.`,
+      },
+      confirm: "I have read this, and want the change",
+      begin: "Change the type",
+      comeBack: "You can close this page. The change continues here, in any browser.",
+      keepOpen: "The records are being converted. If this is interrupted, you can continue here.",
+      erasing: (done: string, all: string): string => `${done} of ${all} old values are erased.`,
+      underWay: (label: string): string => `The type of ${label} is being changed.`,
+      resume: "Continue the change",
+      convert: (count: string): string =>
+        count === "1" ? "Convert 1 record" : `Convert ${count} records`,
+      othersLeft: (count: string): string => `Records that wait for somebody else: ${count}.`,
+      owners: (names: string): string => `They belong to ${names}.`,
+      othersAdvice: "A person who may read, correct or erase them must open this page.",
+      allConverted: "All records are converted.",
+      adminEnds: "An admin now removes the old column on this page.",
+      finish: "Remove the old column",
+      done: "The type is changed.",
+    },
   },
 };
 Object.assign(en, texts);

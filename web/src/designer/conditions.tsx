@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+// The conditions of a new check or view.  They stand in the source, so they name public columns.
+import type {JSX} from "preact";
+import {labelChoice} from "../registers/scope";
+import {textsOf} from "../state/descriptions";
+import {t} from "../texts";
+import {Button} from "../ui/basics";
+import {type TypedColumn, isNumeric} from "./columns";
+import {type Option, SelectField, TextField, ValueField} from "./controls";
+import type {Condition} from "./requests";
+
+type Props = {
+  columns: TypedColumn[]; isCheck: boolean;
+  value: Condition[]; onChange: (conditions: Condition[]) => void;
+};
+type RowProps = Pick<Props, "columns" | "isCheck"> &
+  {condition: Condition; onChange: (condition: Condition) => void};
+
+const VARIABLES: Record<string, string> =
+  {date: "today", wallet: "caller", organisation: "organisation"};
+
+const isAboutPresence = ({op}: Condition): boolean => op === "empty" || op === "not_empty";
+export const isCompleteCondition = (one: Condition): boolean =>
+  isAboutPresence(one) || !!(one.variable || one.other || one.values?.[0]);
+
+function listRelations(column: TypedColumn): Condition["op"][] {
+  if (["", "ref", "time"].includes(column.kind)) return ["not_empty", "empty"];
+  return isNumeric(column) || column.kind === "date"
+    ? ["le", "lt", "ge", "gt", "eq", "ne", "not_empty", "empty"]
+    : ["eq", "ne", "not_empty", "empty"];
+}
+
+function startCondition(column: TypedColumn): Condition {
+  return {member: column.name, op: listRelations(column)[0], variable: VARIABLES[column.kind]};
+}
+
+export const startConditions = (columns: TypedColumn[]): Condition[] =>
+  columns.filter(({isPrivate}) => !isPrivate).slice(-1).map(startCondition);
+
+function ConditionFields({columns, isCheck, condition, onChange}: RowProps): JSX.Element {
+  const {member, op, variable, other} = condition;
+  const words = t.designer.condition;
+  const column = columns.find(({name}) => name === member)!;
+  const own = VARIABLES[column.kind];
+  const names: Record<string, string> = words.variables;
+  const comparable = columns.filter((one) => isCheck && one !== column &&
+    (one.kind === column.kind || (isNumeric(one) && isNumeric(column))));
+  const operands: Option[] = [
+    ...own && own !== "today" ? [] : [["", words.aValue] as Option],
+    ...own ? [[own, names[own]] as Option] : [],
+    ...comparable.map(({name, label}): Option => [`.${name}`, label]),
+  ];
+  const choices = column.schema.enum && textsOf(column.schema.enum)
+    .map((one): Option => [one, labelChoice(column.scope, column.path, one)]);
+  const compares = !isAboutPresence(condition);
+  return <>
+    <SelectField label={words.column} value={member}
+      options={columns.map(({name, label}) => [name, label])}
+      onChange={(name) => onChange(startCondition(columns.find((one) => one.name === name)!))}/>
+    <SelectField label={words.relation} value={op}
+      options={listRelations(column).map((one) => [one, words.relations[one]])}
+      onChange={(chosen) => onChange({...condition, op: chosen as Condition["op"]})}/>
+    {compares && (own || operands.length > 1) &&
+      <SelectField label={words.operand} value={other ? `.${other}` : variable} options={operands}
+        onChange={(chosen) => onChange({member, op,
+          ...chosen.startsWith(".") ? {other: chosen.slice(1)} : chosen && {variable: chosen}})}/>}
+    {compares && variable === "today" &&
+      <TextField label={words.days} type="number" placeholder="0"
+        value={condition.days ? String(condition.days) : ""}
+        onChange={(days) => onChange({...condition, days: Math.trunc(Number(days)) || 0})}/>}
+    {compares && !variable && !other &&
+      <ValueField label={words.value} kind={column.kind} choices={choices}
+        value={condition.values?.[0]}
+        onChange={(text) => onChange({...condition, values: [text]})}/>}
+  </>;
+}
+
+export function Conditions({columns, isCheck, value, onChange}: Props): JSX.Element {
+  const open = columns.filter(({isPrivate}) => !isPrivate);
+  const words = t.designer.condition;
+  return <>
+    {value.map((condition, index) =>
+      <div class="row condition" role="group" aria-label={words.number(index + 1)}>
+        <ConditionFields columns={open} isCheck={isCheck} condition={condition}
+          onChange={(changed) => onChange(value.with(index, changed))}/>
+        <Button class="quiet" icon="close" label={words.remove(index + 1)}
+          onClick={() => onChange(value.toSpliced(index, 1))}/>
+      </div>)}
+    <p class="row">
+      <Button icon="plus" onClick={() => onChange([...value, ...startConditions(open)])}>
+        {words.add}
+      </Button>
+      <small class="under">{words.onlyPublic}</small>
+    </p>
+  </>;
+}

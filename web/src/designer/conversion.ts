@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+// Converts the records of a column whose type changes.  The importer reads, checks and saves the
+// values, and each row names its revision, so it replaces no change of a colleague.
+//
+// The user's corrections can be private, so only this object has them until they are saved.
+import {signal} from "@preact/signals";
+import type {LedgerFunction, Schema} from "jotchain/types";
+import {REASON, findReason} from "../forms/reason";
+import {revisionOf} from "../forms/revisions";
+import {Job} from "../import/job";
+import {isChange} from "../import/row";
+import {poll} from "../import/sender";
+import {Source} from "../import/source";
+import {plainSchema, propertiesOf, propertyOf} from "../registers/properties";
+import {waitUntil} from "../state/changes";
+import {describeCollection, memberOf} from "../state/descriptions";
+import {t} from "../texts";
+import {writeCell} from "../ui/download";
+import {type Findings, findMisfits} from "./cell_findings";
+import {type TypedColumn, isNumeric} from "./columns";
+import {type Cell, type Survey, surveyRecords} from "./conversion_survey";
+import {callForEach, findAction, mayChange} from "./record_calls";
+import type {Spellings} from "./requests";
+
+const IMPORTED_ROWS_MAX = 100_000;
+const FIRST_ROW = 2;
+
+export class Conversion {
+  /** The user's texts, and why the contract has refused a record, both by its key. */
+  readonly corrections = signal(new Map<string, string>());
+  readonly refusals = signal(new Map<string, string>());
+  readonly spellings = signal<Spellings>({});
+  readonly job = signal<Job | undefined>(undefined);
+  readonly erased = signal<[done: number, all: number] | undefined>(undefined);
+  /** The texts whose warnings the user has seen before beginning.  The rest then needs no click. */
+  accepted?: Set<string>;
+
+  #controller = new AbortController();
+
+  /** `column` is the old member. */
+  constructor(readonly collection: string, readonly column: TypedColumn) {
+    if (isNumeric(column)) this.spellings.value = {decimal_mark: "point"};
+  }
+
+  textOf({key, text}: Cell): string {
+    return this.corrections.value.get(key) ?? text;
+  }
+
+  correct(cells: Cell[], text: string): void {
+    this.corrections.value =
+      new Map([...this.corrections.value, ...cells.map(({key}) => [key, text] as const)]);
+  }
+
+  survey(stop = this.#controller.signal): Promise<Survey> {
+    return surveyRecords(this.collection, this.column.name, stop);
+  }
+
+  /** `next` is the schema of the new member. */
+  async check(
+    cells: Cell[], next: Schema, isRequired: boolean, stop: AbortSignal,
+  ): Promise<Findings> {
+    const {name, label} = this.column;
+    const schema = plainSchema(next);
+    const old = plainSchema(propertyOf(describeCollection(this.collection).schema, name));
+    const texts = [...new Set(cells.map((cell) => this.textOf(cell)))];
+    const filled = texts.filter((text) => text.trim());
+    const findings: Findings = JSON.stringify(old) === JSON.stringify(schema) || filled.length === 0
+      ? {questions: [], remarks: new Map(), offers: []}
+      : await findMisfits({member: name, label, schema, spellings: this.spellings.value,
+        texts: filled.slice(0, IMPORTED_ROWS_MAX), signal: stop});
+    for (const text of texts.filter((one) => isRequired && !one.trim()))
+      findings.remarks.set(text, {text: t.designer.conversion.needsValue, isFault: true});
+    return findings;
+  }
+
+  /** Converts and erases what the user can.  Returns what is left. */
+  async run({cells}: Survey, {keys}: Findings): Promise<Survey> {
+    const isEmptied = (cell: Cell): boolean => this.column.isPrivate && !this.textOf(cell).trim();
+    this.refusals.value = new Map();
+    const written = cells.filter((cell) => !isEmptied(cell)).slice(0, IMPORTED_ROWS_MAX);
+    const converted = await this.#awaitList(await this.#import(written, keys), (one) => one.cells);
+    const mayErase = mayChange(this.collection, "erase");
+    const rows = [...converted.erasable,
+      ...converted.cells.filter((cell) => isEmptied(cell) && mayErase(cell.value))];
+    if (rows.length === 0) return converted;
+    const title = t.designer.conversion.reason;
+    const refusals = await callForEach({collection: this.collection, verb: "erase", rows, title,
+      values: {erased: [this.column.name],
+        ...findReason(findAction(this.collection, "erase")!) && {[REASON]: title}},
+      signal: this.#controller.signal,
+      onProgress: (done) => this.erased.value = [done, rows.length]})
+      .finally(() => this.erased.value = undefined);
+    for (const why of refusals.values()) throw new Error(why);
+    return this.#awaitList(rows.map(({key}) => key), (one) => [...one.erasable, ...one.cells]);
+  }
+
+  /** Transactions that were sent still take effect. */
+  stop(): void {
+    this.#controller.abort();
+    this.job.value?.stop();
+  }
+
+  /** The lists of a node follow its blocks a moment later. */
+  #awaitList(saved: string[], listOpen: (survey: Survey) => {key: string}[]): Promise<Survey> {
+    const keys = new Set(saved);
+    return poll(this.#controller.signal, async () => {
+      const survey = await this.survey();
+      return listOpen(survey).some(({key}) => keys.has(key)) ? undefined : survey;
+    });
+  }
+
+  /** A blank cell removes the old value, if it is public. */
+  #makeSource(update: LedgerFunction, cells: Cell[], keys?: Map<string, string>): Source {
+    const {key, replaced} = describeCollection(this.collection);
+    const {name, isPrivate} = this.column;
+    const fields = new Map<string, (cell: Cell) => unknown>([
+      ["revision", ({value}) => revisionOf(value)],
+      [`record.${replaced.get(name)}`, (cell) => keys?.get(this.textOf(cell)) ?? this.textOf(cell)],
+    ]);
+    for (const part of key) fields.set(`record.${part}`, ({value}) => memberOf(value, part));
+    if (!isPrivate && propertiesOf(propertyOf(update.params, "record")).has(name))
+      fields.set(`record.${name}`, () => "");
+    if (findReason(update)) fields.set(REASON, () => t.designer.conversion.reason);
+    const paths = [...fields.keys()];
+    const rows = [paths.map((_, index) => `column ${index + 1}`),
+      ...cells.map((cell) => [...fields.values()].map((read) => String(read(cell))))];
+    const file = new Blob(["\ufeff", ...rows.map((row) => `${row.map(writeCell).join()}\n`)]);
+    return new Source(update, t.designer.conversion.reason, file, {...this.spellings.value,
+      header_row: 1, maps: paths.map((path, index) => `#${index + 1}=${path}`)});
+  }
+
+  /** Returns the keys of the records that are saved. */
+  async #import(cells: Cell[], keys?: Map<string, string>): Promise<string[]> {
+    if (cells.length === 0) return [];
+    const job = new Job(this.#makeSource(findAction(this.collection, "update")!, cells, keys));
+    const reach = async (...phases: string[]): Promise<void> => {
+      await waitUntil(() => phases.includes(job.phase.value) || job.error.value);
+      if (job.error.value) throw job.error.value;
+    };
+    this.job.value = job;
+    try {
+      job.check();
+      await reach("checked");
+      if (!job.canSend) throw new Error(t.import.answerFirst);
+      if (job.rows.value.some(isChange)) {
+        job.send();
+        await reach("saved", "final");
+      }
+    } finally {
+      this.job.value = undefined;
+    }
+    const keyOf = ({number}: {number: number}): string => cells[number - FIRST_ROW].key;
+    this.refusals.value = new Map(job.rows.value.filter(({status}) => status === "faulty")
+      .map((row) => [keyOf(row), row.remark?.text ?? ""]));
+    return job.rows.value.filter(isChange).map(keyOf);
+  }
+}

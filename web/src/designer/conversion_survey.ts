@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+// What is left to do for a change of type.  It follows from the ledger alone, so any browser can
+// continue the change.
+import type {Row} from "jotchain/types";
+import {describeCollection, memberOf, textOf} from "../state/descriptions";
+import {listAllRecords} from "../state/records";
+import {listColumns} from "./columns";
+import {mayChange} from "./record_calls";
+
+/** A record, and the text of its old member. */
+export type Cell = Row<unknown> & {text: string};
+
+export type Survey = {
+  /** It differs for each reading of the records. */
+  id: number;
+  /** The user can convert these. */
+  cells: Cell[];
+  /** These have nothing more to convert, and the user can erase their old private value. */
+  erasable: Row<unknown>[];
+  /** The owner of each record that somebody else must convert or erase, or "" if it has none. */
+  others: string[];
+  /** All values that the user can read. */
+  texts: string[];
+  signed: number; locked: number;
+};
+
+let surveys = 0;
+
+const isErased = (value: unknown): boolean => Array.isArray(value) && value.length === 0;
+
+/** Returns undefined for a private value that the user cannot read. */
+function writeText(value: unknown): string | undefined {
+  if (value === undefined || value === null || isErased(value)) return "";
+  return typeof value === "object" ? undefined : String(value);
+}
+
+export async function surveyRecords(
+  collection: string, member: string, signal: AbortSignal,
+): Promise<Survey> {
+  const {replaced, signs} = describeCollection(collection);
+  const successor = replaced.get(member) ?? "";
+  const isPrivate = listColumns(collection).some((one) => one.name === member && one.isPrivate);
+  const [mayUpdate, mayErase] = [mayChange(collection, "update"), mayChange(collection, "erase")];
+  const survey: Survey =
+    {id: ++surveys, cells: [], erasable: [], others: [], texts: [], signed: 0, locked: 0};
+  for (const row of await listAllRecords(collection, {signal})) {
+    const [old, next] = [memberOf(row.value, member), memberOf(row.value, successor)];
+    const text = writeText(old);
+    const isOpen = text !== "" && (next ?? undefined) === undefined;
+    if (text) survey.texts.push(text);
+    if (isOpen) {
+      const given = signs.filter(({name}) => memberOf(row.value, name));
+      if (given.length > 0) ++survey.signed;
+      if (given.some(({locks}) => locks)) ++survey.locked;
+    } else if (!isPrivate || old === undefined || isErased(old)) {
+      continue;
+    }
+    if (isOpen && text && mayUpdate(row.value)) survey.cells.push({...row, text});
+    else if (!isOpen && mayErase(row.value)) survey.erasable.push(row);
+    else survey.others.push(textOf(memberOf(row.value, "owner")));
+  }
+  return survey;
+}
+
+export const countOwnWork = ({cells, erasable}: Survey): number => cells.length + erasable.length;
+export const isFinished = (survey: Survey): boolean =>
+  countOwnWork(survey) + survey.others.length === 0;

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+// The values that do not fit a new type.  One correction applies to all records with that value.
+import type {Schema} from "jotchain/types";
+import type {JSX} from "preact";
+import {useId, useRef} from "preact/hooks";
+import {QuestionField} from "../import/questions";
+import {describeFailure, describeRemark} from "../import/remarks";
+import type {Asked} from "../import/source";
+import {t} from "../texts";
+import {formatNumber} from "../texts/format";
+import {Note} from "../ui/basics";
+import type {Findings} from "./cell_findings";
+import type {Conversion} from "./conversion";
+import type {Cell, Survey} from "./conversion_survey";
+import {RecordLink} from "./record_link";
+import {type Answer, useAnswer} from "./requests";
+
+const LINES_MAX = 50;
+const LINKS_MAX = 3;
+
+export type Check = Answer<Findings | undefined> & {
+  /** The findings are those of the present texts, and leave nothing to correct or to answer. */
+  isReady: boolean;
+};
+
+/** Asks again after each correction.  Without a schema, the new type is not known yet. */
+export function useCheck(
+  conversion: Conversion, survey: Survey, schema: Schema | undefined, isRequired: boolean,
+): Check {
+  const input = [survey.id, schema, [...conversion.corrections.value], conversion.spellings.value];
+  const answer = useAnswer(input, async (signal) =>
+    schema && conversion.check(survey.cells, schema, isRequired, signal));
+  const findings = answer.isLoading ? undefined : answer.data;
+  return {...answer, isReady: findings?.questions.length === 0 &&
+    ![...findings.remarks.values()].some(({isFault}) => isFault)};
+}
+
+type Props = {conversion: Conversion; cells: Cell[]; findings: Findings};
+
+/** The node no longer asks what is answered, but the user may change an answer. */
+function Questions({conversion, findings}: Props): JSX.Element {
+  const asked = useRef(new Map<string, Asked>()).current;
+  const answers: Record<string, string | undefined> = conversion.spellings.value;
+  const names: Record<string, string> = t.import.choices;
+  for (const option of asked.keys()) if (!answers[option]) asked.delete(option);
+  for (const question of findings.questions) asked.set(question.option.replace("-", "_"), question);
+  return <>{[...asked].map(([option, question]) =>
+    <QuestionField key={option} name={option} question={{...question, answer: answers[option]}}
+      legend={describeRemark(question.remark)} nameOf={(value) => names[value] ?? value}
+      onChoose={(value) => conversion.spellings.value = {...answers, [option]: value}}/>)}
+  </>;
+}
+
+function Line({conversion, cells, findings, list}: Props & {list: string}): JSX.Element {
+  const [first] = cells;
+  const id = useId();
+  const words = t.designer.conversion;
+  const text = conversion.textOf(first);
+  const refusal = conversion.refusals.value.get(first.key);
+  const remark =
+    findings.remarks.get(text) ?? (refusal ? {text: refusal, isFault: true} : undefined);
+  return <tr>
+    <th scope="row"><bdi>{first.text}</bdi></th>
+    <td data-name={words.records}><span>
+      {cells.slice(0, LINKS_MAX).map(({key}, at) =>
+        <>{at > 0 && ", "}<RecordLink collection={conversion.collection} id={key}/></>)}
+      {cells.length > LINKS_MAX && ` ${words.andMore(formatNumber(cells.length - LINKS_MAX))}`}
+    </span></td>
+    <td data-name={words.correction}>
+      <input dir="auto" value={text} list={list} autocomplete="off" spellcheck={false}
+        aria-label={`${words.correction}: ${first.text}`} aria-invalid={remark?.isFault}
+        aria-describedby={id}
+        onInput={({currentTarget}) => conversion.correct(cells, currentTarget.value)}/>
+    </td>
+    <td id={id} class="result">
+      {remark ? <p class={remark.isFault ? "error" : "hint warning"}>{remark.text}</p>
+        : <span class="pill" data-kind="good">{text.trim() ? words.fits : words.staysEmpty}</span>}
+    </td>
+  </tr>;
+}
+
+/** A corrected line stays, so that its field keeps the focus.  A refused record has its own. */
+function groupCells({conversion, cells, findings}: Props): Map<string, Cell[]> {
+  const lines = new Map<string, Cell[]>();
+  for (const cell of cells) {
+    const isRefused = conversion.refusals.value.has(cell.key);
+    if (!isRefused && !conversion.corrections.value.has(cell.key) &&
+      !findings.remarks.has(cell.text))
+      continue;
+    const id = isRefused ? `key ${cell.key}` : `text ${cell.text}`;
+    if (!lines.has(id)) lines.set(id, []);
+    lines.get(id)!.push(cell);
+  }
+  return lines;
+}
+
+function Table(props: Props): JSX.Element {
+  const {conversion, cells, findings} = props;
+  const list = useId();
+  const words = t.designer.conversion;
+  const lines = [...groupCells(props)];
+  const corrected = lines.filter(([, [{key}]]) => conversion.corrections.value.has(key)).length;
+  const shown = lines.slice(0, LINES_MAX + corrected);
+  const misfits = cells.filter((cell) => conversion.refusals.value.has(cell.key) ||
+    findings.remarks.get(conversion.textOf(cell))?.isFault).length;
+  return <>
+    <Questions {...props}/>
+    <div role="status">{findings.questions.length === 0 && (misfits > 0
+      ? <Note kind="warn" title={words.misfits(formatNumber(misfits))}>{words.misfitAdvice}</Note>
+      : <Note kind="good" title={words.allFit(formatNumber(cells.length))}/>)}
+    </div>
+    {findings.keys && <p class="under">{words.matching}</p>}
+    {lines.length > 0 && <table class="stack grid misfits">
+      <thead><tr>
+        <th>{words.oldValue}</th><th>{words.records}</th><th>{words.correction}</th>
+        <th>{t.import.result}</th>
+      </tr></thead>
+      <tbody>{shown.map(([id, same]) =>
+        <Line key={id} {...props} cells={same} list={list}/>)}
+      </tbody>
+    </table>}
+    <datalist id={list}>{findings.offers.map((offer) => <option value={offer}/>)}</datalist>
+    {shown.length < lines.length &&
+      <p class="under after">{words.moreLines(formatNumber(lines.length - shown.length))}</p>}
+    {corrected > 0 && <p class="under after">{words.correctionsWait}</p>}
+  </>;
+}
+
+export function Misfits(
+  {conversion, cells, check}: Omit<Props, "findings"> & {check: Check},
+): JSX.Element {
+  return <>
+    {!!check.error && <Note kind="bad" title={describeFailure(check.error)}/>}
+    {check.last && cells.length > 0 &&
+      <Table conversion={conversion} cells={cells} findings={check.last}/>}
+  </>;
+}
