@@ -13,6 +13,7 @@
 #include "lang/registers/file_types.hpp"
 #include "lang/registers/literals.hpp"
 #include "lang/registers/quantities.hpp"
+#include "lang/registers/readers.hpp"
 #include "lang/registers/sign_offs.hpp"
 
 namespace lang {
@@ -59,6 +60,9 @@ class Checker {
         for (auto& function : file_.functions) check_function(function);
         check_recursion();
         check_ownership(file_, diagnostics_);
+        for (const auto& function : file_.functions)
+            if (const auto readers = describe_readers(function, file_); !readers)
+                diagnostics_.push_back(readers.error());
         for (auto& test : file_.tests)
             for (auto& step : test.steps) check_step(step);
         return std::move(expressions_.warnings);
@@ -164,7 +168,7 @@ class Checker {
         loops_ = 0;
         expressions_.begin_function(function);
         for (std::size_t i = 0; i < function.parameters.size(); ++i)
-            if (!function.parameters[i].optional)
+            if (!function.parameters[i].optional || function.generated_for.empty())
                 declare_variable(static_cast<int>(i), function.parameters[i].position);
         check_body(function.body);
         if (!function.result_type.is(none) && !always_returns(function.body))
@@ -253,16 +257,19 @@ class Checker {
     }
 
     /// The generated writer would ignore the assignment, so this only tells the author.
-    void refuse_sign_off(const Type& type, const std::string& member, Position position) {
+    void refuse_derived(const Type& type, const std::string& member, Position position) {
         const auto found = expressions_.collections.find(type.name);
-        if (function_->generated_for.empty() && found != expressions_.collections.end() &&
-            find_sign_off(*found->second, member) != nullptr)
+        if (!function_->generated_for.empty() || found == expressions_.collections.end()) return;
+        if (find_sign_off(*found->second, member) != nullptr)
             report(position, quoted(member) + " is a sign-off, so it cannot be assigned",
                    "only the actions that `sign` generates change it");
+        if (const auto* rules = find_rules(*found->second, member); rules && rules->formula)
+            report(position, quoted(member) + " is computed, so it cannot be assigned",
+                   "assign the members that its formula uses");
     }
     void check_assigned_members(const Expr& target) {
         for (const Expr* part = &target; part->kind == Expr::Kind::member; part = &part->parts[0])
-            refuse_sign_off(part->parts[0].type, part->text, target.position);
+            refuse_derived(part->parts[0].type, part->text, target.position);
     }
 
     /// `delete r.member;` becomes an assignment to `r`.
@@ -296,10 +303,13 @@ class Checker {
         Expr& target = statement.parts[0];
         check_assigned_members(target);
         for (const auto& name : statement.parts[1].names)
-            refuse_sign_off(target.type, name, target.position);
+            refuse_derived(target.type, name, target.position);
         const Expr* root = &target;
         while (root->kind == Expr::Kind::member) root = &root->parts[0];
         const bool variable = root->kind == Expr::Kind::name && root->variable >= 0;
+        if (!root->collection && root->text == kArgumentsName)
+            return report(target.position, "an optional parameter cannot be changed",
+                          "copy it to a variable with `let`");
         if (!root->collection && !variable && !root->type.is(unknown)) {
             const bool item = root->kind == Expr::Kind::index;
             return report(target.position,
@@ -410,7 +420,7 @@ class Checker {
         }
         const auto& parameters = action->second->parameters;
         auto expected = parameters.size();
-        if (call.parts.size() < expected && parameters.back().optional) --expected;
+        while (call.parts.size() < expected && parameters[expected - 1].optional) --expected;
         if (call.parts.size() != expected)
             report(step.position, wrong_argument_count(call.text, expected, call.parts.size()));
     }

@@ -18,6 +18,7 @@
 #include "lang/registers/declarations.hpp"
 #include "lang/registers/expansion.hpp"
 #include "lang/registers/faults.hpp"
+#include "lang/registers/readers.hpp"
 #include "lang/registers/reasons.hpp"
 
 namespace lang {
@@ -64,12 +65,15 @@ bool has_valid_private_schemas(const Json& schema) {
            });
 }
 
-void add_readers_argument(Json& params) {
+/// Clients take the readers from the schema, because the state keeps that of each version.
+void add_readers_argument(Json& params, const Json::Array& readers) {
+    const auto text = readers.empty() ? "Further organisations that may read the private values."
+                                      : "readers " + base::write_json(readers);
     auto properties = *params.find("properties");
     properties.set(
         contract::kReadersArgument,
         Json::object(
-            {{"description", "Further organisations that may read the private values."},
+            {{"description", text},
              {"items", Json::object({{"maxLength", 64}, {"minLength", 1}, {"type", "string"}})},
              {"maxItems", contract::kFurtherReadersMax},
              {"minItems", 0},
@@ -97,7 +101,8 @@ std::expected<CompiledAction, Diagnostic> compile_action(const File& file, const
         return std::unexpected{Diagnostic{
             action.position, "nodes could not check a private parameter of " + quoted(action.name),
             "its type is nested too deeply, or has more than 64 allowed values"}};
-    if (action.takes_own_values()) add_readers_argument(*params);
+    if (action.takes_own_values())
+        add_readers_argument(*params, describe_readers(action, file).value());
     auto generated = generate(file, action);
     if (!generated) return std::unexpected{describe_large_program(action)};
     CompiledAction compiled;

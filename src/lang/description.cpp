@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "contract/values.hpp"
@@ -12,7 +13,9 @@
 #include "lang/ownership.hpp"
 #include "lang/registers/certificates.hpp"
 #include "lang/registers/declarations.hpp"
+#include "lang/registers/literals.hpp"
 #include "lang/registers/presentation.hpp"
+#include "lang/registers/readers.hpp"
 
 namespace lang {
 
@@ -39,18 +42,34 @@ void describe_rules(const Collection& collection, const File& file, std::string_
                     Json& entry) {
     const auto& declared = *collection.declared;
     std::map<std::string, Json::Array> lists;
-    auto former = Json::object();
-    auto hints = Json::object();
+    std::map<std::string, Json> by_member;
+    const auto add = [&](const char* part, const MemberRules& member, Json value) {
+        by_member.try_emplace(part, Json::object())
+            .first->second.set(member.name, std::move(value));
+    };
+    std::set<std::string> readers;
     int line = collection.position.line;
     for (const auto& member : declared.members) {
         if (member.is_key) lists["key"].emplace_back(member.name);
         if (member.is_unique) lists["unique"].emplace_back(member.name);
         if (member.is_initial) lists["initial"].emplace_back(member.name);
         if (const auto& names = member.former_names; !names.empty())
-            former.set(member.name, Json::Array(names.begin(), names.end()));
+            add("was", member, Json::Array(names.begin(), names.end()));
+        if (member.formula) add("computed", member, spell(member.formula->tokens));
+        if (!member.successor.empty()) add("replaced", member, member.successor);
+        if (const auto& pattern = member.number_pattern)
+            entry.set("number",
+                      pattern->empty() ? Json::object() : Json::object({{"pattern", *pattern}}));
+        for (const auto& name : list_readers(find_field(collection.type, member.name)->type))
+            readers.insert(name);
+        if (member.value && member.value->kind == Expr::Kind::name && file.generation >= 2)
+            if (const auto& name = member.value->text;
+                name == "today" ||
+                (name == "now" && resolve_constant(*member.value, file).text == name))
+                lists[name].emplace_back(member.name);
         const bool begins_line = std::exchange(line, member.position.line) != member.position.line;
         if (auto hint = begins_line ? comment_above(source, line) : ""; !hint.empty())
-            hints.set(member.name, std::move(hint));
+            add("hints", member, std::move(hint));
     }
     for (const auto& name : declared.removed) lists["removed"].emplace_back(name.text);
     for (const auto& check : declared.checks) lists["checks"].emplace_back(spell(check.tokens));
@@ -59,17 +78,11 @@ void describe_rules(const Collection& collection, const File& file, std::string_
         entry.set("history",
                   history->years == 0 ? Json::object() : Json::object({{"years", history->years}}));
     for (auto& [name, list] : lists) entry.set(name, std::move(list));
-    if (!former.members()->empty()) entry.set("was", std::move(former));
-    if (!hints.members()->empty()) entry.set("hints", std::move(hints));
+    for (auto& [name, object] : by_member) entry.set(name, std::move(object));
+    if (!readers.empty()) entry.set("readers", Json::Array(readers.begin(), readers.end()));
     if (!declared.title.empty()) entry.set("title", declared.title);
     entry.set("singular", declared.singular);
     entry.set("defaults", list_defaults(collection, file));
-    Json::Array dated;
-    for (const auto& member : declared.members)
-        if (member.value && member.value->kind == Expr::Kind::name &&
-            member.value->text == "today" && file.generation >= 2)
-            dated.emplace_back(member.name);
-    if (!dated.empty()) entry.set("today", std::move(dated));
 }
 
 std::optional<Json> describe_collection(const Collection& collection, const File& file,

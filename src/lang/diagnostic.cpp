@@ -43,6 +43,12 @@ std::string wrong_argument_count(std::string_view name, std::size_t expected, st
            (expected == 1 ? " argument, not " : " arguments, not ") + std::to_string(given);
 }
 
+Diagnostic describe_missing_protocol(Position position, std::string_view words) {
+    return {position, quoted(words) + " needs protocol version 3",
+            "remove it, or let the admins switch with `jotchain network params "
+            "--protocol-version 3`"};
+}
+
 std::string format_diagnostic(const Diagnostic& diagnostic, std::string_view source,
                               std::string_view file) {
     const auto& [position, message, hint, is_warning] = diagnostic;

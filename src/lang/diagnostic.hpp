@@ -43,6 +43,9 @@ std::string suggest_name(std::string_view typed, const std::vector<std::string>&
 /// For a call with a wrong number of arguments: "`f` takes 2 arguments, not 1".
 std::string wrong_argument_count(std::string_view name, std::size_t expected, std::size_t given);
 
+/// The error for words of the language that an older generation of the compiler lacks.
+Diagnostic describe_missing_protocol(Position position, std::string_view words);
+
 /// Returns a line without its newline, or an empty string if the source has no such line.
 std::string_view line_of(std::string_view source, int line);
 

@@ -52,7 +52,7 @@ std::optional<Json> read_literal_members(const std::vector<std::string>& names,
                                          const File& file) {
     if (names.size() < parts.size()) return std::nullopt;
     auto object = Json::object();
-    for (std::size_t i = 0; i < parts.size(); ++i) {  // a call can leave out its reason
+    for (std::size_t i = 0; i < parts.size(); ++i) {  // a call can leave out the last ones
         const Field* field = type.is(Type::Kind::record) ? find_field(type, names[i]) : nullptr;
         auto value = read_literal(parts[i], field == nullptr ? Type{} : field->type, file);
         if (!value) return std::nullopt;
@@ -105,9 +105,9 @@ std::string find_comment(const CommentLines& comments, const File& file, const F
     const auto collection =
         std::ranges::find(file.collections, action.generated_for, &Collection::name);
     if (collection == file.collections.end()) return own;
-    // An `erase` that the source does not name has the position of another right.
+    // A right that the source does not name has the position of another one.
     const bool is_named =
-        !action.name.starts_with("erase_") ||
+        (!action.name.starts_with("erase_") && !action.name.starts_with("recompute_")) ||
         std::ranges::find(file.functions, action.position, &Function::position)->name ==
             action.name;
     return is_named && !own.empty() ? own : join_comment(comments, collection->position.line - 1);

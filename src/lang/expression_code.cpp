@@ -9,6 +9,7 @@
 
 #include "base/assert.hpp"
 #include "lang/builtins.hpp"
+#include "lang/expressions.hpp"
 #include "lang/ownership.hpp"
 
 namespace lang {
@@ -122,6 +123,7 @@ Operand ExpressionCode::unboxed(const Type& type, const Operand& handle) {
     if (type.is(Type::Kind::integer)) return call_port(Port::INT, handle);
     if (type.is(Type::Kind::boolean)) return call_port(Port::BOOL, handle);
     if (type.is(Type::Kind::date)) return call_port(Port::DATE, handle);
+    if (type.is(Type::Kind::instant)) return call_port(Port::INSTANT, handle);
     if (!type.is(Type::Kind::decimal)) return handle;
     write_port(builder_.number(type.decimals), Port::Y);
     return call_port(Port::DECIMAL, handle);
@@ -133,6 +135,7 @@ Operand ExpressionCode::boxed_value(const Expr& expr) {
     if (expr.type.is(Type::Kind::integer)) return call_port(Port::MKINT, word);
     if (expr.type.is(Type::Kind::boolean)) return call_port(Port::MKBOOL, word);
     if (expr.type.is(Type::Kind::date)) return call_port(Port::MKDATE, word);
+    if (expr.type.is(Type::Kind::instant)) return call_port(Port::MKINSTANT, word);
     if (!expr.type.is(Type::Kind::decimal)) return word;
     write_port(builder_.number(expr.type.decimals), Port::Y);
     return call_port(Port::MKDECIMAL, word);
@@ -189,6 +192,7 @@ Operand ExpressionCode::port(const Expr& expr) {
 
 Operand ExpressionCode::name(const Expr& expr) {
     if (expr.variable >= 0) return variable(expr.variable);
+    if (expr.text == kArgumentsName) return Builder::port(Port::ARGS);
     if (expr.text == "caller") return Builder::port(Port::CALLER);
     if (expr.text == "organisation") return Builder::port(Port::ORGANISATION);
     return Builder::port(expr.text == "height" ? Port::HEIGHT : Port::TIME);
@@ -303,10 +307,28 @@ Operand ExpressionCode::object(const Expr& expr) {
     auto result = first == 1 ? value(expr.parts[0]) : builder_.handle(constant);
     for (const auto i : computed) {
         const Expr& part = expr.parts[i + first];
+        if (find_optional_argument(part) != nullptr) {
+            result = set_if_given(result, expr.names[i], part);
+            continue;
+        }
         if (overwrites_result(part, true)) result = save(result);
         const auto member = boxed_value(part);
         result = call_port(Port::SET, result, builder_.handle(Json{expr.names[i]}), member);
     }
+    return result;
+}
+
+Operand ExpressionCode::set_if_given(const Operand& object, const std::string& name,
+                                     const Expr& part) {
+    const auto result = temporary();
+    const auto is_given = temporary();
+    const auto end = builder_.new_label();
+    builder_.store(result, object);
+    builder_.store(is_given, exists(*find_optional_argument(part)));
+    builder_.jump_if_not_positive(is_given, end);
+    const auto member = boxed_value(part);
+    builder_.store(result, call_port(Port::SET, result, builder_.handle(Json{name}), member));
+    builder_.place(end);
     return result;
 }
 

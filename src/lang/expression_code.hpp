@@ -81,6 +81,7 @@ class ExpressionCode {
     Operand builtin(const Expr& expr);
     Operand exists(const Expr& what);
     Operand object(const Expr& expr);
+    Operand set_if_given(const Operand& object, const std::string& name, const Expr& part);
     Operand list(const Expr& expr);
     Operand binary(const Expr& expr);
     Operand compare(const Expr& expr, bool& inverted);

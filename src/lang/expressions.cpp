@@ -3,13 +3,15 @@
 
 #include <algorithm>
 #include <iterator>
+#include <utility>
 
+#include "contract/disclosure.hpp"
 #include "lang/builtins.hpp"
 #include "lang/ownership.hpp"
 #include "lang/registers/file_types.hpp"
 #include "lang/registers/literals.hpp"
 #include "lang/registers/quantities.hpp"
-#include "lang/registers/reasons.hpp"
+#include "lang/registers/times.hpp"
 
 namespace lang {
 
@@ -32,9 +34,23 @@ struct PortFunction {
     std::size_t operands;
     Type::Kind result;
 };
-constexpr PortFunction kPortFunctions[] = {{"__erase", contract::Port::ERASE, 3, none},
-                                           {"__instant", contract::Port::MKINSTANT, 1, text},
-                                           {"__same", contract::Port::SAME, 2, boolean}};
+constexpr PortFunction kPortFunctions[] = {
+    {"__erase", contract::Port::ERASE, 3, none},
+    {"__instant", contract::Port::MKINSTANT, 1, text},
+    {"__is_organisation", contract::Port::HASORG, 1, boolean},
+    {"__same", contract::Port::SAME, 2, boolean}};
+
+/// Turns a name into an optional member of the arguments, so that `exists` can test it.
+Type rewrite_as_argument(Expr& name, Type type) {
+    Expr arguments;
+    arguments.position = name.position;
+    arguments.text = kArgumentsName;
+    arguments.type = make_record_type({{name.text, type, true}}, "the call");
+    name.kind = Expr::Kind::member;
+    name.parts = {std::move(arguments)};
+    name.is_optional_argument = true;
+    return type;
+}
 
 void add_callees(const Expr& expr, std::set<std::string>& names) {
     if (expr.kind == Expr::Kind::call && find_builtin(expr.text) == nullptr)
@@ -54,6 +70,11 @@ void add_callees(const std::vector<Statement>& body, std::set<std::string>& name
 std::string mismatch_hint(const Type& from, const Type& to) {
     if (from.is(none)) return "the called function does not return a value";
     if (from.has_private && to.is(value)) return kOnlyDigestHint;
+    if (!to.readers.empty() && from.readers.empty() && from.has_own)
+        return "clients must know the readers, so write " +
+               quoted("private(owner, " + to.readers.front() + ')') + " in the parameter too";
+    if (to.is(instant)) return R"(write `now`, time(day) or "2027-03-01T09:30:00Z")";
+    if (from.is(instant) && to.is(date)) return "date(t) is the day of a time";
     if (is_file(to))
         return is_file(from) ? "a file is either public or private from its upload on"
                              : kFixedFileHint;
@@ -83,6 +104,13 @@ std::string mismatch_hint(const Type& from, const Type& to) {
 }  // namespace
 
 bool is_block_value(std::string_view name) { return name == "height" || name == "time"; }
+
+const Expr* find_optional_argument(const Expr& expr) {
+    const bool gets_decimals = expr.kind == Expr::Kind::port && expr.type.is(decimal) &&
+                               expr.number == static_cast<std::int64_t>(contract::Port::MUL);
+    if (gets_decimals) return find_optional_argument(expr.parts[0]);
+    return expr.is_optional_argument ? &expr : nullptr;
+}
 
 bool is_none(const Expr& expr) { return expr.kind == Expr::Kind::list && expr.type.is(sealed); }
 
@@ -122,8 +150,8 @@ std::vector<std::string> ExpressionChecker::known_names() const {
         for (const auto& [name, variable] : variables) names.push_back(name);
     for (const auto& [name, constant] : constants) names.push_back(name);
     for (const auto& [name, collection] : collections) names.push_back(name);
-    if (is_contract()) names.insert(names.end(), {"organisation", "today"});
-    if (is_generated())  // conditions name members
+    if (is_contract()) names.insert(names.end(), {"now", "organisation", "today"});
+    if (is_generated() && collections.contains(function_->generated_for))  // they name members
         if (const Type& type = collections.at(function_->generated_for)->type; type.is(record))
             std::ranges::copy(list_field_names(type), std::back_inserter(names));
     return names;
@@ -157,7 +185,57 @@ void ExpressionChecker::expect_type(Expr& expr, const Type& type, const std::str
            mismatch_hint(expr.type, type));
 }
 
+void ExpressionChecker::require_generation_3(Position position, std::string_view words) {
+    if (file_.generation < 3) diagnostics_.push_back(describe_missing_protocol(position, words));
+}
+
 void ExpressionChecker::check(Expr& expr, bool may_mix) {
+    // `days` is only for the reader, unless they are added to a time.
+    if (expr.unit != TimeUnit::none && expr.unit != TimeUnit::day)
+        report(expr.position, "this amount can only be added to a date or a time", kTimeUnitHint);
+    if (check_shifted(expr, may_mix) || check_next_number(expr)) return;
+    check_parts(expr, may_mix);
+    check_kind(expr, may_mix);
+}
+
+bool ExpressionChecker::check_shifted(Expr& expr, bool may_mix) {
+    if (expr.kind != Expr::Kind::binary || (expr.text != "+" && expr.text != "-")) return false;
+    const auto written = std::exchange(expr.parts[1].unit, TimeUnit::none);
+    check_parts(expr, may_mix);
+    const auto unit = written == TimeUnit::none ? expr.parts[1].unit : written;  // of a constant
+    const Type& left = expr.parts[0].type;
+    if (unit == TimeUnit::none || (unit == TimeUnit::day && !left.is(instant))) {
+        check_kind(expr, may_mix);
+    } else if (left.is(date) || left.is(instant) || left.is(unknown)) {
+        require_generation_3(expr.position, "months");
+        expr.type = accept(check_shift(expr, unit));
+    } else {
+        if (!refuse_private(expr.parts[0]))
+            report(expr.position, "this amount cannot be added to " + left.name, kTimeUnitHint);
+        expr.type = basic_type(unknown);
+    }
+    return true;
+}
+
+bool ExpressionChecker::check_next_number(Expr& expr) {
+    if (expr.kind != Expr::Kind::call || expr.text != "next_number" || !is_contract() ||
+        functions.contains(expr.text))
+        return false;
+    const bool has_name = expr.parts.size() == 1 && expr.parts[0].kind == Expr::Kind::name;
+    const auto found = has_name ? collections.find(expr.parts[0].text) : collections.end();
+    expr.parts.clear();
+    if (found == collections.end() || !functions.contains(found->second->numberer)) {
+        report(expr.position, "`next_number` takes a collection that has a running number",
+               "write `next_number(lots)`, and `key no: number;` in that collection");
+        expr.type = basic_type(unknown);
+    } else {
+        expr.text = found->second->numberer;
+        expr.type = functions.at(expr.text)->result_type;
+    }
+    return true;
+}
+
+void ExpressionChecker::check_parts(Expr& expr, bool may_mix) {
     for (std::size_t i = 0; i < expr.parts.size(); ++i) {
         Expr& part = expr.parts[i];
         if (expr.kind == Expr::Kind::index && i == 0 && part.kind == Expr::Kind::name) {
@@ -172,6 +250,9 @@ void ExpressionChecker::check(Expr& expr, bool may_mix) {
         report(part.position, "this function does not return a value");
         part.type = basic_type(unknown);
     }
+}
+
+void ExpressionChecker::check_kind(Expr& expr, bool may_mix) {
     switch (expr.kind) {
         case Expr::Kind::integer: expr.type = basic_type(integer); break;
         case Expr::Kind::text: expr.type = basic_type(text); break;
@@ -204,9 +285,17 @@ Type ExpressionChecker::name_type(Expr& expr, const std::string& hint) {
         expr.text.erase(0, 2);
         return basic_type(expr.text == "time" ? integer : text);
     }
+    if (has_own_names() && expr.text == "__readers") {
+        expr.text = contract::kReadersArgument;
+        return rewrite_as_argument(expr, make_list_type(basic_type(text)));
+    }
     if (const int* variable = find_variable(expr.text)) {
+        const auto index = static_cast<std::size_t>(*variable);
+        const Type& type = function_->variables.at(index).type;
+        if (index < function_->parameters.size() && function_->parameters[index].optional)
+            return rewrite_as_argument(expr, type);
         expr.variable = *variable;
-        return function_->variables.at(static_cast<std::size_t>(*variable)).type;
+        return type;
     }
     if (expr.text == "caller") return basic_type(text);
     if (is_block_value(expr.text)) return basic_type(integer);
@@ -225,15 +314,17 @@ Type ExpressionChecker::name_type(Expr& expr, const std::string& hint) {
     if (expr.text == "organisation" && is_contract()) return basic_type(text);
     if (expr.text == "today" && is_contract())
         return rewrite_today(expr, file_.utc_offset.value_or(UtcOffset{}));
+    if (expr.text == "now" && is_contract()) {
+        require_generation_3(expr.position, "now");
+        expr.text = "time";
+        return basic_type(instant);
+    }
     if (expr.text == "none") {
         expr.kind = Expr::Kind::list;
         return make_private_type(basic_type(unknown));
     }
     if (expr.text == "organisation" && !collections.contains(expr.text)) {
         report(expr.position, "only a contract knows `organisation`", kContractHint);
-    } else if (function_ != nullptr && expr.text == kReasonParameter &&
-               find_reason(*function_) != nullptr) {
-        report(expr.position, "an action cannot read an optional reason", "remove the `?`");
     } else if (collections.contains(expr.text)) {
         report(expr.position, quoted(expr.text) + " is a collection and has no value itself",
                "name one of its records, as in " + expr.text + "[id]");
@@ -314,6 +405,10 @@ Type ExpressionChecker::call_type(Expr& expr) {
     if (found == functions.end() && is_contract()) {
         if (expr.text == "round") return accept(check_round(expr));
         if (expr.text == "key") return key_type(expr);
+        if (expr.text == "date" || expr.text == "time") {
+            require_generation_3(expr.position, expr.text + "(…)");
+            return accept(check_time_conversion(expr, file_.utc_offset.value_or(UtcOffset{})));
+        }
     }
     if (found == functions.end() ||
         (found->second->writes_directly && !found->second->is_action && !is_generated())) {
@@ -343,7 +438,7 @@ Type ExpressionChecker::call_type(Expr& expr) {
 Type ExpressionChecker::key_type(Expr& expr) {
     const auto is_part = [](const Expr& part) {
         return part.type.is(text) || part.type.is(integer) || part.type.is(date) ||
-               part.type.is(unknown);
+               part.type.is(instant) || part.type.is(unknown);
     };
     if (expr.parts.size() < 2 || !std::ranges::all_of(expr.parts, is_part))
         report(expr.position, "a key of several parts needs two or more strings, ints or dates");
@@ -437,11 +532,16 @@ Type ExpressionChecker::object_type(Expr& expr) {
     }
     for (std::size_t i = 0; i < expr.names.size(); ++i) {
         Expr& part = expr.parts[i + (extends ? 1 : 0)];
-        if (extends && is_contract())
-            if (const Field* replaced = find_field(expr.parts[0].type, expr.names[i]))
-                convert(part, replaced->type);
+        const Field* replaced = extends ? find_field(expr.parts[0].type, expr.names[i]) : nullptr;
+        // Without an optional argument, the member stays as it is.
+        const bool is_optional = find_optional_argument(part) != nullptr;
+        if (replaced != nullptr && is_optional) {
+            expect_type(part, replaced->type, "member " + quoted(replaced->name));
+            continue;
+        }
+        if (replaced != nullptr && is_contract()) convert(part, replaced->type);
         std::erase_if(fields, [&](const Field& field) { return field.name == expr.names[i]; });
-        fields.push_back({expr.names[i], part.type, false});
+        fields.push_back({expr.names[i], part.type, is_optional});
     }
     return make_record_type(std::move(fields), "a record");
 }

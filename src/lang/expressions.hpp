@@ -72,6 +72,13 @@ class ExpressionChecker {
     /// Whether the function can use the built-in names that begin with `__`.
     [[nodiscard]] bool has_own_names() const { return is_generated() && file_.generation >= 3; }
     Type accept(std::expected<Type, Diagnostic> type);
+    /// Reports these words unless the file is a contract of generation 3 or later.
+    void require_generation_3(Position position, std::string_view words);
+    void check_parts(Expr& expr, bool may_mix);
+    /// Each returns false if the expression is something else.  The first is for `now + 2 hours`.
+    bool check_shifted(Expr& expr, bool may_mix);
+    bool check_next_number(Expr& expr);
+    void check_kind(Expr& expr, bool may_mix);
     Type key_type(Expr& expr);
     /// Turns a call that only generated code can make into the use of a port.
     bool rewrite_port_call(Expr& expr) const;
@@ -95,6 +102,11 @@ class ExpressionChecker {
 
 /// Returns true for `height` and `time`, which are properties of the block.
 bool is_block_value(std::string_view name);
+
+/// The name that the checker gives to the object with all arguments of the call.
+inline constexpr const char* kArgumentsName = "@arguments";
+/// Returns the optional parameter that is this checked expression, or null.
+const Expr* find_optional_argument(const Expr& expr);
 
 /// Whether a checked expression is `none`, the private value that is cleared.
 bool is_none(const Expr& expr);

@@ -27,8 +27,8 @@ bool never_falls_through(const std::vector<Statement>& body) {
 
 class Generator {
   public:
-    Generator(const File& file, bool for_any_owner)
-        : owners_{builder_, for_any_owner, file.generation}, code_{file, builder_, owners_} {}
+    Generator(const File& file, const Function& action)
+        : owners_{builder_, action, file.generation}, code_{file, builder_, owners_} {}
 
     GeneratedCode run(const Function& action) {
         generate_function(action);
@@ -199,7 +199,7 @@ class Generator {
 
 std::optional<GeneratedCode> generate(const File& file, const Function& action) {
     try {
-        return Generator{file, action.for_any_owner}.run(action);
+        return Generator{file, action}.run(action);
     } catch (const TooLarge&) {
         return std::nullopt;
     }

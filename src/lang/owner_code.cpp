@@ -2,6 +2,7 @@
 #include "lang/owner_code.hpp"
 
 #include "lang/ownership.hpp"
+#include "lang/registers/declarations.hpp"
 #include "lang/registers/refusals.hpp"
 
 namespace lang {
@@ -43,7 +44,9 @@ void OwnerCode::check_recipient(const Operand& organisation) {
 }
 
 void OwnerCode::check(const Collection& collection, const Operand& key) {
-    if (for_any_owner_) return;
+    if (action_.for_any_owner) return;
+    if (const auto parties = list_parties(action_, collection); !parties.empty())
+        return check_parties(collection, key, parties);
     const auto is_foreign = builder_.new_label();
     const auto is_allowed = builder_.new_label();
     require_staff();
@@ -56,11 +59,36 @@ void OwnerCode::check(const Collection& collection, const Operand& key) {
     builder_.place(is_allowed);
 }
 
+void OwnerCode::check_parties(const Collection& collection, const Operand& key,
+                              const std::vector<std::string>& parties) {
+    const auto is_allowed = builder_.new_label();
+    require_staff();
+    call_or_jump(Port::GET, builder_.handle(collection.name), key, is_allowed);
+    builder_.store(cell(record_), Builder::port(Port::R));
+    for (const auto& party : parties) {
+        const auto* rules = find_rules(collection, party);
+        auto names = rules != nullptr ? rules->former_names : std::vector<std::string>{};
+        names.push_back(party);
+        for (const auto& name : names) {
+            const auto is_other = builder_.new_label();
+            call_or_jump(Port::FIELD, cell(record_), builder_.handle(name), is_other);
+            call_or_jump(Port::SAME, cell(result_), Builder::port(Port::ORGANISATION), is_other);
+            builder_.jump(is_allowed);
+            builder_.place(is_other);
+        }
+    }
+    const auto noun = name_record(collection);
+    fail(parties.size() > 1 ? name_foreign_record(noun)
+                            : name_unaddressed_record(noun, parties.front()));
+    builder_.place(is_allowed);
+}
+
 Operand OwnerCode::set_owner(const Collection& collection, const Operand& key, const Operand& value,
                              bool hands_over) {
     auto owner = Builder::port(Port::ORGANISATION);
     check(collection, key);
-    if (for_any_owner_) {
+    const bool may_be_foreign = action_.for_any_owner || !list_parties(action_, collection).empty();
+    if (may_be_foreign) {
         const auto is_new = builder_.new_label();
         const auto has_owner = builder_.new_label();
         call_or_jump(Port::GET, builder_.handle(collection.name), key, is_new);
@@ -75,7 +103,7 @@ Operand OwnerCode::set_owner(const Collection& collection, const Operand& key, c
     }
     if (hands_over) {
         const auto is_chosen = builder_.new_label();
-        if (!for_any_owner_) builder_.store(cell(owner_), owner);
+        if (!may_be_foreign) builder_.store(cell(owner_), owner);
         call_or_jump(Port::FIELD, value, builder_.handle(kOwnerMember), is_chosen);
         auto recipient = Builder::port(Port::R);
         if (generation_ >= 3) {  // the present owner may be suspended

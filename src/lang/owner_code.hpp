@@ -2,6 +2,7 @@
 #pragma once
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "lang/builder.hpp"
 #include "lang/syntax.hpp"
@@ -12,15 +13,15 @@ namespace lang {
 /// it gets must be handles that no port changes.
 class OwnerCode {
   public:
-    /// With `for_any_owner`, the action may change the records of all organisations.
-    OwnerCode(Builder& builder, bool for_any_owner, int generation)
-        : builder_{builder}, for_any_owner_{for_any_owner}, generation_{generation} {}
+    /// The action says whose records it may change, and must outlive this.
+    OwnerCode(Builder& builder, const Function& action, int generation)
+        : builder_{builder}, action_{action}, generation_{generation} {}
 
     /// Refuses the call unless the caller belongs to an organisation.
     void require_staff();
     /// From generation 3 on, refuses the call unless this organisation can get a record.
     void check_recipient(const Operand& organisation);
-    /// Refuses the call if the record exists and belongs to another organisation, or to none.
+    /// Refuses the call if the record exists and the action may not change it for this caller.
     void check(const Collection& collection, const Operand& key);
     /// Does the same, and returns R, which has `value` with the owner of the record.  That of a new
     /// record is the caller's organisation.  With `hands_over`, an owner in `value` stays.
@@ -32,15 +33,18 @@ class OwnerCode {
     void call_or_jump(contract::Port port, const Operand& x, const Operand& v,
                       const Operand& label);
     void fail(const std::string& message);
+    void check_parties(const Collection& collection, const Operand& key,
+                       const std::vector<std::string>& parties);
     /// The cells are made only when needed, so other programs keep their addresses.
     Operand cell(std::optional<Operand>& made);
 
     Builder& builder_;
-    bool for_any_owner_;
+    const Function& action_;
     int generation_;
     std::optional<Operand> result_;
     std::optional<Operand> recipient_;
     std::optional<Operand> owner_;
+    std::optional<Operand> record_;
 };
 
 }  // namespace lang

@@ -46,6 +46,7 @@ class OwnershipChecker {
         const auto at = function.position;
         is_generated_ = !function.generated_for.empty();
         check_writes(function.body);
+        for (const Token& party : function.parties) check_party(function, party);
         if (function.for_any_owner && !function.is_action)
             return report(at, "only actions can be `for any owner`");
         if (!function.is_action || !(function.for_any_owner || function.takes_own_values())) return;
@@ -63,6 +64,18 @@ class OwnershipChecker {
   private:
     void report(Position position, std::string message, std::string hint = {}) {
         diagnostics_.push_back({position, std::move(message), std::move(hint)});
+    }
+
+    void check_party(const Function& function, const Token& party) {
+        const auto has_party = [&](const Collection& collection) {
+            return collection.is_owned && has_organisation_member(collection.type, party.text);
+        };
+        if (!function.is_action)
+            report(party.position, "only an action can say whose records it changes");
+        else if (party.text != kOwnerMember && std::ranges::none_of(file_.collections, has_party))
+            report(
+                party.position, "no `owned` collection has the organisation " + quoted(party.text),
+                "declare " + quoted(party.text + ": organisation;") + ", or write `for any owner`");
     }
 
     void check_writes(const std::vector<Statement>& body) {
@@ -106,6 +119,20 @@ std::string name_record(const Collection& collection) {
     auto noun = collection.declared ? collection.declared->singular : "record";
     std::ranges::replace(noun, '_', ' ');
     return noun;
+}
+
+bool has_organisation_member(const Type& record, const std::string& name) {
+    const Field* field = record.is(Type::Kind::record) ? find_field(record, name) : nullptr;
+    return field != nullptr && field->type.party == Party::organisation;
+}
+
+std::vector<std::string> list_parties(const Function& action, const Collection& collection) {
+    std::vector<std::string> names;
+    for (const Token& party : action.parties)
+        if (party.text == kOwnerMember || has_organisation_member(collection.type, party.text))
+            names.push_back(party.text);
+    if (std::ranges::count(names, kOwnerMember) == std::ssize(names)) names.clear();
+    return names;
 }
 
 void check_ownership(const File& file, std::vector<Diagnostic>& diagnostics) {

@@ -21,6 +21,12 @@ Type with_owner(const Type& type);
 /// What messages call one record of the collection.
 std::string name_record(const Collection& collection);
 
+/// Returns true if the record type has this public member of the type `organisation`.
+bool has_organisation_member(const Type& record, const std::string& name);
+/// Returns those members after the action's `for` that the collection has.  The list is empty if
+/// only the owner can change its records.
+std::vector<std::string> list_parties(const Function& action, const Collection& collection);
+
 /// Requires: the checker has set the types of the file.
 void check_ownership(const File& file, std::vector<Diagnostic>& diagnostics);
 

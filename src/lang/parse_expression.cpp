@@ -8,6 +8,7 @@
 #include "contract/formats.hpp"
 #include "lang/builtins.hpp"
 #include "lang/cursor.hpp"
+#include "lang/registers/times.hpp"
 
 namespace lang {
 
@@ -137,7 +138,7 @@ Expr parse_suffixes(Cursor& cursor) {
         } else if (cursor.accept("with")) {
             expr = parse_object(cursor, one(std::move(expr)));
         } else {
-            if (!cursor.accept("days")) cursor.accept("day");  // only for the reader
+            if (const auto unit = parse_time_unit(cursor); unit != TimeUnit::none) expr.unit = unit;
             return expr;
         }
     }

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Parses types and the members of records.
+#include <algorithm>
+
+#include "contract/disclosure.hpp"
 #include "contract/formats.hpp"
 #include "lang/cursor.hpp"
 #include "lang/ownership.hpp"
@@ -32,6 +35,24 @@ void parse_reference(Cursor& cursor, TypeExpr& type) {
         cursor.expect(")", kHint);
     }
     type.target = cursor.expect_name("the collection after `ref`").text;
+}
+
+void parse_readers(Cursor& cursor, TypeExpr& type) {
+    constexpr const char* kHint =
+        "write `private(owner)` or `private(owner, buyer)` before the type";
+    cursor.expect("owner", kHint);
+    while (cursor.is_contract() && cursor.accept(",")) {
+        const Position position = cursor.peek().position;
+        auto name = cursor.expect_member_name().text;
+        if (cursor.accept(".")) name += '.' + cursor.expect_member_name().text;
+        if (name == kOwnerMember || std::ranges::count(type.readers, name) > 0)
+            cursor.fail(position, "the reader " + quoted(name) + " is named twice");
+        if (std::ssize(type.readers) == contract::kFurtherReadersMax)
+            cursor.fail(position, "a private value can have at most 8 further readers");
+        type.readers.push_back(std::move(name));
+    }
+    std::ranges::sort(type.readers);
+    cursor.expect(")", kHint);
 }
 
 void parse_format_argument(Cursor& cursor, TypeExpr& type) {
@@ -74,9 +95,7 @@ TypeExpr parse_type(Cursor& cursor) {
     if (cursor.accept("private")) {
         type.name = "private";
         type.is_for_owner = cursor.accept("(");
-        if (type.is_for_owner)
-            for (const char* word : {"owner", ")"})
-                cursor.expect(word, "write `private(owner)` before the type");
+        if (type.is_for_owner) parse_readers(cursor, type);
         type.item.push_back(parse_type(cursor));
         return type;
     }

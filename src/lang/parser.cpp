@@ -6,8 +6,8 @@
 #include "base/json.hpp"
 #include "contract/contract.hpp"
 #include "lang/cursor.hpp"
+#include "lang/registers/formulas.hpp"
 #include "lang/registers/parse_register.hpp"
-#include "lang/registers/reasons.hpp"
 
 namespace lang {
 
@@ -135,21 +135,26 @@ class Parser {
         while (!cursor_.peek_is(")")) {
             const Token parameter = cursor_.expect_name("a parameter");
             cursor_.check_member_name(parameter);
-            const bool optional = function.is_action && cursor_.is_contract() &&
-                                  parameter.text == kReasonParameter && cursor_.accept("?");
+            const bool optional = cursor_.accept("?");
+            if (optional && !(function.is_action && cursor_.is_contract()))
+                cursor_.fail(parameter.position,
+                             "only an action of a contract can have an optional parameter");
             cursor_.expect(":", parameter.text == "private"
                                     ? kPrivateHint
                                     : "add the type of the parameter, as in `id: string(1..20)`");
             function.parameters.push_back(
                 {parameter.position, parameter.text, parse_type(cursor_), optional});
             if (!cursor_.accept(",")) break;
-            if (optional && !cursor_.peek_is(")"))
-                cursor_.fail(parameter.position, "an optional reason must be the last parameter");
         }
         cursor_.expect(")");
         if (cursor_.accept(":")) function.result = parse_type(cursor_);
         function.roles = parse_roles(cursor_);
-        function.for_any_owner = parse_any_owner(cursor_);
+        if (cursor_.is_contract() && !cursor_.peek_is("any", 1) && cursor_.accept("for")) {
+            do function.parties.push_back(cursor_.expect_member_name());
+            while (cursor_.accept(","));
+        } else {
+            function.for_any_owner = parse_any_owner(cursor_);
+        }
         if (cursor_.accept("gas")) function.gas = cursor_.expect_integer("the gas limit");
         function.body = parse_block();
         file_.functions.push_back(std::move(function));
@@ -311,7 +316,9 @@ File parse(std::string_view source, std::vector<Diagnostic>& diagnostics) {
     }
     auto tokens = lex(source, diagnostics);
     const bool is_contract = declares_contract(tokens);
-    return Parser{Cursor{std::move(tokens), diagnostics, is_contract}}.run();
+    auto file = Parser{Cursor{std::move(tokens), diagnostics, is_contract}}.run();
+    if (diagnostics.empty()) resolve_formulas(file, diagnostics);
+    return file;
 }
 
 std::vector<Function> parse_functions(std::vector<Token> tokens,

@@ -12,7 +12,7 @@ inline constexpr int kNestingMax = 64;  // of expressions, statements and types
 
 /// Parses a source (grammar: docs/CONTRACTS.md).  After an error it continues with the next
 /// statement or declaration, to find several errors at once.  If it reports any, the tree is
-/// incomplete.
+/// incomplete.  A computed member without a type gets that of its formula.
 File parse(std::string_view source, std::vector<Diagnostic>& diagnostics);
 
 /// Parses generated functions and actions of a contract.

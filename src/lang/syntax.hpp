@@ -22,7 +22,7 @@ struct Field;
 /// description of a contract has its generation, so a later program can reproduce the contract.
 ///
 /// 1: jotchain 0.3.0 and earlier.  2: corrects what registers/faults.hpp lists, and prefers the
-/// newest of two former names.  3: history, reasons and sign-offs, for protocol version 3.
+/// newest of two former names.  3: all that only protocol version 3 has, such as sign-offs.
 inline constexpr int kGeneration = 3;
 
 /// Returns the newest generation whose code a network of this protocol version accepts.
@@ -33,6 +33,12 @@ constexpr int choose_generation(std::int64_t protocol_version) {
 /// Whose records a `ref` may name: `ref`, `ref(owner)` or `ref(any)`.
 enum class RefOwner : std::uint8_t { unsaid, same, any };
 
+/// What a string names, if its type is `organisation` or `wallet`.
+enum class Party : std::uint8_t { none, organisation, wallet };
+
+/// The word after an amount, as in `30 days`.
+enum class TimeUnit : std::uint8_t { none, second, minute, hour, day, month, year };
+
 /// What the source of a type says beyond its kind.
 struct TypeLimits {
     std::optional<std::int64_t> min;  // of an int, or of the length of a string or list
@@ -42,16 +48,17 @@ struct TypeLimits {
     RefOwner ref_owner = RefOwner::unsaid;
 };
 
-/// The type of a value.  The machine holds integers, booleans, dates (as days since 1970) and
-/// decimals (as units of the last digit) as words, and all other values as handles.
+/// The type of a value.  The machine holds integers, booleans, dates (as days since 1970), times
+/// (as seconds) and decimals (as units of the last digit) as words, and all others as handles.
 struct Type {
     enum class Kind {
         none,     // the result of a function that returns nothing
         integer,  // int
         boolean,  // bool
         date,
+        instant,  // time
         decimal,
-        text,   // string, text, key, ref
+        text,   // string, text, key, ref, organisation, wallet
         value,  // any JSON value
         record,
         list,
@@ -70,9 +77,13 @@ struct Type {
     bool has_own = false;      // one of these is
     int decimals = 0;
     std::shared_ptr<const TypeLimits> limits = {};  // may be null
+    Party party = Party::none;
+    std::vector<std::string> readers = {};  // those after `owner` in `private(owner, …)`, sorted
 
     [[nodiscard]] bool is(Kind other) const { return kind == other; }
-    [[nodiscard]] bool is_quantity() const { return is(Kind::date) || is(Kind::decimal); }
+    [[nodiscard]] bool is_quantity() const {
+        return is(Kind::date) || is(Kind::instant) || is(Kind::decimal);
+    }
     [[nodiscard]] bool is_word() const {
         return is(Kind::integer) || is(Kind::boolean) || is_quantity();
     }
@@ -100,6 +111,7 @@ struct TypeExpr {
     int decimals = 0;             // of `decimal`
     std::string target = {};      // of `ref`
     RefOwner ref_owner = RefOwner::unsaid;
+    std::vector<std::string> readers = {};  // as in Type
 };
 struct TypeExpr::Member {
     Position position;
@@ -113,7 +125,7 @@ struct Expr {
         integer,
         text,
         boolean,
-        date,     // text, and its word in `number`
+        date,     // text, and its word in `number`; the checker also makes times of it
         decimal,  // the same
         port,     // made by the checker: the result of the port `number` for the operands parts…
         name,     // text
@@ -133,11 +145,13 @@ struct Expr {
     std::vector<Expr> parts;
     std::vector<std::string> names;
     int depth = 1;
+    TimeUnit unit = TimeUnit::none;
     // Set by the checker:
     Type type;
     int variable = -1;        // index in Function::variables, if this is the name of a variable
     bool collection = false;  // true if this is COLLECTION[KEY], a record
     std::string reader = {};  // of a record: the generated function that reads it, if it needs one
+    bool is_optional_argument = false;  // it was the name of one, and is now a member of them all
 };
 
 struct Statement {
@@ -178,7 +192,7 @@ struct Parameter {
     Position position;
     std::string name;
     TypeExpr type_expr;
-    bool optional = false;  // only `reason?`, which the action cannot read
+    bool optional = false;  // of an action
 };
 
 /// An action or a function.
@@ -192,6 +206,8 @@ struct Function {
     std::vector<std::string> roles;
     std::optional<std::int64_t> gas;  // of an action
     bool for_any_owner = false;       // the action may change the records of all organisations
+    /// `for owner, buyer`: it changes the records that name the caller's organisation in these.
+    std::vector<Token> parties = {};
     std::vector<Statement> body;
     /// Of generated code: the collection for which it was made.
     std::string generated_for = {};
@@ -231,12 +247,15 @@ struct MemberRules {
     std::vector<std::string> former_names = {};  // the newest first
     std::optional<Expr> value = {};              // of `default` or `initial`, unless it is `none`
     std::string value_source = {};
+    std::optional<Condition> formula = {};           // with values in place of constants
+    std::optional<std::string> number_pattern = {};  // of a running number; it can be empty
+    std::string successor = {};                      // of `replaced by`
 };
 
 /// Who may call a generated action.
 struct Right {
     Position position;
-    std::string verb;  // create, update, delete, erase, sign or unsign
+    std::string verb;  // create, update, delete, erase, recompute, sign or unsign
     std::vector<std::string> roles = {};
     bool for_any_owner = false;
     std::optional<Condition> condition = {};
@@ -287,6 +306,7 @@ struct Collection {
     std::string reader = {};
     std::string writer = {};
     std::string deleter = {};
+    std::string numberer = {};  // gives the next running number
 };
 
 struct View {
@@ -301,6 +321,10 @@ struct View {
     std::vector<Filter> filters = {};
     std::optional<Token> sort = {};
     bool is_descending = false;
+    bool needs_attention = false;
+    std::optional<Token> group = {};
+    std::string group_period = {};  // `month`, `year` or empty
+    std::vector<Token> columns = {};
 };
 
 /// `certificate "TITLE" for COLLECTION { … }`

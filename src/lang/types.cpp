@@ -28,6 +28,7 @@ const char* name_of(Type::Kind kind) {
         case integer: return "int";
         case boolean: return "bool";
         case date: return "date";
+        case instant: return "time";
         case decimal: return "decimal";
         case text: return "string";
         case value: return "value";
@@ -48,12 +49,18 @@ bool names_format(const std::string& name) {
     return name == "date" || name == "decimal" || name == "text" || name == "key" || name == "ref";
 }
 
+/// Older sources can have declared types with these names, which then hide the built-in ones.
+bool names_later_format(const std::string& name) {
+    return name == "time" || name == "organisation" || name == "wallet";
+}
+
 Json format_schema(const TypeExpr& type_expr) {
     const auto& name = type_expr.name;
     auto schema = Json::object({{"format", name}, {"type", "string"}});
     if (name == "decimal") schema.set("format", "decimal:" + std::to_string(type_expr.decimals));
     if (name == "ref") schema.set("format", "ref:" + type_expr.target);
-    if (name == "date" || name == "decimal") return schema;
+    if (name == "time") schema.set("format", "instant");
+    if (name == "date" || name == "decimal" || names_later_format(name)) return schema;
     const bool is_key = name != "text";
     constexpr auto kKeyMax = static_cast<std::int64_t>(contract::kKeyBytesMax);
     schema.set("minLength", type_expr.min.value_or(is_key ? 1 : 0));
@@ -139,6 +146,8 @@ bool is_own_ref(const Type& type) {
 
 bool is_ref(const Type& type) { return type.limits && !type.limits->target.empty(); }
 
+bool is_party(const Type& type) { return type.party != Party::none; }
+
 bool has_part(const Type& type, bool (*is_wanted)(const Type&)) {
     if (is_wanted(type)) return true;
     if (type.is(list)) return has_part(*type.item, is_wanted);
@@ -151,6 +160,7 @@ bool is_assignable(const Type& from, const Type& to) {
     if (from.is(unknown) || to.is(unknown)) return true;
     if (to.is(value)) return !from.is(none) && !from.has_private;
     if (from.kind != to.kind || from.decimals != to.decimals) return false;
+    if (!to.readers.empty() && from.readers.empty() && from.has_own) return false;
     if (to.is(sealed) && ((from.has_own && to.has_common) || (from.has_common && to.has_own)))
         return false;
     if (to.is(list) || to.is(sealed))
@@ -184,7 +194,9 @@ void TypeTable::report(Position position, std::string message, std::string hint)
 
 std::vector<std::string> TypeTable::names() const {
     std::vector<std::string> names{"bool", "int", "string", "value"};
-    if (!file_.name.empty()) names.insert(names.end(), {"date", "decimal", "file", "ref", "text"});
+    if (!file_.name.empty())
+        names.insert(names.end(),
+                     {"date", "decimal", "file", "organisation", "ref", "text", "time", "wallet"});
     for (const auto& [name, entry] : entries_) names.push_back(name);
     return names;
 }
@@ -206,8 +218,18 @@ Type TypeTable::resolve(const TypeExpr& type_expr) {
 
 Type TypeTable::resolve_name(const TypeExpr& type_expr) {
     if (type_expr.name == "[]") return make_list_type(resolve(type_expr.item.at(0)));
-    if (type_expr.name == "private" && !type_expr.item.empty())
-        return resolve_private(type_expr.item[0], type_expr.is_for_owner);
+    if (type_expr.name == "private" && !type_expr.item.empty()) {
+        auto type = resolve_private(type_expr.item[0], type_expr.is_for_owner);
+        type.readers = type_expr.readers;
+        std::string listed;
+        for (const auto& reader : type.readers) listed += ", " + reader;
+        if (const auto end = type.name.find("owner)"); end != std::string::npos)
+            type.name.insert(type.name.find(')', end), listed);
+        if (!type.readers.empty() && file_.generation < 3)
+            diagnostics_.push_back(
+                describe_missing_protocol(type_expr.position, "private(owner, …)"));
+        return type;
+    }
     if (type_expr.name == "{}")
         return make_record_type(resolve_members(type_expr.members), "a record");
     for (const auto kind : {integer, boolean, text, value})
@@ -217,11 +239,14 @@ Type TypeTable::resolve_name(const TypeExpr& type_expr) {
     if (entry != entries_.end()) return resolve_declaration(entry->second);
     if (const auto alias = aliases_.find(type_expr.name); alias != aliases_.end())
         return alias->second;
-    if (names_format(type_expr.name) || names_file(type_expr)) return resolve_format(type_expr);
+    if (names_format(type_expr.name) || names_later_format(type_expr.name) || names_file(type_expr))
+        return resolve_format(type_expr);
     auto hint = diagnostics_.size() < kDiagnosticsMax ? suggest_name(type_expr.name, names()) : "";
     if (hint.empty() && !file_.name.empty())
-        hint = "the built-in types are string, text, int, decimal(2), date, bool, ref C, file and "
-               "value";
+        hint = type_expr.name == "number"
+                   ? "write int or decimal(2); only a key can be a running number: `key no: number`"
+                   : "the built-in types are string, text, int, decimal(2), date, time, bool, "
+                     "ref C, organisation, wallet, file and value";
     report(type_expr.position, "unknown type " + quoted(type_expr.name), std::move(hint));
     return basic_type(unknown);
 }
@@ -236,6 +261,7 @@ Type TypeTable::resolve_format(const TypeExpr& type_expr) {
         report(type_expr.position, "only a contract knows the type " + quoted(name), kContractHint);
         return basic_type(unknown);
     }
+    if (names_later_format(name)) return resolve_later_format(type_expr);
     if (name == "decimal") return make_decimal_type(type_expr.decimals);
     if (name == "date") return basic_type(date);
     if (name == "file") return make_file_type(limits_of_file(type_expr));
@@ -256,6 +282,18 @@ Type TypeTable::resolve_format(const TypeExpr& type_expr) {
                "write " + quoted("ref " + type_expr.target));
     }
     return basic_type(text);
+}
+
+Type TypeTable::resolve_later_format(const TypeExpr& type_expr) {
+    const auto& name = type_expr.name;
+    if (file_.generation < 3)
+        diagnostics_.push_back(describe_missing_protocol(type_expr.position, name));
+    if (name == "time") return basic_type(instant);
+    if (type_expr.min || !type_expr.choices.empty())
+        report(type_expr.position, name + " cannot have limits");
+    auto type = basic_type(text);
+    type.party = name == "wallet" ? Party::wallet : Party::organisation;
+    return type;
 }
 
 Type TypeTable::resolve_private(const TypeExpr& plain, bool is_for_owner) {
@@ -391,7 +429,7 @@ Json TypeTable::object_schema(const std::vector<TypeExpr::Member>& members,
 
 Json TypeTable::schema(const TypeExpr& type_expr, std::size_t& bytes) const {
     const auto& [position, name, min, max, choices, item, members, is_for_owner, decimals, target,
-                 ref_owner] = type_expr;
+                 ref_owner, readers] = type_expr;
     std::size_t length = std::string_view{R"({"type":"boolean"})"}.size();  // the shortest schema
     for (const auto& choice : choices) length += choice.size() + 3;
     if (!take(bytes, length)) return {};
@@ -423,7 +461,7 @@ Json TypeTable::schema(const TypeExpr& type_expr, std::size_t& bytes) const {
     if (name == "{}") return object_schema(members, bytes);
     const auto entry = entries_.find(name);
     if (entry == entries_.end()) {
-        JOT_ASSERT(names_format(name));
+        JOT_ASSERT(names_format(name) || names_later_format(name));
         return format_schema(type_expr);
     }
     return object_schema(all_members(*entry->second.declaration), bytes);

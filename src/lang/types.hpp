@@ -36,6 +36,8 @@ inline constexpr std::size_t kSchemaBytesMax = 64 * 1024;
 bool contains_value(const Type& type);
 
 bool is_ref(const Type& type);
+/// Returns true for `organisation` and `wallet`.
+bool is_party(const Type& type);
 /// Returns true for `ref(owner)`.
 bool is_own_ref(const Type& type);
 /// Returns whether the type, or a public part of it, `is_wanted`.
@@ -72,6 +74,7 @@ class TypeTable {
     /// A declared type can have the name `file`, and then hides the built-in one.
     [[nodiscard]] bool names_file(const TypeExpr& type_expr) const;
     Type resolve_format(const TypeExpr& type_expr);
+    Type resolve_later_format(const TypeExpr& type_expr);
     Type resolve_private(const TypeExpr& plain, bool is_for_owner);
     Type resolve_declaration(Entry& entry);
     void check_limits(const TypeExpr& type_expr, const Type& type);

@@ -10,6 +10,7 @@
 #include "base/loose_json.hpp"
 #include "contract/disclosure.hpp"
 #include "workbench/fuzz.hpp"
+#include "workbench/source_fixture.hpp"
 #include "workbench/testing.hpp"
 
 namespace workbench {
@@ -21,27 +22,14 @@ using base::loose::part_or_null;
 using testing::ElementsAre;
 using testing::HasSubstr;
 
-lang::Contract compile_audited(const std::string& declarations) {
-    const auto source = "contract c version 1;\n" + declarations;
-    auto contract = lang::compile(source);
-    if (!contract) ADD_FAILURE() << lang::format_diagnostic(contract.error()[0], source, "c");
-    return std::move(contract).value();
-}
-
 /// The tests of the source and random calls must pass.  Returns the erasures of the tests.
 std::vector<std::string> run_audited(const std::string& declarations) {
-    const auto contract = compile_audited(declarations);
     std::vector<std::string> erasures;
-    for (const auto& [name, failure, calls] : run_tests(contract)) {
-        EXPECT_FALSE(failure) << name << ", line " << failure->position.line << ": "
-                              << failure->message << "; " << failure->hint;
-        for (const auto& call : calls)
+    for (const auto& test : run_tests(run_contract_source(declarations)))
+        for (const auto& call : test.calls)
             for (const auto& [record, owner, members] : call.report.result.erasures)
                 erasures.push_back(fmt::format("{}/{} of {}: {}", record.collection, record.key,
                                                owner, fmt::join(members, " ")));
-    }
-    const auto failure = fuzz(contract, 300, 1).failure;
-    EXPECT_FALSE(failure) << failure->reason << '\n' << failure->test;
     return erasures;
 }
 
@@ -168,7 +156,7 @@ test "reasons" {
     close(1, "Done") by "ann";
 })";
     run_audited(declarations);
-    const auto contract = compile_audited(declarations);
+    const auto contract = compile_contract_source(declarations);
     std::vector<std::string> found;
     for (const auto& action : contract.actions) {
         const auto& said = part_or_null(contract.description, {"actions", action.name, "reason"});
@@ -189,9 +177,9 @@ test "reasons" {
 
 TEST(Reasons, the_compiler_warns_of_one_that_the_trail_could_lack) {
     for (const std::string type : {"string", "string(1..1_001)", "int"})
-        EXPECT_EQ(compile_audited("action a(reason: " + type + ") {}").warnings.size(), 1U);
+        EXPECT_EQ(compile_contract_source("action a(reason: " + type + ") {}").warnings.size(), 1U);
     for (const std::string type : {"text(1..1_000)", "private text", R"(string("a", "b"))"})
-        EXPECT_EQ(compile_audited("action a(reason: " + type + ") {}").warnings.size(), 0U);
+        EXPECT_EQ(compile_contract_source("action a(reason: " + type + ") {}").warnings.size(), 0U);
 }
 
 TEST(SignOffs, store_who_has_signed_which_revision_and_end_with_a_change) {
@@ -269,7 +257,7 @@ TEST(SignOffs, remember_the_last_16_authors) {
 }
 
 TEST(SignOffs, are_described) {
-    const auto contract = compile_audited(kSignedLots);
+    const auto contract = compile_contract_source(kSignedLots);
     EXPECT_EQ(
         base::write_json(part_or_null(contract.collections, {"lots", "signs"})),
         R"([{"meaning":"Checked","name":"checked","not_author":true,"roles":["reviewer"]},)"
@@ -311,8 +299,6 @@ TEST(AuditDeclarations, name_their_mistakes) {
              {"collection l foreign, keep history { key id: int; }", "only the contract that owns"},
              {"collection l { key id: int; create with reason; }", "`create` takes no reason"},
              {"collection l { key reason: int; delete with reason; }", "a key has the name"},
-             {"action b(reason?: string, id: int) {}", "must be the last parameter"},
-             {R"(action b(reason?: string) { emit(reason, 1); })", "cannot read an optional"},
              {R"(collection l { key id: int; sign s "" by c; })", "1 to 100 characters"},
              {R"(collection l { key id: int; sign s "S"; })", "`by` is missing"},
              {R"(collection l { key id: int; sign s "S" by locks; })", "needs a role"},
@@ -334,7 +320,13 @@ TEST(AuditDeclarations, name_the_switch_in_an_older_network) {
     for (const char* source :
          {"collection l keep history { key id: int; }", "action b(reason?: string(1..9)) {}",
           "collection l { key id: int; delete with reason; }",
-          R"(collection l { key id: int; sign s "S" by c; })"}) {
+          R"(collection l { key id: int; sign s "S" by c; })", "collection l { key id: number; }",
+          "collection l { key id: int; n = id + 1; create; }", "collection l { at: time; }",
+          "collection l { by: wallet; }", "collection l { a?: int replaced by b; b?: int; }",
+          R"(action b() { emit("t", now); })", R"(action b() { emit("t", today + 1 month); })",
+          R"(collection l { n: int; } view "V" attention = l;)",
+          R"(collection l { n: int; } view "V" = l group n;)",
+          R"(collection l { n: int; } view "V" = l show n;)"}) {
         EXPECT_EQ(find_audit_error(source), "none");
         EXPECT_THAT(find_audit_error(source, lang::choose_generation(2)),
                     HasSubstr("network params --protocol-version 3"));

@@ -121,6 +121,7 @@ Value Evaluator::read_name(const Expr& expr) {
     if (expr.text == "none") return Value::of_json(Json::Array{});
     if (expr.text == "null") return {};
     if (expr.text == "time") return Value::of_number(session_.block.time.seconds);
+    if (expr.text == "now") return Value::of_time(session_.block.time.seconds);
     if (expr.text == "today") return Value::of_date(session_.today());
     if (is_collection(expr))
         fail_at(expr, quoted(expr.text) + " is a collection and has no value itself",
@@ -136,6 +137,8 @@ RecordKey Evaluator::find_key(const Expr& expr) {
     const bool is_declared = session_.find_collection(expr.parts[0].text)->declared.has_value();
     if (is_declared && (key.is_integer() || key.kind == Value::Kind::date))
         return {expr.parts[0].text, key.to_source()};
+    if (is_declared && key.kind == Value::Kind::time)
+        return {expr.parts[0].text, *key.to_json().string()};
     if (key.plain.string() == nullptr)
         fail_at(expr.parts[1], "the key of a record must be a string");
     return {expr.parts[0].text, *key.plain.string()};
@@ -206,10 +209,12 @@ Value Evaluator::call(const Expr& expr) {
     if (is("len", 1)) return count_parts(expr.parts[0]);
     if (is("text", 1)) {
         const auto value = evaluate(expr.parts[0]);
+        if (value.kind == Value::Kind::time) return Value::of_json(value.to_json());
         if (value.kind != Value::Kind::number && value.kind != Value::Kind::date)
             fail_at(expr.parts[0], "`text` takes a number or a date");
         return Value::of_json(value.to_source());
     }
+    if (is("date", 1) || is("time", 1)) return convert_time(expr);
     if (is("round", 2)) {
         const auto number = evaluate(expr.parts[0]);
         return value_or_fail(expr, round_number(number, evaluate(expr.parts[1])));
@@ -229,6 +234,22 @@ Value Evaluator::call(const Expr& expr) {
     fail_at(expr, "a test cannot call " + quoted(expr.text) + " here",
             "tests can use wallet(\"name\"), exists(record), len(x), text(n), round(n, 2), "
             "key(a, b), file(name, type), count(r in c where …) and sum(r.n for r in c)");
+}
+
+Value Evaluator::convert_time(const Expr& call) {
+    const auto value = evaluate(call.parts[0]);
+    const auto offset = session_.offset();
+    if (call.text == "time") {
+        if (value.kind != Value::Kind::date) fail_at(call, "`time` takes a date");
+        const auto seconds = offset.start_of(value.word).seconds;
+        if (contract::write_instant(seconds)) return Value::of_time(seconds);
+    } else {
+        const auto time = read_time(value);
+        if (!time) fail_at(call, "`date` takes a time");
+        if (const auto local = contract::write_instant(time->word + (offset.minutes * 60)))
+            return Value::of_date(contract::parse_date(local->substr(0, 10)).value());
+    }
+    fail_at(call, "the result is not in the years 1 to 9999");
 }
 
 Value Evaluator::count_parts(const Expr& expr) {
@@ -286,7 +307,11 @@ Value Evaluator::apply_binary(const Expr& expr) {
         return Value::of_json(left.is_true() || evaluate(expr.parts[1]).is_true());
     const auto right = evaluate(expr.parts[1]);
     charge(expr, std::min(left.size, right.size) / kBytesPerStep);
-    return value_or_fail(expr, apply_operator(expr.text, left, right));
+    const auto& amount = expr.parts[1];
+    const auto unit = amount.unit != lang::TimeUnit::none
+                          ? amount.unit
+                          : lang::resolve_constant(amount, session_.contract().file).unit;
+    return value_or_fail(expr, apply_operator(expr.text, left, right, unit));
 }
 
 }  // namespace workbench

@@ -45,6 +45,7 @@ class Evaluator {
     Value read_name(const lang::Expr& expr);
     Value read_item(const lang::Expr& expr);
     Value call(const lang::Expr& expr);
+    Value convert_time(const lang::Expr& call);
     Value aggregate(const lang::Expr& expr);
     Value count_parts(const lang::Expr& expr);
     bool exists(const lang::Expr& expr);

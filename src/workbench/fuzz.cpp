@@ -78,7 +78,11 @@ class Planner {
         if (session_.contract().file.name.empty() || random_.one_in(16)) return {};
         const auto target = find_target(session_, call);
         const auto record = target ? session_.read(*target) : std::nullopt;
-        const Value* owner = record ? record->find("owner") : nullptr;
+        const auto& functions = session_.contract().file.functions;
+        const auto& parties =
+            std::ranges::find(functions, call.action, &lang::Function::name)->parties;
+        const auto member = parties.empty() ? "owner" : random_.pick(parties).text;
+        const Value* owner = record ? record->find(member) : nullptr;
         if (owner != nullptr && owner->plain.string() != nullptr && !random_.one_in(8))
             return *owner->plain.string();
         return std::string{kRandomOrganisations.at(random_.one_in(4) ? 1 : 0)};

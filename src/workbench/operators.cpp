@@ -2,8 +2,10 @@
 #include "workbench/operators.hpp"
 
 #include <algorithm>
+#include <chrono>
 
 #include "contract/formats.hpp"
+#include "lang/registers/times.hpp"
 
 namespace workbench {
 
@@ -12,19 +14,50 @@ namespace {
 constexpr std::size_t kJoinedBytesMax = std::size_t{64} * 1024;
 
 Computed apply_order(const std::string& symbol, const Value& left, const Value& right) {
-    const auto order = compare(left, right);
+    const bool has_time = left.kind == Value::Kind::time || right.kind == Value::Kind::time;
+    const auto order =
+        has_time ? compare(read_time(left).value_or(left), read_time(right).value_or(right))
+                 : compare(left, right);
     if (order == std::partial_ordering::unordered)
         return std::unexpected{"both sides of `" + symbol + "` must be numbers, or both dates"};
     if (order == 0) return Value::of_json(symbol.ends_with('='));
     return Value::of_json((order < 0) == symbol.starts_with('<'));
 }
 
-Computed apply_to_date(const std::string& symbol, const Value& date, const Value& right) {
+/// Returns the last day of the month if it has no such day.
+std::int64_t add_months(std::int64_t days, std::int64_t months) {
+    namespace chrono = std::chrono;
+    constexpr std::int64_t kAllMonths = 120'000;  // more lead out of the years 1 to 9999 too
+    auto date = chrono::year_month_day{chrono::sys_days{chrono::days{days}}} +
+                chrono::months{std::clamp(months, -kAllMonths, kAllMonths)};
+    if (!date.ok()) date = date.year() / date.month() / chrono::last;
+    return chrono::sys_days{date}.time_since_epoch().count();
+}
+
+Computed apply_to_time(const std::string& symbol, const Value& time, const Value& right,
+                       lang::TimeUnit unit) {
+    if (symbol == "-" && right.kind == Value::Kind::time)
+        return Value::of_number(time.word - right.word);
+    const auto seconds = lang::count_seconds(unit);
+    if ((symbol != "+" && symbol != "-") || !right.is_integer() || seconds == 0)
+        return std::unexpected{"a time needs an amount with a unit, as in `now + 2 hours`"};
+    constexpr std::int64_t kAllSeconds = 1'000'000'000'000;
+    const auto shift = std::clamp(right.word, -kAllSeconds, kAllSeconds) * seconds;
+    const auto result = symbol == "+" ? time.word + shift : time.word - shift;
+    if (!contract::write_instant(result))
+        return std::unexpected{"this time is not in the years 1 to 9999"};
+    return Value::of_time(result);
+}
+
+Computed apply_to_date(const std::string& symbol, const Value& date, const Value& right,
+                       std::int64_t unit_months) {
     if (symbol == "-" && right.kind == Value::Kind::date)
         return Value::of_number(date.word - right.word);
     if ((symbol != "+" && symbol != "-") || !right.is_integer())
         return std::unexpected{"a test can only add days to a date, or subtract days or a date"};
-    const auto days = symbol == "+" ? date.word + right.word : date.word - right.word;
+    const auto amount = symbol == "+" ? right.word : -right.word;
+    const auto days =
+        unit_months > 0 ? add_months(date.word, amount * unit_months) : date.word + amount;
     if (!contract::write_date(days))
         return std::unexpected{"this date is not in the years 1 to 9999"};
     return Value::of_date(days);
@@ -75,11 +108,24 @@ Computed round_number(const Value& number, const Value& decimals) {
                        wanted);
 }
 
-Computed apply_operator(const std::string& symbol, const Value& left, const Value& right) {
+std::optional<Value> read_time(const Value& value) {
+    if (value.kind == Value::Kind::time) return value;
+    const auto* text = value.plain.string();
+    const auto seconds = text != nullptr ? contract::parse_instant(*text) : std::nullopt;
+    return seconds ? std::optional{Value::of_time(*seconds)} : std::nullopt;
+}
+
+Computed apply_operator(const std::string& symbol, const Value& left, const Value& right,
+                        lang::TimeUnit unit) {
+    const auto months = left.kind == Value::Kind::date ? lang::count_months(unit) : 0;
+    if (unit != lang::TimeUnit::none && unit != lang::TimeUnit::day && months == 0 &&
+        left.kind != Value::Kind::time)
+        return std::unexpected{lang::kTimeUnitHint};
     if (symbol == "==" || symbol == "!=")
         return Value::of_json(is_equal(left, right) == (symbol == "=="));
     if (symbol.starts_with('<') || symbol.starts_with('>')) return apply_order(symbol, left, right);
-    if (left.kind == Value::Kind::date) return apply_to_date(symbol, left, right);
+    if (left.kind == Value::Kind::date) return apply_to_date(symbol, left, right, months);
+    if (left.kind == Value::Kind::time) return apply_to_time(symbol, left, right, unit);
     if (symbol == "+" && left.plain.string() != nullptr && right.plain.string() != nullptr) {
         if (left.size + right.size > kJoinedBytesMax + 2)
             return std::unexpected{"this string is too long"};

@@ -119,7 +119,13 @@ std::string RandomValues::make_string(const Json& schema) {
     const auto format = Format::of_schema(schema);
     const auto is = [&](Format::Kind kind) { return format && format->kind == kind; };
     if (is(Format::Kind::date)) return make_date();
-    if (is(Format::Kind::instant)) return make_date() + "T12:00:00Z";
+    if (is(Format::Kind::instant))
+        return make_date() + random_.pick(std::array{"T00:00:00Z", "T12:00:00Z", "T23:59:59Z"});
+    if (is(Format::Kind::organisation))
+        return std::string{random_.one_in(16) ? "unknown" : random_.pick(kRandomOrganisations)};
+    if (is(Format::Kind::wallet))
+        return base::text(
+            test_wallet_id(random_.one_in(16) ? "unknown" : random_.pick(kRandomWallets)));
     if (is(Format::Kind::decimal)) return make_decimal(format->decimals);
     if (is(Format::Kind::ref) && !random_.one_in(16))
         if (const auto keys = session_.records.keys(format->collection); !keys.empty())

@@ -33,8 +33,11 @@ std::optional<RecordKey> find_named_record(const lang::Collection& collection,
 std::string write_call(const Session& session, const Invocation& call) {
     const auto arguments = Value::of_json(call.arguments, session.arguments_type(call.action));
     std::vector<std::string> sources;
-    for (const auto& name : find_action(session.contract(), call.action).parameters)
-        if (const auto* given = arguments.find(name)) sources.push_back(given->to_source());
+    for (const auto& name : find_action(session.contract(), call.action).parameters) {
+        const auto* given = arguments.find(name);
+        sources.push_back(given != nullptr ? given->to_source() : kOmittedArgument);
+    }
+    while (!sources.empty() && sources.back() == kOmittedArgument) sources.pop_back();
     auto text = fmt::format("{}({}) by \"{}\"", call.action, fmt::join(sources, ", "), call.wallet);
     for (const auto wallet : kRandomWallets) {
         const auto id = base::quote_json(base::text(test_wallet_id(wallet)));

@@ -2,12 +2,53 @@
 #include "workbench/session.hpp"
 
 #include <algorithm>
+#include <ranges>
+#include <set>
+#include <string_view>
 
+#include "base/loose_json.hpp"
+#include "contract/disclosure.hpp"
 #include "contract/formats.hpp"
 #include "lang/types.hpp"
 #include "registers/collection_description.hpp"
 
 namespace workbench {
+
+namespace {
+
+namespace loose = base::loose;
+
+std::string read_text_at(const base::Json& arguments, const std::string& path) {
+    const base::Json* value = &arguments;
+    for (const auto name : std::views::split(path, '.'))
+        value = &loose::member_or_null(*value, std::string{name.begin(), name.end()});
+    if (value->integer() != nullptr) return std::to_string(*value->integer());
+    return value->string() != nullptr ? *value->string() : "";
+}
+
+}  // namespace
+
+void add_readers(const lang::Contract& contract, const contract::RecordView& records,
+                 base::Json& action) {
+    const auto& sources = loose::part_or_null(
+        contract.description, {"actions", loose::text_or_empty(action, "action"), "readers"});
+    if (sources.is_null() || action.find(contract::kReadersArgument) != nullptr) return;
+    std::set<std::string> readers;
+    for (const base::Json& source : *sources.array()) {
+        auto id = read_text_at(action, loose::text_or_empty(source, "argument"));
+        const contract::RecordKey key{loose::text_or_empty(source, "collection"),
+                                      read_text_at(action, loose::text_or_empty(source, "key"))};
+        if (id.empty() && contract::is_record_key(key.key)) {
+            const auto description = registers::CollectionDescription::parse(
+                loose::member_or_null(contract.collections, key.collection));
+            id =
+                loose::text_or_empty(description.current_form(registers::read_record(records, key)),
+                                     loose::text_or_empty(source, "member"));
+        }
+        if (contract::is_name(id)) readers.insert(std::move(id));
+    }
+    action.set(contract::kReadersArgument, base::Json::Array(readers.begin(), readers.end()));
+}
 
 Functions make_functions(const lang::Contract& contract) {
     Functions functions;
@@ -23,6 +64,7 @@ MadeCall Session::call(const Invocation& invocation) {
     std::ranges::sort(made.caller.roles);
     auto action = invocation.arguments;
     action.set("action", invocation.action);
+    add_readers(*contract_, records, action);
     auto sealed = values.seal_arguments(find_action(*contract_, invocation.action), action);
     if (!sealed) {
         made.report.result.status = contract::Status::refused;
@@ -58,7 +100,8 @@ lang::Type Session::arguments_type(const std::string& action) const {
     std::vector<lang::Field> fields;
     fields.reserve(function.parameters.size());
     for (std::size_t i = 0; i < function.parameters.size(); ++i)
-        fields.push_back({function.parameters[i].name, function.variables.at(i).type});
+        fields.push_back({function.parameters[i].name, function.variables.at(i).type,
+                          function.parameters[i].optional});
     return lang::make_record_type(std::move(fields), "the arguments");
 }
 

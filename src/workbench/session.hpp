@@ -15,6 +15,14 @@ using Functions = std::map<std::string, contract::Function>;
 /// Throws RegistrationError.
 Functions make_functions(const lang::Contract& contract);
 
+/// What a test writes in the place of an optional argument that it leaves out.
+inline constexpr const char* kOmittedArgument = "_";
+
+/// Adds the readers that follow from the arguments and the records, as clients do.  It leaves a
+/// call alone that has `@readers` already.
+void add_readers(const lang::Contract& contract, const contract::RecordView& records,
+                 base::Json& action);
+
 /// A call as a test writes it.
 struct Invocation {
     std::string action;

@@ -29,6 +29,7 @@ Type part_type(const Type& whole, std::string_view name) {
 
 bool equals_spelling(const Value& value, const std::string& text) {
     if (value.kind == Value::Kind::date) return contract::parse_date(text) == value.word;
+    if (value.kind == Value::Kind::time) return contract::parse_instant(text) == value.word;
     const auto number = value.decimals > 0 ? Value::of_decimal(text) : std::nullopt;
     return number && compare(value, *number) == 0;
 }
@@ -40,6 +41,8 @@ Value Value::of_number(std::int64_t units, int decimals) {
 }
 
 Value Value::of_date(std::int64_t days) { return {.kind = Kind::date, .word = days}; }
+
+Value Value::of_time(std::int64_t seconds) { return {.kind = Kind::time, .word = seconds}; }
 
 Value Value::of_parts(Kind kind, Parts parts) {
     Value value{.kind = kind};
@@ -65,6 +68,8 @@ Value Value::of_json(const Json& json, const Type& type) {
     if (const auto* text = json.string()) {
         if (plain_type(type).is(Type::Kind::date))
             if (const auto days = contract::parse_date(*text)) return of_date(*days);
+        if (plain_type(type).is(Type::Kind::instant))
+            if (const auto seconds = contract::parse_instant(*text)) return of_time(*seconds);
         if (plain_type(type).is(Type::Kind::decimal))
             if (auto number = of_decimal(*text)) return std::move(*number);
         return {.plain = json, .size = text->size() + 1};
@@ -98,6 +103,7 @@ Json Value::to_json(const Type& type) const {
     switch (kind) {
         case Kind::plain: break;
         case Kind::date: return contract::write_date(word).value();
+        case Kind::time: return contract::write_instant(word).value();
         case Kind::number: {
             const Type& wanted = plain_type(type);
             const auto number =
@@ -123,7 +129,8 @@ Json Value::to_json(const Type& type) const {
 }
 
 std::string Value::to_source() const {
-    if (kind == Kind::plain || is_integer()) return base::write_json(to_json());
+    if (kind == Kind::plain || kind == Kind::time || is_integer())
+        return base::write_json(to_json());
     if (!parts) return *to_json().string();
     if (find(contract::kFileRootMember) != nullptr)
         if (auto file = write_test_file(to_json())) return std::move(*file);
@@ -136,8 +143,7 @@ std::string Value::to_source() const {
 }
 
 std::partial_ordering compare(const Value& left, const Value& right) {
-    if (left.kind != right.kind ||
-        (left.kind != Value::Kind::number && left.kind != Value::Kind::date))
+    if (left.kind != right.kind || left.kind == Value::Kind::plain || left.parts)
         return std::partial_ordering::unordered;
     // The whole part, and the fraction with as many decimals as any number can have.
     const auto split = [](const Value& value) {

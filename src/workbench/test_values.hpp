@@ -14,16 +14,16 @@
 
 namespace workbench {
 
-/// A value in a test.  Unlike JSON, it tells dates and decimals from strings.  Copies share their
-/// items and members.
+/// A value in a test.  Unlike JSON, it tells dates, times and decimals from strings.  Copies share
+/// their items and members.
 struct Value {
-    enum class Kind { plain, number, date, list, record };
+    enum class Kind { plain, number, date, time, list, record };
     /// Members are sorted by name.  Items have no names.
     using Parts = std::vector<std::pair<std::string, Value>>;
 
     Kind kind = Kind::plain;
     base::Json plain = {};  // null, a boolean or a string
-    std::int64_t word = 0;  // days since 1970, or units of the last digit
+    std::int64_t word = 0;  // days or seconds since 1970, or units of the last digit
     int decimals = 0;       // 0 for an integer
     std::shared_ptr<const Parts> parts = {};
     std::size_t size = 1;  // about the bytes of its JSON
@@ -31,10 +31,11 @@ struct Value {
 
     static Value of_number(std::int64_t units, int decimals = 0);
     static Value of_date(std::int64_t days);
+    static Value of_time(std::int64_t seconds);
     static Value of_parts(Kind kind, Parts parts);
     /// Reads a decimal with any number of decimals, such as "-1.50".
     static std::optional<Value> of_decimal(std::string_view text);
-    /// Strings become dates and decimals where the type says so.
+    /// Strings become dates, times and decimals where the type says so.
     static Value of_json(const base::Json& json, const lang::Type& type = {});
 
     [[nodiscard]] bool is_integer() const { return kind == Kind::number && decimals == 0; }
@@ -50,9 +51,9 @@ struct Value {
     [[nodiscard]] std::string to_source() const;
 };
 
-/// Compares two numbers by value, or two dates.  Other values are unordered.
+/// Compares two numbers by value, two dates, or two times.  Other values are unordered.
 std::partial_ordering compare(const Value& left, const Value& right);
-/// A date or decimal also equals a string that spells it, because events have no types.
+/// A date, time or decimal also equals a string that spells it, because events have no types.
 bool is_equal(const Value& left, const Value& right);
 
 /// Returns the type of the stored records of a collection, in which members may have former names.

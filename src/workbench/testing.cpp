@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "contract/formats.hpp"
+#include "lang/types.hpp"
 #include "workbench/evaluate.hpp"
 #include "workbench/given.hpp"
 
@@ -102,6 +103,8 @@ class Run {
         auto& seconds = session_.block.time.seconds;
         if (value.kind == Value::Kind::date && value.word >= 0)
             seconds = std::max<std::int64_t>(session_.offset().start_of(value.word).seconds, 0);
+        else if (const auto time = read_time(value); time && time->word >= 0)
+            seconds = time->word;
         else if (value.is_integer() && value.word >= seconds &&
                  contract::write_date(value.word / contract::kSecondsPerDay))
             seconds = value.word;
@@ -126,10 +129,15 @@ class Run {
         const auto& expr = step.parts[0];
         const auto& action = find_action(session_.contract(), expr.text);
         Value::Parts arguments;
-        for (std::size_t i = 0; i < expr.parts.size(); ++i)
-            arguments.emplace_back(action.parameters.at(i), evaluator_.evaluate(expr.parts[i]));
-        const auto json = Value::of_parts(Value::Kind::record, std::move(arguments))
-                              .to_json(session_.arguments_type(action.name));
+        const auto type = session_.arguments_type(action.name);
+        for (std::size_t i = 0; i < expr.parts.size(); ++i) {
+            const auto& name = action.parameters.at(i);
+            const auto& part = expr.parts[i];
+            if (part.kind != lang::Expr::Kind::name || part.text != kOmittedArgument ||
+                !lang::find_field(type, name)->optional)
+                arguments.emplace_back(name, evaluator_.evaluate(part));
+        }
+        const auto json = Value::of_parts(Value::Kind::record, std::move(arguments)).to_json(type);
         const auto made =
             session_.call({action.name, json, step.caller, step.organisation, step.roles});
         if (!made.action.is_null()) result_.calls.push_back(made);

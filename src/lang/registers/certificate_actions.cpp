@@ -95,7 +95,8 @@ $SITE.published = { height: block, time, by: caller, left_out };
 emit("Published certificate site", { block });)"}};
 
 std::string write_filter_literal(const Json& value, const Type& type) {
-    return type.is_quantity() ? *value.string() : base::write_json(value);
+    return type.is_quantity() && !type.is(Type::Kind::instant) ? *value.string()
+                                                               : base::write_json(value);
 }
 
 /// Returns an expression about `_stored` that agrees with the filter of a list in the API.

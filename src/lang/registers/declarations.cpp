@@ -7,6 +7,7 @@
 #include "lang/cursor.hpp"
 #include "lang/registers/erasure.hpp"
 #include "lang/registers/file_types.hpp"
+#include "lang/registers/formulas.hpp"
 #include "lang/registers/literals.hpp"
 #include "lang/registers/parse_register.hpp"
 #include "lang/registers/reasons.hpp"
@@ -35,6 +36,8 @@ class DeclarationChecker {
     void run() {
         for (const auto& member : declared_.members) {
             check_member(member, *find_field(collection_.type, member.name));
+            if (member.number_pattern) check_number(member);
+            if (!member.successor.empty()) check_successor(member);
             for (const auto& name : member.former_names) add_former_name(name, member.position);
         }
         for (const auto& name : declared_.removed) add_former_name(name.text, name.position);
@@ -85,6 +88,22 @@ class DeclarationChecker {
             diagnostics_.push_back(std::move(*misfit));
     }
 
+    void check_number(const MemberRules& member) {
+        if (std::ranges::count_if(declared_.members, &MemberRules::is_key) > 1)
+            report(member.position, "a running number must be the whole key");
+    }
+
+    void check_successor(const MemberRules& member) {
+        const auto at = member.position;
+        if (member.successor == member.name || find_rules(collection_, member.successor) == nullptr)
+            report(at, "`replaced by` must name another member",
+                   suggest_name(member.successor, list_field_names(collection_.type)));
+        if (member.is_key || member.formula)
+            report(at, "a key or a computed member cannot be replaced");
+        else if (!member.is_initial && !find_field(collection_.type, member.name)->optional)
+            report(at, "new records lack a replaced member", "write " + quoted(member.name + "?:"));
+    }
+
     void add_former_name(const std::string& name, Position position) {
         if (find_field(collection_.type, name) != nullptr || !former_names_.insert(name).second)
             report(position, "the former name " + quoted(name) + " is used again",
@@ -106,6 +125,11 @@ class DeclarationChecker {
 
     void check_rights() {
         std::set<std::string> verbs;
+        if (has_formulas(collection_) && !collection_.is_foreign &&
+            find_recompute_model(collection_) == nullptr)
+            report(collection_.position,
+                   "nobody could apply a new formula to the records of " + quoted(collection_.name),
+                   "say who may, as in `recompute by clerk;`");
         for (const auto& right : declared_.rights) {
             if (std::ranges::none_of(declared_.members, &MemberRules::is_key))
                 return report(right.position, "generated actions need a key",
@@ -115,6 +139,8 @@ class DeclarationChecker {
             if (right.verb == "erase" && list_erasable_names(collection_, file_).empty())
                 report(right.position,
                        quoted(collection_.name) + " has no private member to erase");
+            if (right.verb == "recompute" && !has_formulas(collection_))
+                report(right.position, quoted(collection_.name) + " has no computed member");
             if (right.needs_reason && !takes_reason(right, collection_, file_))
                 report(right.position, "this needs a reason, but a key has the name `reason`",
                        "give the key another name, and add `was reason`");
@@ -168,20 +194,34 @@ const MemberRules* find_rules(const Collection& collection, const std::string& m
     return found == members.end() ? nullptr : &*found;
 }
 
+bool is_taken_by(std::string_view verb, const MemberRules& member) {
+    return !member.is_initial && !member.formula && (verb == "update" || member.successor.empty());
+}
+
 void check_generation(const File& file, std::vector<Diagnostic>& diagnostics) {
     if (file.generation >= 3) return;
-    const auto refuse = [&](Position position, const char* words) {
-        diagnostics.push_back({position, quoted(words) + " needs protocol version 3",
-                               "remove it, or let the admins switch with `jotchain network params "
-                               "--protocol-version 3`"});
+    const auto refuse = [&](Position position, const std::string& words) {
+        diagnostics.push_back(describe_missing_protocol(position, words));
     };
-    for (const auto& function : file.functions)
+    for (const auto& function : file.functions) {
         for (const auto& parameter : function.parameters)
-            if (parameter.optional) refuse(parameter.position, "reason?");
+            if (parameter.optional) refuse(parameter.position, parameter.name + '?');
+        for (const Token& party : function.parties) refuse(party.position, "for " + party.text);
+    }
+    for (const auto& view : file.views) {
+        if (view.needs_attention) refuse(view.position, "attention");
+        if (view.group) refuse(view.group->position, "group");
+        if (!view.columns.empty()) refuse(view.columns.front().position, "show");
+    }
     for (const auto& collection : file.collections) {
         if (!collection.declared) continue;
         const auto& declared = *collection.declared;
         if (declared.history) refuse(declared.history->position, "keep history");
+        for (const auto& member : declared.members) {
+            if (member.formula) refuse(member.position, member.name + " = …");
+            if (member.number_pattern) refuse(member.position, "number");
+            if (!member.successor.empty()) refuse(member.position, "replaced by");
+        }
         for (const auto& right : declared.rights)
             if (right.needs_reason)
                 refuse(right.position, right.sign_off.empty() ? "with reason" : "sign");

@@ -2,6 +2,7 @@
 // What the rules of a declared collection mean, and whether they make sense.
 #pragma once
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "base/json.hpp"
@@ -11,6 +12,9 @@ namespace lang {
 
 /// Returns null if the collection is not declared, or does not declare the member.
 const MemberRules* find_rules(const Collection& collection, const std::string& member);
+
+/// Returns true if the generated `create` or `update` has the member in its argument `record`.
+bool is_taken_by(std::string_view verb, const MemberRules& member);
 
 /// Reports each declaration that the generation of the file lacks.
 void check_generation(const File& file, std::vector<Diagnostic>& diagnostics);

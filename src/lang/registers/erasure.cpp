@@ -49,17 +49,6 @@ std::vector<std::span<const Token>> split_conjunction(std::span<const Token> tok
     return terms;
 }
 
-std::optional<Condition> keep_terms_about_caller(const Condition& condition, const File& file) {
-    Condition kept;
-    for (auto term : split_conjunction(condition.tokens)) {
-        if (!is_about_caller(term, file)) continue;
-        if (kept.tokens.empty() && term.front().text == "&&") term = term.subspan(1);
-        kept.tokens.insert(kept.tokens.end(), term.begin(), term.end());
-    }
-    if (kept.tokens.empty()) return std::nullopt;
-    return kept;
-}
-
 void write_item_clearing(const std::string& list, const Type& item_type, SourceWriter& out) {
     const auto item = fmt::format("_item{}", out.line_count());
     const auto items = fmt::format("_items{}", out.line_count());
@@ -100,10 +89,23 @@ const Right* find_erase_model(const Collection& collection, const File& file) {
     return nullptr;
 }
 
+std::optional<Condition> keep_terms_about_caller(const Condition& condition, const File& file) {
+    Condition kept;
+    for (auto term : split_conjunction(condition.tokens)) {
+        if (!is_about_caller(term, file)) continue;
+        if (kept.tokens.empty() && term.front().text == "&&") term = term.subspan(1);
+        kept.tokens.insert(kept.tokens.end(), term.begin(), term.end());
+    }
+    if (kept.tokens.empty()) return std::nullopt;
+    return kept;
+}
+
 std::optional<Right> derive_erase_right(const Collection& collection, const File& file) {
     const auto& rights = collection.declared->rights;
-    const auto is_of_sign_off = [](const Right& right) { return !right.sign_off.empty(); };
-    if (std::ranges::all_of(rights, is_of_sign_off) || collection.declared->history ||
+    const auto takes_no_values = [](const Right& right) {
+        return !right.sign_off.empty() || right.verb == "recompute";
+    };
+    if (std::ranges::all_of(rights, takes_no_values) || collection.declared->history ||
         list_erasable_members(collection, file).empty() ||
         std::ranges::count(rights, "erase", &Right::verb) > 0 ||
         declares_function(file, "erase_" + collection.declared->singular))

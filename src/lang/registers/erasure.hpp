@@ -20,6 +20,9 @@ std::vector<std::string> list_erasable_names(const Collection& collection, const
 /// `create`.  A right for any owner is not that of the owner, so it does not count.
 const Right* find_erase_model(const Collection& collection, const File& file);
 
+/// Returns those parts of the condition that are about the caller, if it has any.
+std::optional<Condition> keep_terms_about_caller(const Condition& condition, const File& file);
+
 /// Returns the right `erase` if the collection needs one and does not declare it.  It keeps only
 /// those parts of its model's condition that are about the caller, because the state of a record
 /// must not prevent an erasure.

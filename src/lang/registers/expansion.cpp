@@ -13,9 +13,12 @@
 #include "lang/registers/declarations.hpp"
 #include "lang/registers/erasure.hpp"
 #include "lang/registers/file_types.hpp"
+#include "lang/registers/formulas.hpp"
 #include "lang/registers/generated_actions.hpp"
+#include "lang/registers/readers.hpp"
 #include "lang/registers/refusals.hpp"
 #include "lang/registers/storage_functions.hpp"
+#include "lang/registers/times.hpp"
 
 namespace lang {
 
@@ -29,9 +32,8 @@ void require_valid_arguments(Function& action, const File& file, TypeTable& type
     out.set_origin(action.position);
     out.open_function("function arguments()", "");
     for (const auto& parameter : action.parameters) {
-        if (parameter.optional) continue;
         out.set_origin(parameter.position);
-        const Field field{parameter.name, types.resolve(parameter.type_expr)};
+        const Field field{parameter.name, types.resolve(parameter.type_expr), parameter.optional};
         out.walk(parameter.name, "", field, is_ref, [&](auto& value, auto&, const Type& type) {
             const auto target =
                 std::ranges::find(file.collections, type.limits->target, &Collection::name);
@@ -67,8 +69,10 @@ void resolve_collections(File& file, TypeTable& types) {
 
 std::string expand(File& file, TypeTable& types, std::vector<Diagnostic>& diagnostics) try {
     if (file.name.empty() || !diagnostics.empty()) return {};
-    for (const auto& collection : file.collections)
+    for (const auto& collection : file.collections) {
         if (collection.declared) check_declaration(collection, file, diagnostics);
+        if (auto error = check_readers(collection)) diagnostics.push_back(std::move(*error));
+    }
     for (const auto& certificate : file.certificates)
         if (const auto entry = describe_certificate(certificate, file); !entry)
             diagnostics.push_back(entry.error());
@@ -83,6 +87,8 @@ std::string expand(File& file, TypeTable& types, std::vector<Diagnostic>& diagno
         if (!collection.declared) continue;
         if (auto erase = derive_erase_right(collection, file))
             collection.declared->rights.push_back(std::move(*erase));
+        if (auto recompute = derive_recompute_right(collection, file))
+            collection.declared->rights.push_back(std::move(*recompute));
         write_actions(collection, file, types, out);
     }
     std::string collections;
@@ -92,8 +98,11 @@ std::string expand(File& file, TypeTable& types, std::vector<Diagnostic>& diagno
     // The generated actions come first, as their collections usually do.
     auto functions = out.parse(diagnostics);
     std::ranges::move(file.functions, std::back_inserter(functions));
+    SourceWriter months;
+    write_month_function(functions, file, months);
+    std::ranges::move(months.parse(diagnostics), std::back_inserter(functions));
     file.functions = std::move(functions);
-    return collections + out.text();
+    return collections + out.text() + months.text();
 } catch (const SourceWriter::TooLong& error) {
     diagnostics.push_back({error.position, "the rules of this contract need too much code",
                            "use fewer or smaller types with limits"});

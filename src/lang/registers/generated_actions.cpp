@@ -10,6 +10,8 @@
 #include "lang/registers/declarations.hpp"
 #include "lang/registers/erasure.hpp"
 #include "lang/registers/file_types.hpp"
+#include "lang/registers/formulas.hpp"
+#include "lang/registers/numbers.hpp"
 #include "lang/registers/reasons.hpp"
 #include "lang/registers/refusals.hpp"
 #include "lang/registers/sign_offs.hpp"
@@ -38,8 +40,12 @@ std::string write_members(const std::vector<TypeExpr::Member>& members,
 }
 
 std::string write_type(const TypeExpr& type) {
-    if (type.name == "private")
-        return (type.is_for_owner ? "private(owner) " : "private ") + write_type(type.item.front());
+    if (type.name == "private") {
+        std::string readers = kOwnerMember;
+        for (const auto& reader : type.readers) readers += ", " + reader;
+        return (type.is_for_owner ? "private(" + readers + ") " : "private ") +
+               write_type(type.item.front());
+    }
     if (type.name == "file" && type.max) return limits_of_file(type).to_source();
     std::string text = type.target.empty() ? type.name : "ref " + type.target;
     if (type.name == "{}") text = "{ " + write_members(type.members, "; ") + " }";
@@ -68,6 +74,7 @@ class ActionWriter {
         if (right.verb == "update") write_update(right);
         if (right.verb == "delete") write_delete(right);
         if (right.verb == "erase") write_erase(right);
+        if (right.verb == "recompute") write_recompute(right);
         if (!right.sign_off.empty()) write_signing(right);
         out_.close();
     }
@@ -82,6 +89,9 @@ class ActionWriter {
         out_.open_function(fmt::format("{}{} gas {}", head,
                                        right.for_any_owner ? " for any owner" : "", kGeneratedGas),
                            collection_.name, right.verb == "erase");
+        if (const auto* number = find_number(collection_); number && right.verb == "create")
+            out_.add(fmt::format("if (!exists(record.{0})) {{ record.{0} = {1}(); }}", number->name,
+                                 name_numberer(collection_, file_)));
         out_.add(fmt::format("let _key = {};", write_key(collection_, key_prefix)));
         if (right.needs_reason && has_private_reason(right, collection_))
             out_.add(R"(require(reason != none, "a reason is required");)");
@@ -91,9 +101,11 @@ class ActionWriter {
     [[nodiscard]] std::string write_record_parameter(bool is_update) const {
         std::vector<TypeExpr::Member> taken;
         for (std::size_t i = 0; i < rules_.size(); ++i) {
-            if (rules_[i].is_initial) continue;
+            const auto& member = rules_[i];
+            if (!is_taken_by(is_update ? "update" : "create", member)) continue;
             taken.push_back(members_[i]);
-            if (rules_[i].value || (is_update && is_kept(rules_[i]))) taken.back().optional = true;
+            if (member.value || (is_update ? is_kept(member) : member.number_pattern.has_value()))
+                taken.back().optional = true;
         }
         auto members = write_members(taken, "; ");
         if (const auto files = list_removable_files(); is_update && !files.empty())
@@ -172,6 +184,7 @@ class ActionWriter {
                              write_refusal(kRecordExists, {{noun_ + ' ', "_key"}})));
         std::vector<std::string> added;
         for (const auto& member : rules_) {
+            if (member.number_pattern) added.push_back(member.name + ": record." + member.name);
             if (!member.value) continue;
             out_.set_origin(member.value->position);
             if (!member.is_initial)
@@ -196,7 +209,7 @@ class ActionWriter {
         remove_files();
         for (std::size_t i = 0; i < rules_.size(); ++i) {
             const auto& member = rules_[i];
-            if (member.is_key || member.is_initial) continue;
+            if (member.is_key || !is_taken_by("update", member)) continue;
             const auto copy = fmt::format("_stored.{0} = record.{0};", member.name);
             const auto if_given = fmt::format("if (exists(record.{})) {{ {} }}", member.name, copy);
             if (member.value || is_kept(member))
@@ -226,6 +239,14 @@ class ActionWriter {
         read_stored(right);
         out_.add(fmt::format("delete {}[_key];", collection_.name));
         emit("Deleted");
+    }
+
+    /// It writes even if no value changes, because a record is outdated until its next write.
+    void write_recompute(const Right& right) {
+        open(right, write_key_parameters(), "");
+        read_stored(right);
+        out_.add(collection_.name + "[_key] = _stored;");
+        emit("Recomputed");
     }
 
     void write_erase(const Right& right) {
@@ -300,12 +321,23 @@ class ActionWriter {
             out_.close();
         }
         out_.close();
+        refresh_stored();
+        out_.add("_stored.revision = _stored.revision + 1;");
+        out_.add(collection_.name + "[_key] = _stored;");
+    }
+
+    /// For a write that bypasses the collection's writer: computes the members of `_stored`, and
+    /// removes the sign-offs that no longer cover it.
+    void refresh_stored() {
+        if (has_formulas(collection_)) out_.add("_stored = " + write_computed_stored() + ';');
         for (const auto& sign_off : collection_.declared->sign_offs)
             out_.add(fmt::format(
                 "if (exists(_stored.{0}) && {1}({2}[_key], _stored)) {{ delete _stored.{0}; }}",
                 sign_off.name, name_generated("__changes_", collection_, file_), collection_.name));
-        out_.add("_stored.revision = _stored.revision + 1;");
-        out_.add(collection_.name + "[_key] = _stored;");
+    }
+
+    [[nodiscard]] std::string write_computed_stored() const {
+        return name_computer(collection_, file_) + "(_key, _stored)";
     }
 
     /// Writes `sign` or `unsign`.  The checks of the collection apply to both.
@@ -322,12 +354,17 @@ class ActionWriter {
             out_.add(fmt::format(R"(require(exists(_stored.{0}), "this {1} has no sign-off {0}");)",
                                  name, noun_));
             out_.add(fmt::format("delete _stored.{};", name));
+            if (has_formulas(collection_)) refresh_stored();
         }
         out_.add(name_generated("__store_", collection_, file_) + "(_key, _stored);");
         emit(signs ? "Signed" : "Withdrew a sign-off of");
     }
 
     void add_sign_off(const SignOff& sign_off) {
+        if (has_formulas(collection_))
+            out_.add(fmt::format(
+                R"(require(!{}(_stored, {}), "this {} must be recomputed before it is signed");)",
+                name_generated("__changes_", collection_, file_), write_computed_stored(), noun_));
         out_.add(fmt::format(
             R"(require(!exists(_stored.{0}), "this {1} has the sign-off {0} already");)",
             sign_off.name, noun_));

@@ -32,6 +32,7 @@ std::optional<std::string> spell_decimal(const Expr& literal, const Type& type) 
 bool has_kind(const Expr& literal, const Type& type) {
     if (type.is(Type::Kind::decimal)) return spell_decimal(literal, type).has_value();
     if (type.is(Type::Kind::date)) return contract::parse_date(literal.text).has_value();
+    if (type.is(Type::Kind::instant)) return contract::parse_instant(literal.text).has_value();
     return (literal.kind == Expr::Kind::integer && type.is(Type::Kind::integer)) ||
            (literal.kind == Expr::Kind::boolean && type.is(Type::Kind::boolean)) ||
            (literal.kind == Expr::Kind::text && type.is(Type::Kind::text)) ||
@@ -46,6 +47,12 @@ bool is_literal(const Expr& expr) {
 }
 
 std::optional<Diagnostic> find_broken_limit(const Expr& literal, const Type& type) {
+    if (is_party(type)) {
+        const auto format =
+            contract::Format::parse(type.party == Party::wallet ? "wallet" : "organisation");
+        if (const auto error = format.value().find_error(literal.text); !error.empty())
+            return Diagnostic{literal.position, "this value " + error, ""};
+    }
     if (!type.limits) return std::nullopt;
     const auto& [min, max, choices, target, ref_owner] = *type.limits;
     if (!choices.empty() && std::ranges::find(choices, literal.text) == choices.end()) {

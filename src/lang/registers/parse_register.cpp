@@ -7,6 +7,7 @@
 
 #include "base/json.hpp"
 #include "lang/ownership.hpp"
+#include "lang/registers/numbers.hpp"
 #include "lang/types.hpp"
 
 namespace lang {
@@ -14,7 +15,8 @@ namespace lang {
 namespace {
 
 constexpr std::int64_t kWalletIdCharacters = 43;
-constexpr std::array<std::string_view, 4> kVerbs{"create", "update", "delete", "erase"};
+constexpr std::array<std::string_view, 5> kVerbs{"create", "update", "delete", "erase",
+                                                 "recompute"};
 constexpr std::array<std::pair<std::string_view, const char*>, 7> kRelations{{{"==", "eq"},
                                                                               {"!=", "ne"},
                                                                               {"<", "lt"},
@@ -146,7 +148,7 @@ class CollectionParser {
     }
 
     [[nodiscard]] bool is_at_member() const {
-        return cursor_.peek_is(":", 1) || cursor_.peek_is("?", 1);
+        return cursor_.peek_is(":", 1) || cursor_.peek_is("?", 1) || cursor_.peek_is("=", 1);
     }
 
     void parse_item() {
@@ -210,14 +212,29 @@ class CollectionParser {
                          "each record of this collection has the member " + quoted(name.text) +
                              " already",
                          "choose another name");
-        auto member = parse_member(cursor_);
+        TypeExpr::Member member{name.position, name.text, {}};
+        member.type_expr.position = name.position;
+        if (cursor_.peek_is("=", 1))
+            cursor_.expect_member_name();
+        else
+            member = parse_member(cursor_);
         MemberRules rules{name.position, name.text, is_key};
-        // A name before `:` or `?` is the next member, so the `;` is missing.
-        while (cursor_.peek().kind == Token::Kind::name && !is_at_member()) parse_rule(name, rules);
+        if (is_key && member.type_expr.name == "number")
+            rules.number_pattern = parse_number_type(cursor_, collection_, member.type_expr);
+        parse_rules(name, rules);
+        if (cursor_.accept("=")) {
+            rules.formula = Condition{parse_tokens("a formula", true), ""};
+            member.optional = true;
+            parse_rules(name, rules);
+        }
         if (cursor_.peek_is("?")) cursor_.expect(";", "write " + quoted(name.text + "?: TYPE"));
-        if (cursor_.peek_is("=")) cursor_.expect(";", "write `default VALUE`");
         members_.push_back(std::move(member));
         declaration_.members.push_back(std::move(rules));
+    }
+
+    /// A name before `:` or `?` is the next member, so the `;` is missing.
+    void parse_rules(const Token& name, MemberRules& rules) {
+        while (cursor_.peek().kind == Token::Kind::name && !is_at_member()) parse_rule(name, rules);
     }
 
     void parse_rule(const Token& name, MemberRules& rules) {
@@ -225,6 +242,9 @@ class CollectionParser {
         if (word.text == "label") return parse_label({name_, name});
         if (word.text == "unique") {
             rules.is_unique = true;
+        } else if (word.text == "replaced") {
+            cursor_.expect("by", "write `replaced by MEMBER`");
+            rules.successor = cursor_.expect_member_name().text;
         } else if (word.text == "was") {
             do rules.former_names.push_back(cursor_.expect_member_name().text);
             while (cursor_.accept(","));
@@ -242,11 +262,12 @@ class CollectionParser {
                          "write " + quoted(word.text == "key" ? "key " + name.text + ": TYPE"
                                                               : name.text + ": private TYPE"));
         } else {
-            const auto hint =
-                suggest_name(word.text, {"default", "initial", "label", "unique", "was"});
+            const auto hint = suggest_name(
+                word.text, {"default", "initial", "label", "replaced", "unique", "was"});
             cursor_.fail(word.position, "a member has no rule " + quoted(word.text),
-                         hint.empty() ? "the rules are unique, default, initial, was and label"
-                                      : hint);
+                         hint.empty()
+                             ? "the rules are unique, default, initial, was, replaced by and label"
+                             : hint);
         }
     }
 
@@ -268,16 +289,22 @@ class CollectionParser {
             cursor_.fail(right.position, "`create` takes no reason", "remove `with reason`");
         if (cursor_.accept("if")) right.condition = parse_condition();
         for (auto& verb : verbs) {
-            right.needs_reason = needs_reason && verb != "create";
+            right.needs_reason = needs_reason && verb != "create" && verb != "recompute";
             right.verb = std::move(verb);
             declaration_.rights.push_back(right);
         }
     }
 
+    Condition parse_condition() {
+        Condition condition{parse_tokens("a condition", false), ""};
+        if (cursor_.accept(",")) condition.message = cursor_.expect_string("the message");
+        return condition;
+    }
+
     /// The expression is parsed later, with the generated code, because a member can have the name
     /// of a keyword.
-    Condition parse_condition() {
-        Condition condition;
+    std::vector<Token> parse_tokens(const std::string& what, bool precedes_rules) {
+        std::vector<Token> tokens;
         for (int depth = 0; !cursor_.at_end() && !cursor_.peek_is(";");) {
             if (depth == 0 && (cursor_.peek_is(",") || cursor_.peek_is("}"))) break;
             if (cursor_.peek_is("(") || cursor_.peek_is("[") || cursor_.peek_is("{")) ++depth;
@@ -285,16 +312,17 @@ class CollectionParser {
             if (depth < 0) break;
             // After a value, a word can only be an operator.  Elsewhere it can be a member.
             const bool follows_value =
-                !condition.tokens.empty() && (condition.tokens.back().kind != Token::Kind::symbol ||
-                                              condition.tokens.back().text == ")");
+                !tokens.empty() &&
+                (tokens.back().kind != Token::Kind::symbol || tokens.back().text == ")");
+            if (precedes_rules && follows_value &&
+                (cursor_.peek_is("label") || cursor_.peek_is("was") || cursor_.peek_is("unique")))
+                break;
             if (const auto hint = cursor_.suggest_operator(); follows_value && !hint.empty())
-                cursor_.fail(cursor_.peek().position, "a condition cannot have this operator",
-                             hint);
-            condition.tokens.push_back(cursor_.next());
+                cursor_.fail(cursor_.peek().position, what + " cannot have this operator", hint);
+            tokens.push_back(cursor_.next());
         }
-        if (condition.tokens.empty()) cursor_.fail_missing("a condition");
-        if (cursor_.accept(",")) condition.message = cursor_.expect_string("the message");
-        return condition;
+        if (tokens.empty()) cursor_.fail_missing(what);
+        return tokens;
     }
 
     Cursor& cursor_;
@@ -325,6 +353,26 @@ View::Filter parse_filter(Cursor& cursor) {
         if (!is_negated && cursor.accept(symbol))
             return {std::move(member), relation, parse_sum(cursor)};
     return {std::move(member), "eq", flag(!is_negated)};
+}
+
+/// Returns false if no `sort`, `group` or `show` is next that the view still lacks.
+bool parse_view_clause(Cursor& cursor, View& view) {
+    if (!view.sort && cursor.accept("sort")) {
+        view.is_descending = cursor.accept("-");
+        view.sort = cursor.expect_member_name();
+    } else if (!view.group && cursor.accept("group")) {
+        view.group = cursor.expect_member_name();
+        if ((view.group->text == "month" || view.group->text == "year") && cursor.accept("(")) {
+            view.group_period = std::exchange(*view.group, cursor.expect_member_name()).text;
+            cursor.expect(")");
+        }
+    } else if (view.columns.empty() && cursor.accept("show")) {
+        do view.columns.push_back(cursor.expect_member_name());
+        while (cursor.accept(","));
+    } else {
+        return false;
+    }
+    return true;
 }
 
 void parse_certificate_item(Cursor& cursor, Certificate& certificate) {
@@ -372,19 +420,17 @@ void parse_collection(Cursor& cursor, File& file) {
 
 void parse_view(Cursor& cursor, File& file) {
     constexpr const char* kHint =
-        R"(write `view "Name" = books where CONDITION && CONDITION sort member;`)";
+        R"(write `view "Name" = books where a == 1 && b sort c group month(d) show a, c;`)";
     refuse_outside_contract(cursor, "views");
     View view{cursor.next().position, cursor.expect_string("the name of a view"), {}};
+    view.needs_attention = cursor.accept("attention");
     cursor.expect("=", kHint);
     view.collection = cursor.expect_name("a collection");
     if (cursor.accept("where")) {
         do view.filters.push_back(parse_filter(cursor));
         while (cursor.accept("&&"));
     }
-    if (cursor.accept("sort")) {
-        view.is_descending = cursor.accept("-");
-        view.sort = cursor.expect_member_name();
-    }
+    while (parse_view_clause(cursor, view)) continue;
     cursor.expect(";",
                   cursor.peek_is("||") ? "a view has no `||`; write `member in [a, b]`" : kHint);
     file.views.push_back(std::move(view));

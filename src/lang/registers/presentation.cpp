@@ -11,6 +11,7 @@
 #include "lang/registers/certificates.hpp"
 #include "lang/registers/generated_actions.hpp"
 #include "lang/registers/literals.hpp"
+#include "lang/registers/readers.hpp"
 #include "lang/registers/reasons.hpp"
 
 namespace lang {
@@ -38,9 +39,10 @@ std::optional<Json> describe_variable(const Expr& value, const Type& type, const
     const auto is_name = [](const Expr& expr, const char* name) {
         return expr.kind == Expr::Kind::name && expr.text == name;
     };
-    if (type.is(Type::Kind::date) ? is_name(value, "today")
-                                  : type.is(Type::Kind::text) && (is_name(value, "caller") ||
-                                                                  is_name(value, "organisation")))
+    const bool is_text = type.is(Type::Kind::text);
+    if ((type.is(Type::Kind::date) && is_name(value, "today")) ||
+        (is_text && type.party != Party::organisation && is_name(value, "caller")) ||
+        (is_text && type.party != Party::wallet && is_name(value, "organisation")))
         return Json::object({{"variable", value.text}});
     const bool is_sum =
         value.kind == Expr::Kind::binary && (value.text == "+" || value.text == "-");
@@ -55,6 +57,10 @@ std::optional<Json> describe_variable(const Expr& value, const Type& type, const
 OrDiagnostic<Json> describe_comparison(const View::Filter& filter, Type type, const File& file,
                                        const std::string& subject) {
     const auto& [member, relation, value] = filter;
+    for (const Expr* amount : {&value, value.parts.empty() ? &value : &value.parts.back()})
+        if (amount->unit != TimeUnit::none && amount->unit != TimeUnit::day)
+            return make_error(amount->position, subject + " can only count days",
+                              "write `today + 30 days`");
     if (relation == "empty") return Json::object({{"value", value.number != 0}});
     if (type.is(Type::Kind::sealed)) type = Type{*type.item};
     const bool is_range = relation != "eq" && relation != "ne" && relation != "in";
@@ -75,6 +81,31 @@ OrDiagnostic<Json> describe_comparison(const View::Filter& filter, Type type, co
                              : "use a literal, `today + 30 days`, `caller` or `organisation`");
 }
 
+OrDiagnostic<std::string> describe_group(const View& view, const Type& record) {
+    const Token& member = *view.group;
+    const auto type = find_member_type(record, member);
+    if (!type) return std::unexpected{type.error()};
+    const Type& plain = type->is(Type::Kind::sealed) ? *type->item : *type;
+    if (!plain.is_word() && !plain.is(Type::Kind::text))
+        return make_error(member.position, "a view cannot group by " + plain.name);
+    if (view.group_period.empty()) return member.text;
+    if (!plain.is(Type::Kind::date) && !plain.is(Type::Kind::instant))
+        return make_error(member.position, quoted(view.group_period) + " needs a date or a time");
+    return view.group_period + ':' + member.text;
+}
+
+OrDiagnostic<Json::Array> describe_columns(const View& view, const Type& record) {
+    Json::Array columns;
+    for (const Token& member : view.columns) {
+        if (const auto type = find_member_type(record, member); !type)
+            return std::unexpected{type.error()};
+        if (std::ranges::count(columns, Json{member.text}) > 0)
+            return make_error(member.position, quoted(member.text) + " is shown twice");
+        columns.emplace_back(member.text);
+    }
+    return columns;
+}
+
 OrDiagnostic<Json> describe_view(const View& view, const File& file) {
     const auto& name = view.collection.text;
     const auto collection = std::ranges::find(file.collections, name, &Collection::name);
@@ -86,6 +117,15 @@ OrDiagnostic<Json> describe_view(const View& view, const File& file) {
     const auto filters = describe_filters(view.filters, collection->type, file, "a view");
     if (!filters) return std::unexpected{filters.error()};
     auto entry = Json::object({{"collection", name}, {"name", view.name}, {"where", *filters}});
+    if (view.needs_attention) entry.set("attention", true);
+    const auto columns = describe_columns(view, collection->type);
+    if (!columns) return std::unexpected{columns.error()};
+    if (!columns->empty()) entry.set("columns", *columns);
+    if (view.group) {
+        const auto group = describe_group(view, collection->type);
+        if (!group) return std::unexpected{group.error()};
+        entry.set("group", *group);
+    }
     if (!view.sort) return entry;
     if (const auto type = find_member_type(collection->type, *view.sort); !type)
         return std::unexpected{type.error()};
@@ -192,6 +232,9 @@ Json describe_actions(const File& file, const TypeTable& types) {
             parameters.push_back({position, name, type, optional});
         auto entry = Json::object({{"order", list_member_paths(parameters, types)}});
         if (action.for_any_owner) entry.set("any_owner", true);
+        Json::Array parties;
+        for (const Token& party : action.parties) parties.emplace_back(party.text);
+        if (!parties.empty()) entry.set("for", std::move(parties));
         if (const auto* reason = find_reason(action); reason != nullptr && file.generation >= 3)
             entry.set("reason", reason->optional ? "optional" : "required");
         actions.set(action.name, std::move(entry));
@@ -208,6 +251,12 @@ Json describe_actions(const File& file, const TypeTable& types) {
             actions.set(name_action(right, collection), std::move(entry));
         }
     }
+    for (const auto& action : file.functions)
+        if (auto readers = describe_readers(action, file).value(); !readers.empty()) {
+            auto entry = *actions.find(action.name);
+            entry.set("readers", std::move(readers));
+            actions.set(action.name, std::move(entry));
+        }
     return actions;
 }
 

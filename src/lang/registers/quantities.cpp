@@ -46,10 +46,11 @@ void convert_members(Expr& object, const Type& type) {
 }
 
 void convert_string(Expr& literal, const Type& type) {
-    const auto word = type.is(date) ? contract::parse_date(literal.text)
-                                    : contract::parse_decimal(literal.text, type.decimals);
+    const auto word = type.is(date)      ? contract::parse_date(literal.text)
+                      : type.is(instant) ? contract::parse_instant(literal.text)
+                                         : contract::parse_decimal(literal.text, type.decimals);
     if (!word) return;
-    literal.kind = type.is(date) ? Expr::Kind::date : Expr::Kind::decimal;
+    literal.kind = type.is(decimal) ? Expr::Kind::decimal : Expr::Kind::date;
     literal.number = *word;
     literal.type = type;
 }
@@ -64,6 +65,7 @@ std::optional<Type> check_date_operator(const Expr& binary) {
     const auto& symbol = binary.text;
     if (left.kind == right.kind && is_comparison(symbol)) return basic_type(boolean);
     if (left.kind == right.kind && symbol == "-") return basic_type(integer);
+    if (left.is(instant) || right.is(instant)) return std::nullopt;  // an amount needs a unit
     if ((right.is(integer) && (symbol == "+" || symbol == "-")) ||
         (left.is(integer) && symbol == "+"))
         return basic_type(date);
@@ -102,6 +104,10 @@ Expr make_port_call(Port port, std::vector<Expr> operands, Type result) {
     return call;
 }
 
+void apply_to_word(Expr& expr, Port port, std::int64_t number, Type result) {
+    apply_port(expr, port, {make_integer_literal(number)}, std::move(result));
+}
+
 void convert(Expr& expr, const Type& type) {
     if (is_assignable(expr.type, type)) return;
     const bool is_object = expr.kind == Expr::Kind::object || expr.kind == Expr::Kind::with;
@@ -114,7 +120,7 @@ void convert(Expr& expr, const Type& type) {
             expr.type = make_list_type(expr.parts.front().type);
     } else if (is_number(expr.type) && type.is(decimal) && expr.type.decimals < type.decimals) {
         const auto factor = contract::power_of_ten(type.decimals - expr.type.decimals);
-        apply_port(expr, Port::MUL, {make_integer_literal(factor)}, type);
+        apply_to_word(expr, Port::MUL, factor, type);
     }
 }
 
@@ -126,12 +132,15 @@ std::expected<Type, Diagnostic> check_quantity_operator(Expr& binary) {
     }
     const Type left = binary.parts[0].type;
     const Type right = binary.parts[1].type;
-    const bool has_date = left.is(date) || right.is(date);
+    const bool has_time = left.is(instant) || right.is(instant);
+    const bool has_date = has_time || left.is(date) || right.is(date);
     if (auto type = has_date ? check_date_operator(binary) : check_decimal_operator(binary))
         return *type;
     const char* hint = has_date ? "compare two dates, subtract them, or write `day + 30 days`"
                                 : "a result has at most 17 decimals; round(x, 2) removes some";
     if (left.is(text) || right.is(text)) hint = "text(x) converts a date or a decimal to a string";
+    if (has_time)
+        hint = "compare or subtract two times, such as `now`, or write `t + 2 hours` or `date(t)`";
     return std::unexpected{Diagnostic{
         binary.position,
         '`' + binary.text + "` cannot be used with " + left.name + " and " + right.name, hint}};
@@ -168,7 +177,7 @@ Type rewrite_today(Expr& name, UtcOffset offset) {
         sum.parts = {std::move(name), make_integer_literal(std::abs(offset.minutes) * 60)};
         name = std::move(sum);
     }
-    apply_port(name, Port::DIV, {make_integer_literal(contract::kSecondsPerDay)}, basic_type(date));
+    apply_to_word(name, Port::DIV, contract::kSecondsPerDay, basic_type(date));
     return name.type;
 }
 

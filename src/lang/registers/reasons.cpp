@@ -27,7 +27,9 @@ const Parameter* find_reason(const Function& function) {
 }
 
 bool takes_reason(const Right& right, const Collection& collection, const File& file) {
-    if (file.generation < 3 || right.verb == "create" || right.verb == "sign") return false;
+    if (file.generation < 3 || right.verb == "create" || right.verb == "sign" ||
+        right.verb == "recompute")
+        return false;
     const auto* member = find_rules(collection, kReasonParameter);
     return right.verb == "update" || member == nullptr || !member->is_key;
 }

@@ -13,8 +13,10 @@ namespace {
 
 /// The first form that matches counts, so the more special ones come first.
 constexpr RefusalForm kRefusalForms[] = {
-    kRecordForeign, kRecordChanged, kRecordReferredTo, kReferenceMissing, kValueUsed,
-    kRecordInvalid, kRecordExists,  kRecordMissing,    kRecordLocked,     kSignerIsAuthor};
+    kRecordForeign,       kRecordChanged,     kRecordReferredTo, kReferenceMissing, kValueUsed,
+    kOrganisationUnknown, kWalletUnknown,     kReaderMissing,    kReadersChanged,   kMemberReplaced,
+    kRecordInvalid,       kRecordExists,      kRecordMissing,    kRecordLocked,     kSignerIsAuthor,
+    kNumberRefused,       kRecordNotAddressed};
 
 /// A key can contain any text, so the names around it must be well-formed.
 std::size_t find_longest_value(std::string_view placeholder, std::string_view text) {
@@ -62,6 +64,11 @@ std::string write_refusal(const RefusalForm& form, std::initializer_list<Refusal
 
 std::string name_foreign_record(std::string_view noun) {
     return fmt::format(fmt::runtime(kRecordForeign.pattern), fmt::arg("noun", noun));
+}
+
+std::string name_unaddressed_record(std::string_view noun, std::string_view member) {
+    return fmt::format(fmt::runtime(kRecordNotAddressed.pattern), fmt::arg("noun", noun),
+                       fmt::arg("member", member));
 }
 
 std::optional<RecognisedRefusal> recognise_refusal(std::string_view message) {

@@ -36,6 +36,22 @@ inline constexpr RefusalForm kReferenceMissing{
     "reference_missing", R"({collection}["{key}"]{path} refers to no record of {target})"};
 inline constexpr RefusalForm kValueUsed{
     "value_used", R"({collection}["{key}"]{path} is already used by another record)"};
+inline constexpr RefusalForm kOrganisationUnknown{
+    "organisation_unknown",
+    R"({collection}["{key}"]{path} names an organisation that is unknown or suspended)"};
+inline constexpr RefusalForm kWalletUnknown{
+    "wallet_unknown", R"({collection}["{key}"]{path} names a wallet that is unknown or revoked)"};
+inline constexpr RefusalForm kReaderMissing{
+    "reader_missing", R"({collection}["{key}"]{path} needs the reader {organisation})"};
+inline constexpr RefusalForm kReadersChanged{
+    "readers_changed",
+    R"({collection}["{key}"]{path} gets other readers, so submit it again or clear it)"};
+inline constexpr RefusalForm kMemberReplaced{
+    "member_replaced", R"({collection}["{key}"]{path} was replaced by {successor})"};
+inline constexpr RefusalForm kNumberRefused{
+    "number_refused", "{record} cannot have this number; leave it out to get the next one"};
+inline constexpr RefusalForm kRecordNotAddressed{
+    "record_not_addressed", "this {noun} does not name your organisation as {member}"};
 inline constexpr RefusalForm kRecordInvalid{"record_invalid",
                                             R"({collection}["{key}"]{path} {reason})"};
 inline constexpr RefusalForm kRecordExists{"record_exists", "{record} exists already"};
@@ -53,6 +69,8 @@ std::string write_refusal(const RefusalForm& form, std::initializer_list<Refusal
 
 /// Returns the message of `kRecordForeign`, which has no expression.
 std::string name_foreign_record(std::string_view noun);
+/// Does the same for `kRecordNotAddressed`.
+std::string name_unaddressed_record(std::string_view noun, std::string_view member);
 
 struct RecognisedRefusal {
     std::string_view code;

@@ -31,6 +31,11 @@ TEST(Refusals, are_recognised_with_their_values_whatever_a_key_contains) {
               R"("reason":"must satisfy `n > 0`"})");
     EXPECT_EQ(recognise("book B1 exists already"), R"(record_exists {"record":"book B1"})");
     EXPECT_EQ(recognise("there is no book B1"), R"(record_missing {"record":"book B1"})");
+    EXPECT_EQ(recognise(R"(lots["1"].price needs the reader beta)"),
+              R"(reader_missing {"collection":"lots","key":"1","organisation":"beta",)"
+              R"("path":".price"})");
+    EXPECT_EQ(recognise(name_unaddressed_record("lot", "buyer")),
+              R"(record_not_addressed {"member":"buyer","noun":"lot"})");
     EXPECT_EQ(recognise("this course is full"), "none");
 }
 

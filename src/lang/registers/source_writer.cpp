@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <ranges>
 #include <tuple>
 
 #include "lang/cursor.hpp"
@@ -38,6 +39,10 @@ void SourceWriter::add(const std::string& line) {
     text_.append(4 * depth_, ' ').append(line).append("\n");
     origins_.push_back(origin_);
     if (text_.size() > kGeneratedBytesMax) throw TooLong{origin_};
+}
+
+void SourceWriter::add_lines(std::string_view text) {
+    for (const auto line : std::views::split(text, '\n')) add({line.begin(), line.end()});
 }
 
 void SourceWriter::open(const std::string& head) {
@@ -114,7 +119,8 @@ std::vector<std::size_t> find_member_uses(const Condition& condition,
         if (tokens[i].kind != Token::Kind::name ||
             find_field(collection.type, tokens[i].text) == nullptr)
             continue;
-        const bool is_unit = i > 0 && tokens[i - 1].kind != Token::Kind::symbol;  // 1 day
+        const bool is_unit =  // 1 day
+            i > 0 && (tokens[i - 1].kind != Token::Kind::symbol || is_at(i - 1, ")"));
         if (!is_unit && !is_at(i - 1, ".") && !is_at(i + 1, "(") && !is_at(i + 1, ":"))
             uses.push_back(i);
     }

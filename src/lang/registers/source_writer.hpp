@@ -3,6 +3,7 @@
 #pragma once
 #include <functional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "lang/syntax.hpp"
@@ -22,6 +23,8 @@ class SourceWriter {
 
     void set_origin(Position position) { origin_ = position; }
     void add(const std::string& line);
+    /// Adds each line of a text.
+    void add_lines(std::string_view text);
     /// Adds `HEAD {`.
     void open(const std::string& head);
     void add_else();

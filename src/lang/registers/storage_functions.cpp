@@ -13,7 +13,10 @@
 #include "lang/registers/declarations.hpp"
 #include "lang/registers/erasure.hpp"
 #include "lang/registers/file_types.hpp"
+#include "lang/registers/formulas.hpp"
 #include "lang/registers/literals.hpp"
+#include "lang/registers/numbers.hpp"
+#include "lang/registers/readers.hpp"
 #include "lang/registers/refusals.hpp"
 #include "lang/registers/sign_offs.hpp"
 
@@ -74,10 +77,11 @@ std::string write_limit_test(const std::string& value, const Type& type) {
            fmt::format("len({}) <= {}", value, *max);
 }
 
-/// The next owner of a key could erase the earlier values of the last one.
+/// The next owner of a key could erase the earlier values of the last one, or take its number.
 bool reserves_deleted_keys(const Collection& collection, const File& file) {
     return file.generation >= 3 && collection.is_owned && collection.declared &&
-           (collection.declared->history || !list_erasable_names(collection, file).empty());
+           (collection.declared->history || find_number(collection) != nullptr ||
+            !list_erasable_names(collection, file).empty());
 }
 
 /// By the name of the target: the texts in the index, and the collections that refer to it.
@@ -120,8 +124,10 @@ class StorageWriter {
     }
 
     void write_writer(Referrers& referrers) {
-        if (!collection_.declared && !is_counted() && !has_part(collection_.type, has_limits))
-            return;
+        const bool needs_old =
+            collection_.declared || is_counted() || has_part(collection_.type, is_party);
+        if (!needs_old && !has_part(collection_.type, has_limits)) return;
+        if (find_number(collection_) != nullptr) write_number_functions(collection_, file_, out_);
         const bool is_signed = collection_.declared && !collection_.declared->sign_offs.empty();
         collection_.writer =
             open(is_signed ? "__store_" : "__write_", "(key: string, record: __" + suffix_ + ')');
@@ -136,7 +142,13 @@ class StorageWriter {
             });
         }
         out_.set_origin(collection_.position);
-        if (collection_.declared || is_counted()) read_old_record();
+        if (needs_old) read_old_record();
+        for (const auto& member : members_) {
+            check_parties(member);
+            check_replaced(member);
+            write_readers_check(collection_, member.field, out_);
+        }
+        out_.set_origin(collection_.position);
         out_.add(name_ + "[key] = record;");  // first, so that a record can refer to itself
         for (const auto& member : members_)
             if (member.is_counted()) move_counts(member, referrers);
@@ -144,6 +156,7 @@ class StorageWriter {
             for (const auto& check : collection_.declared->checks) write_check(check);
         out_.close();
         if (is_signed) write_sign_off_guard(collection_, file_, out_);
+        if (has_formulas(collection_)) write_computing_writer();
     }
 
     void write_deleter(const std::map<std::string, std::string>& referrers,
@@ -222,12 +235,52 @@ class StorageWriter {
         if (collection_.declared) {
             if (const auto key = write_key(collection_, "record."); !key.empty())
                 require_valid("key == " + key, "", "would have another key in its members");
+            if (find_number(collection_) != nullptr)  // before the note is removed
+                out_.add(fmt::format("if (!existed) {{ {}(key); }}",
+                                     name_number_check(collection_, file_)));
             out_.add(fmt::format("if (existed) {{ record.revision = old.revision + 1; }} "
                                  "else {{ record.revision = {}; }}",
                                  write_first_revision()));
         }
         read_owner("old");
         read_owner("record");
+    }
+
+    /// An organisation or a wallet must be active only when a record begins to name it.
+    void check_parties(const StoredMember& member) {
+        out_.set_origin(member.position);
+        if (!has_part(member.field.type, is_party)) return;
+        out_.open("if (!existed || " + write_difference_test(member.field) + ')');
+        walk("record", member, is_party, [&](auto& value, auto& path, const Type& type) {
+            const bool is_wallet = type.party == Party::wallet;
+            require((is_wallet ? "is_wallet(" : "__is_organisation(") + value + ')',
+                    write_refusal(is_wallet ? kWalletUnknown : kOrganisationUnknown,
+                                  {{name_}, {"", "key"}, {member.path + path}}));
+        });
+        out_.close();
+    }
+
+    void check_replaced(const StoredMember& member) {
+        const auto* rules = find_rules(collection_, member.field.name);
+        if (rules == nullptr || rules->successor.empty() || rules->is_initial) return;
+        require(fmt::format("!({}) || existed && !({})",
+                            write_presence_test("record", member.field),
+                            write_difference_test(member.field)),
+                write_refusal(kMemberReplaced,
+                              {{name_}, {"", "key"}, {member.path}, {rules->successor}}));
+    }
+
+    /// Takes the place of the writer.  It computes first, so that a sign-off sees the results.
+    void write_computing_writer() {
+        write_computer(collection_, file_, out_);
+        const auto inner = collection_.writer;
+        collection_.writer = open("__prepare_", "(key: string, record: __" + suffix_ + ')');
+        for (const auto& check : collection_.declared->checks)
+            if (can_precede_formulas(check, collection_, file_)) write_check(check);
+        out_.set_origin(collection_.position);
+        out_.add(
+            fmt::format("{}(key, {}(key, record));", inner, name_computer(collection_, file_)));
+        out_.close();
     }
 
     void read_owner(const std::string& record) {
@@ -385,6 +438,18 @@ std::string write_difference_test(const Field& member) {
     return fmt::format("exists(old{0}) != exists(record{0}) || exists(old{0}) && {1}", path, test);
 }
 
+std::string write_presence_test(const std::string& record, const Field& member) {
+    const Type& type = member.type;
+    const auto value = record + '.' + member.name;
+    std::vector<std::string> tests;
+    if (member.optional) tests.push_back("exists(" + value + ')');
+    if (type.is(Type::Kind::sealed)) tests.push_back(value + " != none");
+    if (type.has_private && type.is(Type::Kind::list)) tests.push_back("len(" + value + ") > 0");
+    if (type.has_private && is_file(type))
+        tests.push_back(fmt::format("{}.{} != none", value, contract::kFileSecretMember));
+    return tests.empty() ? "true" : fmt::format("{}", fmt::join(tests, " && "));
+}
+
 void write_storage_functions(File& file, TypeTable& types, SourceWriter& out) {
     Collection index{{}, name_index(file), {}};
     index.type_expr.name = file.generation >= 2 ? "value" : "int";
@@ -411,6 +476,8 @@ void write_storage_functions(File& file, TypeTable& types, SourceWriter& out) {
                             [&](auto& one) { return reserves_deleted_keys(one, file); }))
         write_own_note_reader(index.name, out);
     write_author_functions(file, out);
+    write_digit_parser(file, out);
+    write_reader_search(file, out);
     file.collections.push_back(std::move(index));
 }
 

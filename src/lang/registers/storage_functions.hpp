@@ -13,7 +13,7 @@
 // the SHA-256 of COLLECTION#KEY.  The next record with this key removes the note, and continues the
 // revisions.  So an update of the deleted record cannot change the new one.  From generation 3 on,
 // only the last owner can use the key again if the collection has a history or values to erase.
-// sign_offs.hpp describes the lists of authors, which are in the index too.
+// sign_offs.hpp and numbers.hpp describe what else the index has.
 //
 // Stored indexes depend on these texts, so they must never change.
 #pragma once
@@ -34,6 +34,9 @@ std::string write_note_key(const Collection& collection, const std::string& key)
 void write_old_record(const Collection& collection, SourceWriter& out);
 /// Returns the test whether `old` and `record` differ in a member, or without a name at all.
 std::string write_difference_test(const Field& member);
+
+/// Returns the test whether a member is present and, if it is private, has not been cleared.
+std::string write_presence_test(const std::string& record, const Field& member);
 
 /// Names the functions in the collections that need them, and adds the index to the file if it
 /// needs one.  Requires: the collections have their types, and valid declarations.

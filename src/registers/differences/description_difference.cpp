@@ -134,8 +134,10 @@ Json describe_renames(const std::string& collection, Json before, const Json& af
             move_member(schema, "properties", old, name);
             rename_item(schema, "required", old, name);
             before.set("schema", std::move(schema));
-            move_member(before, "defaults", old, name);
-            for (const char* list : {"initial", "unique"}) rename_item(before, list, old, name);
+            for (const char* part : {"computed", "defaults", "replaced"})
+                move_member(before, part, old, name);
+            for (const char* list : {"initial", "readers", "unique"})
+                rename_item(before, list, old, name);
         }
     return before;
 }
@@ -162,26 +164,104 @@ void describe_member_rules(const std::string& collection, const Json& before, co
             };
             if (has(before) != has(after)) say(has(after) ? if_in : if_out);
         };
+        const auto& successor = loose::part_or_null(after, {"replaced", name});
+        if (successor != loose::part_or_null(before, {"replaced", name}))
+            say(successor.string() == nullptr
+                    ? "can get new values again."
+                    : "is replaced by " + *successor.string() + ", and gets no new values.");
         compare_list("unique", "is unique.", "is no longer unique.");
         compare_list("initial", "is not set by callers of create and update.",
                      "can now be set by callers of create and update.");
     }
 }
 
+void describe_formulas(const std::string& collection, const Json& before, const Json& after,
+                       ContractDifference& result) {
+    bool is_outdated = false;
+    for (const auto& member : list_member_schemas(member_or_null(after, "schema"))) {
+        const auto old = loose::text_or_empty(member_or_null(before, "computed"), member.name);
+        const auto formula = loose::text_or_empty(member_or_null(after, "computed"), member.name);
+        if (old == formula) continue;
+        auto text = name_member("member", collection, member.name);
+        if (formula.empty())
+            text += " is no longer computed. Records keep its last values.";
+        else if (!old.empty())
+            text += fmt::format(" is computed as `{}` instead of `{}`.", formula, old);
+        else
+            text += fmt::format(" is computed as `{}`.", formula);
+        if (old.empty() &&
+            !find_member_schema(member_or_null(before, "schema"), member.name).is_null())
+            text += " That replaces its stored values.";
+        result.sentences.push_back(std::move(text));
+        is_outdated = is_outdated || !formula.empty();
+    }
+    if (!is_outdated) return;
+    result.sentences.push_back("The records of " + collection +
+                               " are outdated until they are recomputed.");
+    if (after.find("signs") != nullptr)
+        result.sentences.back() += " A record whose values change then needs new sign-offs.";
+}
+
+void describe_numbers(const std::string& collection, const Json& before, const Json& after,
+                      ContractDifference& result) {
+    const auto& number = member_or_null(after, "number");
+    if (before.find("number") == nullptr || number == *before.find("number")) return;
+    const auto pattern = loose::text_or_empty(number, "pattern");
+    result.sentences.push_back(
+        number.is_null()
+            ? "The collection " + collection + " no longer gives running numbers."
+            : fmt::format("New records of {} get numbers of the form {}. Stored ones keep theirs.",
+                          collection, base::quote_json(pattern.empty() ? "{0}" : pattern)));
+}
+
+/// Says which texts were added and removed.  Each form takes the subject and one of the texts.
+/// Returns the sentences about the added ones.
+std::vector<std::string> describe_list_change(const std::string& subject,
+                                              const std::vector<std::string>& before,
+                                              const std::vector<std::string>& after,
+                                              const char* if_added, const char* if_removed,
+                                              ContractDifference& result) {
+    std::vector<std::string> added;
+    for (const auto& text : before)
+        if (std::ranges::count(after, text) == 0)
+            result.sentences.push_back(fmt::format(fmt::runtime(if_removed), subject, text));
+    for (const auto& text : after)
+        if (std::ranges::count(before, text) == 0)
+            added.push_back(fmt::format(fmt::runtime(if_added), subject, text));
+    result.sentences.insert(result.sentences.end(), added.begin(), added.end());
+    return added;
+}
+
+void describe_collection_readers(const std::string& collection, const Json& before,
+                                 const Json& after, ContractDifference& result) {
+    const auto added = describe_list_change(
+        collection, loose::list_texts(before, "readers"), loose::list_texts(after, "readers"),
+        "New private values of {} are also for the organisation in {}.",
+        "New private values of {} need not be for the organisation in {}.", result);
+    if (!before.is_null())
+        result.new_readers.insert(result.new_readers.end(), added.begin(), added.end());
+}
+
+/// Names each place in which clients find a reader, such as `buyer` or `lots[lot].buyer`.
+std::vector<std::string> name_reader_sources(const Json& action) {
+    std::vector<std::string> names;
+    for (const Json& source : loose::items_or_none(member_or_null(action, "readers"))) {
+        if (source.find("argument")) names.push_back(loose::text_or_empty(source, "argument"));
+        if (source.find("collection"))
+            names.push_back(fmt::format("{}[{}].{}", loose::text_or_empty(source, "collection"),
+                                        loose::text_or_empty(source, "key"),
+                                        loose::text_or_empty(source, "member")));
+    }
+    return names;
+}
+
 void describe_checks(const std::string& collection, const Json& before, const Json& after,
                      ContractDifference& result) {
-    const auto old = loose::list_texts(before, "checks");
-    const auto checks = loose::list_texts(after, "checks");
-    for (const auto& check : old)
-        if (std::ranges::count(checks, check) == 0)
-            result.sentences.push_back(
-                fmt::format("The collection {} no longer checks `{}`.", collection, check));
-    for (const auto& check : checks)
-        if (std::ranges::count(old, check) == 0)
-            result.sentences.push_back(
-                fmt::format("The collection {} now checks `{}`. A stored record that fails this "
-                            "must be corrected with its next change.",
-                            collection, check));
+    describe_list_change(collection, loose::list_texts(before, "checks"),
+                         loose::list_texts(after, "checks"),
+                         "The collection {} now checks `{}`. A stored record that fails this must "
+                         "be corrected with its next change.",
+                         "The collection {} no longer checks `{}`.", result);
 }
 
 std::map<std::string, Json> list_views_by_name(const Json& description) {
@@ -213,12 +293,16 @@ void describe_collection_change(const std::string& name, const Json* before, con
             if (member.is_private)
                 sentences.push_back(fmt::format("{} is {}.", name_member("member", name, path),
                                                 name_audience(members.audience(member))));
+        describe_collection_readers(name, {}, after, result);
         return;
     }
     const auto renamed = describe_renames(name, *before, after, result);
     compare_member_sets("member", name, MemberSet::of_collection(renamed), members, result);
     describe_member_rules(name, renamed, after, result);
     describe_checks(name, renamed, after, result);
+    describe_formulas(name, renamed, after, result);
+    describe_numbers(name, renamed, after, result);
+    describe_collection_readers(name, renamed, after, result);
     if (!before->find("key") && after.find("key"))
         sentences.push_back(fmt::format(
             "The collection {} has the key ({}). Generated actions find only the records that are "
@@ -258,6 +342,21 @@ void describe_conditions(const std::string& action, const Json& before, const Js
         is_for_any != (before.find("any_owner") != nullptr))
         say(is_for_any ? "can change the records of all organisations."
                        : "can no longer change the records of other organisations.");
+    const auto list_parties = [](const Json& entry) {
+        auto names = loose::list_texts(entry, "for");
+        std::erase(names, "owner");
+        return names;
+    };
+    describe_list_change(
+        action, list_parties(before), list_parties(after),
+        "The action {} lets the organisation in {} change the record of another owner.",
+        "The action {} no longer lets the organisation in {} change a record.", result);
+    const auto added = describe_list_change(
+        action, name_reader_sources(before), name_reader_sources(after),
+        "The action {} shares its private values with the organisation in {}.",
+        "The action {} no longer shares its private values with the organisation in {}.", result);
+    if (!before.is_null())
+        result.new_readers.insert(result.new_readers.end(), added.begin(), added.end());
 }
 
 void describe_views_and_labels(const Json& before, const Json& after, ContractDifference& result) {

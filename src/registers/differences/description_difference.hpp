@@ -16,7 +16,8 @@ void describe_collection_change(const std::string& name, const base::Json* befor
 void describe_argument_changes(const std::string& action, const base::Json& before,
                                const base::Json& after, ContractDifference& result);
 
-/// Compares two entries of `description.actions`: which records the action may change.
+/// Compares two entries of `description.actions`: which records the action may change, and who
+/// reads its values.
 void describe_conditions(const std::string& action, const base::Json& before,
                          const base::Json& after, ContractDifference& result);
 

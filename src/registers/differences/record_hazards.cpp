@@ -99,6 +99,7 @@ class HazardSearch {
             for (const auto& [name, member] : new_.stored) compare_member(name, member);
             if (is_exact()) check_lost_names();
             check_key();
+            check_numbers();
             check_ownership();
         }
         return std::move(hazards_);
@@ -270,6 +271,13 @@ class HazardSearch {
                    "has the key ({0}) in {origin}, under which its records are stored. Keep "
                    "these key members in this order, or use a new collection.",
                    fmt::format("{}", fmt::join(old_.key, ", ")));
+    }
+
+    /// Only the index says which numbers are in use.
+    void check_numbers() {
+        if (new_.is_numbered && (!old_.is_numbered || earlier_.is_index_lost))
+            report("", "cannot get running numbers, because this contract has not counted the "
+                       "records of {origin}. Keep the type of its key, or use a new collection.");
     }
 
     void check_ownership() {

@@ -87,6 +87,56 @@ TEST(RecordHazards, name_the_member_the_version_and_the_correction) {
                     "it a literal `default` or `initial`, or make it optional: `n?`."));
 }
 
+TEST(RecordHazards, formulas_may_change_but_a_text_is_no_organisation) {
+    expect_changes({{"a: int;", "a: int; b = a + 1;"},
+                    {"a: int; b = a + 1;", "a: int; b = a * 2;"},
+                    {"a: int; b: int;", "a: int; b = a * 2;"},
+                    {"a: int; b = a * 2;", "a: int; b?: int;"},
+                    {"a: int; b = a * 2;", "a: int; b: int;", "records of version 1 can lack it"},
+                    {"a: int; b = a * 2;", "a: int; b = a * 0.5;", "not all such values fit"},
+                    {"a: int; b: private int;", "a: int; b = a;", "is private in version 1"},
+                    {"a: string;", "a: organisation;", "or use a new member"},
+                    {"a: string(43..43);", "a: wallet;", "or use a new member"},
+                    {"a: date;", "a: time;", "or use a new member"},
+                    {"a: string;", "a?: string replaced by b; b?: organisation;"}});
+}
+
+TEST(RecordHazards, running_numbers_need_a_collection_that_has_always_had_them) {
+    const auto with_key = [](const std::string& type) {
+        return "collection items { key no: " + type + "; create; }";
+    };
+    expect_changes({{with_key("int(1..9)"), with_key("number"), "cannot get running numbers"},
+                    {with_key("number"), with_key("int")},
+                    {with_key(R"(number "A{0}")"), with_key(R"(number "B-{year}-{000}")")},
+                    {with_key("number"), with_key(R"(number "A{0}")"), "not all such values fit"}},
+                   false);
+}
+
+TEST(ContractDifference, says_what_formulas_numbers_and_readers_change) {
+    auto network = Versions{};
+    network.add(R"(collection lots owned {
+        key no: number; n: int; twice: int; half = n / 2; gone = n + 1; old?: string; create;
+        buyer: organisation; price: private(owner) int; }
+        action accept(lot: ref lots) {})");
+    const auto difference = network.compare(R"(collection lots owned {
+        key no: number "L{00}"; n: int; twice = n * 2; half = n / 3; gone?: int; create;
+        old?: string replaced by buyer; buyer: organisation; price: private(owner, buyer) int; }
+        action accept(lot: ref lots) for buyer {})");
+    EXPECT_THAT(difference.obstacles, IsEmpty());
+    for (const char* sentence :
+         {"twice of lots is computed as `n * 2`. That replaces its stored values.",
+          "half of lots is computed as `n / 3` instead of `n / 2`.",
+          "gone of lots is no longer computed.", "old of lots is replaced by buyer",
+          "The records of lots are outdated until they are recomputed.",
+          R"(New records of lots get numbers of the form "L{00}".)",
+          "accept lets the organisation in buyer change the record of another owner."})
+        EXPECT_THAT(difference.sentences, Contains(HasSubstr(sentence)));
+    EXPECT_THAT(difference.new_readers,
+                ElementsAre("The action create_lot shares its private values with the "
+                            "organisation in record.buyer.",
+                            "New private values of lots are also for the organisation in buyer."));
+}
+
 TEST(RecordHazards, the_limits_of_a_file_can_only_widen) {
     expect_changes(
         {{R"(f: file(1 MB, "image/png");)", R"(f: file(2 MB, "image/*", "text/plain");)"},

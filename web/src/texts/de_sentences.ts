@@ -53,6 +53,14 @@ const contracts = {
 };
 
 const actions = {
+  "The action {} lets the organisation in {} change the record of another owner.":
+    "Mit der Aktion $1 kann die Organisation in $2 den Eintrag einer anderen ändern.",
+  "The action {} no longer lets the organisation in {} change a record.":
+    "Mit der Aktion $1 kann die Organisation in $2 keinen Eintrag mehr ändern.",
+  "The action {} shares its private values with the organisation in {}.":
+    "Die Aktion $1 teilt ihre privaten Werte mit der Organisation in $2.",
+  "The action {} no longer shares its private values with the organisation in {}.":
+    "Die Aktion $1 teilt ihre privaten Werte nicht mehr mit der Organisation in $2.",
   "The action {} is retired.": "Die Aktion $1 wird stillgelegt.",
   "The action {} is new.": "Die Aktion $1 ist neu.",
   "It is for {*}, and uses {*}.": "Sie ist für $1 und verwendet $2.",
@@ -75,6 +83,19 @@ const actions = {
 };
 
 const collections = {
+  "The records of {} are outdated until they are recomputed.":
+    "Die Einträge von $1 sind veraltet, bis sie neu berechnet werden.",
+  "A record whose values change then needs new sign-offs.":
+    "Ein Eintrag, dessen Werte sich dabei ändern, muss neu abgezeichnet werden.",
+  "The collection {} no longer gives running numbers.":
+    "Die Sammlung $1 vergibt keine laufenden Nummern mehr.",
+  "New records of {} get numbers of the form {…}.":
+    "Neue Einträge von $1 erhalten Nummern der Form $2.",
+  "Stored ones keep theirs.": "Die vorhandenen behalten ihre Nummern.",
+  "New private values of {} are also for the organisation in {}.":
+    "Neue private Werte von $1 sind auch für die Organisation in $2.",
+  "New private values of {} need not be for the organisation in {}.":
+    "Neue private Werte von $1 müssen nicht für die Organisation in $2 sein.",
   "The contract gets the collection {}.": "Der Vertrag erhält die Sammlung $1.",
   "The collection {} is no longer used.": "Die Sammlung $1 wird nicht mehr verwendet.",
   "Its records stay, but no later version can use them.":
@@ -148,6 +169,14 @@ const certificates = {
 };
 
 const members = {
+  "{*} is computed as `{…}` instead of `{…}`.": "$1 wird als `$2` statt als `$3` berechnet.",
+  "{*} is computed as `{…}`.": "$1 wird als `$2` berechnet.",
+  "That replaces its stored values.": "Das ersetzt die gespeicherten Werte.",
+  "{*} is no longer computed.": "$1 wird nicht mehr berechnet.",
+  "Records keep its last values.": "Die Einträge behalten die letzten Werte.",
+  "{*} is replaced by {}, and gets no new values.":
+    "$1 wird durch $2 ersetzt und erhält keine neuen Werte.",
+  "{*} can get new values again.": "$1 kann wieder neue Werte erhalten.",
   "{*} has the default {…} instead of {…}, also in stored records that lack it.":
     "$1 hat die Vorgabe $2 statt $3, auch in gespeicherten Einträgen ohne Wert.",
   "{*} has the default {…}, also in stored records that lack it.":

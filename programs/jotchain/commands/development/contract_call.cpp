@@ -58,13 +58,14 @@ workbench::Trace trace_action(const CallOptions& options, const Source& source,
     if (json.members() == nullptr)
         throw UsageError{"The arguments must be a JSON object, for example {\"id\":\"B1\"}."};
     json.set("action", action.name);
-    const auto sealed = session.values.seal_arguments(action, json);
-    if (!sealed) throw RefusedError{sealed.error().detail};
     workbench::Caller caller{workbench::test_wallet_id(options.caller), options.roles,
                              options.organisation};
     if (const auto id = base::id_from_text<base::WalletId>(options.caller)) caller.id = *id;
     std::ranges::sort(caller.roles);
     const auto run = [&](const contract::RecordView& records) {
+        workbench::add_readers(source.contract, records, json);
+        const auto sealed = session.values.seal_arguments(action, json);
+        if (!sealed) throw RefusedError{sealed.error().detail};
         return workbench::trace(action, source.text, workbench::make_function(action), *sealed,
                                 caller, session.block, records, detail);
     };

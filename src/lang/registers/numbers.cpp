@@ -1,0 +1,251 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "lang/registers/numbers.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <optional>
+#include <string_view>
+
+#include "base/json.hpp"
+#include "lang/ownership.hpp"
+#include "lang/registers/refusals.hpp"
+#include "lang/registers/storage_functions.hpp"
+#include "lang/types.hpp"
+
+namespace lang {
+
+namespace {
+
+/// With the id of an organisation and 15 digits, a key then has at most 128 bytes.
+constexpr std::size_t kPatternBytesMax = 40;
+constexpr std::size_t kPaddedDigitsMax = 12;
+/// A higher number in a first import could leave none for later records.
+constexpr std::string_view kSuppliedNumberMax = "999_999_999_999";
+constexpr std::string_view kYearField = "{year}";
+
+constexpr std::string_view kDigitParserBody = R"(if (len(digits) > 15) { return 0; }
+let number = 0;
+let at = 0;
+while (at < len(digits)) {
+    let character = slice(digits, at, 1);
+    let digit = 0;
+    for (one in ["0", "1", "2", "3", "4", "5", "6", "7", "8", "9"]) {
+        if (one == character) { break; }
+        digit = digit + 1;
+    }
+    if (digit == 10) { return 0; }
+    number = number * 10 + digit;
+    at = at + 1;
+}
+return number;)";
+
+/// The texts before and after the number can have kYearField.
+struct NumberPattern {
+    std::string before = {};
+    std::string after = {};
+    std::size_t width = 1;
+
+    /// Returns nothing unless it has one field of zeros, and no other braces than one year's.
+    static std::optional<NumberPattern> parse(const std::string& text) {
+        const auto open = text.find("{0");
+        const auto close = text.find_first_not_of('0', open + 1);
+        if (open == std::string::npos || close == std::string::npos || text[close] != '}')
+            return std::nullopt;
+        const auto fields = text.contains(kYearField) ? 2 : 1;
+        if (std::ranges::count(text, '{') != fields || std::ranges::count(text, '}') != fields)
+            return std::nullopt;
+        return NumberPattern{text.substr(0, open), text.substr(close + 1), close - open - 1};
+    }
+
+    [[nodiscard]] bool has_year() const {
+        return before.contains(kYearField) || after.contains(kYearField);
+    }
+};
+
+/// Returns the length that a part of a pattern has in a key.
+std::size_t count_key_characters(std::string_view part) {
+    return base::code_points(part) - (part.contains(kYearField) ? kYearField.size() - 4 : 0);
+}
+
+/// Returns ` + TERM` for each piece of a part of a pattern.
+std::string write_pattern_terms(std::string_view part) {
+    if (const auto at = part.find(kYearField); at != std::string_view::npos)
+        return write_pattern_terms(part.substr(0, at)) + " + year" +
+               write_pattern_terms(part.substr(at + kYearField.size()));
+    return part.empty() ? "" : " + " + base::quote_json(part);
+}
+
+class NumberWriter {
+  public:
+    NumberWriter(const Collection& collection, const File& file, SourceWriter& out)
+        : collection_{collection},
+          file_{file},
+          out_{out},
+          member_{*find_number(collection)},
+          pattern_{NumberPattern::parse(*member_.number_pattern).value_or(NumberPattern{})},
+          index_{name_index(file)},
+          speller_{name_generated("__spell_", collection, file)},
+          head_{collection.is_owned ? R"(organisation + "-")" : R"("")"} {}
+
+    void run() {
+        out_.set_origin(member_.position);
+        write_speller();
+        write_numberer();
+        write_check();
+    }
+
+  private:
+    void open(const std::string& head) {
+        out_.open_function("function " + head, collection_.name, true);
+    }
+
+    void write_speller() {
+        open(speller_ + "(year: string, number: int): string");
+        out_.add("let digits = text(number);");
+        if (pattern_.width > 1)
+            out_.add(fmt::format(R"(while (len(digits) < {}) {{ digits = "0" + digits; }})",
+                                 pattern_.width));
+        out_.add(fmt::format("return {}{} + digits{};", head_, write_pattern_terms(pattern_.before),
+                             write_pattern_terms(pattern_.after)));
+        out_.close();
+    }
+
+    void read_range() {
+        out_.add(fmt::format(R"(let range = sha256("{}+" + {} + year);)", collection_.name, head_));
+        out_.add("let first = 0;");
+        out_.add("let last = 0;");
+        out_.open(fmt::format("if (exists({}[range]))", index_));
+        out_.add(fmt::format("let counter = {}[range];", index_));
+        out_.add("first = int(counter.first);");
+        out_.add("last = int(counter.last);");
+        out_.close();
+    }
+
+    [[nodiscard]] std::string write_deletion_test() const {
+        return fmt::format("exists({}[{}])", index_, write_note_key(collection_, "key"));
+    }
+
+    void write_numberer() {
+        const bool is_text = find_field(collection_.type, member_.name)->type.is(Type::Kind::text);
+        open(name_numberer(collection_, file_) + (is_text ? "(): string" : "(): int"));
+        out_.add(pattern_.has_year() ? "let year = slice(text(today), 0, 4);"
+                                     : R"(let year = "";)");
+        read_range();
+        out_.add(R"(let key = "";)");
+        // An earlier pattern can have made the same key from another number.
+        out_.open(fmt::format(R"(while (key == "" || exists({}[key]) || {}))", collection_.name,
+                              write_deletion_test()));
+        out_.add("last = last + 1;");
+        out_.add(fmt::format("key = {}(year, last);", speller_));
+        out_.close();
+        out_.add("if (first == 0) { first = last; }");
+        out_.add(index_ + "[range] = { first, last };");
+        out_.add(is_text ? "return key;" : "return last;");
+        out_.close();
+    }
+
+    /// Returns the expression for the position of the year in `key`.
+    [[nodiscard]] std::string write_year_position() const {
+        const auto before_year = [](const std::string& part) {
+            return base::code_points(part.substr(0, part.find(kYearField)));
+        };
+        if (pattern_.before.contains(kYearField))
+            return fmt::format("start + {}", before_year(pattern_.before));
+        return fmt::format("start + digits + {}",
+                           base::code_points(pattern_.before) + before_year(pattern_.after));
+    }
+
+    void write_check() {
+        const auto require = [&](const std::string& test) {
+            out_.add(fmt::format(
+                "require({}, {});", test,
+                write_refusal(kNumberRefused, {{name_record(collection_) + ' ', "key"}})));
+        };
+        const auto before = count_key_characters(pattern_.before);
+        open(name_number_check(collection_, file_) + "(key: string)");
+        out_.add(fmt::format("if ({}) {{ return; }}", write_deletion_test()));
+        out_.add(fmt::format("let start = len({});", head_));
+        out_.add(fmt::format("let digits = len(key) - start - {};",
+                             before + count_key_characters(pattern_.after)));
+        require("digits > 0");
+        out_.add(
+            fmt::format("let number = __parse_digits(slice(key, start + {}, digits));", before));
+        out_.add(pattern_.has_year()
+                     ? fmt::format("let year = slice(key, {}, 4);", write_year_position())
+                     : R"(let year = "";)");
+        read_range();
+        require(
+            fmt::format("number > 0{} && key == {}(year, number) && (first == 0 && number <= {} "
+                        "|| number >= first && number <= last + 1)",
+                        pattern_.has_year() ? " && __parse_digits(year) > 0" : "", speller_,
+                        kSuppliedNumberMax));
+        out_.add(
+            fmt::format("if (number > last) {{ {}[range] = {{ first, last: number }}; }}", index_));
+        out_.close();
+    }
+
+    const Collection& collection_;
+    const File& file_;
+    SourceWriter& out_;
+    const MemberRules& member_;
+    NumberPattern pattern_;
+    std::string index_;
+    std::string speller_;
+    std::string head_;  // the expression for what precedes the pattern
+};
+
+}  // namespace
+
+std::string parse_number_type(Cursor& cursor, const Collection& collection, TypeExpr& type) {
+    constexpr const char* kHint = R"(write `number`, or `number "TR-{year}-{0000}"`)";
+    if (type.min || !type.choices.empty())
+        cursor.fail(type.position, "a running number has no parentheses", kHint);
+    const bool has_pattern = cursor.peek().kind == Token::Kind::text;
+    type.name = has_pattern || collection.is_owned ? "key" : "int";
+    if (type.name == "int") {
+        type.min = 1;
+        type.max = base::kJsonIntegerMax;
+    }
+    if (!has_pattern) return {};
+    const Token token = cursor.next();
+    const auto pattern = NumberPattern::parse(token.text);
+    if (!pattern)
+        cursor.fail(token.position,
+                    "a pattern has one number such as {0000}, and can have one {year}", kHint);
+    if (token.text.size() > kPatternBytesMax || pattern->width > kPaddedDigitsMax ||
+        base::has_control(token.text))
+        cursor.fail(token.position,
+                    "a pattern has at most 40 bytes and 12 zeros, and no control characters");
+    return token.text;
+}
+
+const MemberRules* find_number(const Collection& collection) {
+    if (!collection.declared) return nullptr;
+    for (const auto& member : collection.declared->members)
+        if (member.number_pattern) return &member;
+    return nullptr;
+}
+
+std::string name_numberer(const Collection& collection, const File& file) {
+    return name_generated("__next_", collection, file);
+}
+
+std::string name_number_check(const Collection& collection, const File& file) {
+    return name_generated("__claim_", collection, file);
+}
+
+void write_number_functions(Collection& collection, const File& file, SourceWriter& out) {
+    NumberWriter{collection, file, out}.run();
+    collection.numberer = name_numberer(collection, file);
+}
+
+void write_digit_parser(const File& file, SourceWriter& out) {
+    if (std::ranges::all_of(file.collections, [](const auto& one) { return one.numberer.empty(); }))
+        return;
+    out.open_function("function __parse_digits(digits: string): int", name_index(file), true);
+    out.add_lines(kDigitParserBody);
+    out.close();
+}
+
+}  // namespace lang

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+// Running numbers: `key no: number "TR-{year}-{0000}";`.
+//
+// A *range* has the numbers of one organisation, if the collection is `owned`, and of one year, if
+// the pattern has one.  The index has `{first, last}` under the SHA-256 of COLLECTION+ORGANISATION-
+// YEAR: the first number that the contract has given, or 0, and the highest one in use.  A caller
+// can supply any free number until the contract has given one, as a first import does.  Every
+// number from `first` to `last` was given, so a free one among them is for the action that took it.
+//
+// The pattern is not part of that text, so a new pattern continues the numbers.
+#pragma once
+#include <string>
+
+#include "lang/cursor.hpp"
+#include "lang/registers/source_writer.hpp"
+
+namespace lang {
+
+/// Parses the optional pattern after `number`, and returns it.  Sets the type that is stored.
+std::string parse_number_type(Cursor& cursor, const Collection& collection, TypeExpr& type);
+
+/// Returns null if the collection has no running number.
+const MemberRules* find_number(const Collection& collection);
+
+/// The function that takes the next number, and returns it with the type of its member.
+std::string name_numberer(const Collection& collection, const File& file);
+/// The function that gets the key of a new record, and refuses it or counts it.
+std::string name_number_check(const Collection& collection, const File& file);
+
+/// Writes both functions, and sets the collection's `numberer`.
+void write_number_functions(Collection& collection, const File& file, SourceWriter& out);
+/// Writes `__parse_digits`, if the file needs it.
+void write_digit_parser(const File& file, SourceWriter& out);
+
+}  // namespace lang
