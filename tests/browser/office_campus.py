@@ -75,10 +75,11 @@ def start_with_an_empty_registry():
 
 def use_the_list():
     page.go("#students")
-    page.see("1–25 of 62")
+    page.see("of 62", ".pages")
     page.see(MARKUP)
-    page.click("Next")
-    page.see("S026", "tbody tr:first-child")
+    page.run("document.querySelector('.cells').scrollTop = 10_000")
+    page.see("–62 of 62", ".pages")
+    page.see("S062", "tbody tr:last-child")
     page.click("ID")
     page.see("S062", "tbody tr:first-child")
     page.click("ID")
@@ -86,11 +87,11 @@ def use_the_list():
     page.fill("Column", "Department")
     page.click("Law")
     page.click("Apply")
-    page.see("1–25 of 31")
+    page.see("of 31", ".pages")
     assert len(read_csv(page.download("Export"))) == 1 + 31
     page.fill("Search", "nobody")
     page.click("Clear the search and the filters")
-    page.see("1–25 of 62")
+    page.see("of 62", ".pages")
     page.click("Add a student")
     page.fill("Name", "Pilar Ivanova")
     page.fill("Department", "Law")

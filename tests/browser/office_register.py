@@ -109,7 +109,7 @@ def check_table() -> None:
     page.see("ID Instrument Day Valid until Fee Readings Remarks State Owner", "thead")
     page.see("C1 Acme 7 10 Jan 2020 25 Jan 2021 1,234.50 1 entry Long remark.", "tbody")
     page.see(f"C3 {IMAGE} 1", "tbody")
-    assert set(page.each("td.number", "getComputedStyle(e).textAlign")) == {"right"}
+    assert set(page.each("tr.record .number", "getComputedStyle(e).textAlign")) == {"right"}
     assert set(page.each(".cell", "e.offsetHeight < 2 * parseFloat(getComputedStyle(e).fontSize)")) == {True}
     page.check_accessibility("register_table")
     page.click("Fee")
@@ -289,7 +289,7 @@ def check_several_rows() -> None:
     page.fill("Column", "Fee")
     page.fill("Fee", "5")
     confirm("Save")
-    page.expect("td.number", ["1,234.50", "5.00", "5.00"])
+    page.expect("tr.record .number", ["1,234.50", "5.00", "5.00"])
     for key in "C1", "C2":
         page.click(f"Select {key}")
     page.click("Issue")

@@ -55,6 +55,11 @@ FIND = """((selector, label, within) => {
   const found = all.find((e) => nameOf(e) === label) ?? all.find((e) => nameOf(e).startsWith(label));
   return found?.matches(":disabled, [aria-disabled=true]") ? undefined : found;
 })"""
+# Returns the button of a closed menu that has a button with this name.
+FIND_MENU = """((label) => document.querySelector("dialog[open]") ? undefined
+  : [...document.querySelectorAll("[popovertarget]")].find((e) => e.checkVisibility() &&
+    [...e.popoverTargetElement.querySelectorAll(":not(:popover-open) > :is(a, button)")]
+      .some((item) => item.textContent.trim().startsWith(label))))"""
 # Returns the centre of an element that nothing covers.  If the page moves before the click, the click has no effect.
 AIM = """((element) => {
   if (!element) return;
@@ -201,13 +206,17 @@ class Page(Tab):
         self.wait("the application", "!window.isOld && !!document.querySelector('main')")
 
     def click(self, label, within=None):
+        """If only a closed menu has such a button, it opens that menu first."""
         def press(point):
             for kind in "mousePressed", "mouseReleased":
                 self.call("Input.dispatchMouseEvent", type=kind, button="left", clickCount=1, **point)
             return self.run("removeEventListener('click', window.guardClick, true), !window.hasMissed")
 
         def try_click():
-            point = self.run(f"{AIM}({find(BUTTONS, label, within)})")
+            target = find(BUTTONS, label, within)
+            if opener := self.run(f"{AIM}({target} ? undefined : {FIND_MENU}({json.dumps(label)}))"):
+                press(opener)
+            point = self.run(f"{AIM}({target})")
             # `poll` returns None if the click has left the document.  It must not be repeated then.
             return bool(point) and self.poll(lambda: press(point)) is not False
         self.front()

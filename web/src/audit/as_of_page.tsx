@@ -67,7 +67,7 @@ function EarlierList({found}: {found: Found}): VNode {
     return {rows: await addTitles(members, rows, signal, at), hasMore};
   }, [count]);
   const columns =
-    makeColumns(collection, members, undefined, (id) => linkToDay(day, {collection, id}));
+    makeColumns(collection, members, {linkOf: (id) => linkToDay(day, {collection, id})});
   async function printAll(): Promise<void> {
     const rows = await readPrintedRows(collection, {at});
     const titled = await addTitles(members, rows, new AbortController().signal, at);

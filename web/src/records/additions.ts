@@ -14,9 +14,9 @@ export type ListAdditions<V = unknown> = {
   /** The members that get no column, and the columns that follow the others. */
   omitted?: string[]; columns?: Column<V>[];
   sort?: string;
-  /** The table breaks long texts instead of scrolling.  Phones then show only two members. */
-  wraps?: boolean;
-  /** Adds data from other collections to the rows of a page.  `topics` names these. */
+  /** The rows have room for a button, a picture or two lines. */
+  isTall?: boolean;
+  /** Adds data from other collections to some rows.  `topics` names these. */
   extend?: (rows: Row<V>[], signal: AbortSignal) => Promise<Row<V>[]>;
   topics?: Topic[];
 };

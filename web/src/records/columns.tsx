@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // The columns of a table of any collection, and the user's choice of them.
-import {signal} from "@preact/signals";
 import {isSealed} from "jotchain/disclosures";
 import type {Row} from "jotchain/types";
 import type {VNode} from "preact";
+import {useState} from "preact/hooks";
 import {type Member, isRevision, isSignOff} from "../registers/members";
 import {type Titles, readTitles} from "../registers/titles";
 import {describeCollection, memberOf} from "../state/descriptions";
@@ -22,19 +22,18 @@ import {SignOffCell} from "./sign_offs";
 import {type Signatures, readSignatures} from "./signatures";
 
 export type TitledRow = Row<unknown> & {titles?: Titles; signatures?: Signatures};
+/** The columns of a template have no member, nor has the key of an undeclared collection. */
+export type TableColumn = Column<unknown> & {member?: Member};
 
 /** A browser has only six connections to a node. */
 const HISTORIES_AT_ONCE = 4;
 
-const choiceCount = signal(0);
 const storageKey = (collection: string): string =>
   `hidden-columns ${network.value.id} ${collection}`;
 
 /** The browser keeps the hidden members, so that a new member appears by itself. */
-function listHidden(collection: string): string[] {
-  void choiceCount.value;
-  return localStorage.getItem(storageKey(collection))?.split(" ") ?? [];
-}
+const listHidden = (collection: string): string[] =>
+  localStorage.getItem(storageKey(collection))?.split(" ") ?? [];
 
 function isShown({name, scope}: Member): boolean {
   const names = [name, ...describeCollection(scope.name).was.get(name) ?? []];
@@ -44,7 +43,6 @@ function isShown({name, scope}: Member): boolean {
 function hideColumns(collection: string, names: string[]): void {
   if (names.length > 0) localStorage.setItem(storageKey(collection), names.join(" "));
   else localStorage.removeItem(storageKey(collection));
-  ++choiceCount.value;
 }
 
 /** The first column leads to the record, so it is a part of the key, and is always shown. */
@@ -69,11 +67,11 @@ function Cell({member, row}: {member: Member; row: TitledRow}): VNode {
 
 function makeFirstColumn(
   collection: string, linkOf: (key: string) => string, first?: Member,
-): Column<unknown> {
+): TableColumn {
   const {key: parts} = describeCollection(collection);
   const isByKey = !first || (parts.length === 1 && first.schema.type === "string");
   return {
-    title: first?.label ?? labelOf("id"), sort: isByKey ? "" : first.name,
+    member: first, title: first?.label ?? labelOf("id"), sort: isByKey ? "" : first.name,
     cell: ({key, value, height, titles}: TitledRow) => <div class="cell">
       <a href={linkOf(key)}>{!first ? <Value value={key}/>
         : <MemberValue member={first} value={memberOf(value, first.name) ?? key}
@@ -84,19 +82,28 @@ function makeFirstColumn(
   };
 }
 
-/** `leftOut` names a member that is the same in all rows. */
+type ColumnOptions = {
+  /** A member that is the same in all rows. */
+  leftOut?: string;
+  /** The members in their order, in place of those that the browser remembers. */
+  shown?: string[];
+  linkOf?: (key: string) => string;
+};
+
 export function makeColumns(
-  collection: string, members: Member[], leftOut?: string,
-  linkOf = (key: string): string => linkToRecord(collection, key),
-): Column<unknown>[] {
+  collection: string, members: Member[], options: ColumnOptions = {},
+): TableColumn[] {
+  const {leftOut, linkOf = (key: string): string => linkToRecord(collection, key)} = options;
   const name = nameOfFirst(collection, leftOut);
   const first = members.find((one) => one.name === name && one.scope.isDescribed);
-  const shown = listOthers(members, name).filter((one) => isShown(one) && one.name !== leftOut);
+  const others = listOthers(members, name).filter((one) => one.name !== leftOut);
+  const shown = !options.shown ? others.filter(isShown)
+    : [...new Set(options.shown)].flatMap((wanted) => others.filter((one) => one.name === wanted));
   const firstColumn = makeFirstColumn(collection, linkOf, first);
-  return [firstColumn, ...shown.map((member): Column<unknown> => {
+  return [firstColumn, ...shown.map((member): TableColumn => {
     const isSimple = !member.isList && member.members.length === 0 && member.schema.type !== "object";
     const {cellClass} = member.type;
-    return {title: member.label,
+    return {member, title: member.label,
       class: member.isList && cellClass !== "prose" ? undefined : cellClass,
       sort: isSimple && (!member.isPrivate || mayRead(collection)) ? member.name : undefined,
       cell: (row) => <Cell member={member} row={row}/>};
@@ -118,21 +125,38 @@ export async function addTitles(
   return titled;
 }
 
-export function ColumnsSheet(
-  {collection, members}: {collection: string; members: Member[]},
-): VNode {
+export const listShownNames = (columns: TableColumn[]): string[] =>
+  columns.slice(1).flatMap(({member}) => member?.name ?? []);
+
+type SheetProps = {
+  collection: string; members: Member[];
+  /** The names of the columns that are shown at first. */
+  first: string[];
+  /** The choice also holds at the next visit. */
+  isRemembered: boolean;
+  onChange: (shown: string[]) => void;
+};
+
+export function ColumnsSheet({collection, members, isRemembered, ...props}: SheetProps): VNode {
+  const [shown, setShown] = useState(props.first);
   const others = listOthers(members, nameOfFirst(collection));
-  const toggle = (member: Member): void => hideColumns(collection,
-    others.filter((one) => isShown(one) === (one === member)).map(({name}) => name));
+  const names = others.map(({name}) => name);
+  function choose(chosen: string[]): void {
+    if (isRemembered) hideColumns(collection, names.filter((name) => !chosen.includes(name)));
+    setShown(chosen);
+    props.onChange(chosen);
+  }
+  const toggle = (name: string): void =>
+    choose(names.filter((one) => shown.includes(one) !== (one === name)));
   return <Sheet title={t.register.columns}>
     <fieldset>
       <legend>{t.register.whichColumns}</legend>
-      <p class="hint">{t.register.remembered}</p>
-      {others.map((member) => <label class="tickbox" key={member.name}>
-        <input type="checkbox" checked={isShown(member)} onChange={() => toggle(member)}/>
-        {member.label}
+      {isRemembered && <p class="hint">{t.register.remembered}</p>}
+      {others.map(({name, label}) => <label class="tickbox" key={name}>
+        <input type="checkbox" checked={shown.includes(name)} onChange={() => toggle(name)}/>
+        {label}
       </label>)}
     </fieldset>
-    <Button onClick={() => hideColumns(collection, [])}>{t.register.allColumns}</Button>
+    <Button onClick={() => choose(names)}>{t.register.allColumns}</Button>
   </Sheet>;
 }

@@ -78,7 +78,7 @@ export function findOwner({collection, stored}: StoredRecord): string | undefine
 export const isForeign = (record: StoredRecord): boolean =>
   ![undefined, me.value?.organisation].includes(findOwner(record));
 
-async function findRefusal(
+export async function findRefusal(
   offer: Offer, record: StoredRecord, signal: AbortSignal,
 ): Promise<Refusal | undefined> {
   const {called, verb, argument} = offer;

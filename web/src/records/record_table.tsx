@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Lists of records.  The node searches, sorts and pages, so a collection can have any size.
+// The buttons that export and print a list, and a list with pages for records that are only read.
 import type {ListOptions, Row} from "jotchain/types";
 import type {ComponentChildren as Children, VNode} from "preact";
 import {useLayoutEffect, useState} from "preact/hooks";
@@ -66,44 +66,31 @@ export const ExportButtons = ({run}: {run: (format: ExportFormat) => Promise<unk
 
 export type RecordTableProps<V> = {
   collection: string;
-  /** The user's search and order are kept under this name.  The default is the collection. */
-  id?: string;
   columns: Column<V>[];
-  scrolls?: boolean;
-  nameRow?: (row: Row<V>) => string;
-  searchLabel?: string;
+  searchLabel: string;
   where?: ListOptions["where"];
-  /** The name of a view of the contract. */
-  view?: string;
-  /** The buttons that choose filters, and what shows the chosen ones. */
-  tools?: Children; chips?: Children;
   /** The order at the beginning. */
-  sort?: string;
+  sort: string;
   /** Is shown if the collection has no records. */
-  empty?: Children;
-  /** With this, rows can be ticked.  It returns the buttons for their keys. */
-  bulk?: (keys: string[], setKeys: (keys: string[]) => void) => Children;
+  empty: Children;
+  /** Returns the buttons for the keys of the ticked rows. */
+  bulk: (keys: string[]) => Children;
   /** Adds data from other collections to the rows of a page.  `topics` names these. */
   extend?: (rows: Row<V>[], signal: AbortSignal) => Promise<Row<V>[]>;
   topics?: Topic[];
-  /** Searches the collections of `topics`, and returns what to show above the rows, if anything. */
-  suggest?: (q: string, signal: AbortSignal) => Promise<Children>;
 };
 
 /** Returns what the user has chosen, the function that changes it, and the page that results. */
 function useList<V>(props: RecordTableProps<V>) {
-  const {collection, id = collection, where, sort = "", extend, topics, suggest} = props;
-  const view = views.value.get(id) ?? {...FIRST_VIEW, sort};
-  const change = (part: Partial<View>) => setView(id, {...view, offset: 0, ...part});
-  const options = {view: props.view, q: view.q.trim() || undefined,
+  const {collection, where, sort, extend, topics} = props;
+  const view = views.value.get(collection) ?? {...FIRST_VIEW, sort};
+  const change = (part: Partial<View>) => setView(collection, {...view, offset: 0, ...part});
+  const options = {q: view.q.trim() || undefined,
     sort: view.sort === "-" ? "-key" : view.sort || undefined, where};
   const page = useQuery([collection, "epochs", ...topics ?? []], async (signal) => {
     const {records, total = 0} = await listRecords<V>(collection,
       {...options, sort: options.sort ?? "key", offset: view.offset, limit: PAGE_SIZE, signal});
-    const isFiltered = options.q || view.filters.length > 0;
-    const [rows = records, suggestions] =
-      await Promise.all([extend?.(records, signal), options.q && suggest?.(options.q, signal)]);
-    return {rows, total, isFiltered, suggestions};
+    return {rows: await extend?.(records, signal) ?? records, total, isFiltered: !!options.q};
   }, [options, view.offset]);
   return {view, change, options, page};
 }
@@ -121,45 +108,36 @@ export function RecordTable<V>(props: RecordTableProps<V>) {
     const extended = await props.extend?.(rows, new AbortController().signal);
     setPrintout(<Printout rows={extended ?? rows} columns={columns}/>);
   }
-  const searched = [collection, ...(props.suggest && props.topics) ?? []];
-  const clear = <Button onClick={() => change({q: "", filters: []})}>
-    {view.filters.length > 0 ? t.table.clearFilters : t.table.clear}
-  </Button>;
+  const clear = <Button onClick={() => change({q: ""})}>{t.table.clear}</Button>;
 
-  if (page.data?.total === 0 && !page.data.isFiltered)
-    return <>{props.empty ?? <Empty icon="table" title={t.table.empty}/>}</>;
+  if (page.data?.total === 0 && !page.data.isFiltered) return <>{props.empty}</>;
   return <div aria-busy={page.isLoading}>
     <div class="tools">
-      <SearchField label={props.searchLabel ?? t.common.search} value={view.q}
-        onInput={(q) => change({q})}/>
-      {props.tools}
+      <SearchField label={props.searchLabel} value={view.q} onInput={(q) => change({q})}/>
       <div class="exports">
         {exportButton(options)}
         <PrintButton run={printAll}/>
       </div>
     </div>
-    {props.chips}
     {printout}
     {page.data && page.data.total > page.data.rows.length &&
       <p class="printed">{t.register.onlyOnePage}</p>}
-    {page.data?.suggestions}
-    <Loaded query={page}>{({rows, total, suggestions}) => total === 0
-      ? !suggestions && <div role="status">
+    <Loaded query={page}>{({rows, total}) => total === 0
+      ? <div role="status">
         <Empty icon="search" title={t.table.nothingFound} buttons={clear}>
-          {options.q && <NotSearched collections={searched}/>}
+          {options.q && <NotSearched collections={[collection]}/>}
         </Empty>
       </div>
       : <>
-        <Table rows={rows} columns={columns} scrolls={props.scrolls}
-          sorting={{sort: view.sort, onSort: (sort) => change({sort})}} nameRow={props.nameRow}
-          selection={bulk && {keys: ticked, onChange: setTicked}}/>
+        <Table rows={rows} columns={columns} selection={{keys: ticked, onChange: setTicked}}
+          sorting={{sort: view.sort, onSort: (sort) => change({sort})}}/>
         <Pager offset={view.offset} total={total} size={PAGE_SIZE}
           onMove={(offset) => change({offset})}/>
       </>}
     </Loaded>
     {ticked.length > 0 && <div class="bulk">
       <p role="status">{t.table.selected(ticked.length)}</p>
-      {bulk?.(ticked, setTicked)}
+      {bulk(ticked)}
       {exportButton({key: ticked})}
       <Button class="quiet" icon="close" label={t.table.selectNone} onClick={() => setTicked([])}/>
     </div>}

@@ -56,7 +56,8 @@ function ReferringList({members, member, id}: ListProps): VNode {
   }
   const isAmbiguous =
     withInnerReferences(members).filter(({target}) => target === member.target).length > 1;
-  const columns = makeColumns(collection, members, member.isList ? undefined : member.name);
+  const columns =
+    makeColumns(collection, members, {leftOut: member.isList ? undefined : member.name});
   return <section>
     <div class="between">
       <h2>

@@ -6,6 +6,7 @@ import {hasNotary, listCertificates, listCollections, listViews} from "../state/
 import {
   attention, hasRole, isForMe, listUnanswered, me, network, organisations,
 } from "../state/network";
+import {listOwnLinks} from "../state/own_views";
 import {linkTo, route} from "../state/router";
 import {t} from "../texts";
 import {Avatar, Icon} from "../ui/basics";
@@ -58,7 +59,8 @@ export function Sidebar() {
   const hasOrganisations =
     organisations.value.size > 0 || (hasRole("admin") && network.value.protocol_version > 1);
   const lists = listCollections()
-    .flatMap((list) => [list, ...listViews(list.name), ...listCertificates(list.name)]);
+    .flatMap((list) => [list, ...listViews(list.name), ...listOwnLinks(list.name),
+      ...listCertificates(list.name)]);
   return <nav class="side" aria-label={t.navigation.main} onClick={() => isMenuOpen.value = false}>
     <Brand/>
     <SearchButton label={t.common.search}/>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The search, filter, order and page that the user has chosen for each list.
+// How the user has arranged each list.
 import {signal} from "@preact/signals";
 import {walletId} from "./session";
 
@@ -8,15 +8,25 @@ export type Filter = {
   member: string; from?: unknown; to?: unknown; oneOf?: unknown[]; refers?: string;
   isEmpty?: boolean;
 };
-export type View = {q: string; filters: Filter[]; sort: string; offset: number};
-export const FIRST_VIEW: View = {q: "", filters: [], sort: "", offset: 0};
+export const TOTAL_KINDS = ["sum", "mean", "min", "max", "count"] as const;
+export type TotalKind = typeof TOTAL_KINDS[number];
+export type View = {
+  q: string; filters: Filter[]; sort: string; group: string; offset: number;
+  /** Without this, the list has the columns that this browser remembers. */
+  columns?: string[];
+  /** The kinds that the user has chosen, by member.  Any other text means no total. */
+  totals: Map<string, string>;
+};
+export const FIRST_VIEW: View =
+  {q: "", filters: [], sort: "", group: "", offset: 0, totals: new Map()};
 
 /** The user finds each list as it was left.  A search can contain a name, so it is not stored. */
-export const views = signal(new Map<string, View>());
+export const views = signal(new Map<string, View | undefined>());
 walletId.subscribe(() => views.value = new Map());
 
-export function setView(collection: string, view: View) {
-  views.value = new Map(views.value).set(collection, view);
+/** Without a view, the list gets its usual one. */
+export function setView(id: string, view: View | undefined) {
+  views.value = new Map(views.value).set(id, view);
 }
 
 /** Makes the list of a collection show the result of this search. */

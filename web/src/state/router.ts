@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The address of a page is #PAGE/ARGUMENT/….  Browsers keep addresses, so none may contain a
-// private value.
+// The address of a page is #PAGE/ARGUMENT/…, and a list adds ?QUERY.  Browsers keep addresses, so
+// none may contain a private value.
 import {signal} from "@preact/signals";
 import type {Invitation} from "jotchain/types";
 import type {ComponentType} from "preact";
@@ -15,9 +15,15 @@ export type Page = {
   isBare?: boolean;
 };
 
+const readPath = () => location.hash.split("?", 1)[0];
+export const readQuery = () => location.hash.slice(readPath().length + 1);
+/** The page stays, and the history gets no further entry. */
+export const replaceQuery = (query: string) =>
+  history.replaceState(null, "", readPath() + (query && `?${query}`));
+
 function readAddress() {
   try {
-    return (location.hash.slice(1) || "home").split("/").map(decodeURIComponent);
+    return (readPath().slice(1) || "home").split("/").map(decodeURIComponent);
   } catch {
     return ["invalid"];
   }
@@ -38,18 +44,19 @@ export const linkToList = (collection: string) => linkTo(...addressOfList(collec
 export const linkToInvitation = ({organisation, post}: Invitation) =>
   linkTo("welcome", "join", organisation, ...post === "staff" ? [] : [post]);
 
-let leaveQuestion: string | false = false;
+const leaveQuestions = new Set<string>();
 
 /** While there is a question, the user must confirm it to leave the page. */
 export function useLeaveWarning(question: string | false) {
   useLayoutEffect(() => {
-    leaveQuestion = question;
-    return () => void (leaveQuestion = false);
+    if (question) leaveQuestions.add(question);
+    return () => void leaveQuestions.delete(question || "");
   }, [question]);
 }
 
-addEventListener("beforeunload", (event) => leaveQuestion && event.preventDefault());
+addEventListener("beforeunload", (event) => leaveQuestions.size > 0 && event.preventDefault());
 addEventListener("hashchange", ({oldURL}) => {
-  if (leaveQuestion && !confirm(leaveQuestion)) history.pushState(null, "", oldURL);
+  const [question] = leaveQuestions;
+  if (question && !confirm(question)) history.pushState(null, "", oldURL);
   else route.value = readAddress();
 });

@@ -5,6 +5,7 @@ import auditTexts from "./de_audit";
 import designerTexts from "./de_designer";
 import fileTexts from "./de_files";
 import formTexts from "./de_forms";
+import gridTexts from "./de_grid";
 import memberTexts from "./de_members";
 import organisationTexts from "./de_organisations";
 import pageTexts from "./de_pages";
@@ -19,6 +20,7 @@ const texts: Texts = {
   ...designerTexts,
   ...fileTexts,
   ...formTexts,
+  ...gridTexts,
   ...memberTexts,
   ...organisationTexts,
   ...pageTexts,

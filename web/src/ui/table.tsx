@@ -48,15 +48,20 @@ export function Pager({offset, total, size, onMove}: PagerProps): VNode {
 export type Sorting = {sort: string; onSort: (sort: string) => void};
 type Selection = {keys: string[]; onChange: (keys: string[]) => void};
 
-function ColumnHeader<V>({column, sorting}: {column: Column<V>; sorting?: Sorting}): VNode {
+/** The children follow the title. */
+type HeaderProps<V> = {column: Column<V>; sorting?: Sorting; attributes?: object; children?: Children};
+
+export function ColumnHeader<V>({column, sorting, attributes, children}: HeaderProps<V>): VNode {
   const {title, sort} = column;
-  if (!sorting || sort === undefined) return <th class={column.class}>{title}</th>;
+  if (!sorting || sort === undefined)
+    return <th class={column.class} {...attributes}>{title}{children}</th>;
   const order = sorting.sort === sort ? "ascending"
     : sorting.sort === `-${sort}` ? "descending" : undefined;
-  return <th class={column.class} aria-sort={order}>
+  return <th class={column.class} aria-sort={order} {...attributes}>
     <Button onClick={() => sorting.onSort(order === "ascending" ? `-${sort}` : sort)}>
       {title}
     </Button>
+    {children}
   </th>;
 }
 
@@ -75,13 +80,11 @@ type TableProps<V> = {
   rows: Row<V>[]; columns: Column<V>[]; class?: string; sorting?: Sorting; selection?: Selection;
   /** The table scrolls sideways instead of breaking its lines. */
   scrolls?: boolean;
-  /** Names a row in the label of its tick box.  The default is the key. */
-  nameRow?: (row: Row<V>) => string;
 };
 
 /** The first column names the row. */
 export function Table<V>(props: TableProps<V>): VNode {
-  const {rows, columns, sorting, selection, scrolls, nameRow = ({key}) => key} = props;
+  const {rows, columns, sorting, selection, scrolls} = props;
   const table = <table class={`records ${props.class ?? ""}`}>
     <thead><tr>
       {selection &&
@@ -90,7 +93,7 @@ export function Table<V>(props: TableProps<V>): VNode {
     </tr></thead>
     <tbody>{rows.map((row) => <tr key={row.key}>
       {selection &&
-        <Tick keys={[row.key]} label={t.table.select(nameRow(row))} selection={selection}/>}
+        <Tick keys={[row.key]} label={t.table.select(row.key)} selection={selection}/>}
       {columns.map((column, index) => index === 0 ? <th scope="row">{column.cell(row)}</th>
         : <td class={column.class}>{column.cell(row)}</td>)}
     </tr>)}</tbody>

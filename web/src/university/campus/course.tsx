@@ -6,7 +6,7 @@ import {OutdatedNote} from "../certificates/notices";
 import type {RecordAdditions} from "../../records/additions";
 import {type ExportFormat, downloadTable} from "../../records/export";
 import {ExportButtons} from "../../records/record_table";
-import {Records} from "../../records/records_page";
+import {Records} from "../../table/records_page";
 import {mayCall} from "../../state/network";
 import {type Query, useQuery} from "../../state/query";
 import {readRecord, readRecords} from "../../state/records";
@@ -124,7 +124,7 @@ function MissingGrades({course: {id, taken = 0}}: {course: ListedCourse}) {
 export const CoursesPage = ({args: [id, part]}: PageProps): VNode =>
   id ? <CoursePage id={id} wantsGrading={part === "grades"}/>
     : <Records<ListedCourse> collection="courses" list={{
-      offered: [], omitted: ["added_by", "capacity", "changed_by"], sort: "name", wraps: true,
+      offered: [], omitted: ["added_by", "capacity", "changed_by"], sort: "name", isTall: true,
       extend: addSeatsTaken, topics: ["enrolled"],
       buttons: <><ImportButton name="add_course"/><AddButton to="courses" class="main"/></>,
       columns: [{title: t.campus.seatsTaken, cell: ({value}) => <SeatsTaken course={value}/>},

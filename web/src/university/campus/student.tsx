@@ -3,7 +3,7 @@ import type {Row} from "jotchain/types";
 import type {VNode} from "preact";
 import {IssueButton, OutdatedNote, StudentCertificates} from "../certificates/notices";
 import type {RecordAdditions} from "../../records/additions";
-import {Records} from "../../records/records_page";
+import {Records} from "../../table/records_page";
 import {mayCall, mayRead} from "../../state/network";
 import {type PageProps, linkToRecord} from "../../state/router";
 import {t} from "../../texts";
@@ -51,7 +51,7 @@ const addToRecord = (row: Row<Entry>): RecordAdditions => ({
 
 export const StudentsPage = ({args: [id]}: PageProps): VNode =>
   <Records collection="students" id={id || undefined} record={addToRecord} list={{
-    offered: [], omitted: ["born", "registered_by"], wraps: true,
+    offered: [], omitted: ["born", "registered_by"],
     buttons: <><ImportButton name="register_student"/><AddButton to="students" class="main"/></>,
     bulk: (keys) => <><EnrolButton students={keys}/><IssueButton students={keys}/></>,
   }}/>;

@@ -5,7 +5,7 @@ import type {Row} from "jotchain/types";
 import type {VNode} from "preact";
 import {Thumbnail} from "../../files/content";
 import {CallSheet} from "../../forms/call";
-import {Records} from "../../records/records_page";
+import {Records} from "../../table/records_page";
 import {memberOf} from "../../state/descriptions";
 import {collections} from "../../state/network";
 import {readRecords} from "../../state/records";
@@ -39,7 +39,7 @@ function showPicture({key: id, value: {owner, picture}}: Row<Token>): VNode | fa
 
 export const TokensPage = ({args: [id]}: PageProps): VNode =>
   <Records<Token> collection="nfts" id={id || undefined} list={{
-    offered: ["transfer_nft"], buttons: <AddButton to="nfts" class="main"/>,
+    offered: ["transfer_nft"], isTall: true, buttons: <AddButton to="nfts" class="main"/>,
     ...collections.value.includes("nft_pictures") && {extend: addPictures, topics: ["nft_pictures"],
       columns: [{title: labelOf("picture"), class: "token-picture", cell: showPicture}]},
   }}/>;

@@ -3,7 +3,7 @@
 import type {Action, Row} from "jotchain/types";
 import type {VNode} from "preact";
 import {CallSheet} from "../../forms/call";
-import {Records} from "../../records/records_page";
+import {Records} from "../../table/records_page";
 import {findChange, save} from "../../state/changes";
 import {members} from "../../state/network";
 import type {PageProps} from "../../state/router";
@@ -59,7 +59,7 @@ const showVotes = ({value}: Row<Poll>): VNode => <Meter count={value.votes} max=
 
 export const VotesPage = ({args: [id]}: PageProps): VNode =>
   <Records<Poll> collection="proposals" id={id || undefined} list={{
-    offered: [], omitted: ["closed", "votes"], sort: "-closed", extend: addOwnVotes, wraps: true,
+    offered: [], omitted: ["closed", "votes"], sort: "-closed", extend: addOwnVotes, isTall: true,
     buttons: <CallButton needs="vote_proposal" icon="plus" onClick={propose}>
       {t.campus.propose}
     </CallButton>,

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // #records/COLLECTION, #records/COLLECTION/KEY and #views/COLLECTION/NAME show the records of any
-// contract.
+// contract.  #views/COLLECTION//ID is a view that the user has saved in this browser.
 import type {Row} from "jotchain/types";
+import type {ListAdditions, RecordAdditions} from "../records/additions";
+import {RecordPage} from "../records/record_page";
 import {listMembers} from "../registers/members";
 import {type SavedView, isHiddenCollection, savedViews} from "../state/descriptions";
 import {collections} from "../state/network";
+import {type OwnView, listOwnViews} from "../state/own_views";
 import {useQuery} from "../state/query";
 import type {PageProps} from "../state/router";
 import {client} from "../state/session";
@@ -12,26 +15,24 @@ import "../texts/en_organisations";
 import "../texts/en_register";
 import {NotFound} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
-import type {ListAdditions, RecordAdditions} from "./additions";
 import {CollectionPage} from "./collection_page";
-import {RecordPage} from "./record_page";
 
 type RecordsProps<V> = {
-  collection: string; id?: string; view?: SavedView;
+  collection: string; id?: string; view?: SavedView; own?: OwnView;
   /** A template knows the type of its records. */
   list?: ListAdditions<V>; record?: (row: Row<V>) => RecordAdditions;
 };
 
 /** Without `id`, it shows the list. */
 export function Records<V>(props: RecordsProps<V>) {
-  const {collection, id, view, list = {}, record} = props as RecordsProps<unknown>;
+  const {collection, id, view, own, list = {}, record} = props as RecordsProps<unknown>;
   const query = useQuery([collection], () => client.collections());
   return <Loaded query={query}>{(listed) => {
     const isKnown =
       collections.value.includes(collection) || listed.some(({name}) => name === collection);
     if (isHiddenCollection(collection) || (!isKnown && id === undefined)) return <NotFound/>;
     const members = listMembers(collection, listed);
-    return id === undefined ? <CollectionPage {...{collection, members, view}} added={list}/>
+    return id === undefined ? <CollectionPage {...{collection, members, view, own}} added={list}/>
       : <RecordPage {...{collection, id, members, listed}} add={record}/>;
   }}</Loaded>;
 }
@@ -39,7 +40,9 @@ export function Records<V>(props: RecordsProps<V>) {
 export const RecordsPage = ({args: [collection, ...key]}: PageProps) => !collection ? <NotFound/>
   : <Records collection={collection} id={key.length ? key.join("/") : undefined}/>;
 
-export function ViewPage({args: [collection, name]}: PageProps) {
-  const view = savedViews.value.find((one) => one.collection === collection && one.name === name);
-  return view ? <Records collection={collection} view={view}/> : <NotFound/>;
+export function ViewPage({args: [collection, name, id]}: PageProps) {
+  const own = listOwnViews().find((one) => one.collection === collection && one.id === id);
+  const view = savedViews.value
+    .find((one) => one.collection === collection && one.name === (own?.base ?? name));
+  return view || own?.base === "" ? <Records {...{collection, view, own}}/> : <NotFound/>;
 }

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: Apache-2.0
+// Typing in cells.  A cell keeps its entry when its field closes, and leaving the row saves it.
+import {signal} from "@preact/signals";
+import {isSimple} from "../forms/cells";
+import {findCreate, findUpdate} from "../forms/revisions";
+import {CorrectSheet} from "../records/correct";
+import {isSame} from "../records/differences";
+import {makeTitle} from "../registers/titles";
+import {memberOf} from "../state/descriptions";
+import {linkToList} from "../state/router";
+import {walletId} from "../state/session";
+import {t} from "../texts";
+import "../texts/en_grid";
+import {Button, Note} from "../ui/basics";
+import {Sheet, showDialog} from "../widgets/sheet";
+import {type Position, TICKS} from "./cursor";
+import {type EditedCell, RowEdit} from "./edits";
+import {explainColumn, explainValue} from "./read_only";
+import {continueInForm, saveRow, validateRow} from "./save_row";
+import type {Worksheet} from "./worksheet";
+
+/** `text` and `fault` are what the cell had when its field opened. */
+type Editor = {edit: RowEdit; name: string; cell: EditedCell; text: string; fault: string};
+
+export class Editing {
+  readonly editor = signal<Editor | undefined>(undefined);
+  /** Says at the active cell why it has not taken a key. */
+  readonly remark = signal("");
+  /** Why the contract would refuse any change in this line. */
+  readonly refusal = signal({id: "", text: ""});
+  #isEnded = false;
+
+  constructor(readonly sheet: Worksheet) {}
+
+  /** The entries in the cursor's row that are not sent. */
+  get rowEdit(): RowEdit | undefined {
+    return this.sheet.edits.findOpen(this.sheet.line.id);
+  }
+
+  /** Returns "" if the user can type into the active cell, or if it is not one of a member. */
+  get obstacle(): string {
+    const {collection, cursor, edits, member, line: {kind, id, row}} = this.sheet;
+    if ((kind !== "record" && kind !== "new") || cursor.at.value.column === TICKS) return "";
+    if (kind === "new" && edits.sent.value.some((edit) => edit.id === id))
+      return t.grid.readOnly.isSent;
+    return (this.refusal.value.id === id && !this.rowEdit && this.refusal.value.text) ||
+      explainColumn(collection, !row, member) || explainValue(member!, row);
+  }
+
+  moveTo(position: Position): void {
+    const {id} = this.sheet.lines.value.at(position.line);
+    if (id === this.sheet.line.id) this.close();
+    else this.leave();
+    this.remark.value = "";
+    this.sheet.cursor.put({...position, line: this.sheet.lines.value.find(id) ?? position.line}, id);
+  }
+
+  /** Opens the field of the active cell, with another text if one is given.  Returns if it has. */
+  open(text?: string): boolean {
+    const {sheet} = this;
+    const {kind, id, row} = sheet.line;
+    this.remark.value = this.obstacle;
+    if (this.remark.value || !sheet.member || (kind !== "record" && kind !== "new")) return false;
+    const {name} = sheet.member;
+    const [sent] = sheet.edits.findCell(id, name) ?? [];
+    const edit = this.rowEdit ?? sheet.edits.add(this.#startRow());
+    const cell = edit.touch(name, sent ? sent.draft.value : memberOf(row?.value, name))!;
+    if (cell.theirs) [cell.seen, cell.theirs] = [cell.theirs.value, undefined];
+    sheet.cursor.put(sheet.cursor.at.value, id);
+    this.editor.value =
+      {edit, name, cell, text: cell.draft.text.value, fault: cell.draft.error.value};
+    if (text !== undefined) [cell.draft.text.value, cell.draft.error.value] = [text, ""];
+    return true;
+  }
+
+  /** Closes the field, and keeps its entry. */
+  close(): void {
+    if (!this.editor.value) return;
+    const {edit, cell: {draft}, text} = this.editor.value;
+    this.editor.value = undefined;
+    if (draft.text.value !== text) [edit.isDue, draft.error.value] = [true, draft.findFault()];
+    this.sheet.edits.tidy(edit);
+  }
+
+  /** Takes back the open field, or else all entries of the row. */
+  cancel(): void {
+    const {cell, text = "", fault = ""} = this.editor.value ?? {};
+    if (cell) [cell.draft.text.value, cell.draft.error.value] = [text, fault];
+    else if (this.rowEdit) this.sheet.edits.remove(this.rowEdit);
+    this.close();
+    this.remark.value = "";
+  }
+
+  leave(): void {
+    this.close();
+    if (this.rowEdit?.isDue) this.save();
+  }
+
+  /** The page is left. */
+  end(): void {
+    this.#isEnded = true;
+    this.close();
+  }
+
+  /** Sends the cursor's row.  If a cell has a fault, it returns the column instead. */
+  save(): number | undefined {
+    this.close();
+    const {rowEdit: edit, sheet: {edits, list, line: {row}}} = this;
+    if (!edit) return undefined;
+    edit.isDue = false;
+    const faulty = validateRow(edit);
+    const column = list.columns.findIndex(({member}) =>
+      member && faulty.includes(member.name) && isSimple(edit.cells.value.get(member.name)!.draft));
+    if (column >= 0) return column;
+    if (faulty.length > 0) {
+      if (!row) continueInForm(edit);
+    } else if (row && [...edit.cells.value.values()].every((one) => isSame(one.seen, one.draft.value)))
+      edits.remove(edit);
+    else void this.#send(edit, row?.value);
+    return undefined;
+  }
+
+  /** Opens the form of the cursor's row, for a list, an object or a file. */
+  openForm(): void {
+    const {collection, edits, line: {row}} = this.sheet;
+    if (!row) return continueInForm(this.rowEdit ?? this.#startRow(`${edits.blankId} form`));
+    showDialog(<CorrectSheet name={findUpdate(collection)!.name} collection={collection} id={row.key}
+      value={row.value} recordTitle={makeTitle(collection, row.key, row.value, row.titles)}/>);
+  }
+
+  /** A new row begins with the values that the filters ask for, so that the list will have it. */
+  #startRow(id = this.sheet.line.id): RowEdit {
+    const {collection, list: {members, filters}, line: {row}} = this.sheet;
+    if (row) return new RowEdit(id, findUpdate(collection)!, row);
+    const edit = new RowEdit(id, findCreate(collection)!);
+    for (const {name, isList} of members) {
+      const {oneOf, refers} = filters.find(({member}) => member === name) ?? {};
+      edit.touch(name, isList ? undefined : oneOf?.length === 1 ? oneOf[0] : refers);
+    }
+    return edit;
+  }
+
+  async #send(edit: RowEdit, seen: unknown): Promise<void> {
+    const [wallet, {collection, list: {title}}] = [walletId.value, this.sheet];
+    if (await saveRow(edit, seen) || !this.#isEnded || wallet !== walletId.value) return;
+    showDialog(<Sheet title={title}>
+      <Note kind="bad" title={t.grid.unsaved(1)}>{edit.fault}</Note>
+      <Button href={linkToList(collection)}>{t.grid.show}</Button>
+    </Sheet>);
+  }
+}

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+// The groups of a list.  The node counts them, and the rows of one are a list with one more filter.
+import type {GroupTotals, ListOptions, Totals} from "jotchain/types";
+import {type Member, isRevision, isSignOff} from "../registers/members";
+import {type Titles, readTitles, showValue} from "../registers/titles";
+import {mayRead} from "../state/network";
+import {client} from "../state/session";
+import {t} from "../texts";
+import "../texts/en_grid";
+import {writeToday} from "../texts/format";
+import {compareTexts} from "../texts/unicode";
+import type {ShownList} from "./shown_list";
+
+type Period = "month" | "year";
+export type Grouping = {name: string; label: string; member: Member; period?: Period};
+/** `where` selects the rows of the group among those of the list's view and search. */
+export type Group = GroupTotals & {label: string; where: ListOptions["where"]};
+
+export const isDayOrTime = ({schema}: Member): boolean =>
+  schema.format === "date" || schema.format === "instant";
+
+/** Whether the node can compare the values of a member for this user. */
+export const isComparable = (member: Member): boolean =>
+  !member.isList && !!member.schema.type && member.schema.type !== "object" &&
+  !isRevision(member) && !isSignOff(member) && (!member.isPrivate || mayRead(member.scope.name));
+
+export const listGroupings = (members: Member[]): Grouping[] =>
+  members.filter(isComparable).flatMap((member) => [
+    ...(isDayOrTime(member) ? ["month", "year"] as const : []).map((period) => ({member, period,
+      name: `${period}:${member.name}`, label: t.grid.periods[period](member.label)})),
+    {member, name: member.name, label: member.label},
+  ]);
+
+/** A month of a time is that in the reader's zone. */
+const findOffset = (): number => -new Date().getTimezoneOffset() || 0;
+
+export const readTotals = (
+  {collection, options, totals}: ShownList, group?: string, signal?: AbortSignal,
+): Promise<Totals> => client.totals(collection, {...options, group, of: [...totals.keys()], signal,
+  private: mayRead(collection), today: options.view && writeToday(), utc_offset: findOffset()});
+
+function labelGroup({member, period}: Grouping, value: unknown, titles: Titles): string {
+  if (value === null) return t.grid.without(member.label);
+  if (period !== "month") return period ? String(value) : showValue(member, value, titles);
+  return new Date(`${value}-01`)
+    .toLocaleDateString(t.locale, {year: "numeric", month: "long", timeZone: "UTC"});
+}
+
+/** Returns the last day or second before a month or a year, and the first one after it. */
+function findBounds({member, period}: Grouping, value: string): object {
+  const isTime = member.schema.format === "instant";
+  const begin = new Date(period === "month" ? `${value}-01` : `${value}-01-01`);
+  const end = new Date(begin);
+  end.setUTCMonth(end.getUTCMonth() + (period === "month" ? 1 : 12));
+  function write(time: number): string | undefined {
+    const text = new Date(time - (isTime ? findOffset() * 60_000 : 0)).toJSON();
+    if (!/^(?!0000)\d{4}-/.test(text)) return undefined;  // No value lies beyond such a bound.
+    return isTime ? `${text.slice(0, 19)}Z` : text.slice(0, 10);
+  }
+  // The user's filter can have `ge` and `le`.
+  const bounds = {gt: write(begin.getTime() - 1000), lt: write(end.getTime())};
+  return Object.fromEntries(Object.entries(bounds).filter(([, bound]) => bound));
+}
+
+function whereOfGroup({options: {where}}: ShownList, by: Grouping, value: unknown): Group["where"] {
+  const {name} = by.member;
+  const condition =
+    value === null ? {empty: true} : by.period ? findBounds(by, String(value)) : {eq: value};
+  return {...where, [name]: {...Object(where?.[name]), ...condition}};
+}
+
+/** Choices have the order of the source, and names that of the alphabet. */
+function compareGroups({member: {schema, target, isOwner}}: Grouping, a: Group, b: Group): number {
+  if (a.value === null || b.value === null) return Number(a.value === null) || -1;
+  if (schema.enum) return schema.enum.indexOf(a.value) - schema.enum.indexOf(b.value);
+  const isNamed = target || isOwner || ["organisation", "wallet"].includes(schema.format ?? "");
+  return isNamed ? compareTexts(a.label, b.label) : 0;
+}
+
+/** The list must have a group. */
+export async function readGroups(
+  list: ShownList, signal?: AbortSignal,
+): Promise<Omit<Totals, "groups"> & {groups: Group[]}> {
+  const by = listGroupings(list.members).find(({name}) => name === list.group)!;
+  const {groups = [], ...totals} = await readTotals(list, list.group, signal);
+  const titles =
+    await readTitles([by.member], groups.map(({value}) => ({[by.member.name]: value})), {signal});
+  return {...totals, groups: groups.map((group) => ({...group,
+    label: labelGroup(by, group.value, titles), where: whereOfGroup(list, by, group.value)}))
+    .sort((a, b) => compareGroups(by, a, b))};
+}

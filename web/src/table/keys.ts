@@ -1,0 +1,197 @@
+// SPDX-License-Identifier: Apache-2.0
+// The keys of the grid.  They follow the grid pattern of ARIA and, where it is silent, spreadsheets.
+import {reportFailure} from "../records/failure";
+import {linkToRecord, navigate} from "../state/router";
+import {t} from "../texts";
+import "../texts/en_grid";
+import {type Position, TICKS, clamp} from "./cursor";
+import type {Editing} from "./editing";
+import {HEADER} from "./lines";
+import {clearRange, fillDown, readRange} from "./ranges";
+import {explainColumn} from "./read_only";
+import {isPhone} from "./worksheet";
+
+export const CONTROLS = "a[href], button, input";
+export const hasCommandKey = ({ctrlKey, metaKey, altKey}: KeyboardEvent): boolean =>
+  (ctrlKey || metaKey) && !altKey;
+
+const listControls = (cell: Element): HTMLElement[] =>
+  [...cell.querySelectorAll<HTMLElement>(CONTROLS)].filter((one) => !one.closest("[popover]"));
+
+function findTarget(
+  event: KeyboardEvent, {line, column}: Position, last: Position, page: number,
+): Position | undefined {
+  const isFar = hasCommandKey(event);
+  switch (event.key) {
+    case "ArrowUp": return {line: isFar ? 0 : line - 1, column};
+    case "ArrowDown": return {line: isFar ? last.line : line + 1, column};
+    case "ArrowLeft": return {line, column: isFar ? 0 : column - 1};
+    case "ArrowRight": return {line, column: isFar ? last.column : column + 1};
+    case "Home": return {line: isFar ? 0 : line, column: 0};
+    case "End": return {line: isFar ? last.line : line, column: last.column};
+    case "PageUp": return {line: Math.max(0, line - page), column};
+    case "PageDown": return {line: Math.min(last.line, line + page), column};
+    default: return undefined;
+  }
+}
+
+function move(editing: Editing, {line, column}: Position): void {
+  const {last} = editing.sheet;
+  editing.moveTo({line: clamp(line, HEADER, last.line), column: clamp(column, TICKS, last.column)});
+}
+
+export function selectUpTo(editing: Editing, {line, column}: Position): void {
+  const {cursor, last, lines} = editing.sheet;
+  editing.leave();
+  const [at, {count}] = [cursor.at.value, lines.value];
+  if (at.line === HEADER || at.line >= count || at.column === TICKS) return;
+  cursor.corner.value = {line: clamp(line, 0, count - 1), column: clamp(column, 0, last.column)};
+}
+
+/** Returns the columns of the cursor's row in which the user can type. */
+function listOpenColumns({sheet: {collection, list, line}}: Editing): number[] {
+  return list.columns.flatMap(({member}, column) =>
+    explainColumn(collection, !line.row, member) ? [] : column);
+}
+
+/** Saves the row, and goes on in the next one.  A fault keeps the cursor in the row. */
+function finishRow(editing: Editing, nextColumn?: number): void {
+  const {sheet} = editing;
+  const isNew = !sheet.line.row;
+  const next = nextColumn ?? (isNew ? listOpenColumns(editing)[0] : sheet.cursor.at.value.column);
+  const hasEntries = !isNew || !!editing.rowEdit;
+  const faulty = editing.save();
+  const {line} = sheet.cursor.at.value;
+  if (faulty === undefined) {
+    const isLast = line + 1 >= sheet.lines.value.count;
+    return move(editing, {line: hasEntries && !isLast ? line + 1 : line, column: next ?? 0});
+  }
+  move(editing, {line, column: faulty});
+  if (!editing.rowEdit?.cells.value.get(sheet.member!.name)?.theirs) editing.open();
+}
+
+/** Tab leaves the grid at the end of a row, unless the user is filling in that row. */
+function handleTab(editing: Editing, step: number): boolean {
+  editing.close();
+  const {line, column} = editing.sheet.cursor.at.value;
+  const open = editing.rowEdit ? listOpenColumns(editing) : [];
+  const next = !editing.rowEdit ? column + step
+    : step > 0 ? open.find((one) => one > column) : open.findLast((one) => one < column);
+  if (next === undefined && step > 0 && editing.rowEdit?.isDue) finishRow(editing, open[0]);
+  else if (next === undefined || next < 0 || next > editing.sheet.last.column) return false;
+  else move(editing, {line, column: next});
+  return true;
+}
+
+function handleEditorKey(editing: Editing, event: KeyboardEvent): boolean {
+  const field = event.target as HTMLElement;
+  const {line, column} = editing.sheet.cursor.at.value;
+  const step = {ArrowUp: -1, ArrowDown: 1}[event.key];
+  if (event.key === "Tab") {
+    // A picker takes its suggestion at Enter.
+    if (field.ariaExpanded === "true") field.dispatchEvent(new KeyboardEvent("keydown", {key: "Enter"}));
+    return handleTab(editing, event.shiftKey ? -1 : 1);
+  }
+  if (event.key === "Escape") editing.cancel();
+  else if (event.key === "Enter" && !event.shiftKey && !field.matches("button")) finishRow(editing);
+  else if (step && field.matches("input:not([role])")) move(editing, {line: line + step, column});
+  else return false;
+  return true;
+}
+
+export function openRecord(editing: Editing): void {
+  const {collection, line: {row}} = editing.sheet;
+  editing.leave();
+  // The question whether to leave unsaved rows must come after this one is sent.
+  if (row) setTimeout(navigate, 0, linkToRecord(collection, row.key));
+}
+
+/** Does what Enter or a double click means in the active cell. */
+export function activate(editing: Editing, cell: Element): void {
+  const {rows, line: {section}, cursor} = editing.sheet;
+  const controls = listControls(cell);
+  if (section) rows.toggleGroup(section.id);
+  else if (editing.obstacle === t.grid.readOnly.needsForm) editing.openForm();
+  else if ((!isPhone.value && editing.open()) || !controls.length) return;
+  else if (controls.length > 1 && cursor.at.value.column !== 0) controls[0].focus();
+  else controls[0].click();
+  editing.remark.value = "";
+}
+
+function handleSpace(editing: Editing, event: KeyboardEvent, cell: Element): void {
+  const {sheet} = editing;
+  if (event.shiftKey) {
+    readRange(sheet.range).then((rows) => sheet.toggleTicks(rows.map(({key}) => key)),
+      reportFailure(sheet.list.title));
+  } else if (sheet.member?.schema.type === "boolean" && editing.open()) {
+    const {text} = editing.editor.value!.cell.draft;
+    text.value = String(text.value !== "true");
+    editing.close();
+  } else if (sheet.line.row && sheet.cursor.at.value.column !== TICKS) openRecord(editing);
+  else activate(editing, cell);
+}
+
+/** Returns false, because the browser must then put the character into the new field. */
+function startTyping(editing: Editing, event: KeyboardEvent): boolean {
+  if (!editing.open()) return false;
+  const {draft} = editing.editor.value!.cell;
+  if (!draft.choices) [draft.text.value, draft.error.value] = ["", ""];
+  event.stopPropagation();  // A slash would open the search.
+  return false;
+}
+
+function handleCommand(editing: Editing, key: string): boolean {
+  const {sheet} = editing;
+  if (key === "a") {
+    move(editing, {line: 0, column: 0});
+    selectUpTo(editing, sheet.last);
+  } else if (key === "d") fillDown(sheet.range).catch(reportFailure(t.grid.fillDown));
+  else if (key === "enter") finishRow(editing);
+  else return false;
+  return true;
+}
+
+function handleCellKey(editing: Editing, event: KeyboardEvent, cell: Element): boolean {
+  const {sheet} = editing;
+  if (hasCommandKey(event)) return handleCommand(editing, event.key.toLowerCase());
+  switch (event.key) {
+    case "Tab": return handleTab(editing, event.shiftKey ? -1 : 1);
+    case "Enter": case "F2": activate(editing, cell); break;
+    case " ": handleSpace(editing, event, cell); break;
+    case "Escape":
+      if (sheet.cursor.corner.value) sheet.cursor.corner.value = undefined;
+      else editing.cancel();
+      break;
+    case "Delete": case "Backspace":
+      if (sheet.cursor.corner.value) clearRange(sheet.range).catch(reportFailure(t.grid.clear));
+      else if (editing.open("")) editing.close();
+      break;
+    default: return /^(.|Dead|Process)$/u.test(event.key) && startTyping(editing, event);
+  }
+  return true;
+}
+
+/** A button or a link in a cell keeps Enter and Space, and Tab goes to the next one there. */
+function handleControlKey(event: KeyboardEvent, cell: HTMLElement): boolean {
+  const controls = listControls(cell);
+  const next = event.key === "Escape" ? cell : event.key !== "Tab" ? undefined
+    : controls[controls.indexOf(event.target as HTMLElement) + (event.shiftKey ? -1 : 1)];
+  next?.focus();
+  return !!next;
+}
+
+/** Returns true if the browser must do nothing.  `page` is the number of visible lines. */
+export function handleKey(editing: Editing, event: KeyboardEvent, page: number): boolean {
+  const target = event.target as HTMLElement;
+  const cell = target.closest<HTMLElement>("[data-column]");
+  if (!cell || event.defaultPrevented || event.isComposing || target.closest("[popover]") ||
+    cell.querySelector(":popover-open")) return false;
+  if (editing.editor.value) return handleEditorKey(editing, event);
+  if (target !== cell && ["Enter", " "].includes(event.key)) return false;
+  if (target !== cell && handleControlKey(event, cell)) return true;
+  const {cursor, last, lines} = editing.sheet;
+  const from = (event.shiftKey && cursor.corner.value) || cursor.at.value;
+  const to = !event.altKey && findTarget(event, from, {...last, line: lines.value.count - 1}, page);
+  if (to) (event.shiftKey ? selectUpTo : move)(editing, to);
+  return !!to || handleCellKey(editing, event, cell);
+}

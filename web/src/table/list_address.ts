@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+// The arrangement of a list in its address: `?sort=-fee&group=month:day&from.fee=100.00`.
+//
+// Browsers keep addresses.  So an address has no filter of a private member, and no search, which
+// can be any value.
+import {useLayoutEffect, useMemo} from "preact/hooks";
+import {listConditions} from "../records/filters";
+import {type Member, withInnerReferences} from "../registers/members";
+import {itemsOf} from "../state/descriptions";
+import {FIRST_VIEW, type Filter, type View, setView, views} from "../state/list_views";
+import {readQuery, replaceQuery, route} from "../state/router";
+
+const listPublic = (members: Member[]): Member[] =>
+  withInnerReferences(members).filter((one) => !one.isPrivate && listConditions(one).length > 0);
+
+export const keepPublic = (filters: Filter[], members: Member[]): Filter[] =>
+  filters.filter(({member}) => listPublic(members).some(({name}) => name === member));
+
+export function writeView({sort, group, columns, totals, filters}: View, members: Member[]): string {
+  const parts = [
+    ["sort", sort || "key"], ["group", group || undefined], ["columns", columns?.join()],
+    ...[...totals].map(([name, kind]) => [`total.${name}`, kind]),
+    ...keepPublic(filters, members).flatMap(({member, from, to, oneOf, refers, isEmpty}) =>
+      Object.entries({from, to, in: oneOf && JSON.stringify(oneOf), refers, empty: isEmpty})
+        .map(([condition, value]) => [`${condition}.${member}`, value])),
+  ].filter(([, value]) => value !== undefined).map((part) => part.map(String));
+  return String(new URLSearchParams(parts)).replace(/%2C|%3A/g, decodeURIComponent);
+}
+
+function readItems(text: string): unknown[] {
+  try {
+    return itemsOf(JSON.parse(text)).filter((item) => typeof item !== "object");
+  } catch {
+    return [];
+  }
+}
+
+function readFilter({name: member, schema}: Member, query: URLSearchParams): Filter[] {
+  const read = (condition: string): string | undefined =>
+    query.get(`${condition}.${member}`) || undefined;
+  const [from, to] = ["from", "to"].map(read).map((text) =>
+    (schema.type ?? "integer") === "integer" && /^-?\d+$/.test(text ?? "") ? Number(text) : text);
+  const oneOf = readItems(read("in") ?? "");
+  if (read("empty")) return [{member, isEmpty: read("empty") === "true"}];
+  if (read("refers")) return [{member, refers: read("refers")}];
+  if (oneOf.length > 0) return [{member, oneOf}];
+  return (from ?? to) === undefined ? [] : [{member, from, to}];
+}
+
+/** Anyone can write an address.  The page ignores an order, a group or a column that it lacks. */
+export function readView(text: string, members: Member[]): View {
+  const query = new URLSearchParams(text);
+  return {...FIRST_VIEW, sort: query.get("sort")?.replace(/^(-?)key$/, "$1") ?? "",
+    group: query.get("group") ?? "", columns: query.get("columns")?.split(","),
+    totals: new Map([...query].filter(([name]) => name.startsWith("total."))
+      .map(([name, kind]) => [name.slice("total.".length), kind])),
+    filters: listPublic(members).flatMap((member) => readFilter(member, query))};
+}
+
+/** An address with an arrangement sets it.  One without shows the list as the user has left it. */
+export function useView(id: string, usual: View, members: Member[]): View {
+  const write = (view: View): string => writeView(view, members);
+  useMemo(() => {
+    const query = readQuery();
+    if (query && query !== write(views.peek().get(id) ?? usual)) setView(id, readView(query, members));
+  }, [route.value]);
+  const view = views.value.get(id) ?? usual;
+  const query = write(view) === write(usual) ? "" : write(view);
+  useLayoutEffect(() => replaceQuery(query), [query, route.value]);
+  return view;
+}

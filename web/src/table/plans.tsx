@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+// Writes to several records that the grid makes itself: for a range of cells, and for an undo.
+import type {Action} from "jotchain/types";
+import {describeFailure} from "../forms/refusals";
+import {findUpdate, makeUpdate, warnOfFormerReaders} from "../forms/revisions";
+import {awaitRefusals, saveEach} from "../records/save_each";
+import {showKey} from "../registers/titles";
+import {findFunction} from "../state/network";
+import {linkToList} from "../state/router";
+import {t} from "../texts";
+import "../texts/en_grid";
+import {Note} from "../ui/basics";
+import {Sheet, showDialog} from "../widgets/sheet";
+import {confirmWrite, warnOfSignOffs} from "./confirm";
+
+export type Plan = {actions: Action[]; warnings: string[]};
+/** A record with digests, and the same with the private values that the user may read. */
+export type BothForms = {stored: unknown; shown: unknown};
+
+const REPORTED_MAX = 100;
+
+export function planUpdate(
+  collection: string, {stored, shown}: BothForms, edits: Map<string, unknown>,
+): Plan {
+  const called = findUpdate(collection);
+  if (!called) throw new Error(t.grid.readOnly.roles);
+  return {actions: [makeUpdate(called, stored, edits, {shown})],
+    warnings: [warnOfSignOffs(collection, stored), warnOfFormerReaders(collection, stored, edits)]};
+}
+
+function reportRefusals(collection: string, title: string, refusals: Map<string, string>): void {
+  showDialog(<Sheet title={title}>
+    <Note kind="warn" title={t.grid.notChanged(refusals.size)}/>
+    <dl class="reasons">{[...refusals].slice(0, REPORTED_MAX).map(([key, refusal]) =>
+      <><dt><bdi>{showKey(collection, key)}</bdi></dt><dd>{refusal}</dd></>)}
+    </dl>
+    {refusals.size > REPORTED_MAX && <p>{t.register.andMore(refusals.size - REPORTED_MAX)}</p>}
+  </Sheet>);
+}
+
+/**
+ * Makes a plan for each key, and saves them.  It reports those that throw or are refused.  Returns
+ * the keys that were saved, or nothing if the user has cancelled.
+ */
+export async function savePlans(
+  collection: string, title: string, keys: string[], makePlan: (key: string) => Promise<Plan>,
+): Promise<string[] | undefined> {
+  const plans = new Map<string, Plan>();
+  const refusals = new Map<string, string>();
+  for (const key of keys) {
+    await makePlan(key).then((plan) => plan.actions.length > 0 && plans.set(key, plan),
+      (error: unknown) => refusals.set(key, describeFailure(error)));
+  }
+  const all = [...plans.values()];
+  const functions = [...new Set(all.flatMap(({actions}) => actions.map(({action}) => action)))]
+    .flatMap((name) => findFunction(name) ?? []);
+  const addReason =
+    await confirmWrite({title, functions, warnings: all.flatMap(({warnings}) => warnings)});
+  if (!addReason) return undefined;
+  const outcomes = await saveEach(collection,
+    new Map([...plans].map(([key, {actions}]) => [key, actions.map(addReason)])),
+    () => ({title, link: linkToList(collection)}), functions);
+  for (const [key, refusal] of await awaitRefusals(outcomes)) refusals.set(key, refusal);
+  if (refusals.size > 0) reportRefusals(collection, title, refusals);
+  return [...plans.keys()].filter((key) => !refusals.has(key));
+}

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+// Says why the grid does not let the user change a cell.  The contract has the last word.
+import {isSealed} from "jotchain/disclosures";
+import type {Row} from "jotchain/types";
+import {sleep} from "jotchain/time";
+import {isSimple, makeCellDraft} from "../forms/cells";
+import {describeRefusal} from "../forms/refusals";
+import {findCreate, findUpdate} from "../forms/revisions";
+import {findRefusal} from "../records/offers";
+import {type Member, isSignOff} from "../registers/members";
+import {describeAction, describeCollection, memberOf} from "../state/descriptions";
+import {functions, me} from "../state/network";
+import {readRecord} from "../state/records";
+import {t} from "../texts";
+import "../texts/en_grid";
+
+/** The cursor must rest in a row for this long before the node is asked about it. */
+const REST_SECONDS = 0.3;
+
+function explainMissingRight(collection: string): string {
+  const words = t.grid.readOnly;
+  if (!me.value) return words.signIn;
+  const hasUpdate = functions.value.map(({name}) => describeAction(name))
+    .some((action) => action?.verb === "update" && action.collection === collection);
+  return hasUpdate ? words.roles : words.byActions;
+}
+
+/** Returns "" if the user can type into this column, in a new row or in that of a record. */
+export function explainColumn(collection: string, isNew: boolean, member?: Member): string {
+  const words = t.grid.readOnly;
+  const {computed, number, key} = describeCollection(collection);
+  const name = member?.name ?? "";
+  if (computed.has(name)) return words.computed(String(computed.get(name)));
+  if (number && key.includes(name)) return words.number;
+  const called = isNew ? findCreate(collection) : findUpdate(collection);
+  if (!called) return explainMissingRight(collection);
+  const draft = member && makeCellDraft(called, name, undefined);
+  if (draft) return isSimple(draft) ? "" : words.needsForm;
+  if (key.includes(name)) return words.key;
+  return member && isSignOff(member) ? words.signOff : words.byActions;
+}
+
+/** A value that the user cannot read would be replaced unseen. */
+export const explainValue = ({name}: Member, row?: Row<unknown>): string =>
+  isSealed(memberOf(row?.value, name)) ? t.grid.readOnly.hidden : "";
+
+/** Asks for the conditions that only the contract knows, such as "only a draft can be changed". */
+export async function explainRecord(
+  collection: string, key: string, signal: AbortSignal,
+): Promise<string> {
+  await sleep(REST_SECONDS, signal);
+  const called = findUpdate(collection);
+  const row = called && await readRecord(collection, key, {private: false, signal});
+  const refusal = row && await findRefusal({called, verb: "update", label: ""},
+    {collection, key, stored: row.value}, signal);
+  return refusal ? describeRefusal(refusal) : "";
+}

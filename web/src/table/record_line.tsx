@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+// The line of a record, or of a new one, with the user's entries in its cells.
+import type {VNode} from "preact";
+import {useLayoutEffect, useRef} from "preact/hooks";
+import {CellInput, isSimple} from "../forms/cells";
+import type {Draft} from "../forms/draft";
+import type {TableColumn} from "../records/columns";
+import {MemberValue} from "../records/member_value";
+import type {Member} from "../registers/members";
+import {makeTitle, readTitles} from "../registers/titles";
+import {useQuery} from "../state/query";
+import {t} from "../texts";
+import "../texts/en_grid";
+import {Icon} from "../ui/basics";
+import {TICKS} from "./cursor";
+import type {Editing} from "./editing";
+import type {Line} from "./lines";
+import {explainValue} from "./read_only";
+
+export const FAULT_ID = "cell-fault";
+export const HINT_ID = "cell-hint";
+
+/** `isOpen` says for each column whether the user can type into it. */
+export type Columns = {all: TableColumn[]; isOpen: boolean[]; isOpenIfNew: boolean[]};
+
+export type LineProps = {
+  editing: Editing; line: Line; number: number; columns: Columns;
+  /** The column of the cursor, and the first and last selected ones, if they are in this line. */
+  active?: number; left?: number; right?: number;
+};
+
+export const describeLine = ({number, line}: Pick<LineProps, "number" | "line">): object =>
+  ({"aria-rowindex": number + 2, "data-line": number, class: line.kind});
+
+/** Only the active cell is in the order of the Tab key. */
+export const describeCell = (column: number, isActive: boolean): object =>
+  ({"data-column": column, tabIndex: isActive ? 0 : -1});
+
+function Entry({member, draft}: {member: Member; draft: Draft}): VNode {
+  const {value} = draft;
+  const titles = useQuery([], (signal) =>
+    readTitles([member], [{[member.name]: value}], {signal}), [value]).data;
+  return <div class="cell">
+    {!isSimple(draft) ? "" : draft.findFault() ? <bdi>{draft.text.value}</bdi>
+      : <MemberValue {...{member, value, titles}} isPlain/>}
+  </div>;
+}
+
+function Editor({draft}: {draft: Draft}): VNode {
+  const element = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const field = element.current!.querySelector<HTMLInputElement>("input, select, textarea")!;
+    field.focus({preventScroll: true});
+    field.setSelectionRange?.(field.value.length, field.value.length);
+  }, [draft]);
+  return <div class="editor" ref={element}>
+    <CellInput draft={draft} control={{"aria-describedby": `${FAULT_ID} ${HINT_ID}`}}/>
+  </div>;
+}
+
+function renderCell(props: LineProps, {member, cell, ...column}: TableColumn, index: number): VNode {
+  const {editing, line: {id, row}, columns, active, left = 0, right = -1} = props;
+  const [entry, isSent] = (member && editing.sheet.edits.findCell(id, member.name)) ?? [];
+  const isActive = index === active;
+  const isEdited = isActive && !!entry && editing.editor.value?.cell === entry;
+  const fault = entry?.draft.error.value;
+  const message = isActive && (fault || editing.remark.value);
+  const isOpen = row ? columns.isOpen[index] && !explainValue(member!, row)
+    : columns.isOpenIfNew[index];
+  const Tag = index === 0 && row ? "th" : "td";
+  return <Tag key={index} {...describeCell(index, isActive)} scope={Tag === "th" ? "row" : undefined}
+    class={column.class} data-entry={entry && (isSent ? "sent" : "open")} aria-readonly={!isOpen}
+    aria-selected={isActive || (index >= left && index <= right)} aria-invalid={fault ? true : undefined}
+    aria-describedby={isActive ? `${FAULT_ID} ${HINT_ID}` : undefined}>
+    {entry && !isEdited ? <Entry member={member!} draft={entry.draft}/>
+      : row && (member || index === 0 ? cell(row) : <div class="cell">{cell(row)}</div>)}
+    {isEdited && <Editor draft={entry.draft}/>}
+    {message && <p id={FAULT_ID} class={fault ? "bubble bad" : "bubble"} role="alert">{message}</p>}
+  </Tag>;
+}
+
+export function RecordLine(props: LineProps & {isTicked: boolean}): VNode {
+  const {editing: {sheet}, line: {id, row}, columns, active, isTicked} = props;
+  const isFaulty = !!sheet.edits.findOpen(id)?.fault;
+  return <tr {...describeLine(props)} data-faulty={isFaulty ? "" : undefined}>
+    <td class="tick" {...describeCell(TICKS, active === TICKS)}>
+      {row ? <input type="checkbox" checked={isTicked} onChange={() => sheet.toggleTicks([row.key])}
+        aria-label={t.table.select(makeTitle(sheet.collection, row.key, row.value, row.titles))}/>
+        : <span role="img" aria-label={t.grid.newRow}><Icon name="plus"/></span>}
+    </td>
+    {columns.all.map((column, index) => renderCell(props, column, index))}
+  </tr>;
+}

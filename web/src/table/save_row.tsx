@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: Apache-2.0
+// Saves the entries in a row as one action.
+//
+// The record is read just before the action is signed, and the action names that revision.  So what
+// a colleague has changed in other cells stays.  If it is the same cell, the user must decide.
+import {RefusedError} from "jotchain/errors";
+import {listCreatedKeys} from "jotchain/outcome";
+import {READERS, isRestricted} from "jotchain/schema";
+import type {Action, LedgerFunction} from "jotchain/types";
+import {CallSheet, describeCreation} from "../forms/call";
+import {findObstacle} from "../forms/readers";
+import {describeFailure, findRefusedMember, isAboutRevision} from "../forms/refusals";
+import {makeUpdate, warnOfFormerReaders} from "../forms/revisions";
+import {compareWithStoredKeys, warnOfLookAlikes} from "../forms/typed_keys";
+import {isSame} from "../records/differences";
+import {listMembers} from "../registers/members";
+import {scopeOf} from "../registers/scope";
+import {makeTitle, readTitles, showValue} from "../registers/titles";
+import {type Change, findChange, save} from "../state/changes";
+import {describeCollection, memberOf} from "../state/descriptions";
+import {findFunction} from "../state/network";
+import {readRecord} from "../state/records";
+import {linkToRecord} from "../state/router";
+import {walletId} from "../state/session";
+import {t} from "../texts";
+import "../texts/en_grid";
+import {labelOf} from "../texts/format";
+import {showDialog} from "../widgets/sheet";
+import {type AddReason, confirmWrite, warnOfSignOffs} from "./confirm";
+import {type RowEdit, editsOf, isChanged} from "./edits";
+import type {BothForms} from "./plans";
+import {rememberWrites} from "./undo";
+
+const ATTEMPTS_MAX = 3;
+
+/** The cells already say what is wrong. */
+class MarkedError extends Error {}
+
+const collectionOf = ({called}: RowEdit): string => scopeOf(called).name;
+
+const titleOf = (edit: RowEdit): string => !edit.row ? labelOf(edit.called.name)
+  : makeTitle(collectionOf(edit), edit.row.key, edit.row.value, edit.row.titles);
+
+/** Returns the height of its block, or throws its refusal. */
+async function awaitBlock(change: Change): Promise<number> {
+  if (await change.waitUntilSaved()) return change.transaction?.height ?? 0;
+  const failure = change.transaction?.failure;
+  throw change.error ?? (failure ? new RefusedError(failure) : new Error(change.note.value));
+}
+
+function rememberCreation(collection: string, change: Change): void {
+  if (change.wallet !== walletId.value) return;
+  rememberWrites(collection, change.description.title,
+    listCreatedKeys(change.transaction!).map((key) => ({key})));
+}
+
+/** Opens the form for a new record, which can then be undone like a new row. */
+export function openCreation(called: LedgerFunction, record?: object, onSent?: () => void): void {
+  async function onSaved(change: Change): Promise<void> {
+    onSent?.();
+    if (await change.waitUntilSaved()) rememberCreation(scopeOf(called).name, change);
+  }
+  showDialog(<CallSheet name={called.name} values={record && {record}} onSaved={onSaved}/>);
+}
+
+const recordOf = (edit: RowEdit): object =>
+  Object.fromEntries([...edit.values].filter(([, value]) => value !== undefined));
+
+async function create(edit: RowEdit, addReason: AddReason): Promise<number> {
+  const [collection, {called}] = [collectionOf(edit), edit];
+  for (const {draft} of edit.cells.value.values()) {
+    if (warnOfLookAlikes(draft, await compareWithStoredKeys(draft), [collection]))
+      throw new MarkedError();
+  }
+  const record = recordOf(edit);
+  const readers = isRestricted(called.params) && {[READERS]: []};
+  const change = await save(addReason({action: called.name, record, ...readers}),
+    describeCreation(called, collection, record), [called]);
+  const height = await awaitBlock(change);
+  rememberCreation(collection, change);
+  return height;
+}
+
+async function readBothForms(collection: string, key: string): Promise<BothForms> {
+  const [stored, shown = stored] = await Promise.all([readRecord(collection, key, {private: false}),
+    describeCollection(collection).hasPrivate ? readRecord(collection, key) : undefined]);
+  if (!stored || !shown) throw new Error(t.forms.deletedMeanwhile);
+  if (stored.height !== shown.height) throw new RefusedError({code: "record_changed"});
+  return {stored: stored.value, shown: shown.value};
+}
+
+/** Throws if a cell would replace a value that the user has not seen. */
+async function markConflicts(edit: RowEdit, shown: unknown): Promise<void> {
+  const members = listMembers(collectionOf(edit)).filter(({name}) => {
+    const [cell, value] = [edit.cells.value.get(name), memberOf(shown, name)];
+    return cell && !isSame(value, cell.seen) && !isSame(value, cell.draft.value);
+  });
+  if (!members.length) return;
+  const titles = await readTitles(members, [shown]);
+  for (const member of members) {
+    const [cell, value] = [edit.cells.value.get(member.name)!, memberOf(shown, member.name)];
+    cell.theirs = {value};
+    cell.draft.error.value = t.grid.conflict(member.label, showValue(member, value, titles));
+  }
+  throw new MarkedError();
+}
+
+/** `seen` is the record for which the user has confirmed the warnings. */
+async function update(
+  edit: RowEdit, seen: unknown, addReason: AddReason, attempt = 1,
+): Promise<number> {
+  const [collection, {key}, wallet] = [collectionOf(edit), edit.row!, walletId.value];
+  const earlier = findChange(collection, key);
+  let before: unknown;
+  async function makeActions(): Promise<Action[]> {
+    await earlier?.waitUntilSaved();
+    const {stored, shown} = await readBothForms(collection, key);
+    await markConflicts(edit, before = shown);
+    const warning = warnOfSignOffs(collection, shown);
+    if (warning && warning !== warnOfSignOffs(collection, seen)) throw new Error(warning);
+    return [addReason(makeUpdate(edit.called, stored, edit.values, {shown}))];
+  }
+  const title = t.forms.corrected(titleOf(edit));
+  try {
+    const height = await awaitBlock(await save(makeActions,
+      {title, link: linkToRecord(collection, key), records: [{collection, key}]}, [edit.called]));
+    if (wallet === walletId.value) rememberWrites(collection, title, [{key, before}]);
+    return height;
+  } catch (error) {
+    const wasOvertaken = error instanceof RefusedError && isAboutRevision(error.failure);
+    if (!wasOvertaken || attempt === ATTEMPTS_MAX) throw error;
+    return update(edit, seen, addReason, attempt + 1);
+  }
+}
+
+/** A fault that is about no cell with an entry appears at the last of them. */
+function markFault(edit: RowEdit, sentence: string, member = ""): void {
+  const cells = edit.cells.value;
+  const cell = cells.get(member) ?? [...cells.values()].findLast(isChanged);
+  if (cell) cell.draft.error.value = sentence;
+}
+
+/** Shows the fault of each cell, and returns the members that have one. */
+export function validateRow(edit: RowEdit): string[] {
+  const cells = [...edit.cells.value];
+  for (const [, {draft, theirs}] of cells) if (!theirs) draft.error.value = draft.findFault();
+  return cells.filter(([, {draft}]) => draft.error.value).map(([name]) => name);
+}
+
+/** Continues a new row in the form, which also has the members that the grid cannot take. */
+export function continueInForm(edit: RowEdit): void {
+  const changed = [...edit.cells.value].filter(([, cell]) => isChanged(cell) || cell.seen);
+  openCreation(edit.called, Object.fromEntries(changed.map(([name, {draft}]) => [name, draft.value])),
+    () => editsOf(collectionOf(edit)).remove(edit));
+}
+
+/** Returns false if the row was refused after it was sent.  `seen` is the record on the screen. */
+export async function saveRow(edit: RowEdit, seen: unknown): Promise<boolean> {
+  const [collection, {called}] = [collectionOf(edit), edit];
+  const edits = editsOf(collection);
+  const addReason = await confirmWrite({functions: [called],
+    title: edit.row ? t.forms.correctTitle(titleOf(edit)) : titleOf(edit),
+    warnings: !edit.row ? []
+      : [warnOfSignOffs(collection, seen), warnOfFormerReaders(collection, seen, edit.values)]});
+  if (!addReason) return true;
+  edits.markSent(edit);
+  try {
+    // A new version could publish a value that was private when the user typed it.
+    const obstacle = findFunction(called.name)?.version === called.version
+      ? findObstacle(called) : t.errors.functionReplaced;
+    if (obstacle) throw new Error(obstacle);
+    edits.markSaved(edit, await (edit.row ? update(edit, seen, addReason) : create(edit, addReason)));
+    return true;
+  } catch (error) {
+    if (!(error instanceof MarkedError))
+      markFault(edit, describeFailure(error), findRefusedMember(error));
+    edits.reopen(edit);
+    return false;
+  }
+}

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+// A list as the user has arranged it.  The grid, the clipboard, print and export all work from it.
+import {signal} from "@preact/signals";
+import type {ListOptions, Row} from "jotchain/types";
+import type {VNode} from "preact";
+import type {TableColumn, TitledRow} from "../records/columns";
+import type {Member} from "../registers/members";
+import type {SavedView} from "../state/descriptions";
+import type {Filter, TotalKind} from "../state/list_views";
+import {route} from "../state/router";
+import {walletId} from "../state/session";
+
+export type ShownList = {
+  collection: string; title: string; view?: SavedView; members: Member[];
+  /** The visible columns, in their order. */
+  columns: TableColumn[];
+  /** The view, the search, the filters and the order, or the keys of the ticked rows. */
+  options: ListOptions;
+  filters: Filter[];
+  /** Is empty, or `MEMBER`, `month:MEMBER` or `year:MEMBER`. */
+  group: string;
+  /** What the row of totals shows, by member. */
+  totals: Map<string, TotalKind>;
+  /** Adds what the cells need besides the records. */
+  extend: (rows: Row<unknown>[], signal: AbortSignal) => Promise<TitledRow[]>;
+};
+
+/** The selected cells. */
+export type GridRange = {
+  list: ShownList;
+  /** The first of them in `list.columns`, and their number. */
+  column: number; columnCount: number;
+  /** Is 0 in a new row. */
+  rowCount: number;
+  /** Returns rows from the top of the range as the user sees them, but fewer at the list's end. */
+  readRows: (count: number) => Promise<TitledRow[]>;
+};
+
+/** What the browser prints in place of the grid. */
+export const printout = signal<VNode | undefined>(undefined);
+route.subscribe(() => printout.value = undefined);
+walletId.subscribe(() => printout.value = undefined);

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+// The buttons above the grid.
+import type {VNode} from "preact";
+import {useLayoutEffect} from "preact/hooks";
+import {openCall} from "../forms/call";
+import {findCreate} from "../forms/revisions";
+import {listAdding} from "../records/actions";
+import type {ListAdditions} from "../records/additions";
+import {AsOfButton} from "../records/days";
+import {reportFailure} from "../records/failure";
+import {StatementButton} from "../records/statement";
+import {describeCollection} from "../state/descriptions";
+import {offlineSince} from "../state/events";
+import {hasRole, mayCall} from "../state/network";
+import type {OwnView} from "../state/own_views";
+import {linkTo} from "../state/router";
+import {t} from "../texts";
+import "../texts/en_grid";
+import {labelOf} from "../texts/format";
+import {Button} from "../ui/basics";
+import {Menu} from "../ui/menu";
+import {openDialog} from "../widgets/sheet";
+import {isOffered} from "./bulk_bar";
+import {listGroupings} from "./groups";
+import {hasCommandKey} from "./keys";
+import {ListOutput} from "./list_output";
+import {openCreation} from "./save_row";
+import {removeOwnView} from "./save_view";
+import type {ShownList} from "./shown_list";
+import {type Direction, stepsOf} from "./undo";
+import type {Worksheet} from "./worksheet";
+
+type HeadProps = {list: ShownList; added: ListAdditions; own?: OwnView};
+
+export function HeadButtons({list, added, own}: HeadProps): VNode {
+  const {collection} = list;
+  const {singular, contract} = describeCollection(collection);
+  const adding = listAdding(collection).filter(({name}) => mayCall(name) && isOffered(added, name));
+  const create = adding.find((called) => called === findCreate(collection));
+  const main = create ?? (adding.length === 1 ? adding[0] : undefined);
+  return <>
+    <Menu label={t.navigation.more} icon="dots" class="compact">
+      {create && <Button icon="import" href={linkTo("import", create.name)}>
+        {t.navigation.import}
+      </Button>}
+      <ListOutput list={list}/>
+      <hr/>
+      <AsOfButton collection={collection}/>
+      <Button icon="book" href={linkTo("change-log", collection)}>
+        {t.navigation["change-log"]}
+      </Button>
+      <StatementButton collection={collection}/>
+      {singular && hasRole("admin") &&
+        <Button icon="settings" href={linkTo("design", contract)}>{t.register.change}</Button>}
+      {own && <Button icon="close" onClick={() => removeOwnView(own)}>{t.grid.views.remove}</Button>}
+    </Menu>
+    {adding.map((called) => called === create
+      ? <Button class="main compact" icon="plus" onClick={() => openCreation(called)}>
+        <span>{labelOf(called.name)}</span>
+      </Button>
+      : <Button class={called === main ? "main" : undefined} onClick={() => openCall(called.name)}>
+        {labelOf(called.name)}
+      </Button>)}
+    {added.buttons}
+  </>;
+}
+
+type GroupProps = {list: ShownList; onChoose: (group: string) => void};
+
+export function GroupMenu({list, onChoose}: GroupProps): VNode | null {
+  const {key} = describeCollection(list.collection);
+  const all = listGroupings(list.members);
+  // Nearly each record has its own key, day, amount or long text.
+  const offered = all.filter(({period, member: {name, schema, type}}) => period ||
+    schema.enum || schema.format?.startsWith("ref:") ||
+    (!key.includes(name) && (!type.cellClass || schema.type === "integer")) ||
+    ["organisation", "wallet"].includes(schema.format ?? ""));
+  const chosen = all.find(({name}) => name === list.group);
+  return !offered.length ? null : <Menu icon="group" class={chosen ? "compact chosen" : "compact"}
+    label={chosen ? `${t.grid.groupBy}: ${chosen.label}` : t.grid.groupBy}>
+    {chosen && <><Button onClick={() => onChoose("")}>{t.grid.noGroups}</Button><hr/></>}
+    {offered.map(({name, label}) => <Button onClick={() => onChoose(name)}>{label}</Button>)}
+  </Menu>;
+}
+
+/** Entries that are not sent are the newest step. */
+async function reverse(sheet: Worksheet, direction: Direction): Promise<void> {
+  const unsent = direction === "undo" && sheet.edits.findOpen(sheet.line.id);
+  if (unsent) return sheet.edits.remove(unsent);
+  await sheet.settle();
+  if (offlineSince.value) throw new Error(t.errors.noAnswer);
+  await stepsOf(sheet.collection).reverse(direction);
+}
+
+/** They also take their keys, unless a field has the focus. */
+export function UndoButtons({sheet}: {sheet: Worksheet}): VNode {
+  const run = (direction: Direction): Promise<void> =>
+    reverse(sheet, direction).catch(reportFailure(t.grid[direction]));
+  useLayoutEffect(() => {
+    function onKeyDown(event: KeyboardEvent): void {
+      const key = event.key?.toLowerCase();
+      if (!hasCommandKey(event) || (key !== "z" && key !== "y") || openDialog.value ||
+        (event.target as Element).matches("input:not([type=checkbox]), textarea, select")) return;
+      event.preventDefault();
+      if (!event.repeat) void run(key === "z" && !event.shiftKey ? "undo" : "redo");
+    }
+    addEventListener("keydown", onKeyDown);
+    return () => removeEventListener("keydown", onKeyDown);
+  }, [sheet]);
+  return <>{(["undo", "redo"] as const).map((direction) => {
+    const step = stepsOf(sheet.collection)[direction].value.at(-1);
+    return <Button class={step ? "quiet" : "quiet wide"} icon={direction} disabled={!step}
+      label={step ? t.grid.reversed[direction](step.title) : t.grid[direction]}
+      onClick={() => run(direction)}/>;
+  })}</>;
+}

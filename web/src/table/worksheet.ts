@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+// The state of one grid: its rows, the user's entries in them, and the cursor.
+import {computed, signal} from "@preact/signals";
+import {findCreate} from "../forms/revisions";
+import type {TitledRow} from "../records/columns";
+import type {Member} from "../registers/members";
+import {unlessOffline, waitUntil} from "../state/changes";
+import {walletId} from "../state/session";
+import {Cursor, type Position} from "./cursor";
+import {type Edits, editsOf} from "./edits";
+import {type Line, Lines} from "./lines";
+import {Rows} from "./rows";
+import type {GridRange, ShownList} from "./shown_list";
+import {listTotalKinds} from "./totals";
+
+const PHONE = matchMedia("(max-width: 46rem)");
+/** A phone has too little room for typing in cells, so it uses the forms. */
+export const isPhone = signal(PHONE.matches);
+PHONE.addEventListener("change", () => isPhone.value = PHONE.matches);
+
+export class Worksheet {
+  readonly rows = new Rows();
+  readonly cursor = new Cursor();
+  readonly edits: Edits;
+  readonly ticked = signal(new Set<string>());
+  readonly lines = computed(() => {
+    const {edits, rows} = this;
+    const unplaced = [...edits.sent.value.filter(({row}) => !row), ...edits.open.value];
+    return new Lines(rows.sections.value, rows.loaded.value, unplaced,
+      findCreate(this.collection) && !isPhone.value ? edits.blankId : undefined);
+  });
+  /** The page sets it each time that it renders. */
+  list!: ShownList;
+  /** With these, Back returns to the row.  `order` says for which rows they hold. */
+  place = {order: "", top: 0, left: 0, hasFocus: false};
+
+  constructor(readonly collection: string) {
+    this.edits = editsOf(collection);
+  }
+
+  get hasTotals(): boolean {
+    return !!this.rows.loaded.value?.total &&
+      this.list.columns.some(({member}) => listTotalKinds(member).length > 0);
+  }
+
+  get last(): Position {
+    return {line: this.lines.value.count - (this.hasTotals ? 0 : 1),
+      column: this.list.columns.length - 1};
+  }
+
+  get line(): Line {
+    return this.lines.value.at(this.cursor.at.value.line);
+  }
+
+  get member(): Member | undefined {
+    return this.list.columns[this.cursor.at.value.column]?.member;
+  }
+
+  get range(): GridRange {
+    const {top, bottom, left, right} = this.cursor.area;
+    const lines = this.lines.value;
+    const column = Math.max(0, left);
+    return {list: this.list, column, columnCount: Math.max(0, right) + 1 - column,
+      rowCount: lines.countRowsAbove(bottom + 1) - lines.countRowsAbove(top),
+      readRows: (count) => this.#readRows(top, count)};
+  }
+
+  /** Goes to the top, because the list has other rows or another order now. */
+  rewind(order: string): void {
+    const {line, column} = this.cursor.at.peek();
+    this.place = {...this.place, order, top: 0};
+    this.cursor.put({line: Math.min(0, line), column});
+    this.rows.rewind();
+  }
+
+  /** Keeps only the place. */
+  forgetRows(): void {
+    this.rows.loaded.value = this.rows.error.value = undefined;
+    this.ticked.value = new Set();
+  }
+
+  /** Returns when the list shows all that was sent, or the node does not answer. */
+  async settle(): Promise<void> {
+    await unlessOffline(() => waitUntil(() => !this.edits.sent.value.length));
+  }
+
+  /** Ticks the rows, unless all of them are ticked already. */
+  toggleTicks(keys: string[]): void {
+    const ticked = new Set(this.ticked.value);
+    const wereTicked = keys.every((key) => ticked.has(key));
+    for (const key of keys) ticked[wereTicked ? "delete" : "add"](key);
+    this.ticked.value = ticked;
+  }
+
+  async #readRows(top: number, count: number): Promise<TitledRow[]> {
+    const {id} = this.lines.value.at(top);
+    await this.settle();
+    return this.rows.read(this.lines.value.find(id) ?? top, count);
+  }
+}
+
+const all = new Map<string, Worksheet>();
+walletId.subscribe(() => all.clear());
+
+/** `id` names a collection or a view. */
+export function worksheetOf(id: string, collection: string): Worksheet {
+  if (!all.has(id)) all.set(id, new Worksheet(collection));
+  return all.get(id)!;
+}

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+import type {GridTexts} from "./en_grid";
+
+const texts: GridTexts = {
+  grid: {
+    newRow: "Neuer Datensatz",
+    newRowHint: "Tippen Sie hier, um einen Datensatz anzulegen.",
+    saveRow: "Zeile speichern",
+    discard: "Verwerfen",
+    show: "Zeigen",
+    unsaved: (count) => `${count} ${count === 1 ? "Zeile ist" : "Zeilen sind"} nicht gespeichert.`,
+    leaveUnsaved: "Einige Zeilen sind nicht gespeichert. Diese Liste verlassen?",
+    conflict: (label, value) => `Jemand hat ${label} soeben ` +
+      (value ? `in „${value}“ geändert. ` : "geändert oder geleert. ") +
+      "Bearbeiten Sie die Zelle erneut, um das zu ersetzen, oder behalten Sie es mit Escape.",
+    readOnly: {
+      signIn: "Melden Sie sich an, um Datensätze zu ändern.",
+      roles: "Mit Ihren Rollen dürfen Sie diese Datensätze nicht ändern.",
+      byActions: "Nur eine Aktion ändert dies. Die Leertaste öffnet den Datensatz.",
+      key: "Der Schlüssel eines Datensatzes bleibt fest. Enter öffnet den Datensatz.",
+      number: "Diese laufende Nummer wird beim Speichern vergeben.",
+      computed: (formula) => `Dies wird berechnet als ${formula}.`,
+      signOff: "Abgezeichnet wird auf der Seite des Datensatzes. Die Leertaste öffnet sie.",
+      needsForm: "Dafür brauchen Sie das Formular. Enter öffnet es.",
+      hidden: "Sie können diesen Wert nicht lesen, daher ersetzt ihn nur das Formular.",
+      isSent: "Dieser Datensatz wird gerade gespeichert.",
+    },
+    outdated: (count, shown) =>
+      `${shown} ${count === 1 ? "Datensatz hat" : "Datensätze haben"} Werte einer früheren Formel.`,
+    recompute: "Neu berechnen",
+
+    selectedCells: (rows, columns) =>
+      `${rows} × ${columns} Zellen sind markiert. Strg+D kopiert die oberste Zeile nach unten.`,
+    clear: "Zellen leeren",
+    fillDown: "Nach unten ausfüllen",
+    selectMatches: "Alle Treffer auswählen",
+    selectAll: (count) => `Alle ${count} Treffer auswählen`,
+    moreActions: "Weitere Aktionen",
+    onlyFirst: (max) => `Nur die ersten ${max} werden gezeigt. Filtern Sie die Liste.`,
+    notChanged: (count) =>
+      `${count} ${count === 1 ? "Datensatz wurde" : "Datensätze wurden"} nicht geändert.`,
+
+    undo: "Rückgängig",
+    redo: "Wiederholen",
+    reversed: {
+      undo: (title) => `Rückgängig: „${title}“`,
+      redo: (title) => `Wiederholen: „${title}“`,
+    },
+    changedSince: "Er wurde danach wieder geändert. Sein Verlauf zeigt die früheren Werte.",
+    cannotReturn: (label) =>
+      `Der frühere Wert von ${label} ist gelöscht, oder Sie können ihn nicht lesen.`,
+    mayNotDelete: "Mit Ihren Rollen dürfen Sie ihn nicht löschen.",
+
+    groupBy: "Gruppieren",
+    noGroups: "Keine Gruppen",
+    periods: {month: (label) => `${label} (Monat)`, year: (label) => `${label} (Jahr)`},
+    without: (label) => `Ohne ${label}`,
+    total: "Ergebnis",
+    noTotal: "Kein Ergebnis",
+    totalKinds: {sum: "Summe", mean: "Mittelwert", min: "Minimum", max: "Maximum", count: "Anzahl"},
+    lacking: (count) => `ohne ${count}, die Sie nicht lesen können`,
+
+    views: {
+      save: "Als Ansicht speichern",
+      name: "Name",
+      hint: "Das Menü erhält eine Liste mit diesen Spalten, Filtern und Gruppen, so sortiert.",
+      forWhom: "Wer sieht die Ansicht?",
+      forMe: "Nur ich, in diesem Browser",
+      forAll: "Alle: für das Register vorschlagen",
+      onlyHere: "Dieser Browser merkt sich die Ansicht für Sie.",
+      leftOut: "Die Suche und die Filter privater Spalten gehören nicht zur Ansicht.",
+      remove: "Diese Ansicht entfernen",
+    },
+  },
+};
+
+export default texts;

@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+// English texts of the grid.  The first page does not load them.
+import en from "./en";
+import "./en_register";
+
+const texts = {
+  grid: {
+    newRow: "New record",
+    newRowHint: "Type here to add a record.",
+    saveRow: "Save the row",
+    discard: "Discard",
+    show: "Show",
+    unsaved: (count: number): string => `${count} ${count === 1 ? "row is" : "rows are"} not saved.`,
+    leaveUnsaved: "Some rows are not saved. Leave this list?",
+    conflict: (label: string, value: string): string => "Somebody has just " +
+      (value ? `changed ${label} to “${value}”. ` : `changed or emptied ${label}. `) +
+      "Edit the cell again to replace that, or press Escape to keep it.",
+    readOnly: {
+      signIn: "Sign in to change records.",
+      roles: "Your roles do not allow you to change these records.",
+      byActions: "Only an action changes this. Space opens the record.",
+      key: "The key of a record cannot change. Enter opens the record.",
+      number: "This running number is given when a record is saved.",
+      computed: (formula: string): string => `This is computed as ${formula}.`,
+      signOff: "A sign-off is given on the page of the record. Space opens it.",
+      needsForm: "This needs the form. Enter opens it.",
+      hidden: "You cannot read this value, so only the form replaces it.",
+      isSent: "This record is being saved.",
+    },
+    outdated: (count: number, shown: string): string =>
+      `${shown} ${count === 1 ? "record has" : "records have"} values from an earlier formula.`,
+    recompute: "Compute them again",
+
+    selectedCells: (rows: number, columns: number): string =>
+      `${rows} × ${columns} cells are selected. Ctrl+D copies the top row down.`,
+    clear: "Empty the cells",
+    fillDown: "Fill down",
+    selectMatches: "Select all that match",
+    selectAll: (count: string): string => `Select all ${count} that match`,
+    moreActions: "More actions",
+    onlyFirst: (max: string): string => `Only the first ${max} are shown. Filter the list.`,
+    notChanged: (count: number): string =>
+      `${count} ${count === 1 ? "record was" : "records were"} not changed.`,
+
+    undo: "Undo",
+    redo: "Redo",
+    reversed: {
+      undo: (title: string): string => `Undo “${title}”`,
+      redo: (title: string): string => `Redo “${title}”`,
+    },
+    changedSince: "It was changed again afterwards. Its history has the earlier values.",
+    cannotReturn: (label: string): string =>
+      `The earlier value of ${label} is erased, or you cannot read it.`,
+    mayNotDelete: "Your roles do not allow you to delete it.",
+
+    groupBy: "Group by",
+    noGroups: "No groups",
+    periods: {
+      month: (label: string): string => `${label} (month)`,
+      year: (label: string): string => `${label} (year)`,
+    },
+    without: (label: string): string => `Without ${label}`,
+    total: "Total",
+    noTotal: "No total",
+    totalKinds: {sum: "Sum", mean: "Mean", min: "Least", max: "Greatest", count: "Count"},
+    lacking: (count: string): string => `without ${count} that you cannot read`,
+
+    views: {
+      save: "Save as view",
+      name: "Name",
+      hint: "The menu gets a list with these columns, filters and groups, in this order.",
+      forWhom: "Who sees the view?",
+      forMe: "Only I, in this browser",
+      forAll: "Everyone: propose it for the register",
+      onlyHere: "This browser keeps the view for you.",
+      leftOut: "The view leaves out the search, and the filters of private columns.",
+      remove: "Remove this view",
+    },
+  },
+};
+Object.assign(en, texts);
+
+export type GridTexts = typeof texts;
