@@ -251,7 +251,8 @@ def check_actions_that_apply() -> None:
     page.expect(".head .buttons > *", ["As of…", "All data"])
     page.check_accessibility("register_calibration")
     page.go("#records/instruments/A2")
-    page.expect(".head .buttons > *", ["As of…", "All data", "Delete", "Erase private values", "Correct"])
+    page.expect(".head :is(a.button, button)",
+                ["As of…", "All data", "Correct", "More", "Erase private values", "Delete"], "e.textContent")
     page.go("#records/instruments/B1")
     page.see("This record belongs to Beta Metrology.")
     page.wait("the actions", IS_LOADED)

@@ -7,6 +7,7 @@ import {linkTo} from "../state/router";
 import {type GuideTask, template} from "../state/template";
 import {t} from "../texts";
 import "../texts/en_pages";
+import "../texts/en_transfer";
 import {Facts, Heading, Icon} from "../ui/basics";
 import {Badge} from "../widgets/values";
 
@@ -24,6 +25,11 @@ function listTasks(): GuideTask[] {
     {icon: "search", link: "#home", texts: tasks.correct},
     ...table ? [{icon: "table", link, texts: tasks.cells}, {icon: "filter", link, texts: tasks.filter},
       {icon: "approve", link, texts: tasks.several}] : [],
+    ...table ? [{icon: "filter", link, texts: tasks.filter},
+      {icon: "table", link, texts: tasks.several}] : [],
+    ...table ? [{icon: "copy", link, texts: t.transferGuide.paste},
+      {icon: "calendar", link, texts: t.transferGuide.restore},
+      {icon: "paper", link, texts: t.transferGuide.folder}] : [],
     ...signed ? [{icon: "check", link: linkTo("records", signed.name), texts: tasks.signOff}] : [],
     {icon: "import", link: "#import", texts: tasks.import},
     ...template.value.listGuideTasks?.() ?? [],

@@ -101,5 +101,18 @@ const texts: TransferTexts = {
     done: (number) => `${files(number)} ${number === 1 ? "wurde" : "wurden"} angehängt.`,
     saved: (records) => `Dateien angehängt: ${records}`,
   },
+
+  transferGuide: {
+    paste: ["Aus einer Tabelle einfügen", "Kopieren Sie die Zellen in Excel oder LibreOffice.",
+      "Gehen Sie zur ersten Zelle, für neue Einträge zur leeren letzten Zeile, und drücken Sie Strg+V.",
+      "Ist etwas zweifelhaft, sehen Sie es zuerst. Strg+Z macht das ganze Einfügen rückgängig."],
+    restore: ["Eintrag wiederherstellen",
+      "Öffnen Sie den Eintrag. Einen gelöschten finden Sie unter Mehr, Gelöschte Einträge.",
+      "Wählen Sie Wiederherstellen, auch bei einer früheren Version im Verlauf.",
+      "Lesen Sie, was nicht zurückkommt, und bestätigen Sie."],
+    folder: ["Ordner mit Dateien anhängen", "Benennen Sie jede Datei nach ihrem Eintrag, etwa seiner Nummer.",
+      "Legen Sie den Ordner auf der Liste ab, oder wählen Sie Mehr, Ordner anhängen.",
+      "Prüfen Sie die Zuordnung und bestätigen Sie. Wählen Sie nach einem Abbruch den Ordner erneut."],
+  },
 };
 export default texts;

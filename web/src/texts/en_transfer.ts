@@ -104,6 +104,18 @@ const texts = {
       `${count(number, "file")} ${number === 1 ? "was" : "were"} attached.`,
     saved: (records: string): string => `Files attached: ${records}`,
   },
+
+  transferGuide: {
+    paste: ["Paste from a spreadsheet", "Copy the cells in Excel or LibreOffice.",
+      "Go to the first cell, or to the empty last row for new records, and press Ctrl+V.",
+      "If anything is doubtful, you see it first. Ctrl+Z undoes the whole paste."],
+    restore: ["Restore a record", "Open the record. You find a deleted one under More, Deleted records.",
+      "Choose Restore, or Restore at an earlier version in its history.",
+      "Read what cannot come back, and confirm."],
+    folder: ["Attach a folder of files", "Name each file after its record, such as its ID.",
+      "Drop the folder on the list, or choose More, Attach a folder.",
+      "Check the matches, and confirm. After an interruption, choose the folder again."],
+  },
 };
 Object.assign(en, texts);
 
