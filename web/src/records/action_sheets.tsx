@@ -85,8 +85,9 @@ async function applyToEach(
     progress.value = {records, done};
     return done === 0 || openDialog.value === sheet;
   });
-  // While the node does not answer, the changes wait in this tab.
-  const refused = await unlessOffline(() => awaitRefusals(outcomes));
+  // The message at the bottom tells only what becomes of the last transaction.
+  const count = new Set([...outcomes.values()].flatMap(({change}) => change ?? [])).size;
+  const refused = count > 1 ? await unlessOffline(() => awaitRefusals(outcomes)) : undefined;
   for (const key of actions.keys()) {
     const refusal = !outcomes.has(key) ? t.batches.stopped
       : refused?.get(key) ?? outcomes.get(key)!.refusal;

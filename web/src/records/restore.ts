@@ -60,6 +60,7 @@ async function readEarlier(collection: string, key: string, revision?: number): 
 async function readPresent(collection: string, key: string): Promise<Values | undefined> {
   const [shown, stored] = await Promise.all(
     [readRecord(collection, key), readRecord(collection, key, {private: false})]);
+  if (shown?.height !== stored?.height) return readPresent(collection, key);
   return shown && stored ? {shown: shown.value, stored: stored.value} : undefined;
 }
 
@@ -72,14 +73,16 @@ function valueIn(record: unknown, {name, isPrivate, isList}: Member): unknown {
 /** Returns why the earlier value of a member cannot come back, or "". */
 function findLoss(member: Member, {called, earlier, present, titles}: Task): string {
   const {name, label, isOwner, scope} = member;
-  const {defaults, replaced} = describeCollection(scope.name);
+  const {defaults, replaced, required} = describeCollection(scope.name);
   const value = valueIn(earlier.shown, member);
   const isTaken = propertiesOf(propertyOf(called.params, "record")).has(name);
-  if (present && (!isTaken || replaced.has(name) || (value === undefined && defaults.has(name))))
+  const isRequired = required.includes(name) && !member.isPrivate;
+  if (present && (!isTaken || replaced.has(name) || (value === undefined && isRequired)))
     return t.restore.stays(label);
   if (!isTaken) return isSame(value, isOwner ? me.value?.organisation : defaults.get(name)) ? ""
     : t.restore.isReset(label, showValue(member, value, titles));
-  if (earlier.erased.has(name)) return t.restore.isErased(label);
+  if (earlier.erased.has(name) && findDigests(memberOf(earlier.stored, name)).length > 0)
+    return t.restore.isErased(label);
   return findDigests(value).length > 0 ? t.restore.isUnreadable(label) : "";
 }
 

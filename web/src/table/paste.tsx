@@ -70,8 +70,8 @@ function isDoubtful(job: Job, plan: PastePlan): boolean {
   const {questions, notes} = job.source.layout.value!;
   return notes.length > 0 || job.reason.draft?.isOptional === false ||
     questions.some(({option, proposal}) => option !== "time-zone" || proposal === undefined) ||
-    job.rows.value.some(({status, risk, finding}) =>
-      status === "faulty" || risk || (isChange({status}) && plan.hasWarning(finding)));
+    job.rows.value.some(({status, risk, remark, finding}) =>
+      status === "faulty" || risk || (remark && plan.hasWarning(finding)));
 }
 
 async function remember(job: Job, {list}: GridRange, before: Records, saved: Row[]) {

@@ -11,7 +11,7 @@ import {propertyOf} from "../registers/properties";
 import {describeCollection} from "../state/descriptions";
 import {t} from "../texts";
 import "../texts/en_transfer";
-import {formatList} from "../texts/format";
+import {fold, formatList} from "../texts/format";
 import {escapeFormulas, quoteCell} from "../ui/download";
 import {copyCell} from "./copy";
 import type {GridRange} from "./shown_list";
@@ -43,13 +43,15 @@ export class PastePlan {
   readonly fields: Field[];
   #notes = new Set<string>();
   #lines: Line[];
+  /** These follow the fields.  The importer only compares them with its results. */
+  #computed: string[];
   #members: Member[];
   #key: string[];
   #collection: string;
 
   /** `rows` are the records below the first pasted rows.  The other pasted rows are new. */
   constructor({list, column}: GridRange, cells: string[][], rows: Row<unknown>[]) {
-    const {key, replaced} = describeCollection(list.collection);
+    const {key, replaced, computed} = describeCollection(list.collection);
     const [create, update] = [findCreate(list.collection), findUpdate(list.collection)];
     if (!create && !update) throw new Error(t.clipboard.notAllowed);
     [this.#collection, this.#key, this.#members] = [list.collection, key, list.members];
@@ -58,13 +60,16 @@ export class PastePlan {
     const columns = list.columns.slice(column, column + Math.max(width, cells[0].length));
     if (width > columns.length) this.#notes.add(t.clipboard.tooWide(width - columns.length));
     if (cells.some((row) => row.length !== cells[0].length)) this.#notes.add(t.clipboard.ragged);
+    if (columns.every((one, at) => fold(one.title) === fold(cells[0][at]?.trim() ?? "")))
+      this.#notes.add(t.clipboard.hasHeader);
     const members = columns.flatMap(({member}) => member ?? []);
     this.#lines = cells.map((row, index) => this.#readLine(rows[index], columns.flatMap(
       ({member}, at): Cell[] => member && at < row.length ? [[member, row[at]]] : [])));
 
     const paths = new Set(listFields((create ?? update)!).map(({path}) => path));
-    const fixed = members.filter(({name}) =>
-      (!paths.has(pathOf(name)) || replaced.has(name)) && this.#isPasted(name));
+    this.#computed = [...computed.keys()].filter((name) => this.#isPasted(name));
+    const fixed = members.filter(({name}) => this.#isPasted(name) && !computed.has(name) &&
+      (!paths.has(pathOf(name)) || replaced.has(name)));
     const isEmpty = this.isEmpty;
     for (const {texts} of this.#lines) for (const {name} of fixed) texts.delete(name);
     if (this.isEmpty && !isEmpty) throw new Error(t.clipboard.noColumns);
@@ -86,10 +91,12 @@ export class PastePlan {
 
   /** A row without changes is a blank line, so that the others keep their numbers. */
   writeFile(): Blob {
-    const lines = this.#lines.map((line) =>
-      line.texts.size === 0 ? [] : this.fields.map((field) => this.#writeCell(line, field)));
-    return new Blob(["\ufeffsep=,\n", ...[this.fields.map(({path}) => path), ...lines]
-      .map((cells) => cells.map(quoteCell).join() + "\n")]);
+    const header = [...this.fields.map(({path}) => path), ...this.#computed];
+    const lines = this.#lines.map((line) => line.texts.size === 0 ? []
+      : [...this.fields.map((field) => this.#writeCell(line, field)),
+        ...this.#computed.map((name) => line.texts.get(name) ?? "")]);
+    return new Blob(["\ufeffsep=,\n",
+      ...[header, ...lines].map((cells) => cells.map(quoteCell).join() + "\n")]);
   }
 
   /** Returns a sentence for each surprise that the importer cannot know of. */
@@ -103,7 +110,7 @@ export class PastePlan {
       else if (!line.below && status !== "new" && status !== "faulty") notes.add(t.clipboard.exists);
       if (!line.below || status === "faulty") continue;
       for (const [name, text] of line.texts)
-        if (!text.trim() && !changed.includes(name)) stays.add(name);
+        if (!text.trim() && ![...changed, ...this.#computed].includes(name)) stays.add(name);
       for (const name of changed)
         if (!line.texts.has(name) && this.fields.some(({steps}) => steps[1] === name))
           others.add(name);
@@ -117,8 +124,8 @@ export class PastePlan {
 
   /** The importer also warns of the stored keys and values that the file repeats. */
   hasWarning({warnings = []}: Finding): boolean {
-    return warnings.some(({column}) =>
-      column === undefined || this.#isPasted(this.fields[column].steps[1]));
+    return warnings.some(({column = Infinity}) =>
+      column >= this.fields.length || this.#isPasted(this.fields[column].steps[1]));
   }
 
   #readLine(below: Row<unknown> | undefined, cells: Cell[]): Line {

@@ -18,6 +18,7 @@ const texts: TransferTexts = {
     noColumns: "Keine dieser Spalten nimmt eingefügte Werte an.",
     tooWide: (number) => "Der Bereich ist zu breit. Seine " +
       `${number === 1 ? "letzte Spalte wird" : `letzten ${number} Spalten werden`} ausgelassen.`,
+    hasHeader: "Die erste Zeile enthält die Spaltennamen. Kopieren Sie den Bereich ohne sie.",
     ragged: "Die Zeilen haben verschieden viele Zellen. Prüfen Sie, ob jeder Wert in seiner Spalte steht.",
     readOnly: (labels) =>
       `Diese Spalten nehmen keine eingefügten Werte an und werden ausgelassen: ${labels}.`,

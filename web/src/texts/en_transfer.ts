@@ -20,6 +20,7 @@ const texts = {
     noColumns: "None of these columns takes pasted values.",
     tooWide: (number: number): string => `The range is too wide. Its last ` +
       `${number === 1 ? "column is" : `${number} columns are`} left out.`,
+    hasHeader: "The first row has the names of the columns. Copy the range without it.",
     ragged: "The rows have different numbers of cells. Check that each value is in its column.",
     readOnly: (labels: string): string =>
       `These columns take no pasted values, and are left out: ${labels}.`,

@@ -16,6 +16,9 @@ export async function readTitledRecords(
     readMatches(collection, {key: rows.map(({key}) => key), private: false}),
     findTitles(collection, rows)]);
   const byKey = new Map(stored.map((row) => [row.key, row]));
+  // Both forms must be of one revision.
+  if (rows.some(({key, height}) => (byKey.get(key)?.height ?? height) !== height))
+    return readTitledRecords(collection, options);
   return rows.flatMap(({key, value}, index) => !byKey.has(key) ? []
     : {collection, key, shown: value, stored: byKey.get(key)!.value, title: titles[index]});
 }
