@@ -76,6 +76,8 @@ function writeHtmlCell({text, kind, value = ""}: CopiedCell): string {
     // A program that knows neither could run this one.  A telephone number needs no apostrophe.
     const isFormula = /^\s*(=|[+@-].*(\p{L}\w*\s*\(|[|!]))/su.test(text.slice(0, 8192));
     const lines = escapeHtml(isFormula ? `'${text}` : text).split(/\r?\n/);
+    // LibreOffice ignores the style, and would join these spaces.
+    if (lines.length === 1 && text.includes("  ")) lines[0] = `<pre>${lines[0]}</pre>`;
     return `<td sdnum="1033;0;@" style="mso-number-format:'\\@';white-space:pre-wrap">${
       lines.join('<br style="mso-data-placement:same-cell">')}</td>`;
   }
