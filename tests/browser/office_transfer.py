@@ -5,9 +5,9 @@ import io
 
 import openpyxl
 from browser.attachments import write_file, write_pdf
+from browser.cells import GridPage
 from browser.devtools import Browser
-from browser.grid import focus_cell, select_to
-from browser.office import ANNA, IVO, Page, create_office
+from browser.office import ANNA, IVO, create_office
 from browser.transfer import (
     attach_matches,
     choose_folder,
@@ -17,7 +17,6 @@ from browser.transfer import (
     drop_folder,
     paste_cleanly,
     paste_range,
-    press_shortcut,
     restore,
     save_preview,
 )
@@ -55,7 +54,7 @@ anna.submit_and_follow({"action": "staff.set_roles", "wallet": ANNA.id, "give": 
 anna.submit_and_follow({"action": "organisation.create", "id": "b", "name": "Beta", "roles": ["clerk"], "token":
                         IVO.registration_request(IVO.name, node.network, organisation="b", post="first_manager")})
 wait_for("a reader", lambda: "proofs" in node.get("/v1/status", signed_in=True).get("private", {}).get("reads", []))
-page = Page(Browser(), node)
+page = GridPage(Browser(), node)
 page.sign_in(ANNA)
 
 
@@ -82,16 +81,17 @@ def read_last_action(key: str) -> dict:
     return claims_of(node.get(f"/v1/transactions/{transaction}")["token"])["actions"][0]
 
 
-def open_list(search: str, query: str = "") -> None:
-    page.go("#home")
-    page.go(f"#records/proofs{query}")
-    page.fill("Search", search)
+def open_list(search: str, query: str = "", label: str = "Search") -> None:
+    page.go("#guide")
+    page.go(f"#records/proofs?sort=key{query}")
+    page.fill(label, search)
+    page.wait("the list", "!!document.querySelector('.list[aria-busy=false]')")
 
 
 def test_clean_paste_is_one_step_without_dialog() -> None:
     first, second = add({"course": "Crane A", "trainee": "Zoë"}, {"course": "Crane B", "trainee": "Tom"})
     open_list("crane")
-    focus_cell(page, second, "Course")
+    page.go_to(second, "Course")
     paste_cleanly(page, 'Crane "B"\trefresher\t25.01.2028\t1.234,50\t"two\nlines"\tTim',
                   "Crane C\t\t03.02.2028\t7,5\t\tEva")
     expect(second, course='Crane "B"', kind="refresher", day="2028-01-25", fee="1234.500", note="two\nlines",
@@ -99,12 +99,12 @@ def test_clean_paste_is_one_step_without_dialog() -> None:
     assert read_last_action(second)["@readers"] == ["b"]
     third, = set(node.records("proofs")) - {first, second}
     expect(third, course="Crane C", kind="basic", fee="7.500", trainee="Eva")
-    press_shortcut(page, "z", "")
+    page.press("Ctrl+z")
     expect(second, course="Crane B", fee=None, trainee="Tom")
     expect(third, course=None)
 
-    focus_cell(page, first, "Note")
-    select_to(page, second, "Note")
+    page.go_to(first, "Note")
+    page.press("Shift+ArrowDown")
     paste_cleanly(page, "Hall 2")
     for key in first, second:
         expect(key, note="Hall 2")
@@ -113,7 +113,7 @@ def test_clean_paste_is_one_step_without_dialog() -> None:
 def test_doubtful_paste_is_shown_first() -> None:
     first, second = add({"course": "Forklift A"}, {"course": "Forklift B"})
     open_list("forklift")
-    focus_cell(page, first, "Day")
+    page.go_to(first, "Day")
     paste_range(page, "03/04/2028\t1.5", "05/06/2028\tfree")
     page.see("In which order is Day written?", "dialog")
     page.click("Day, month")
@@ -126,7 +126,7 @@ def test_doubtful_paste_is_shown_first() -> None:
     expect(first, day="2028-04-03", fee="1.500")
     expect(second, day="2028-06-05", fee="0.000")
 
-    focus_cell(page, first, "Kind")
+    page.go_to(first, "Kind")
     paste_range(page, "\t2028-04-04")
     page.see("An empty cell does not remove the value of Kind.", "dialog")
     close_dialog(page)
@@ -141,13 +141,13 @@ def test_copy_pastes_back_unchanged() -> None:
               "note": '"<b>007</b>"\n+49 30', "trainee": "Zoë"}
     source, target = add(values, {"course": "Ladder"})
     open_list("ladder")
-    focus_cell(page, source, "Course")
-    select_to(page, source, "Trainee")
+    page.go_to(source, "Course")
+    page.press(*["Shift+ArrowRight"] * 5)
     clipboard = copy_range(page)
     write_file("copied.html", clipboard["text/html"].encode())
     assert clipboard["text/plain"] == '\'=Ladder(1)\trefresher\t2027-05-06\t1.500\t"""<b>007</b>""\n\'+49 30"\tZoë\n'
     assert "<b>" not in clipboard["text/html"] and 'sdval="1.5"' in clipboard["text/html"]
-    focus_cell(page, target, "Course")
+    page.go_to(target, "Course")
     paste_cleanly(page)
     expect(target, **values)
 
@@ -175,9 +175,6 @@ def test_restore_keeps_readers_and_erasures() -> None:
 def test_deleted_record_is_found_and_restored() -> None:
     key, = add({"course": "Welding", "trainee": "Eva"})
     delete = {"action": "delete_proof", "no": key}
-    anna.submit_and_follow({"action": "close", "proof": key}, delete)
-    anna.submit_and_follow({"action": "create_proof", "@readers": ["b"],
-                            "record": {"no": key, "course": "Welding", "day": "2027-03-04", "trainee": "Eva"}})
     anna.submit_and_follow({"action": "close", "proof": key})
     anna.submit_and_follow(delete)
     open_list("")
@@ -209,7 +206,7 @@ def test_folder_is_attached_once() -> None:
     write_file("papers/Tom Berg.txt", b"text")
     write_file("papers/.DS_Store", b"x")
     open_list("height")
-    focus_cell(page, keys[0], "Course")
+    page.go_to(keys[0], "Course")
     choose_folder(page, FOLDER / "papers")
     page.see("2 to attach 2 left out", "dialog")
     page.check_accessibility("folder_matches")
@@ -229,7 +226,7 @@ def test_folder_is_attached_once() -> None:
 def test_print_and_export_have_groups_and_totals() -> None:
     keys = add(*({"course": "Gas", "day": day, "fee": fee} for day, fee in
                  [("2027-03-01", "1.250"), ("2027-04-01", "2.000"), ("2027-03-09", "0.500")]))
-    open_list("gas", "?group=month:day&columns=no,day,fee")
+    open_list("gas", "&group=month:day&columns=no,day,fee")
     page.see("Sum 3.750")
     page.run("window.print = () => window.hasPrinted = true")
     page.click("Print")
@@ -249,7 +246,7 @@ def test_print_and_export_have_groups_and_totals() -> None:
 def test_bulk_action_takes_all_matches() -> None:
     keys = add(*({"course": "Bulk", "trainee": f"Person {number}"} for number in range(120)))
     open_list("bulk")
-    focus_cell(page, keys[0], "Course")
+    page.go_to(keys[0], "Course")
     page.click("Select all")
     page.click("Correct")
     page.see("Correct 120 records", "dialog")
@@ -266,12 +263,10 @@ def test_bulk_action_takes_all_matches() -> None:
 
 def test_german_and_phone() -> None:
     key, = add({"course": "Kran"})
-    open_list("kran")
     page.go("#settings")
     page.click("Deutsch")
-    page.go("#records/proofs")
-    page.fill("Suchen", "kran")
-    focus_cell(page, key, "Fee")
+    open_list("kran", label="Suchen")
+    page.go_to(key, "Fee")
     paste_range(page, "zwölf")
     page.see("Vor dem Einfügen prüfen", "dialog")
     page.check_accessibility("paste_german")

@@ -3,19 +3,10 @@ each language of the page."""
 import json
 import pathlib
 
+from browser.cells import GridPage
 from browser.office import Page
 
-CONTROL = 2
 IS_PASTING = "!!document.querySelector('.pasting[aria-busy=true]')"
-PREVIEW = "dialog:has(.import)"
-
-
-def press_shortcut(page: Page, letter: str, command: str) -> None:
-    page.front()
-    page.browser.call("Browser.grantPermissions", permissions=["clipboardReadWrite", "clipboardSanitizedWrite"])
-    key = {"key": letter, "code": f"Key{letter.upper()}", "windowsVirtualKeyCode": ord(letter.upper())}
-    page.call("Input.dispatchKeyEvent", type="keyDown", modifiers=CONTROL, commands=[command], **key)
-    page.call("Input.dispatchKeyEvent", type="keyUp", modifiers=CONTROL, **key)
 
 
 def fill_clipboard(page: Page, text: str) -> None:
@@ -24,18 +15,18 @@ def fill_clipboard(page: Page, text: str) -> None:
     page.run(f"navigator.clipboard.writeText({json.dumps(text)})")
 
 
-def paste_range(page: Page, *rows: str) -> None:
+def paste_range(page: GridPage, *rows: str) -> None:
     """Presses Ctrl+V in the grid.  Tabs separate the cells of a row.  Without rows, the clipboard stays as it is.
     Returns when the rows are saved, or when a dialog is open."""
     if rows:
         fill_clipboard(page, "".join(f"{row}\r\n" for row in rows))
     page.run("window.hasPasted = false; addEventListener('paste', () => setTimeout(() => hasPasted = true), "
              "{once: true, capture: true})")
-    press_shortcut(page, "v", "paste")
+    page.press("Ctrl+v")
     page.wait("the paste", f"hasPasted && (!{IS_PASTING} || !!document.querySelector('dialog[open]'))")
 
 
-def paste_cleanly(page: Page, *rows: str) -> None:
+def paste_cleanly(page: GridPage, *rows: str) -> None:
     paste_range(page, *rows)
     assert not page.text("dialog"), page.text("dialog")
 
@@ -54,10 +45,10 @@ def save_preview(page: Page) -> None:
     page.wait("the end of the paste", f"!{IS_PASTING}")
 
 
-def copy_range(page: Page) -> dict[str, str]:
+def copy_range(page: GridPage) -> dict[str, str]:
     """Presses Ctrl+C in the grid, and returns the clipboard by media type."""
     fill_clipboard(page, "")
-    press_shortcut(page, "c", "copy")
+    page.press("Ctrl+c")
     page.wait("the clipboard", "navigator.clipboard.readText().then(Boolean)")
     return page.run("""navigator.clipboard.read({unsanitized: ["text/html"]}).then(async ([item]) => Object.fromEntries(
       await Promise.all(item.types.map(async (type) => [type, await (await item.getType(type)).text()]))))""")
