@@ -25,8 +25,6 @@ function listTasks(): GuideTask[] {
     {icon: "search", link: "#home", texts: tasks.correct},
     ...table ? [{icon: "table", link, texts: tasks.cells}, {icon: "filter", link, texts: tasks.filter},
       {icon: "approve", link, texts: tasks.several}] : [],
-    ...table ? [{icon: "filter", link, texts: tasks.filter},
-      {icon: "table", link, texts: tasks.several}] : [],
     ...table ? [{icon: "copy", link, texts: t.transferGuide.paste},
       {icon: "calendar", link, texts: t.transferGuide.restore},
       {icon: "paper", link, texts: t.transferGuide.folder}] : [],

@@ -142,7 +142,7 @@ function Record(props: Props & Found): VNode {
       {usable.filter((offer) => !isRare(offer)).toReversed().map(toButton)}
       {!exists && mayRestore &&
         <Button class="main" onClick={() => openRestore(record)}>{t.restore.restore}</Button>}
-      {usable.some(isRare) && <Menu label={t.navigation.more}>
+      {usable.some(isRare) && <Menu label={t.navigation.more} icon="dots" class="compact">
         {usable.filter(isRare).map(toButton)}
       </Menu>}
     </Heading>
