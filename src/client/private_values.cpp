@@ -63,6 +63,8 @@ PrivateValues PrivateValues::request(const CommonOptions& common, const std::str
 PrivateValues PrivateValues::from_answer(const Json& answer) {
     PrivateValues values;
     for (const auto& [digest, item] : members_of(member_of(answer, "private"))) {
+        if (item.find("organisations") != nullptr)
+            values.readers_[digest] = texts_of(item, "organisations");
         if (item.find("missing") != nullptr) {
             values.missing_[digest] = explain_missing_value(item);
             continue;
@@ -90,6 +92,20 @@ Json PrivateValues::reveal(const Json& value) const {
         const auto* disclosure = find(digest);
         return disclosure ? disclosure->value : make_marker(describe_missing(digest));
     });
+}
+
+std::optional<std::vector<std::string>> PrivateValues::find_readers(const Json& stored) const {
+    std::optional<std::vector<std::string>> common;
+    if (readers_.empty()) return common;
+    const auto text = base::write_json(stored);
+    for (const auto& digest : contract::find_digests(text)) {
+        const auto found = readers_.find(std::string{digest});
+        if (found == readers_.end()) continue;
+        if (!common) common = found->second;
+        std::erase_if(*common,
+                      [&](const auto& id) { return std::ranges::count(found->second, id) == 0; });
+    }
+    return common;
 }
 
 bool PrivateValues::has_undelivered() const {

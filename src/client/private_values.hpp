@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "client/common_options.hpp"
 #include "contract/disclosure.hpp"
@@ -46,6 +47,9 @@ class PrivateValues {
     [[nodiscard]] std::string describe_missing(const std::string& digest) const;
     /// Replaces each digest by its value, or as `mark_digests` does.
     [[nodiscard]] base::Json reveal(const base::Json& value) const;
+    /// Returns the organisations that can read all restricted values in `stored`, if it has any.
+    [[nodiscard]] std::optional<std::vector<std::string>> find_readers(
+        const base::Json& stored) const;
     [[nodiscard]] bool has_undelivered() const;
     /// Returns true if a value is not for the organisation of the caller.
     [[nodiscard]] bool has_withheld() const;
@@ -53,6 +57,7 @@ class PrivateValues {
   private:
     std::map<std::string, contract::Disclosure> disclosures_;  // by digest
     std::map<std::string, std::string> missing_;               // reasons by digest
+    std::map<std::string, std::vector<std::string>> readers_;  // by digest
 };
 
 }  // namespace client

@@ -8,6 +8,7 @@
 #include "api/records/record_filters.hpp"
 #include "api/request.hpp"
 #include "base/hash.hpp"
+#include "base/loose_json.hpp"
 #include "base/nearest.hpp"
 #include "base/percent.hpp"
 #include "client/client.hpp"
@@ -302,9 +303,13 @@ bool RecordReader::read_pages(const std::string& query, std::int64_t limit,
         for (const Json& record : list_of(page.answer, "records")) {
             if (!keys.insert(text_of(record, "key")).second) continue;
             const Json& stored = member_of(record, "value");
-            visit({text_of(record, "key"), stored,
-                   page.values.reveal(collection_.mark_erased(stored)),
-                   number_of(record, "height")});
+            ListedRecord listed{text_of(record, "key"), stored,
+                                page.values.reveal(collection_.mark_erased(stored)),
+                                number_of(record, "height")};
+            for (const auto& [name, member] : base::loose::members_or_none(stored))
+                if (auto readers = page.values.find_readers(member))
+                    listed.readers[name] = std::move(*readers);
+            visit(std::move(listed));
             if (std::ssize(keys) == limit) return Json{};
         }
         return std::move(page.answer);

@@ -3,6 +3,7 @@
 #pragma once
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -81,6 +82,8 @@ struct ListedRecord {
     /// `private`, `erased`, `deleted`, `not delivered by NAME` or `only for IDS`.
     base::Json value;
     std::int64_t height = 0;  // of its last change
+    /// For each member with restricted values: the organisations that can read all of them.
+    std::map<std::string, std::vector<std::string>> readers = {};
 };
 
 /// Reads one collection.  If it has private members, the reader signs in.  If the node refuses

@@ -6,6 +6,7 @@
 #include "client/argument_fields.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
+#include "client/organisations/value_readers.hpp"
 #include "ledger/actions.hpp"
 #include "wallet/random.hpp"
 
@@ -57,6 +58,7 @@ std::vector<std::string> seal_actions(const std::string& url, std::vector<Json>&
                                        ? *mistake
                                        : "Action " + std::to_string(i + 1) + ": " + *mistake);
         const auto& schema = functions.at(name).schema();
+        add_declared_readers(url, schema.document(), action);
         auto sealed = contract::seal(schema.document(), action, wallet::random_bytes, disclosures);
         if (!sealed) throw RefusedError{sealed.error()};
         if (const auto valid = schema.check(*sealed, "action"); !valid)

@@ -49,6 +49,8 @@ class ActionDescription {
     [[nodiscard]] bool takes_record() const { return verb_ == "create" || verb_ == "update"; }
 
     [[nodiscard]] FieldDescription describe_field(const std::string& path) const;
+    /// Returns what the contract says about `collection()`, for CollectionDescription, or null.
+    [[nodiscard]] const base::Json& collection_entry() const { return entry(collection_); }
 
     /// Returns the name of a generated action of the contract, or an empty text.
     [[nodiscard]] std::string find_action(const std::string& collection,

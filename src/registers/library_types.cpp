@@ -43,6 +43,8 @@ constexpr TypeSyntax kTypeScriptSyntax{
         "// Made by `jotchain contract types --typescript`.\n\n"
         "/** YYYY-MM-DD */\nexport type DateText = string;\n"
         "/** It has all its decimals, such as \"1.500\". */\nexport type DecimalText = string;\n"
+        "/** YYYY-MM-DDTHH:MM:SSZ, in UTC */\nexport type TimeText = string;\n"
+        "export type OrganisationId = string;\nexport type WalletId = string;\n"
         "/** A private value that is not revealed, or was erased. */\n"
         "export type Sealed = [{\"...\": string}] | [];\n",
     .alias = "\nexport type {} = {};\n",
@@ -63,6 +65,8 @@ constexpr TypeSyntax kPythonSyntax{
     .start = "\"\"\"Made by `jotchain contract types --python`.\"\"\"\nimport typing\n\n"
              "DateText: typing.TypeAlias = str  # YYYY-MM-DD\n"
              "DecimalText: typing.TypeAlias = str  # It has all its decimals, such as \"1.500\".\n"
+             "TimeText: typing.TypeAlias = str  # YYYY-MM-DDTHH:MM:SSZ, in UTC\n"
+             "OrganisationId: typing.TypeAlias = str\nWalletId: typing.TypeAlias = str\n"
              "Sealed: typing.TypeAlias = list[dict[typing.Literal[\"...\"], str]]  "
              "# not revealed, or erased\n",
     .alias = "\n{}: typing.TypeAlias = {}\n",

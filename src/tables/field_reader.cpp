@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "client/clock.hpp"
+#include "tables/registers/local_times.hpp"
 #include "tables/truth_values.hpp"
 #include "templates/catalog.hpp"
 #include "text/damaged_text.hpp"
@@ -49,12 +50,16 @@ FieldReader::FieldReader(const client::ArgumentField& field, const Settings& set
       is_birth_{is_birth_name(field.steps.back())},
       dates_{{this_year_ + (is_birth_ ? 0 : kYearsAheadMax), settings.date_order,
               find_hinted_order(settings.header)}},
+      zone_{settings.zone},
+      proposed_zone_{settings.proposed_zone},
       numbers_{settings.decimal_mark},
       has_exported_decimals_{settings.is_export && field.has_format(FormatKind::decimal)} {
     const Json* found = field.schema.find("type");
     const auto type = found != nullptr ? *found : Json{};
     if (type == Json{"string"}) kind_ = field.is_date() ? Kind::date : Kind::text;
     if (field.has_format(FormatKind::decimal)) kind_ = Kind::decimal;
+    if (field.has_format(FormatKind::instant)) kind_ = Kind::time;
+    if (client::find_party_kind(field.schema)) kind_ = Kind::verbatim;
     if (type == Json{"integer"}) kind_ = Kind::number;
     if (type == Json{"boolean"}) kind_ = Kind::truth_value;
 
@@ -87,6 +92,7 @@ void FieldReader::survey(const sheets::Cell& cell) {
     if (clean.empty()) return;
     if (has_date_value(cell) && day_of_date(cell.value) > "12") has_late_day_value_ = true;
     if (kind_ == Kind::date && cell.type != CellType::date) dates_.add(clean);
+    if (kind_ == Kind::time) survey_time(cell, clean);
     if (kind_ == Kind::number || kind_ == Kind::decimal) {
         numbers_.add(cell, clean);
         // An export has all decimals, and no further ones.
@@ -110,7 +116,37 @@ std::optional<Question> FieldReader::finish_survey() {
                                     "has numbers whose mark can separate thousands or decimals. "
                                     "Choose the mark of decimals with --decimal-mark."),
                         "decimal-mark", std::move(choices), has_exported_decimals_ ? "point" : ""};
+    if (!time_without_zone_.empty() && (!zone_ || !proposed_zone_.empty()))
+        return ask_for_time_zone();
     return std::nullopt;
+}
+
+void FieldReader::survey_time(const sheets::Cell& cell, const std::string& clean) {
+    const auto written = has_date_value(cell) ? std::string{cell.value} : clean;
+    const auto time = split_local_time(written);
+    dates_.add(time ? time->date : written);
+    if (time_without_zone_.empty() && (time ? !time->offset : looks_like_date(written)))
+        time_without_zone_ = written;
+}
+
+Question FieldReader::ask_for_time_zone() const {
+    Question question{make_remark("time_zone_of_times",
+                                  "has times without a zone. Name it with --time-zone, such as "
+                                  "Europe/Berlin, UTC or +01:00."),
+                      "time-zone",
+                      {},
+                      proposed_zone_};
+    if (!proposed_zone_.empty() && proposed_zone_ != "UTC")
+        question.choices.push_back({proposed_zone_});
+    question.choices.push_back({"UTC"});
+    for (auto& choice : question.choices) {
+        std::vector<Remark> ignored;
+        const auto& cell = time_without_zone_;
+        if (const auto read =
+                read_time({cell, cell}, cell, text::find_time_zone(choice.value), ignored))
+            choice.examples.push_back(cell + " = " + *read);
+    }
+    return question;
 }
 
 std::expected<std::string, Remark> FieldReader::read(const sheets::Cell& cell,
@@ -134,7 +170,8 @@ std::expected<std::string, Remark> FieldReader::read(const sheets::Cell& cell,
         case Kind::date: return read_date(cell, clean, warnings);
         case Kind::number: return read_number(cell, clean);
         case Kind::decimal: return read_decimal(cell, clean);
-        case Kind::list: return clean;
+        case Kind::time: return read_time(cell, clean, zone_, warnings);
+        case Kind::verbatim: return clean;
         case Kind::truth_value: {
             const auto value = read_truth_value(cell.type == CellType::text ? clean : cell.value);
             return value ? (*value ? "true" : "false") : clean;
@@ -149,6 +186,38 @@ std::expected<std::string, Remark> FieldReader::read(const sheets::Cell& cell,
                             "Format the column as text, and enter the id again.")};
     check_text(cell, clean, warnings);
     return exact;
+}
+
+std::expected<std::string, Remark> FieldReader::identify_party(
+    const std::string& text, client::PartyNames& parties, std::vector<Remark>& warnings) const {
+    using enum client::PartyMatch::Quality;
+    const auto kind =
+        kind_ == Kind::verbatim ? client::find_party_kind(field_.schema) : std::nullopt;
+    if (!kind || text.empty()) return text;
+    const auto& match = parties.find(*kind, text);
+    const std::string noun = kind == FormatKind::wallet ? "wallet" : "organisation";
+    const bool may_name = !field_.is_private && !match.name.empty();
+    const auto describe = [&](const char* code, const std::string& rest) {
+        auto remark = make_remark(code, rest);
+        remark.params.set("meant", match.name);
+        return remark;
+    };
+    switch (match.quality) {
+        case exact: break;
+        case doubtful:
+            warnings.push_back(describe(
+                "similar_party", may_name ? "is read as " + match.name + " (" + match.id + ")."
+                                          : "does not name one " + noun + " exactly."));
+            break;
+        case ambiguous:
+            return std::unexpected{
+                describe("ambiguous_party", "is the name of several " + noun + "s. Write the id.")};
+        case unknown:
+            return std::unexpected{describe(
+                "unknown_party", "is the id or name of no " + noun + '.' +
+                                     (may_name ? " Did you mean " + match.name + '?' : ""))};
+    }
+    return match.id;
 }
 
 std::expected<std::string, Remark> FieldReader::read_date(const sheets::Cell& cell,
@@ -172,6 +241,38 @@ std::expected<std::string, Remark> FieldReader::read_date(const sheets::Cell& ce
             "swapped_date", "may have its day and month swapped, because the spreadsheet "
                             "has recognised only some dates of the column."));
     return date->iso;
+}
+
+std::expected<std::string, Remark> FieldReader::read_time(const sheets::Cell& cell,
+                                                          const std::string& clean,
+                                                          const text::TimeZone& zone,
+                                                          std::vector<Remark>& warnings) const {
+    const auto refuse = [this](const char* code, const char* rest) {
+        return std::unexpected{make_remark(code, rest)};
+    };
+    constexpr const char* kNoTime = "must be a day and a time, such as 2027-12-31 14:30.";
+    const auto written = has_date_value(cell) ? std::string{cell.value} : clean;
+    const auto found = split_local_time(written);
+    const auto time = found.value_or(LocalTime{written});
+    if (time.date.contains(':') || !dates_.read(time.date)) return refuse("not_a_time", kNoTime);
+    const auto date = read_date({time.date, time.date, cell.type}, time.date, warnings);
+    if (!date) return date;
+    const auto day = contract::parse_date(*date);
+    if (!day || (!time.offset && !zone)) return refuse("not_a_time", kNoTime);
+    const auto local = (*day * contract::kSecondsPerDay) + time.seconds;
+    const auto instants =
+        time.offset ? std::vector{local - *time.offset} : text::list_instants(zone, local);
+    if (instants.empty())
+        return refuse("skipped_time", "does not exist, because the clocks were put forward.");
+    if (instants.size() > 1)
+        warnings.push_back(make_remark(
+            "repeated_time", "occurs twice, because the clocks were put back. The earlier "
+                             "one is saved. For the later one, add its offset."));
+    if (!found)
+        warnings.push_back(make_remark("no_time", "has no time of day, so midnight is saved."));
+    const auto instant = contract::write_instant(instants.front());
+    if (!instant) return refuse("not_a_time", kNoTime);
+    return *instant;
 }
 
 void FieldReader::check_date(const LocalDate& date, std::vector<Remark>& warnings) const {
@@ -274,9 +375,12 @@ std::string write_today() {
 }
 
 std::string read_local_spelling(const client::ArgumentField& field, const std::string& text) {
-    if (!field.has_format(FormatKind::date) && !field.has_format(FormatKind::decimal)) return text;
+    if (!field.has_format(FormatKind::date) && !field.has_format(FormatKind::decimal) &&
+        !field.has_format(FormatKind::instant))
+        return text;
     if (!base::is_utf8(text) || field.parse(text)) return text;
-    FieldReader reader{field, {0, "", std::nullopt, std::nullopt, write_today()}};
+    FieldReader reader{
+        field, {0, "", std::nullopt, std::nullopt, write_today(), false, find_machine_zone()}};
     const sheets::Cell cell{text, text};
     reader.survey(cell);
     if (reader.finish_survey()) return text;

@@ -8,10 +8,12 @@
 #include <vector>
 
 #include "client/argument_fields.hpp"
+#include "client/organisations/party_names.hpp"
 #include "sheets/rows.hpp"
 #include "tables/cell_checks.hpp"
 #include "tables/local_dates.hpp"
 #include "tables/local_numbers.hpp"
+#include "text/time_zones.hpp"
 
 namespace tables {
 
@@ -26,6 +28,8 @@ class FieldReader {
         std::optional<DecimalMark> decimal_mark;
         std::string today;  // YYYY-MM-DD
         bool is_export = false;
+        text::TimeZone zone = {};        // of times that name none
+        std::string proposed_zone = {};  // the name of `zone`, unless the user has chosen it
     };
     /// The field must outlive the reader.
     FieldReader(const client::ArgumentField& field, const Settings& settings);
@@ -37,16 +41,27 @@ class FieldReader {
     [[nodiscard]] std::expected<std::string, Remark> read(const sheets::Cell& cell,
                                                           std::vector<Remark>& warnings) const;
 
+    /// Turns the name of an organisation or a wallet, as `read` returns it, into its id.  Returns
+    /// the text itself if it is empty, or if the field has another type.
+    [[nodiscard]] std::expected<std::string, Remark> identify_party(
+        const std::string& text, client::PartyNames& parties, std::vector<Remark>& warnings) const;
+
     [[nodiscard]] const client::ArgumentField& field() const { return field_; }
     [[nodiscard]] bool is_text() const { return kind_ == Kind::text; }
     /// The message is the path of the field, followed by `rest`.
     [[nodiscard]] Remark make_remark(const char* code, const std::string& rest) const;
 
   private:
-    enum class Kind : std::uint8_t { text, date, number, decimal, truth_value, list };
+    enum class Kind : std::uint8_t { text, date, time, number, decimal, truth_value, verbatim };
 
     [[nodiscard]] std::expected<std::string, Remark> read_date(const sheets::Cell& cell,
                                                                const std::string& clean,
+                                                               std::vector<Remark>& warnings) const;
+    void survey_time(const sheets::Cell& cell, const std::string& clean);
+    [[nodiscard]] Question ask_for_time_zone() const;
+    [[nodiscard]] std::expected<std::string, Remark> read_time(const sheets::Cell& cell,
+                                                               const std::string& clean,
+                                                               const text::TimeZone& zone,
                                                                std::vector<Remark>& warnings) const;
     void check_date(const LocalDate& date, std::vector<Remark>& warnings) const;
     [[nodiscard]] std::expected<std::string, Remark> read_number(const sheets::Cell& cell,
@@ -61,7 +76,7 @@ class FieldReader {
     std::size_t column_;
     std::string today_;
     int this_year_;
-    Kind kind_ = Kind::list;
+    Kind kind_ = Kind::verbatim;  // a list, an organisation or a wallet
     bool is_id_ = false;
     bool is_birth_;
     bool is_prose_ = false;
@@ -69,6 +84,9 @@ class FieldReader {
     DateColumn dates_;
     bool has_late_day_value_ = false;  // a date of a workbook has a day above 12
     std::int64_t date_lead_ = 0;       // of a text: its dates and times, minus its other cells
+    text::TimeZone zone_;
+    std::string proposed_zone_;
+    std::string time_without_zone_;  // the first one of the column
     NumberColumn numbers_;
     bool has_exported_decimals_;  // all cells so far are written as an export writes them
     NumericIds ids_;
@@ -79,8 +97,9 @@ class FieldReader {
 /// Returns the day of this machine, as YYYY-MM-DD.
 std::string write_today();
 
-/// Converts a `date` or a `decimal` that is given alone, such as 29.02.2004 or 1,5.  Returns the
-/// text itself for other fields, and if there is any doubt.
+/// Converts a `date`, a `decimal` or a `time` that is given alone, such as 29.02.2004 or 1,5.  A
+/// time without a zone is in that of this machine.  Returns the text itself for other fields, and
+/// if there is any doubt.
 std::string read_local_spelling(const client::ArgumentField& field, const std::string& text);
 
 }  // namespace tables

@@ -10,16 +10,17 @@
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/organisations/staff.hpp"
-#include "client/organisations/value_readers.hpp"
 #include "client/outcome.hpp"
 #include "client/submitting/batches.hpp"
 #include "client/transactions.hpp"
 #include "contract/contract.hpp"
+#include "contract/disclosure.hpp"
 #include "tables/batch.hpp"
 #include "tables/record_search.hpp"
 #include "tables/registers/correction.hpp"
 #include "tables/registers/register_checker.hpp"
 #include "tables/registers/row_order.hpp"
+#include "tables/registers/running_numbers.hpp"
 #include "tables/row_checker.hpp"
 #include "tables/row_safeguards.hpp"
 
@@ -65,6 +66,8 @@ void check_in_parts(auto checker, const RowList& rows, const RowProgress& progre
     }
 }
 
+bool is_valid_row(const ImportRow& row) { return row.status != RowStatus::faulty; }
+
 bool has_reason_column(const ImportColumns& columns) {
     const auto* field = find_reason_field(columns.fields());
     return field != nullptr && !columns.columns_of(field->path).empty();
@@ -93,12 +96,13 @@ Import::Import(CommonOptions common, ImportSettings settings, const ImportFile& 
       url_{node_url(common_)},
       settings_{std::move(settings)},
       columns_{file.columns()},
-      sealer_{!has_reason_column(columns_)},
+      sealer_{url_, !has_reason_column(columns_)},
       journal_{std::move(journal)} {
     find_correction();
     prepare_sealer();
     NormalTexts texts{url_};
-    rows_ = file.read_rows(texts);
+    PartyNames parties{url_};
+    rows_ = file.read_rows(texts, &parties);
 }
 
 void Import::find_correction() {
@@ -142,15 +146,14 @@ void Import::preview(const std::string& wallet, const RowProgress& progress) {
 void Import::check_rows(const std::string& wallet, jose::Signer* signer,
                         const RowProgress& progress) {
     const auto function = get(url_, "/v1/functions/" + settings_.action);
-    const auto is_valid = [](const ImportRow& row) { return row.status != RowStatus::faulty; };
-    for (auto* row : select_rows(is_valid))
-        row->fingerprint = base::hex(base::sha256(wallet + base::write_json(row->action)));
-    refuse_duplicates(&ImportRow::fingerprint);
+    const RunningNumbers numbers{columns_.fields()};
+    identify_rows(wallet, numbers);
 
-    auto valid = select_rows(is_valid);
+    auto valid = select_rows(is_valid_row);
     DryRunner runner{common_, wallet, signer, sealer_};
     if (columns_.fields().description().takes_record() && settings_.correction.empty()) {
         order_by_references(columns_.fields(), valid);
+        numbers.put_unnumbered_last(valid);
         check_in_parts(RegisterChecker{runner, columns_, url_}, valid, progress);
     } else {
         check_in_parts(RowChecker{runner, columns_, settings_.correction}, valid, progress);
@@ -159,15 +162,16 @@ void Import::check_rows(const std::string& wallet, jose::Signer* signer,
     std::erase_if(collections, [&](const auto& name) { return runner.describe(name).is_hidden; });
     auto unknown = valid;
     for (const auto& collection : collections) {
-        std::erase_if(unknown,
-                      [](const auto* row) { return row->is_unsaved() || !row->record.empty(); });
+        std::erase_if(unknown, [&](const auto* row) {
+            return row->is_unsaved() || !row->record.empty() || numbers.is_unnumbered(*row);
+        });
         if (!unknown.empty())
             RecordSearch{runner.reader(collection), unknown}.mark_unchanged(settings_.action,
                                                                             wallet);
     }
     for (auto* row : valid) {
         // A function without collections is called for its events.
-        if (collections.empty() && is_valid(*row)) row->status = RowStatus::added;
+        if (collections.empty() && is_valid_row(*row)) row->status = RowStatus::added;
         if (row->is_unsaved() && !row->empty_field.empty())
             row->refuse({"missing", row->empty_field + " is missing.",
                          Json::object({{"field", row->empty_field}}),
@@ -175,9 +179,26 @@ void Import::check_rows(const std::string& wallet, jose::Signer* signer,
     }
     require_same_fields(url_, settings_.action, columns_.fields().schema());
     recognise_sent_rows(valid);
+    if (!settings_.adds_unnumbered &&
+        std::ranges::any_of(valid, [&](const auto* row) { return numbers.is_unnumbered(*row); })) {
+        const auto& name = columns_.fields().description().collection();
+        numbers.refuse_unnumbered(valid, runner.reader(name).collection().count);
+    }
     refuse_duplicates(&ImportRow::record);
     refuse_outdated_rows(runner, signer == nullptr);
     for (const auto& name : collections) warn_of_similar_keys(url_, name, valid);
+}
+
+void Import::identify_rows(const std::string& wallet, const RunningNumbers& numbers) {
+    const auto rows = select_rows(is_valid_row);
+    if (numbers.has_ranges())
+        numbers.add_range(rows, organisation_of(get(url_, "/v1/wallets/" + wallet)));
+    numbers.count_occurrences(rows);
+    for (auto* row : rows)
+        row->fingerprint =
+            base::hex(base::sha256(wallet + base::write_json(row->action) +
+                                   (row->occurrence > 0 ? std::to_string(row->occurrence) : "")));
+    refuse_duplicates(&ImportRow::fingerprint);
 }
 
 void Import::refuse_outdated_rows(DryRunner& runner, bool is_preview) {
@@ -254,7 +275,9 @@ void Import::send(jose::Signer& signer, const RowProgress& progress) {
     // reason can make a row too long.
     const bool has_grown = !settings_.readers.empty() || sealer_.has_reason();
     for (auto* row : has_grown ? select_rows(&ImportRow::is_unsaved) : RowList{}) {
-        if (!settings_.readers.empty()) add_further_readers(row->action, settings_.readers);
+        if (!settings_.readers.empty())
+            row->action.set(contract::kReadersArgument,
+                            Json::Array(settings_.readers.begin(), settings_.readers.end()));
         if (const auto sealed = sealer_.seal(row->action); !sealed)
             row->set_status(RowStatus::faulty, sealed.error());
     }

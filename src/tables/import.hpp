@@ -24,6 +24,7 @@
 namespace tables {
 
 class DryRunner;
+class RunningNumbers;
 
 struct ImportSettings {
     std::string action;
@@ -34,6 +35,8 @@ struct ImportSettings {
     bool allows_revert = false;
     std::vector<std::string> readers = {};   // further organisations for `private(owner)` values
     std::optional<std::string> reason = {};  // for all rows whose action takes one
+    /// Saves rows without a running number although the collection has records.
+    bool adds_unnumbered = false;
 };
 
 /// Returns the fields that the rows have for an action.  The name of a declared collection means
@@ -77,6 +80,8 @@ class Import {
     void prepare_sealer();
     /// Signs in with `signer`, if the node needs that to show private values.
     void check_rows(const std::string& wallet, jose::Signer* signer, const RowProgress& progress);
+    /// Makes each row faulty that only repeats an earlier one.
+    void identify_rows(const std::string& wallet, const RunningNumbers& numbers);
     void recognise_sent_rows(const RowList& rows);
     void refuse_outdated_rows(DryRunner& runner, bool is_preview);
     void refuse_duplicates(std::string ImportRow::* identity);

@@ -52,6 +52,17 @@ Remark describe_invalid_cell(const FieldReader& reader, bool is_blank, std::stri
     return remark;
 }
 
+void choose_time_zone(const ImportChoices& choices, FieldReader::Settings& settings) {
+    const bool is_chosen = !choices.time_zone.empty();
+    settings.zone = text::find_time_zone(is_chosen ? choices.time_zone : choices.own_time_zone);
+    if (!is_chosen && settings.zone) settings.proposed_zone = choices.own_time_zone;
+    if (is_chosen && !settings.zone)
+        throw ImportError{{"bad_choice",
+                           "--time-zone must be a name such as Europe/Berlin, UTC, or an offset "
+                           "such as +01:00.",
+                           Json::object({{"option", "time-zone"}, {"value", choices.time_zone}})}};
+}
+
 constexpr std::int64_t kSeparateWarningsMax = 3;
 
 /// Nobody reads a warning that stands in many rows.  If it is about the look of a whole column,
@@ -59,7 +70,7 @@ constexpr std::int64_t kSeparateWarningsMax = 3;
 void merge_frequent_warnings(std::vector<ImportRow>& rows) {
     constexpr std::array kColumnCodes{"became_date", "decimal_id",  "guessed_century", "last_zero",
                                       "lost_zeros",  "placeholder", "time_of_day",     "time_zone",
-                                      "percent",     "shown_code",  "unlikely_date"};
+                                      "percent",     "shown_code",  "unlikely_date",   "no_time"};
     std::map<std::pair<std::string, std::optional<std::size_t>>, std::int64_t> counts;
     for (const auto& row : rows)
         for (const auto& warning : row.warnings)
@@ -122,20 +133,31 @@ void ImportFile::survey_columns() {
         parse_import_choice<DecimalMark>("decimal-mark", choices_.decimal_mark, kDecimalMarkNames),
         write_today(),
         columns_.is_export()};
+    choose_time_zone(choices_, settings);
     for (std::size_t column = 0; column < header().size(); ++column) {
         const auto* field = columns_.fields().find(columns_.paths()[column]);
         if (field == nullptr || columns_.columns_of(field->path)[0] != column) continue;
         settings.column = column;
         settings.header = header()[column];
         Source source{{*field, settings}, columns_.columns_of(field->path)};
-        std::string joined;
-        for (const auto index : layout_.body())
-            if (const auto row = sheet_.rows[index]; !layout_.find_fault(row))
-                source.reader.survey(join_cells(row, source, joined));
-        if (auto question = source.reader.finish_survey())
-            questions_.push_back(std::move(*question));
+        if (auto question = survey(source)) questions_.push_back(std::move(*question));
         sources_.push_back(std::move(source));
     }
+    for (const auto& [field, column] : computed_columns_) {
+        settings.column = column;
+        settings.header = header()[column];
+        Source source{{field, settings}, {column}};
+        if (const auto question = survey(source); !question || !question->is_open())
+            computed_sources_.push_back(std::move(source));
+    }
+}
+
+std::optional<Question> ImportFile::survey(Source& source) const {
+    std::string joined;
+    for (const auto index : layout_.body())
+        if (const auto row = sheet_.rows[index]; !layout_.find_fault(row))
+            source.reader.survey(join_cells(row, source, joined));
+    return source.reader.finish_survey();
 }
 
 bool ImportFile::has_open_questions() const {
@@ -183,7 +205,8 @@ sheets::Cell ImportFile::join_cells(sheets::Row row, const Source& source,
     return {joined, joined};
 }
 
-std::vector<ImportRow> ImportFile::read_rows(client::NormalTexts& texts) const {
+std::vector<ImportRow> ImportFile::read_rows(client::NormalTexts& texts,
+                                             client::PartyNames* parties) const {
     if (const auto open = std::ranges::find_if(questions_, &Question::is_open);
         open != questions_.end())
         throw ImportError{open->remark};
@@ -203,11 +226,13 @@ std::vector<ImportRow> ImportFile::read_rows(client::NormalTexts& texts) const {
         if (columns_.is_export())
             rows[i].exported_revision = text::clean(find_cell(source_row, revision_column).shown);
         auto fault = find_shape_fault(source_row);
-        if (!fault) fault = make_action(source_row, texts, rows[i]);
-        if (fault)
+        if (!fault) fault = make_action(source_row, texts, parties, rows[i]);
+        if (fault) {
             rows[i].refuse(std::move(*fault));
-        else
-            warn_of_shape(source_row, rows[i]);
+            continue;
+        }
+        warn_of_shape(source_row, rows[i]);
+        read_computed_cells(source_row, rows[i]);
     }
     merge_frequent_warnings(rows);
     return rows;
@@ -236,7 +261,7 @@ std::optional<Remark> ImportFile::find_shape_fault(sheets::Row row) const {
 }
 
 std::optional<Remark> ImportFile::make_action(sheets::Row source_row, client::NormalTexts& texts,
-                                              ImportRow& row) const {
+                                              client::PartyNames* parties, ImportRow& row) const {
     client::ArgumentFields::Texts values;
     std::vector<const FieldReader*> readers;  // of `values`
     std::vector<const ArgumentField*> erased;
@@ -244,6 +269,8 @@ std::optional<Remark> ImportFile::make_action(sheets::Row source_row, client::No
     for (const auto& source : sources_) {
         const auto& field = source.reader.field();
         auto value = source.reader.read(join_cells(source_row, source, joined), row.warnings);
+        if (value && parties != nullptr)
+            value = source.reader.identify_party(*value, *parties, row.warnings);
         if (!value) return std::move(value.error());
         if (value->empty() && !field.is_required) continue;
         if (value->empty() && field.is_private && !field.parse("")) {
@@ -267,6 +294,16 @@ std::optional<Remark> ImportFile::make_action(sheets::Row source_row, client::No
         row.empty_field = field->path;
     }
     return std::nullopt;
+}
+
+void ImportFile::read_computed_cells(sheets::Row source_row, ImportRow& row) const {
+    for (const auto& [reader, columns] : computed_sources_) {
+        std::vector<Remark> ignored;
+        const auto read = reader.read(find_cell(source_row, columns[0]), ignored);
+        if (read && !read->empty())
+            row.computed.push_back({reader.field().steps.back(), columns[0],
+                                    reader.field().parse(*read).value_or(Json{*read})});
+    }
 }
 
 void ImportFile::warn_of_shape(sheets::Row source_row, ImportRow& row) const {

@@ -13,7 +13,9 @@
 #include <vector>
 
 #include "client/normal_texts.hpp"
+#include "client/organisations/party_names.hpp"
 #include "tables/field_reader.hpp"
+#include "tables/registers/computed_columns.hpp"
 #include "tables/sheet_choice.hpp"
 #include "tables/sheet_layout.hpp"
 
@@ -41,8 +43,10 @@ class ImportFile {
     [[nodiscard]] const std::vector<Question>& questions() const { return questions_; }
     [[nodiscard]] bool has_open_questions() const;
     /// Returns an action or a fault for each row of data.  `texts` may ask the node for keys.
+    /// Without `parties`, a cell must have the id of an organisation or a wallet, and not its name.
     /// Throws ImportError if a question is open.
-    [[nodiscard]] std::vector<ImportRow> read_rows(client::NormalTexts& texts) const;
+    [[nodiscard]] std::vector<ImportRow> read_rows(client::NormalTexts& texts,
+                                                   client::PartyNames* parties = nullptr) const;
 
     [[nodiscard]] FileFormat format() const;
     [[nodiscard]] int header_row() const { return sheet_.rows[header_index_].number(); }
@@ -61,6 +65,7 @@ class ImportFile {
         std::vector<std::size_t> columns;
     };
     void survey_columns();
+    std::optional<Question> survey(Source& source) const;
     [[nodiscard]] sheets::Cell find_cell(sheets::Row row, std::size_t column) const;
     /// The result may refer to `joined`.
     [[nodiscard]] sheets::Cell join_cells(sheets::Row row, const Source& source,
@@ -68,7 +73,9 @@ class ImportFile {
     [[nodiscard]] std::optional<Remark> find_shape_fault(sheets::Row row) const;
     [[nodiscard]] std::optional<Remark> make_action(sheets::Row source_row,
                                                     client::NormalTexts& texts,
+                                                    client::PartyNames* parties,
                                                     ImportRow& row) const;
+    void read_computed_cells(sheets::Row source_row, ImportRow& row) const;
     void warn_of_shape(sheets::Row source_row, ImportRow& row) const;
 
     sheets::Sheet sheet_;
@@ -78,6 +85,8 @@ class ImportFile {
     SheetLayout layout_;
     client::ArgumentFields erasable_fields_;  // no private field and no reason is required
     std::vector<Source> sources_;             // of the fields that have a column
+    std::vector<ComputedColumn> computed_columns_ = find_computed_columns(columns_);
+    std::vector<Source> computed_sources_;  // of those that can be read without a question
     std::vector<Question> questions_;
     std::vector<RowNote> notes_;
 };

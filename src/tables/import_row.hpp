@@ -20,11 +20,21 @@ struct RowReceipt {
     std::int64_t height = 0;  // 0: no block is known yet
 };
 
+/// The cell for a member that the contract computes.  It is compared, and never saved.
+struct ComputedCell {
+    std::string member;
+    std::size_t column = 0;
+    base::Json value;
+};
+
 /// A row of an imported file, and what becomes of it.
 struct ImportRow {
     int number = 0;
     base::Json action;        // has private values in plain
     std::string fingerprint;  // is the same for rows with the same wallet, action and values
+    /// How many earlier rows have the same values.  Only rows without a running number can.
+    std::int64_t occurrence = 0;
+    std::vector<ComputedCell> computed;
     /// A required private field whose cell is empty.  An export shows an erased value in this way,
     /// so the row is faulty only if it would change something.
     std::string empty_field;

@@ -36,6 +36,8 @@ PreviewOptions read_preview_options(const Json& json) {
     choices.encoding = text("encoding");
     choices.date_order = text("date_order");
     choices.decimal_mark = text("decimal_mark");
+    choices.time_zone = text("time_zone");
+    choices.own_time_zone = text("own_time_zone");
     if (const Json* row = json.find("header_row")) choices.header_row = read_preview_number(*row);
     if (json.find("maps")) choices.maps = client::texts_of(json, "maps");
     if (json.find("joins")) choices.joins = client::texts_of(json, "joins");
@@ -53,6 +55,7 @@ PreviewOptions read_preview_options(const Json& json) {
             choices.left_out.insert(read_preview_number(row));
     options.settings.allows_revert = flag("allow_revert");
     options.settings.restores_erased = flag("restore_erased");
+    options.settings.adds_unnumbered = flag("add_unnumbered");
     options.checks = flag("check");
     return options;
 }
@@ -96,10 +99,11 @@ Json::Array describe_value_changes(const std::vector<ValueChange>& changes) {
 
 std::optional<PreviewOptions> parse_preview_options(std::string_view text) {
     const auto json = base::parse_json(text);
-    if (!json || !base::has_members(*json, {},
-                                    {"allow_revert", "check", "date_order", "decimal_mark", "edits",
-                                     "encoding", "header_row", "joins", "left_out", "maps",
-                                     "restore_erased", "sheet"}))
+    if (!json ||
+        !base::has_members(*json, {},
+                           {"add_unnumbered", "allow_revert", "check", "date_order", "decimal_mark",
+                            "edits", "encoding", "header_row", "joins", "left_out", "maps",
+                            "own_time_zone", "restore_erased", "sheet", "time_zone"}))
         return std::nullopt;
     try {
         return read_preview_options(*json);
@@ -162,6 +166,7 @@ Json describe_checked_row(const ImportRow& row, std::vector<std::string> cells,
     if (!row.record.empty()) json.set("record", row.record);
     if (!row.changes.empty()) json.set("changes", describe_value_changes(row.changes));
     if (row.only_assigns) json.set("only_assigns", true);
+    if (row.occurrence > 0) json.set("occurrence", row.occurrence);
     if (row.level > 0) json.set("level", row.level);
     json.set("gas", row.gas);
     return json;

@@ -7,6 +7,7 @@
 #include "contract/disclosure.hpp"
 #include "registers/collection_description.hpp"
 #include "registers/differences/schema_members.hpp"
+#include "registers/reader_sources.hpp"
 
 namespace api {
 
@@ -15,13 +16,22 @@ using base::Json;
 
 namespace {
 
+/// Clients add such a reader without asking their user.
+bool adds_reader(const Json& earlier, const Json& params) {
+    const auto known = registers::read_reader_sources(earlier);
+    return std::ranges::any_of(registers::read_reader_sources(params), [&](const auto& source) {
+        return std::ranges::count(known, source) == 0;
+    });
+}
+
 /// A restricted argument that is gone counts if a new one could be the same under another name.
 Json::Array compare_readers(const Json& earlier, const Json& params) {
     const auto before = registers::list_schema_members(&earlier);
     const auto after = registers::list_schema_members(&params);
     const bool was_restricted = contract::has_readers_argument(earlier);
+    const bool is_widened = !contract::has_readers_argument(params) || adds_reader(earlier, params);
     const auto is_open = [&](const registers::SchemaMember& member) {
-        return !member.is_private || (was_restricted && !contract::has_readers_argument(params));
+        return !member.is_private || (was_restricted && is_widened);
     };
     const bool may_be_renamed = was_restricted && std::ranges::any_of(after, [&](const auto& item) {
                                     return !before.contains(item.first) && is_open(item.second);

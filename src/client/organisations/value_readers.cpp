@@ -9,13 +9,17 @@
 
 #include "api/functions/opened_arguments.hpp"
 #include "base/loose_json.hpp"
+#include "base/percent.hpp"
 #include "client/argument_fields.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/organisations/staff.hpp"
+#include "contract/contract.hpp"
 #include "contract/disclosure.hpp"
 #include "ledger/actions.hpp"
 #include "ledger/organisations/record_lists.hpp"
+#include "registers/reader_sources.hpp"
+#include "registers/schema.hpp"
 
 namespace client {
 
@@ -50,6 +54,32 @@ void refuse_new_readers(const std::string& url, const std::string& name, const J
         name)};
 }
 
+/// A digest counts too, because a contract cannot tell it from a new value.
+bool has_private_arguments(const Json& params, const Json& action) {
+    bool is_found = false;
+    registers::rewrite_value({params}, action, [&](const registers::SchemaPart& part, Json& value) {
+        is_found = is_found || (part.is_sealed && value != Json{Json::Array{}});
+        return !is_found && !part.is_sealed;
+    });
+    return is_found;
+}
+
+/// Returns an empty text if the source names nobody.
+std::string find_declared_reader(const std::string& url, const registers::ReaderSource& source,
+                                 const Json& action) {
+    if (const auto* named = registers::find_argument(action, source.argument).string())
+        return *named;
+    const Json& key = registers::find_argument(action, source.key);
+    const auto text = key.string() != nullptr ? *key.string() : base::write_json(key);
+    if (key.is_null() || !contract::is_name(source.collection) || !contract::is_record_key(text))
+        return {};
+    const auto page =
+        get(url, "/v1/records/" + source.collection + "?key=" + base::percent_encode(text));
+    const auto& records = list_of(page, "records");
+    return records.empty() ? ""
+                           : loose::text_or_empty(member_of(records[0], "value"), source.member);
+}
+
 std::string describe_call_readers(const std::string& url, const Json& wallet, const Json& action) {
     std::vector<std::string> names;
     for (const auto& id : list_call_readers(wallet, action))
@@ -67,6 +97,14 @@ void add_further_readers(Json& action, const std::vector<std::string>& further) 
     for (const auto& id : further)
         if (std::ranges::count(readers, Json{id}) == 0) readers.emplace_back(id);
     action.set(kReadersArgument, std::move(readers));
+}
+
+void add_declared_readers(const std::string& url, const Json& params, Json& action) {
+    const auto sources = registers::read_reader_sources(params);
+    if (sources.empty() || !has_private_arguments(params, action)) return;
+    for (const auto& source : sources)
+        if (const auto id = find_declared_reader(url, source, action); !id.empty())
+            add_further_readers(action, {id});
 }
 
 void check_receiving_node(const std::string& url, const Json& wallet,
@@ -118,9 +156,11 @@ std::vector<std::string> choose_readers(const std::string& url, const jose::Sign
             choice.further.empty())
             continue;
         add_further_readers(action, choice.further);
-        restricted.push_back(action);
-        auto& sentence = sentences[known->first + base::write_json(*action.find(kReadersArgument))];
-        if (sentence.empty()) sentence = describe_call_readers(url, wallet, action);
+        // Sealing adds the declared readers.  An idempotency key must not depend on a record.
+        Json& call = restricted.emplace_back(action);
+        add_declared_readers(url, known->second.schema().document(), call);
+        auto& sentence = sentences[known->first + base::write_json(*call.find(kReadersArgument))];
+        if (sentence.empty()) sentence = describe_call_readers(url, wallet, call);
     }
     if (sentences.empty() && !choice.further.empty())
         throw UsageError{"--readers needs an action with `private(owner)` values. Leave it out."};

@@ -17,6 +17,10 @@ struct ReaderChoice {
 /// Adds the further readers to the argument `@readers` of a call.
 void add_further_readers(base::Json& action, const std::vector<std::string>& further);
 
+/// Adds the readers that the function with the schema `params` takes from its arguments and from
+/// stored records, if the call has a private value.
+void add_declared_readers(const std::string& url, const base::Json& params, base::Json& action);
+
 /// Throws RefusedError if the call has `@readers`, and the node belongs to none of its readers.  A
 /// node would refuse the values too, but only after it has seen them.  `wallet` is the node's
 /// description of the sender.

@@ -15,8 +15,9 @@ using base::Json;
 namespace {
 
 /// A type with a format comes before the one that takes all other schemas of its JSON type.
-constexpr std::array kValueTypes{&kBooleanType, &kIntegerType, &kDateType,  &kDecimalType,
-                                 &kTextType,    &kListType,    &kObjectType};
+constexpr std::array kValueTypes{&kBooleanType, &kIntegerType,      &kDateType,   &kDecimalType,
+                                 &kInstantType, &kOrganisationType, &kWalletType, &kTextType,
+                                 &kListType,    &kObjectType};
 
 std::string describe_file_limits(const contract::FileLimits& limits) {
     auto text = " of at most " + contract::write_exact_size(limits.bytes_max);

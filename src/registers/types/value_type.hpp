@@ -61,10 +61,13 @@ extern const ValueType kAnyType;  // `value`
 extern const ValueType kBooleanType;
 extern const ValueType kDateType;
 extern const ValueType kDecimalType;
+extern const ValueType kInstantType;  // `time`
 extern const ValueType kIntegerType;
 extern const ValueType kListType;
 extern const ValueType kObjectType;
+extern const ValueType kOrganisationType;
 extern const ValueType kTextType;  // also a key, a reference or a choice
+extern const ValueType kWalletType;
 
 /// For a private member, this is the type of its plain value.
 struct MemberType {

@@ -23,6 +23,10 @@ TEST(ValueType, reads_describes_and_compares_its_own_example) {
              {R"({"type":"integer","minimum":3,"maximum":5})", "int(3..5)", "4", "4"},
              {R"({"type":"string","format":"date"})", "date", "2027-03-01", R"("2027-03-01")"},
              {R"({"type":"string","format":"decimal:2"})", "decimal(2)", "-1.5", R"("-1.50")"},
+             {R"({"type":"string","format":"instant"})", "time", "2027-03-01T09:30:00Z",
+              R"("2027-03-01T09:30:00Z")"},
+             {R"({"type":"string","format":"organisation"})", "organisation", "mill", R"("mill")"},
+             {R"({"type":"string","format":"wallet"})", "wallet", "x", R"("x")"},
              {R"({"type":"string","format":"ref:tools"})", "ref tools", "T1", R"("T1")"},
              {R"({"type":"string","minLength":6,"maxLength":9})", "string(6..9)", "123456",
               R"("123456")"}}) {

@@ -4,17 +4,20 @@
 #include <algorithm>
 #include <span>
 
+#include "base/loose_json.hpp"
 #include "client/client.hpp"
 #include "client/files/file_arguments.hpp"
 #include "client/private_values.hpp"
 #include "contract/disclosure.hpp"
 #include "contract/formats.hpp"
+#include "registers/reader_sources.hpp"
 #include "registers/schema.hpp"
 #include "tables/record_comparison.hpp"
 
 namespace tables {
 
 using namespace client;
+namespace loose = base::loose;
 using base::Json;
 using registers::kRecordArgument;
 using registers::kRevisionArgument;
@@ -101,6 +104,45 @@ void remove_blank_files(const ArgumentField& field, Json& action) {
     action.set(kRecordArgument, std::move(record));
 }
 
+bool changes_readers(const ArgumentFields& update, const Json& current, const Json& action) {
+    const auto sources = registers::read_reader_sources(update.schema().document());
+    return std::ranges::any_of(sources, [&](const registers::ReaderSource& source) {
+        const auto member = source.argument.substr(source.argument.find('.') + 1);
+        return source.argument.contains('.') && registers::find_argument(action, source.argument) !=
+                                                    registers::find_argument(current, member);
+    });
+}
+
+/// A value has the readers of the call that has brought it, so new readers need it again.
+void repeat_private_values(const ArgumentFields& update, const Json& current, Json& action) {
+    auto record = member_of(action, kRecordArgument);
+    const auto removed = loose::list_texts(record, contract::kRemoveFilesMember);
+    for (const auto& [name, schema] : registers::list_member_schemas(find_record_schema(update)))
+        if (const Json* stored = current.find(name);
+            stored != nullptr && *stored != Json{Json::Array{}} && holds_private_values(schema) &&
+            record.find(name) == nullptr && std::ranges::count(removed, name) == 0)
+            record.set(name, *stored);
+    action.set(kRecordArgument, std::move(record));
+}
+
+/// The values that the action replaces decide, or else all private values of the record.
+void keep_readers(const Json& current, Json& action) {
+    auto members = loose::members_or_none(current, contract::kReadersArgument);
+    const auto stays = [&](const base::JsonMember& member) {
+        return member_of(action, kRecordArgument).find(member.name) == nullptr;
+    };
+    if (!std::ranges::all_of(members, stays)) std::erase_if(members, stays);
+    if (members.empty()) return;
+    auto readers = loose::items_or_none(members.front().value);
+    std::erase_if(readers, [&](const Json& id) {
+        return id == loose::member_or_null(current, "owner") ||
+               std::ranges::any_of(members, [&](const base::JsonMember& member) {
+                   return std::ranges::count(loose::items_or_none(member.value), id) == 0;
+               });
+    });
+    if (!readers.empty()) action.set(contract::kReadersArgument, std::move(readers));
+}
+
 }  // namespace
 
 const Json* find_given_value(const ArgumentField& field, const Json& given) {
@@ -120,8 +162,11 @@ ArgumentFields require_only_key(const ArgumentFields& fields) {
 
 std::string find_record_key(const ArgumentFields& fields, const Json& action) {
     Json::Array parts;
-    for (const auto& name : fields.description().key())
-        parts.push_back(member_of(member_of(action, kRecordArgument), name));
+    for (const auto& name : fields.description().key()) {
+        const Json* part = member_of(action, kRecordArgument).find(name);
+        if (part == nullptr) return {};
+        parts.push_back(*part);
+    }
     return parts.size() == 1 ? write_cell(parts.front()) : contract::key_of_parts(parts);
 }
 
@@ -135,6 +180,11 @@ std::map<std::string, Json> read_current_records(RecordReader& reader,
         for (const auto& [name, stored] : members_of(record.stored))
             if (member_of(record.value, name).find("...") != nullptr)
                 record.value.set(name, stored);
+        auto readers = Json::object();
+        for (const auto& [name, ids] : record.readers)
+            readers.set(name, Json::Array(ids.begin(), ids.end()));
+        if (!record.readers.empty())
+            record.value.set(contract::kReadersArgument, std::move(readers));
         records.emplace(std::move(record.key), std::move(record.value));
     });
     return records;
@@ -171,6 +221,10 @@ std::expected<Correction, std::string> make_correction(const ArgumentFields& upd
         else
             erase_nested_member(action, field.steps);
     }
+    if (changes_readers(update, current, action))
+        repeat_private_values(update, current, action);
+    else if (contract::has_readers_argument(update.schema().document()))
+        keep_readers(current, action);
     for (const auto& field : update.fields())
         if (const Json* value = field.find_in(action); value != nullptr && has_digests(*value))
             return std::unexpected{field.path + " is private, and you cannot read it. So a " +

@@ -17,11 +17,13 @@ namespace tables {
 /// fields of any other action as they are.
 client::ArgumentFields require_only_key(const client::ArgumentFields& fields);
 
-/// Returns the key of the record in a generated `create` or `update`.
+/// Returns the key of the record in a generated `create` or `update`.  It is empty if the contract
+/// is to give a running number.
 std::string find_record_key(const client::ArgumentFields& fields, const base::Json& action);
 
 /// Returns those of the records that exist, by key.  A private value is in plain, a digest if the
-/// reader cannot show it, or `[]` if it was erased.
+/// reader cannot show it, or `[]` if it was erased.  A record with restricted values also gets
+/// the member `@readers`, which has their readers by member.
 std::map<std::string, base::Json> read_current_records(client::RecordReader& reader,
                                                        const std::vector<std::string>& keys);
 
@@ -36,7 +38,8 @@ struct Correction {
 
 /// Makes an action of `update` that writes the values in `given` to the record `current`.  The
 /// fields in `blank` are removed, unless they are private or have a default.  A revision in
-/// `given` remains.  The error names the field.
+/// `given` remains.  A new private value gets the readers of the old one.  If a member that names a
+/// reader changes, all private values are submitted again instead.  The error names the field.
 std::expected<Correction, std::string> make_correction(const client::ArgumentFields& update,
                                                        const base::Json& current,
                                                        const base::Json& given,

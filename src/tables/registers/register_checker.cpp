@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tables/registers/register_checker.hpp"
 
+#include "base/loose_json.hpp"
 #include "client/client.hpp"
+#include "tables/registers/computed_columns.hpp"
 #include "tables/registers/correction.hpp"
 #include "tables/registers/row_order.hpp"
 #include "tables/registers/row_sealer.hpp"
@@ -33,7 +35,7 @@ void RegisterChecker::check(const RowList& rows) {
     RowList unsaved;
     for (std::size_t i = 0; i < rows.size(); ++i) {
         auto& row = *rows[i];
-        row.record = collection + '/' + keys[i];
+        if (!keys[i].empty()) row.record = collection + '/' + keys[i];
         if (const auto found = records.find(keys[i]); found != records.end())
             compare(row, found->second);
         else
@@ -64,6 +66,9 @@ void RegisterChecker::try_rows(const RowList& rows) {
     for (std::size_t i = 0; i < rows.size(); ++i) {
         rows[i]->gas = effects[i].gas;
         if (const auto& why = effects[i].refusal) refuse(*rows[i], *why);
+        for (const auto& change : effects[i].changes)
+            if (change.collection == columns_.fields().description().collection())
+                warn_of_computed_cells(*rows[i], change.after);
     }
 }
 
@@ -79,7 +84,14 @@ void RegisterChecker::compare(ImportRow& row, const Json& current) const {
     if (!correction) return refuse(row, correction.error());
     warn_of_emptied_cells(row, current);
     auto difference = compare_records(current, correction->after, correction->after);
-    if (difference.changes.empty()) return row.set_status(RowStatus::unchanged, {});
+    // A cell with the stored result comes from an export, and nobody has edited it.
+    std::erase_if(row.computed, [&](const ComputedCell& cell) {
+        return cell.value == base::loose::member_or_null(current, cell.member);
+    });
+    if (difference.changes.empty()) {
+        warn_of_computed_cells(row, current);
+        return row.set_status(RowStatus::unchanged, {});
+    }
     if (update_.description().verb() != "update")
         return refuse(row, row.record + " exists with other values, and its contract allows no " +
                                "corrections. The row changes " + difference.members + '.');

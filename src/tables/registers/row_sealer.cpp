@@ -10,6 +10,7 @@
 #include "base/loose_json.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
+#include "client/organisations/value_readers.hpp"
 #include "contract/formats.hpp"
 #include "registers/schema.hpp"
 #include "text/normal_form.hpp"
@@ -70,14 +71,15 @@ void RowSealer::set_reason(const std::string& text) {
 std::expected<SealedAction, std::string> RowSealer::seal(const Json& plain) const {
     const auto& schema = functions_.at(text_of(plain, "action")).schema();
     const auto* field = find_reason(plain);
-    if (field == nullptr || (!has_reason() && !field->is_required))
-        return SealedAction::seal(schema, plain);
-    constexpr std::int64_t kPlaceholderMax = 1'000;
-    const auto length = std::clamp<std::int64_t>(
-        base::loose::number_or(field->schema, "minLength", 1), 1, kPlaceholderMax);
     auto action = plain;
-    field->set_in(action,
-                  has_reason() ? reason_ : std::string(static_cast<std::size_t>(length), '?'));
+    if (field != nullptr && (has_reason() || field->is_required)) {
+        constexpr std::int64_t kPlaceholderMax = 1'000;
+        const auto length = std::clamp<std::int64_t>(
+            base::loose::number_or(field->schema, "minLength", 1), 1, kPlaceholderMax);
+        field->set_in(action,
+                      has_reason() ? reason_ : std::string(static_cast<std::size_t>(length), '?'));
+    }
+    add_declared_readers(url_, schema.document(), action);
     return SealedAction::seal(schema, action);
 }
 

@@ -3,6 +3,7 @@
 #include <expected>
 #include <map>
 #include <string>
+#include <utility>
 
 #include "base/json.hpp"
 #include "client/argument_fields.hpp"
@@ -16,7 +17,9 @@ namespace tables {
 /// it is no part of a fingerprint, and an import that continues with another reason repeats no row.
 class RowSealer {
   public:
-    explicit RowSealer(bool shares_reason) : shares_reason_{shares_reason} {}
+    /// The node at `url` has the records that name readers.
+    RowSealer(std::string url, bool shares_reason)
+        : url_{std::move(url)}, shares_reason_{shares_reason} {}
 
     /// Throws RefusedError if the function gives a sign-off.
     void add_function(const client::ArgumentFields& fields);
@@ -31,6 +34,7 @@ class RowSealer {
     [[nodiscard]] std::expected<SealedAction, std::string> seal(const base::Json& plain) const;
 
   private:
+    std::string url_;
     bool shares_reason_;
     std::map<std::string, client::ArgumentFields> functions_;  // by name
     std::string reason_;

@@ -8,10 +8,12 @@
 #include "client/errors.hpp"
 #include "client/files/file_arguments.hpp"
 #include "client/normal_texts.hpp"
+#include "client/organisations/party_names.hpp"
 #include "client/records.hpp"
 #include "client/sealing.hpp"
 #include "jose/jws.hpp"
 #include "ledger/actions.hpp"
+#include "log/notes.hpp"
 #include "registers/action_description.hpp"
 #include "tables/field_reader.hpp"
 #include "tables/registers/correction.hpp"
@@ -20,6 +22,24 @@ namespace tables {
 
 using namespace client;
 using base::Json;
+
+namespace {
+
+/// No preview follows, so a name must be exact.  Throws RefusedError.
+std::string identify_typed_party(const ArgumentField& field, const std::string& text,
+                                 PartyNames& parties) {
+    if (!find_party_kind(field.schema) || !base::is_utf8(text)) return text;
+    const FieldReader reader{field, {0, "", std::nullopt, std::nullopt, write_today()}};
+    std::vector<Remark> doubts;
+    const auto id = reader.identify_party(text, parties, doubts);
+    if (!id) throw RefusedError{id.error().message};
+    if (!doubts.empty() && *id != text)
+        throw RefusedError{doubts[0].message + " To confirm that, write the id or the exact name."};
+    for (const auto& doubt : doubts) logging::write_note("warning: " + doubt.message);
+    return *id;
+}
+
+}  // namespace
 
 Json read_named_action(const CommonOptions& common, const std::string& name,
                        const std::vector<std::string>& arguments, bool is_verbatim,
@@ -38,6 +58,7 @@ Json read_named_action(const CommonOptions& common, const std::string& name,
     const auto fields = ArgumentFields::request(node_url(common), name);
     if (fields.description().verb() == "update") update = PartialUpdate{fields};
     ArgumentFields::Texts values;
+    PartyNames parties{node_url(common)};
     for (auto& [path, text] : files.replace_paths(fields, texts)) {
         const auto* field = fields.find(path);
         if (field && update && text.empty() && !field->is_required) {
@@ -50,6 +71,7 @@ Json read_named_action(const CommonOptions& common, const std::string& name,
         // A text that fits its field as it is may be a stored key, so it is normalised later.
         if (field && !is_verbatim && !field->parse(text))
             text = read_local_spelling(*field, normal_text(*field, text));
+        if (field && !is_verbatim) text = identify_typed_party(*field, text, parties);
         values.emplace_back(path, text);
     }
     auto action = require_only_key(fields).make_action(values);

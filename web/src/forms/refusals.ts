@@ -30,6 +30,7 @@ function wordReason(subject: string, {code, values = {}, message = ""}: Refusal)
     case "organisation_unknown": return t.register.unknownOrganisation(subject);
     case "wallet_unknown": return t.register.unknownWallet(subject);
     case "readers_changed": return t.register.readersChanged(subject);
+    case "member_replaced": return t.register.isReplaced(subject);
     default: return asSentence(values.reason ? `${subject} ${values.reason}` : message);
   }
 }

@@ -19,7 +19,9 @@ import type {Source} from "./source";
 const TYPING_PAUSE_MS = 500;
 const RISKS = new Map<string | undefined, Risk>(
   [["restores_erased", "restore"], ["reverts", "revert"], ["may_revert", "revert"],
-    ["conflict", "revert"], ["was_deleted", "revert"]]);
+    ["conflict", "revert"], ["was_deleted", "revert"], ["no_number", "unnumbered"]]);
+/** These warn of cells that are ignored, so they also matter if the row changes nothing. */
+const IGNORED_CELLS = new Set(["keeps_private", "computed_differs"]);
 
 /** In the phase "waiting", the wallet has pending transactions, which dry runs would not see. */
 type Phase = "checking" | "waiting" | "checked" | "sending" | "saved" | "final";
@@ -176,6 +178,7 @@ export class Job {
       ...this.source.options, check: true, edits: [...this.#edits.values()],
       left_out: this.rows.value.filter((row) => row.isLeftOut).map((row) => row.number),
       allow_revert: this.allowed.has("revert"), restore_erased: this.allowed.has("restore"),
+      add_unnumbered: this.allowed.has("unnumbered"),
     };
     const onProgress = (done: number) => this.checkedRows.value = done;
     const {layout, rows} = await poll(signal,
@@ -202,7 +205,7 @@ export class Job {
     for (const row of rows) {
       const {status, fault, warnings, earlierReceipt} = row.finding;
       const remarks = fault ? [fault] : (isChange(row.finding) ||
-        warnings?.some(({code}) => code === "keeps_private")) && warnings;
+        warnings?.some(({code}) => IGNORED_CELLS.has(code))) && warnings;
       const isSaved = !!earlierReceipt && !isDuplicate(row.finding);
       row.status = status;
       row.remark = remarks ? describeRow(remarks, row.finding, this.source) : undefined;

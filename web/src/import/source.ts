@@ -46,7 +46,8 @@ export class Source {
       if (path && columns.length > 1) joins.push(`${columns.join("+")}=${path}`);
       else maps.push(...columns.map((column) => `${column}=${path}`));
     }
-    return {...this.#options, maps, joins};
+    const {timeZone} = new Intl.DateTimeFormat().resolvedOptions();
+    return {own_time_zone: timeZone, ...this.#options, maps, joins};
   }
 
   findField(path: unknown): Field | undefined {

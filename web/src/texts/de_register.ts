@@ -109,6 +109,7 @@ const texts: RegisterTexts = {
       "der Eintrag gerade geändert. Sehen Sie ihn an, und versuchen Sie es noch einmal.",
     numberRefused: "Diese laufende Nummer lässt sich nicht wählen. Ohne sie wird die nächste vergeben.",
     isNotAddressed: "Dieser Eintrag ist nicht an Ihre Organisation gerichtet.",
+    isReplaced: (label) => `„${label}“ wurde ersetzt und nimmt keine neuen Werte an.`,
     isForeign: "Dieser Eintrag gehört einer anderen Organisation.",
     hasChanged: "Jemand hat diesen Eintrag gerade geändert. Prüfen Sie ihn und versuchen Sie es erneut.",
     notSaved: (title) => `Ihre Korrektur von ${title} wurde nicht gespeichert.`,

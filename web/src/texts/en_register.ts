@@ -110,6 +110,7 @@ const texts = {
       "The record may have changed just now. Look at it, and try again.",
     numberRefused: "This running number cannot be chosen. Leave it out to get the next one.",
     isNotAddressed: "This record is not addressed to your organisation.",
+    isReplaced: (label: string): string => `${label} has been replaced, and takes no new values.`,
     isForeign: "This record belongs to another organisation.",
     hasChanged: "Somebody has changed this record just now. Look at it, and try again.",
     notSaved: (title: string): string => `Your correction of ${title} was not saved.`,

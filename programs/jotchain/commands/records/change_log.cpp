@@ -36,7 +36,7 @@ struct ChangeLogOptions {
     std::string out;
 };
 
-void print_logged_change(const Json& change, lang::UtcOffset zone) {
+void print_logged_change(const Json& change, lang::UtcOffset zone, PartyNames& people) {
     print(fmt::format("{} {}, block {}: {} {} {} by {}",
                       registers::write_local_time({number_of(change, "iat")}, zone),
                       registers::name_time_zone(zone), number_of(change, "height"),
@@ -52,7 +52,7 @@ void print_logged_change(const Json& change, lang::UtcOffset zone) {
         members.after = *after;
     else if (members.before && members.before->members() == nullptr)
         members.before = Json::object({{"value", *members.before}});
-    members.print_members();
+    members.print_members(&people);
 }
 
 ChangeLogSelection complete_log_selection(const ChangeLogOptions& options) {
@@ -80,16 +80,18 @@ void write_change_log(const std::string& path, tables::ExportSheet sheet) {
 void show_change_log(const ChangeLogOptions& options) {
     tables::ExportSheet sheet{"changes", Json::Array(1)};
     std::int64_t count = 0;
-    const auto summary = read_change_log(options.common, complete_log_selection(options),
-                                         [&](const Json& change, lang::UtcOffset zone) {
-                                             ++count;
-                                             if (!options.out.empty())
-                                                 add_change_log_rows(change, zone, sheet.rows);
-                                             else if (options.common.json)
-                                                 print_json(change);
-                                             else
-                                                 print_logged_change(change, zone);
-                                         });
+    const auto selection = complete_log_selection(options);
+    PartyNames people{node_url(options.common)};
+    const auto summary =
+        read_change_log(options.common, selection, [&](const Json& change, lang::UtcOffset zone) {
+            ++count;
+            if (!options.out.empty())
+                add_change_log_rows(change, zone, sheet.rows);
+            else if (options.common.json)
+                print_json(change);
+            else
+                print_logged_change(change, zone, people);
+        });
     for (const auto& note : summary.notes) print_error("note: " + note);
     if (count == 0)
         print_error("note: No change meets the conditions. Dates are in " +

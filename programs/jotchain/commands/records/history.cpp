@@ -27,7 +27,7 @@ struct HistoryOptions {
 };
 
 /// `older` is null for the first version.
-void print_record_version(const Json& version, const Json& older) {
+void print_record_version(const Json& version, const Json& older, PartyNames& people) {
     constexpr std::int64_t kEndOfYear9999 = 253'402'300'799;
     RecordChange change{.changed = texts_of(version, "changed")};
     if (const Json* value = older.find("value")) change.before = *value;
@@ -39,20 +39,21 @@ void print_record_version(const Json& version, const Json& older) {
     print(fmt::format("{}, block {}: {}", base::readable_time({time}), number_of(version, "height"),
                       what));
     print_reasons(version);
-    change.print_members();
+    change.print_members(&people);
 }
 
 void show_history(const HistoryOptions& options) {
     const auto& common = options.common;
     RecordReader reader{common, request_collection(node_url(common), options.collection)};
     if (options.digests) reader.skip_private_values();
+    PartyNames people{node_url(common)};
     Json newer;
     const auto key = resolve_key(node_url(common), options.collection, options.key);
     const auto begins_at = reader.read_history(key, [&](Json version) {
         if (common.json)
             print_json(version);
         else if (!newer.is_null())
-            print_record_version(newer, version);
+            print_record_version(newer, version, people);
         newer = std::move(version);
     });
     if (begins_at > 0)
@@ -63,7 +64,7 @@ void show_history(const HistoryOptions& options) {
         throw RefusedError{(begins_at > 0 ? "Since the snapshot, there has been no record "
                                           : "There has never been a record ") +
                            options.collection + '/' + options.key + '.'};
-    if (!common.json) print_record_version(newer, {});
+    if (!common.json) print_record_version(newer, {}, people);
     if (!reader.note().empty()) print_error("note: " + reader.note());
 }
 

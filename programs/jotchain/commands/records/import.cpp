@@ -17,11 +17,13 @@
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
 #include "client/wallets/wallet_files.hpp"
+#include "contract/disclosure.hpp"
 #include "programs/jotchain/cli/confirm.hpp"
 #include "programs/jotchain/cli/exit_code.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/list_options.hpp"
 #include "programs/jotchain/commands/records/import_report.hpp"
+#include "registers/reader_sources.hpp"
 #include "tables/private_file.hpp"
 
 namespace programs {
@@ -89,6 +91,7 @@ class ImportCommand {
         if (!options_.common.json) report_.print_preview();
         if (count_changes() > 0)
             for (const auto& sentence : readers) print_error("note: " + sentence);
+        note_readers_of_rows();
         if (!options_.settings.readers.empty() && report_.count(tables::RowStatus::unchanged) > 0)
             print_error("warning: Unchanged rows keep their readers. To share one, save it again "
                         "with `jotchain submit --readers`.");
@@ -123,6 +126,20 @@ class ImportCommand {
                                            const std::string& action) const {
         base::Json::Array call(1, base::Json::object({{"action", action}, {kReasonArgument, ""}}));
         return choose_readers(node_url(options_.common), signer, options_.readers.choice(), call);
+    }
+
+    void note_readers_of_rows() const {
+        const auto& fields = job_.columns().fields();
+        if (count_changes() > 0)
+            for (const auto& source : registers::read_reader_sources(fields.schema().document()))
+                print_error("note: They are also for the organisation in " +
+                            (source.argument.empty() ? source.member : source.argument) + '.');
+        const auto keeps_readers = [](const tables::ImportRow& row) {
+            return row.is_unsaved() && row.action.find(contract::kReadersArgument) != nullptr;
+        };
+        if (options_.settings.readers.empty() && std::ranges::any_of(job_.rows(), keeps_readers))
+            print_error("note: A corrected value keeps its further readers, unless you pass "
+                        "--readers.");
     }
 
     /// Says whether the reason is public, and asks for a required one.
@@ -213,6 +230,8 @@ void add_import(cli::CommandLine& line) {
                      "order of day, month and year: dmy, mdy or ymd");
     command.add_text("--decimal-mark MARK", options.choices.decimal_mark,
                      "mark before decimals: point or comma");
+    command.add_text("--time-zone ZONE", options.choices.time_zone,
+                     "zone of the times that name none, such as Europe/Berlin, UTC or +01:00");
     command.add_number("--header-row NUMBER", options.header_row, {1, 1'048'576},
                        "row that names the columns (default: the first that names the fields)");
     command.add_text(
@@ -224,6 +243,8 @@ void add_import(cli::CommandLine& line) {
                      "also save rows that change a record back to earlier values");
     command.add_flag("--restore-erased", options.settings.restores_erased,
                      "also save rows that bring back erased values");
+    command.add_flag("--add-unnumbered", options.settings.adds_unnumbered,
+                     "also add rows without a running number to a collection that has records");
     command.add_list("--reason TEXT", options.reasons,
                      "why the records are corrected. If the contract requires a reason, the "
                      "command otherwise asks for it.");

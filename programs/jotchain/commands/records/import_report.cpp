@@ -52,7 +52,9 @@ void print_value_changes(const tables::ImportRow& row) {
 
 bool shows_warning(const tables::ImportRow& row) {
     if (row.status == tables::RowStatus::unchanged)
-        return std::ranges::count(row.warnings, "keeps_private", &tables::Remark::code) > 0;
+        return std::ranges::any_of(row.warnings, [](const tables::Remark& warning) {
+            return warning.code == "keeps_private" || warning.code == "computed_differs";
+        });
     return !row.warnings.empty() && row.status != tables::RowStatus::faulty;
 }
 

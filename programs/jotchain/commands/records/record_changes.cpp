@@ -3,20 +3,63 @@
 
 #include <algorithm>
 
+#include "base/loose_json.hpp"
+#include "base/time_text.hpp"
 #include "client/changes/change_log.hpp"
 #include "client/client.hpp"
 #include "client/contract_source.hpp"
 #include "contract/contract.hpp"
+#include "contract/disclosure.hpp"
+#include "contract/file_schema.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
 
+namespace loose = base::loose;
 using base::Json;
 
 namespace {
 
+std::string show_changed_value(const Json& value, client::PartyNames* people = nullptr);
+
+/// Leaves out the key of a private file, with which anyone could decrypt it.
+std::string show_changed_file(const Json& file) {
+    const Json* secret = file.find(contract::kFileSecretMember);
+    const Json& details = secret != nullptr ? *secret : file;
+    if (contract::digest_in(details) != nullptr) return base::write_json(file);
+    if (details.find("...") != nullptr) return "file " + show_changed_value(details);
+    if (details.find("name") == nullptr) return "file (erased)";
+    const auto show = [&details](const char* name) {
+        return base::write_json(loose::member_or_null(details, name));
+    };
+    return "file " + show("name") + " with the SHA-256 " + show("sha256");
+}
+
+/// Returns nothing unless the value has exactly the members of a sign-off.
+std::optional<std::string> show_sign_off(const Json& value, client::PartyNames* people) {
+    if (!base::has_members(value, {"at", "by", "meaning"})) return std::nullopt;
+    const auto time = contract::parse_instant(loose::text_or_empty(value, "at"));
+    const auto wallet = loose::text_or_empty(value, "by");
+    if (!time || wallet.empty()) return std::nullopt;
+    const auto name =
+        people != nullptr ? people->show(contract::Format::Kind::wallet, wallet) : wallet;
+    return base::write_json(*value.find("meaning")) + " by " + base::quote_json(name) + " at " +
+           base::readable_time({*time});
+}
+
 /// Texts remain JSON, so that one with a line break cannot look like another change.
-std::string show_changed_value(const Json& value) {
+std::string show_changed_value(const Json& value, client::PartyNames* people) {
+    if (value.find(contract::kFileRootMember) != nullptr) return show_changed_file(value);
+    if (auto sign_off = show_sign_off(value, people)) return std::move(*sign_off);
+    if (base::write_json(value).contains(R"("@file":)")) {
+        std::vector<std::string> parts;
+        for (const Json& item : loose::items_or_none(value))
+            parts.push_back(show_changed_value(item));
+        for (const auto& [name, member] : loose::members_or_none(value))
+            parts.push_back(base::quote_json(name) + ": " + show_changed_value(member));
+        if (value.array() != nullptr) return '[' + client::join(parts) + ']';
+        if (value.members() != nullptr) return '{' + client::join(parts) + '}';
+    }
     const Json* reason = value.find("...");
     if (!reason || !reason->string() || value.members()->size() != 1)
         return base::write_json(value);
@@ -24,11 +67,12 @@ std::string show_changed_value(const Json& value) {
     return '(' + text.substr(1, text.size() - 2) + ')';
 }
 
-void print_changed_member(const std::string& name, const Json* before, const Json* after) {
-    auto shown = after ? show_changed_value(*after) : "(removed)";
+void print_changed_member(const std::string& name, const Json* before, const Json* after,
+                          client::PartyNames* people) {
+    auto shown = after ? show_changed_value(*after, people) : "(removed)";
     if (before && before->find("...") && shown == "[]") shown = "(erased)";
     print("  " + (contract::is_name(name) ? name : base::quote_json(name)) + ": " +
-          (before ? show_changed_value(*before) + " → " : "") + shown);
+          (before ? show_changed_value(*before, people) + " → " : "") + shown);
 }
 
 bool has_record_members(const Json& record) { return record.members() && !record.find("..."); }
@@ -40,17 +84,17 @@ const char* RecordChange::verb() const {
     return before ? "changed" : "created";
 }
 
-void RecordChange::print_members() const {
+void RecordChange::print_members(client::PartyNames* people) const {
     if (!after) return;
     const auto old = before.value_or(Json::object());
     if (!has_record_members(*after) || !has_record_members(old))
-        return print_changed_member("value", before ? &old : nullptr, &*after);
+        return print_changed_member("value", before ? &old : nullptr, &*after, people);
     for (const auto& [name, value] : *after->members())
         if (const Json* earlier = old.find(name);
             !earlier || *earlier != value || std::ranges::count(changed, name) > 0)
-            print_changed_member(name, earlier, &value);
+            print_changed_member(name, earlier, &value, people);
     for (const auto& [name, value] : *old.members())
-        if (!after->find(name)) print_changed_member(name, &value, nullptr);
+        if (!after->find(name)) print_changed_member(name, &value, nullptr, people);
 }
 
 std::string describe_version_author(const Json& version) {

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "base/json.hpp"
+#include "client/organisations/party_names.hpp"
 
 namespace programs {
 
@@ -18,7 +19,8 @@ struct RecordChange {
     /// Returns `created`, `changed` or `deleted`.
     [[nodiscard]] const char* verb() const;
     /// Prints an indented line for each member that has changed.
-    void print_members() const;
+    /// `people` names the signers of sign-offs.
+    void print_members(client::PartyNames* people = nullptr) const;
 };
 
 // These two take a version of a history, or a change of the change log.

@@ -117,9 +117,13 @@ void submit(const SubmitOptions& options) {
     const auto url =
         node_url(options.common);  // if there is no node, do not ask for the passphrase
     const auto signer = open_wallet(options.common);
-    if (update)
+    if (update) {
         actions.front() = tables::complete_update(options.common, *signer, *update, actions.front(),
                                                   !options.keys.empty());
+        // The readers that the user names replace those of the old values.
+        if (!options.readers.choice().further.empty())
+            actions.front().erase(contract::kReadersArgument);
+    }
     for (const auto& sentence : choose_readers(url, *signer, options.readers.choice(), actions))
         print_error("note: " + sentence);
     if (options.dry_run) return show_dry_run(options.common, *signer, actions);

@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+// Tests the cells for times, organisations and wallets.
+#include "tables/registers/local_times.hpp"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <random>
+
+#include "tables/import_file.hpp"
+
+namespace tables {
+
+namespace {
+
+using Lines = std::vector<std::string>;
+using testing::ElementsAre;
+
+client::ArgumentFields make_one_field(const std::string& format) {
+    return {"note",
+            base::parse_json(R"({"additionalProperties":false,"properties":{"it":{"format":")" +
+                             format + R"(","type":"string"},"n":{"type":"integer"}},
+                                     "required":["it"],"type":"object"})")
+                .value()};
+}
+
+/// Returns the open question, or else the value or the fault of each row, with its warnings.
+Lines read_formatted(const ImportFile& file) {
+    if (file.has_open_questions()) return {'?' + file.questions().back().option};
+    client::NormalTexts texts{
+        client::StoredKeyFinder{[](const std::set<std::string>&) { return client::StoredKeys{}; }}};
+    client::PartyNames parties{[](client::PartyNames::Kind) {
+        return client::PartyNames::Names{{"forest", "Forst Müller"},
+                                         {"mill", "Sawmill"},
+                                         {"old", "Trader"},
+                                         {"trade", "Trader"},
+                                         {"wood", "mill"}};
+    }};
+    Lines lines;
+    for (const auto& row : file.read_rows(texts, &parties)) {
+        lines.push_back(row.fault ? '!' + row.fault->code : write_cell(*row.action.find("it")));
+        for (const auto& warning : row.warnings) lines.back() += " ~" + warning.code;
+    }
+    return lines;
+}
+
+Lines read_formatted(const std::string& format, const Lines& cells,
+                     const ImportChoices& choices = {}) {
+    std::string text = "it;n\n";
+    for (const auto& cell : cells) text += '"' + cell + "\";1\n";
+    return read_formatted(ImportFile{text, make_one_field(format), choices});
+}
+
+const ImportChoices kInBerlin{.time_zone = "Europe/Berlin"};
+
+TEST(TimeCells, need_no_question_if_they_name_their_zone) {
+    EXPECT_THAT(read_formatted("instant", {"2027-03-01T09:30:00Z", "2027-01-25 14:30:07 +01:00",
+                                           "Jan 25, 2027, 12:30\u202fAM GMT-8",
+                                           "26.1.2027 9:05 UTC+0530", "2027-03-02T09:30:00.000Z"}),
+                ElementsAre("2027-03-01T09:30:00Z", "2027-01-25T13:30:07Z", "2027-01-25T08:30:00Z",
+                            "2027-01-26T03:35:00Z", "2027-03-02T09:30:00Z"));
+}
+
+TEST(TimeCells, follow_the_summer_time_of_the_stated_zone) {
+    const Lines cells{"25.01.2027 14:30 Uhr", "25.07.2027 14:30", "28.03.2027 02:30",
+                      "31.10.2027 02:30", "26.01.2027"};
+    EXPECT_THAT(read_formatted("instant", cells), ElementsAre("?time-zone"));
+    EXPECT_THAT(read_formatted("instant", cells, kInBerlin),
+                ElementsAre("2027-01-25T13:30:00Z", "2027-07-25T12:30:00Z", "!skipped_time",
+                            "2027-10-31T00:30:00Z ~repeated_time",
+                            "2027-01-25T23:00:00Z ~no_time"));
+    EXPECT_THAT(read_formatted("instant", {cells[1]}, {.time_zone = "-03:30"}),
+                ElementsAre("2027-07-25T18:00:00Z"));
+    for (const char* name : {"Mars/Base", "BST", "+25:00"})
+        EXPECT_THROW(read_formatted("instant", cells, {.time_zone = name}), ImportError) << name;
+}
+
+TEST(TimeCells, lose_nothing) {
+    for (const char* cell :
+         {"14:30", "2027-01-25 24:00", "2027-01-25 14:3", "2027-01-25 13:00 pm",
+          "2027-01-25 14:30:00.5", "2027-01-25 14:30:00.05", "2027-01-25 14:30 CST",
+          "2027-01-25 14:30+", "2027-01-25 114:30", "46412.6", "soon"})
+        EXPECT_THAT(read_formatted("instant", {cell}, kInBerlin), ElementsAre("!not_a_time"))
+            << cell;
+    EXPECT_THAT(read_formatted("instant", {"03/04/2027 10:00"}, kInBerlin),
+                ElementsAre("?date-order"));
+}
+
+TEST(TimeCells, of_a_workbook_get_the_zone_of_the_user_as_a_proposal) {
+    sheets::Sheet sheet;
+    sheet.format = sheets::Format::xlsx;
+    sheet.rows.add_cell(1, 0, {"it", "it"});
+    sheet.rows.end_row(1, 0, false);
+    sheet.rows.add_cell(2, 0, {"25.07.27 14:30", "2027-07-25T14:30:09", sheets::CellType::date});
+    sheet.rows.end_row(2, 0, false);
+    const ImportFile file{ChosenSheet{std::move(sheet)},
+                          make_one_field("instant"),
+                          {.own_time_zone = "America/New_York"}};
+    EXPECT_EQ(file.questions().at(0).proposal, "America/New_York");
+    EXPECT_THAT(read_formatted(file), ElementsAre("2027-07-25T18:30:09Z"));
+}
+
+TEST(TimeZone, finds_each_instant_by_its_local_time) {
+    std::mt19937_64 random{51};
+    for (const char* name : {"Europe/Berlin", "Australia/Lord_Howe", "America/Santiago"}) {
+        const auto zone = text::find_time_zone(name);
+        for (int round = 0; round < 20'000; ++round) {
+            const auto instant = static_cast<std::int64_t>(random() % 2'000'000'000);
+            ASSERT_THAT(text::list_instants(zone, instant + zone(instant)),
+                        testing::Contains(instant));
+        }
+    }
+}
+
+TEST(PartyCells, have_an_id_or_a_name_that_only_one_has) {
+    EXPECT_THAT(read_formatted("organisation", {"forest", "Forst Müller", "forst muller", "Forest",
+                                                "Trader", "trade", "mill", "Sawmil", "???"}),
+                ElementsAre("forest", "forest", "forest ~similar_party", "forest ~similar_party",
+                            "!ambiguous_party", "trade", "mill ~similar_party", "!unknown_party",
+                            "!unknown_party"));
+}
+
+}  // namespace
+
+}  // namespace tables

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tables/registers/running_numbers.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "contract/contract.hpp"
+#include "registers/collection_description.hpp"
+
+namespace tables {
+
+using base::Json;
+
+RunningNumbers::RunningNumbers(const client::ArgumentFields& fields) {
+    for (const auto& field : fields.fields())
+        if (field.about.is_number && fields.description().takes_record()) field_ = &field;
+    if (field_ == nullptr) return;
+    const auto collection =
+        registers::CollectionDescription::parse(fields.description().collection_entry());
+    has_ranges_ = collection.is_owned;
+    prefix_ = collection.number_pattern.substr(0, collection.number_pattern.find('{'));
+}
+
+bool RunningNumbers::is_unnumbered(const ImportRow& row) const {
+    return field_ != nullptr && field_->find_in(row.action) == nullptr;
+}
+
+void RunningNumbers::add_range(const RowList& rows, const std::string& organisation) const {
+    if (!has_ranges_ || organisation.empty()) return;
+    for (auto* row : rows) {
+        const Json* value = field_->find_in(row->action);
+        if (value == nullptr || value->string() == nullptr) continue;
+        const auto number = *value->string();
+        const auto dash = number.find('-');
+        const bool has_range = dash != std::string::npos &&
+                               contract::is_name(number.substr(0, dash)) &&
+                               number.substr(dash + 1).starts_with(prefix_);
+        if (!has_range) field_->set_in(row->action, organisation + '-' + number);
+    }
+}
+
+void RunningNumbers::count_occurrences(const RowList& rows) const {
+    std::map<std::string, std::int64_t> counts;
+    for (auto* row : rows)
+        if (is_unnumbered(*row)) row->occurrence = counts[base::write_json(row->action)]++;
+}
+
+void RunningNumbers::put_unnumbered_last(RowList& rows) const {
+    const auto unnumbered = std::ranges::stable_partition(
+        rows, [this](const ImportRow* row) { return !is_unnumbered(*row); });
+    if (unnumbered.size() == rows.size()) return;
+    for (auto* row : unnumbered) row->level = std::ssize(rows) + 1;
+}
+
+void RunningNumbers::refuse_unnumbered(const RowList& rows, std::int64_t records) const {
+    if (records <= std::ranges::count_if(rows, [](auto* row) { return row->receipt.height > 0; }))
+        return;
+    for (auto* row : rows)
+        if (row->is_unsaved() && is_unnumbered(*row))
+            row->refuse({"no_number",
+                         "The row has no running number, and the collection has records. It may be "
+                         "one of them. If it is a new one, pass --add-unnumbered."});
+}
+
+}  // namespace tables
