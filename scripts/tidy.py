@@ -29,7 +29,7 @@ FOREIGN = {"libtorrent/": "swarm", "boost/": "http", "jemalloc/": "node/storage/
                        " vouchers/signed_note vouchers/time_stamp webhooks/signature",
            "CLI/": "cli/command_line", "p11-kit/": "wallet/pkcs11",
            "toml++/": "cli/config_file", "prometheus/": "node/serving/metrics_text",
-           "unicode/": "text", "libpq-fe.h": "postgres/connection", "curl/": "http/outside_request http/http_client",
+           "unicode/": "text", "libpq-fe.h": "postgres/connection", "curl/": "http/outside_curl http/http_client",
            "zip.h": "sheets/zip_file", "expat.h": "sheets/xml_reader", "zlib.h": "archive/deflate"}
 # Inside these folders, a part may include only the parts before it.  Files that are not listed are free.
 LAYERS = {"src/node": "files auth peers storage vouching serving snapshot loop node",
@@ -169,8 +169,8 @@ def check(root):
         name = str(path.relative_to(root))
         module = name.split("/")[1] if name.startswith("src/") else "programs"
         test = path.stem.endswith(("_test", "_fixture")) or path.stem == "test_network"
-        # The name of an internal header ends with _lt, _boost or _icu if it contains types of that library.
-        header = path.suffix == ".hpp" and not path.stem.endswith(("_lt", "_boost", "_icu"))
+        # The name of an internal header ends with _lt, _boost, _curl or _icu if it contains types of that library.
+        header = path.suffix == ".hpp" and not path.stem.endswith(("_lt", "_boost", "_curl", "_icu"))
         if module != "programs" and module not in modules:
             out.append(f"{name}: src/CMakeLists.txt has no jot_module({module})")
             continue

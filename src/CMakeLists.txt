@@ -44,6 +44,8 @@ jot_module(attachments        USES base jose contract ledger chain wire private_
                          TESTS_USE testnet LINKS Threads::Threads)
 jot_module(webhooks           USES base jose chain api store wallet log worker http
                          LINKS OpenSSL::Crypto Threads::Threads)
+jot_module(mail               USES base text contract ledger chain registers api store read_model wallet log worker http
+                         LINKS Threads::Threads)
 jot_module(client             USES base jose oisc wire text templates contract ledger chain vouchers lang registers
                               workbench api store wallet log http
                          TESTS_USE testnet)
@@ -55,7 +57,7 @@ jot_module(statement_files    USES base jose archive sheets contract ledger chai
 jot_module(design             USES base text sheets contract ledger lang api http client tables
                          TESTS_USE workbench)
 jot_module(node               USES base vouchers jose ledger chain wire private_data engine api read_model store swarm miner wallet
-                              contract disk chain_store log worker http attachments webhooks tables design statement_files
+                              contract disk chain_store log worker http attachments webhooks mail tables design statement_files
                          TESTS_USE testnet LINKS Threads::Threads PkgConfig::prometheus jot_allocator jot_built_in)
 jot_module(backup             USES base chain chain_store store wallet log attachments webhooks client)
 jot_module(certificates       USES base jose text archive contract registers lang ledger api store wallet log client
@@ -64,7 +66,7 @@ jot_module(setup              USES base jose templates ledger chain chain_store 
                               node)
 jot_module(notary             USES base jose text chain api wallet log client LINKS Threads::Threads)
 jot_module(cli                USES base wire text store client LINKS PkgConfig::toml)
-jot_module(launch             USES base wire text ledger chain api store wallet log http client node backup setup notary
+jot_module(launch             USES base wire text ledger chain api store wallet log http mail client node backup setup notary
                               cli LINKS Threads::Threads)
 jot_module(devnet             USES base jose text templates contract ledger chain lang workbench store wallet log http
                               client tables setup cli launch)

@@ -31,6 +31,7 @@
 #include "api/status/protocol_switch.hpp"
 #include "api/status/status.hpp"
 #include "api/status/stop_guard.hpp"
+#include "api/status/waiting_views.hpp"
 #include "api/vouchers/voucher_endpoints.hpp"
 #include "base/bencode.hpp"
 #include "base/torrent.hpp"
@@ -409,6 +410,17 @@ constexpr std::array kEndpoints{
              "application/json"},
     Endpoint{"GET", "/v1/attention", ask_worker<WorkerRequest::attention>, anyone,
              "Lists waiting and refused transactions, open changes and requests to join."},
+    Endpoint{"GET", "/v1/attention/views", list_waiting_views, signed_in,
+             "Counts the records that wait for the caller, in each view that calls for attention."},
+    Endpoint{"GET", "/v1/mail", ask_worker<WorkerRequest::mail>, signed_in,
+             "Says whether the caller gets the daily mail."},
+    Endpoint{"POST", "/v1/mail/subscribe", ask_worker<WorkerRequest::mail>, signed_in,
+             "Sends a code to a new address, or changes the language of the daily mail.",
+             "application/json"},
+    Endpoint{"POST", "/v1/mail/confirm", ask_worker<WorkerRequest::mail>, signed_in,
+             "Confirms an address with its code.", "application/json"},
+    Endpoint{"POST", "/v1/mail/unsubscribe", ask_worker<WorkerRequest::mail>, signed_in,
+             "Ends the daily mail, and deletes the address.", "application/json"},
     Endpoint{"GET", "/v1/join-requests", ask_worker<WorkerRequest::list_join_requests>, anyone,
              "Lists the requests to join that wait on this node."},
     Endpoint{"POST", "/v1/join-requests", ask_worker<WorkerRequest::add_join_request>, outsiders,

@@ -28,9 +28,12 @@ bool is_attached_file(const BackupFile& file) {
     return attachments::file_at(file.name, file.bytes).has_value();
 }
 
-bool is_new_in_format_2(std::string_view name) {
-    return name == "log.key" || name == "vouchers.txt" || name == kPrivateRegisterFile ||
-           webhooks::is_webhook_file(name);
+/// Returns the first format that can have a small file with this name.
+std::int64_t first_format_with(std::string_view name) {
+    if (name == "mail.txt") return 3;
+    const bool is_new_in_2 = name == "log.key" || name == "vouchers.txt" ||
+                             name == kPrivateRegisterFile || webhooks::is_webhook_file(name);
+    return is_new_in_2 ? 2 : 1;
 }
 
 bool may_be_in_backup(std::string_view name) {
@@ -73,7 +76,7 @@ bool is_copied_unchanged(std::string_view name) {
         "pinned.copy.json", "pinned.json",    "protocol_version",       "registration_blocks.txt",
         "tls.crt",          "tls.key",        "pinned.earlier.txt",     "pinned.fork.json",
         "pinned.new"};
-    if (std::ranges::find(kNames, name) != kNames.end() || is_new_in_format_2(name)) return true;
+    if (std::ranges::find(kNames, name) != kNames.end() || first_format_with(name) > 1) return true;
     return (name.ends_with(".jwe") || name.ends_with(".name")) &&
            name.find_first_of("/\\") == name.npos && base::is_utf8(name) &&
            !base::has_control(name);
@@ -84,13 +87,13 @@ std::string write_manifest(const BackupManifest& manifest) {
     for (const auto& file : manifest.files)
         files.push_back(Json::object(
             {{"bytes", file.bytes}, {"name", file.name}, {"sha256", base::hex(file.sha256)}}));
-    const bool needs_format_2 = std::ranges::any_of(manifest.files, [](const BackupFile& file) {
-        return is_attached_file(file) || is_new_in_format_2(file.name);
-    });
+    std::int64_t format = 1;
+    for (const auto& file : manifest.files)
+        format = std::max(format, is_attached_file(file) ? 2 : first_format_with(file.name));
     return store::write_checked_json(Json::object({{"all_blocks", manifest.has_all_blocks},
                                                    {"created", manifest.created.seconds},
                                                    {"files", files},
-                                                   {"format", needs_format_2 ? kBackupFormat : 1},
+                                                   {"format", format},
                                                    {"height", manifest.height.value}})) +
            '\n';
 }
@@ -116,7 +119,7 @@ BackupManifest read_manifest(const std::string& folder) {
     if (format != nullptr && format->integer() != nullptr && *format->integer() > kBackupFormat)
         throw RefusedError{"A newer version of jotchain has written " + folder +
                            ". Install that version to restore the backup."};
-    if (format == nullptr || (*format != Json{1} && *format != Json{kBackupFormat}) ||
+    if (format == nullptr || format->integer() == nullptr || *format->integer() < 1 ||
         !base::has_members(*json, {"all_blocks", "created", "files", "format", "height"}))
         throw damaged;
     const auto* all_blocks = json->find("all_blocks")->boolean();

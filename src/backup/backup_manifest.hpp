@@ -12,9 +12,10 @@ namespace backup {
 
 // The list of the files in a backup.  docs/SPEC.md defines its format.
 
-/// Format 2 can have attached files, vouchers, webhooks and a private register.  Other backups have
-/// format 1, which older programs read.
-inline constexpr std::int64_t kBackupFormat = 2;
+/// Format 2 can have attached files, vouchers, webhooks and a private register, and format 3 also
+/// the subscribers of the daily mail.  A backup gets the lowest format that has all its files, so
+/// that older programs read it if they can.
+inline constexpr std::int64_t kBackupFormat = 3;
 inline constexpr const char* kManifestFile = "manifest.json";
 inline constexpr const char* kChecksumsFile = "SHA256SUMS";
 /// The configuration of the machine, and its name in a backup.

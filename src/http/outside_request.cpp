@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "http/outside_request.hpp"
 
-#include <curl/curl.h>
-
 #include <algorithm>
-#include <cstdlib>
 #include <limits>
 
 #include "http/addresses.hpp"
+#include "http/outside_curl.hpp"
 
 namespace http {
 
@@ -16,16 +14,6 @@ namespace {
 constexpr std::size_t kOutsideReplyBytesMax = std::size_t{64} * 1024;
 /// A longer answer is dropped, but it counts only if it ends.
 constexpr std::size_t kOutsideReadBytesMax = std::size_t{16} << 20;
-
-std::string url_part(const std::string& url, CURLUPart which) {
-    const std::unique_ptr<CURLU, decltype(&curl_url_cleanup)> parts{curl_url(), curl_url_cleanup};
-    char* value = nullptr;
-    if (curl_url_set(parts.get(), CURLUPART_URL, url.c_str(), 0) != CURLUE_OK ||
-        curl_url_get(parts.get(), which, &value, CURLU_DEFAULT_PORT) != CURLUE_OK)
-        return {};
-    const std::unique_ptr<char, decltype(&curl_free)> owner{value, curl_free};
-    return value;
-}
 
 struct ReceivedReply {
     std::string body;  // its capacity is reserved, so nothing is thrown through libcurl
@@ -37,25 +25,6 @@ std::size_t append_outside_reply(const char* bytes, std::size_t, std::size_t siz
     received.bytes += size;
     if (received.bytes <= kOutsideReplyBytesMax) received.body.append(bytes, size);
     return received.bytes <= kOutsideReadBytesMax ? size : 0;
-}
-
-/// Returns null unless the variable has a value.
-const char* read_trust_variable(const char* name) {
-    const char* value = std::getenv(name);  // NOLINT(concurrency-mt-unsafe): nothing sets it
-    return value != nullptr && *value != '\0' ? value : nullptr;
-}
-
-std::string describe_outside_error(CURLcode result) {
-    if (result == CURLE_WRITE_ERROR) return "Its answer has not ended after 16 MiB.";
-    auto text = curl_easy_strerror(result) + std::string{"."};
-    if (result != CURLE_PEER_FAILED_VERIFICATION && result != CURLE_SSL_CACERT_BADFILE) return text;
-    return text + (read_trust_variable("SSL_CERT_FILE") != nullptr
-                       ? " Check the certificates in SSL_CERT_FILE."
-                       : " To trust an authority of your own, set SSL_CERT_FILE or SSL_CERT_DIR.");
-}
-
-int abort_if_stopped(void* stop, curl_off_t, curl_off_t, curl_off_t, curl_off_t) {
-    return static_cast<const std::stop_token*>(stop)->stop_requested() ? 1 : 0;
 }
 
 }  // namespace
@@ -80,20 +49,12 @@ OutsideConnection::Reply OutsideConnection::post(const HttpBody& body,
     headers.push_back("Content-Type: " + std::string{body.type});
     std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)> lines{nullptr, curl_slist_free_all};
     for (const auto& line : headers) lines.reset(curl_slist_append(lines.release(), line.c_str()));
-    const auto check = [](CURLcode result) {
-        if (result != CURLE_OK) throw ConnectionError{describe_outside_error(result)};
-    };
-    const auto set = [&](CURLoption option, auto value) {
-        check(curl_easy_setopt(curl_.get(), option, value));
-    };
+    const OutsideOptions set{curl_.get(), stop};
     ReceivedReply received;
     received.body.reserve(kOutsideReplyBytesMax);
     set(CURLOPT_URL, url_.c_str());
     set(CURLOPT_PROTOCOLS_STR, "http,https");
     if (is_loopback_host(url_part(url_, CURLUPART_HOST))) set(CURLOPT_PROXY, "");
-    if (const char* file = read_trust_variable("SSL_CERT_FILE")) set(CURLOPT_CAINFO, file);
-    if (const char* folder = read_trust_variable("SSL_CERT_DIR")) set(CURLOPT_CAPATH, folder);
-    set(CURLOPT_NOSIGNAL, 1L);
     set(CURLOPT_TIMEOUT, long{kOutsideTimeoutSeconds});
     set(CURLOPT_USERAGENT, "jotchain");  // some firewalls refuse a request without one
     set(CURLOPT_HTTPHEADER, lines.get());
@@ -101,12 +62,10 @@ OutsideConnection::Reply OutsideConnection::post(const HttpBody& body,
     set(CURLOPT_POSTFIELDS, body.bytes.data());
     set(CURLOPT_WRITEFUNCTION, &append_outside_reply);
     set(CURLOPT_WRITEDATA, &received);
-    set(CURLOPT_NOPROGRESS, 0L);
-    set(CURLOPT_XFERINFOFUNCTION, &abort_if_stopped);
-    set(CURLOPT_XFERINFODATA, &stop);
     const auto result = curl_easy_perform(curl_.get());
-    set(CURLOPT_NOPROGRESS, 1L);  // `stop` may be gone when the connection closes
-    check(result);
+    if (result == CURLE_WRITE_ERROR)
+        throw ConnectionError{"Its answer has not ended after 16 MiB."};
+    if (result != CURLE_OK) throw ConnectionError{describe_outside_error(result)};
     Reply reply;
     reply.body = std::move(received.body);
     reply.is_cut = received.bytes > kOutsideReplyBytesMax;

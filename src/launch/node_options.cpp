@@ -261,6 +261,7 @@ void add_node_options(cli::Command& command, NodeOptions& options) {
         .too_high("Unused uploads take up the quota for longer.");
 
     add_outsider_settings(command, options.outsiders);
+    add_mail_settings(command, options.mail);
 
     command.begin_settings("Log");
     command
@@ -300,6 +301,8 @@ void check_node_options(NodeOptions& options) {
                          "downloaded the files."};
     normalize_api_origins(options.node, options.configuration);
     options.node.vouchers = check_outsider_settings(options.outsiders, options.configuration);
+    options.node.mail =
+        check_mail_settings(options.mail, options.node.read_model, options.configuration);
     if (options.lsd) (*options.lsd ? options.node.lsd : options.node.no_lsd) = true;
 }
 

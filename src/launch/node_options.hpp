@@ -7,6 +7,7 @@
 #include "cli/settings.hpp"
 #include "client/wallets/key_files.hpp"
 #include "client/wallets/passphrases.hpp"
+#include "launch/mail_settings.hpp"
 #include "launch/outsider_settings.hpp"
 #include "ledger/organisations/organisation.hpp"
 #include "node/node.hpp"
@@ -26,6 +27,7 @@ struct NodeOptions {
     std::string organisation;  // likewise; may be empty
     ledger::Post post = ledger::Post::staff;
     OutsiderSettings outsiders;  // sets `node.vouchers`
+    MailOptions mail;            // sets `node.mail`
     cli::SettingSources sources;
     cli::Configuration configuration;  // where the values above come from
 };

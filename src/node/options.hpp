@@ -22,6 +22,9 @@ struct View;
 namespace jose {
 class Signer;
 }
+namespace mail {
+struct Settings;
+}
 
 namespace node {
 
@@ -81,6 +84,7 @@ struct Options {
     /// before it closes them, and no view may be read afterwards.
     std::function<ViewObserver(const logging::Logger&)> make_view_observer;
     std::shared_ptr<const VoucherSettings> vouchers;  // null: the node asks no outsider
+    std::shared_ptr<const mail::Settings> mail;       // null: the node sends no mail
     std::string mirror;  // a folder with encrypted files of a closed network; may be empty
     /// Returns the wallet token with which a node asks to join a closed network.  May be null.
     std::function<std::string(jose::Signer&, const base::NetworkId&)> sign_join_request;

@@ -132,6 +132,14 @@ export class Client {
   }
 
   /**
+   * Counts the records that wait for the wallet that is signed in.
+   * @param {string} [today] The reader's date. @returns {Promise<T.WaitingView[]>}
+   */
+  async waitingViews(today) {
+    return (await this.request("/v1/attention/views", {query: {today}})).views;
+  }
+
+  /**
    * Returns the value of a record, or undefined if it does not exist.
    * @template [V=T.Json]
    * @param {string} collection @param {string} key @param {T.RecordOptions} options

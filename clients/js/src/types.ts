@@ -307,6 +307,8 @@ export interface ChangeWarning {
   code: string; message: string; forbids_approval: boolean; wallet?: string; from?: number;
   wallets?: string[];
 }
+/** A view that calls for attention, and the number of its records. */
+export interface WaitingView {collection: string; name: string; count: number}
 export interface Attention {
   height: number; truncated?: boolean; changes: OpenChange[];
   waiting: (OpenTransaction & {expires: number})[];

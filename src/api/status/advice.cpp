@@ -10,6 +10,7 @@
 #include "api/status/health.hpp"
 #include "api/status/history_status.hpp"
 #include "api/status/leader_advice.hpp"
+#include "api/status/mail_status.hpp"
 #include "api/status/mining_advice.hpp"
 #include "api/status/organisation_status.hpp"
 #include "api/status/protocol_advice.hpp"
@@ -354,6 +355,7 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
         if (!outsider.problem.empty()) add(describe_problem(outsider));
     for (const auto& webhook : info.webhooks)
         if (!webhook.problem.empty()) add(describe_problem(webhook));
+    if (info.mail) add(mail_advice(*info.mail));
     for (auto& text : attachment_advice(info.attachments)) add(std::move(text));
     for (auto& text : organisation_advice(view, info)) add(std::move(text));
     return sentences;

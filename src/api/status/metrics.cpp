@@ -4,6 +4,7 @@
 #include "api/status/metrics.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 #include "api/status/advice.hpp"
@@ -121,6 +122,11 @@ Samples read_webhooks(Sources in) {
     for (const auto& webhook : in.info.webhooks)
         samples.push_back({static_cast<double>(value_of(webhook)), {webhook.name}});
     return samples;
+}
+
+template <auto member>
+Samples read_mail(Sources in) {
+    return in.info.mail ? sample(std::invoke(member, *in.info.mail)) : Samples{};
 }
 
 Samples read_expiry(Sources in) {
@@ -392,6 +398,21 @@ std::vector<Metric> webhook_metrics() {
     };
 }
 
+std::vector<Metric> mail_metrics() {
+    return {
+        {"jotchain_mail_failing", gauge,
+         "1 if the node cannot send mail, or the server has refused the last daily mail of a "
+         "person. Absent without `mail_server`.",
+         read_mail<&MailInfo::is_failing>},
+        {"jotchain_mail_sent_total", counter,
+         "Mails that the server has accepted, including codes.",
+         read_mail<&MailInfo::sent>},
+        {"jotchain_mail_failures_total", counter,
+         "Attempts that have failed.",
+         read_mail<&MailInfo::failures>},
+    };
+}
+
 std::vector<Metric> http_metrics() {
     return {
         {kHttpRequestsMetric, counter,
@@ -442,6 +463,7 @@ std::span<const MetricSection> metric_sections() {
         {"Attached files", attachment_metrics()},
         {"Outsiders", outsider_metrics()},
         {"Webhooks", webhook_metrics()},
+        {"Daily mail", mail_metrics()},
         {"HTTP API", http_metrics()},
         {"Process", process_metrics()},
     };

@@ -11,6 +11,7 @@
 #include "api/status/advice.hpp"
 #include "api/status/attachment_status.hpp"
 #include "api/status/history_status.hpp"
+#include "api/status/mail_status.hpp"
 #include "api/status/mining_advice.hpp"
 #include "api/status/organisation_status.hpp"
 #include "api/status/second_copy_status.hpp"
@@ -211,6 +212,7 @@ Json status_document(const engine::View& view, const NodeInfo& info) {
     if (view.private_values) document.set("private", private_status(view));
     if (!outsiders_of(info).empty()) document.set("outsiders", outsiders_status(info));
     if (!info.webhooks.empty()) document.set("webhooks", webhooks_status(info));
+    if (info.mail) document.set("mail", mail_status(*info.mail));
     if (info.read_model.is_on)
         document.set("read_model", Json::object({{"height", info.read_model.height.value}}));
     if (view.last_refusal) {

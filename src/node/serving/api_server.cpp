@@ -22,7 +22,7 @@ ApiServer::ApiServer(const Options& options, const store::DataDir& dir, EventQue
       certificate_{options, log} {}
 
 void ApiServer::open(Network& network, std::optional<base::KeyId> key) {
-    services_.emplace(options_, network, key, view_, log_);
+    services_.emplace(options_, network, key, view_, info_, log_);
     listen(network.torrents().port(), false);
 }
 
@@ -38,7 +38,8 @@ void ApiServer::listen(int swarm_port, bool only_status) {
         HttpApiOptions{options_.api_address, port_, swarm_port, options_.api_rate,
                        options_.api_names, options_.home, key_.text(), options_.api_origins,
                        certificate_.identity(), services_ ? services_->lists() : nullptr,
-                       only_status, services_ ? services_->files() : nullptr},
+                       only_status, services_ ? services_->files() : nullptr,
+                       services_ ? services_->mail() : nullptr},
         queue_, view_, info_, metrics_, log_, heartbeat_);
     port_ = http_->port();
     if (std::exchange(url_, http_->local_url()) != http_->local_url())

@@ -9,16 +9,18 @@
 #include "api/records/old_blocks.hpp"
 #include "api/status/attention.hpp"
 #include "chain/next_block.hpp"
+#include "mail/mail_service.hpp"
 #include "node/tick.hpp"
 #include "store/data_dir.hpp"
 #include "wallet/random.hpp"
 
 namespace node {
 
-ApiServices::ApiServices(const std::string& home, std::int64_t rate,
+ApiServices::ApiServices(const std::string& home, std::int64_t rate, mail::MailService* daily_mail,
                          const base::Latest<engine::View>& view,
                          const base::Latest<api::NodeInfo>& info, const logging::Logger& log)
     : path_{home + "/join_requests.txt"},
+      mail_{daily_mail},
       view_{view},
       info_{info},
       log_{log},
@@ -81,7 +83,9 @@ api::Response ApiServices::answer(api::WorkerRequest what, const api::Request& r
         case add_join_request:
             return join_requests_.add(request, chain::next_block_context(tip, now), cache_);
         case decline_join_requests: return join_requests_.decline(request, tip.state);
-        case mail: break;  // no endpoint asks for it
+        case mail:
+            return mail_ != nullptr ? mail_->answer(request, now)
+                                    : ::mail::answer_mail_request({request, now}, nullptr);
     }
     std::unreachable();
 }

@@ -14,15 +14,20 @@
 #include "log/logger.hpp"
 #include "node/serving/api_worker.hpp"
 
+namespace mail {
+class MailService;
+}
+
 namespace node {
 
 /// Answers the requests of api/service_requests.hpp, and keeps the file `join_requests.txt`.  Any
 /// thread may call it.
 class ApiServices {
   public:
-    /// See ApiWorker for `rate`.
-    ApiServices(const std::string& home, std::int64_t rate, const base::Latest<engine::View>& view,
-                const base::Latest<api::NodeInfo>& info, const logging::Logger& log);
+    /// See ApiWorker for `rate`.  `daily_mail` may be null.
+    ApiServices(const std::string& home, std::int64_t rate, mail::MailService* daily_mail,
+                const base::Latest<engine::View>& view, const base::Latest<api::NodeInfo>& info,
+                const logging::Logger& log);
 
     std::shared_ptr<const api::Response> describe(const api::FunctionRequest& request);
     /// Returns at once.  Requires: the table of endpoints allows the request.
@@ -37,6 +42,7 @@ class ApiServices {
     api::Response answer(api::WorkerRequest what, const api::Request& request);
 
     const std::string path_;
+    mail::MailService* const mail_;
     const base::Latest<engine::View>& view_;
     const base::Latest<api::NodeInfo>& info_;
     const logging::Logger& log_;

@@ -65,7 +65,7 @@ struct HttpApi::Impl {
     const bool is_closed = chain::is_closed(*view.get()->genesis);
     Logins logins{options.home, options.api_key, options.rate};
     SharedResponses responses;
-    ApiServices services{options.home, options.rate, view, info, log};
+    ApiServices services{options.home, options.rate, options.mail, view, info, log};
     attachments::FileApi files{options.files, is_closed, options.swarm_port};
     TrackerService tracker{files, options.swarm_port};
     // The answer to a submission can arrive after the API has closed.

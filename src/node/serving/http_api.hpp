@@ -20,6 +20,9 @@ class FileKeeper;
 namespace http {
 class TlsIdentity;
 }
+namespace mail {
+class MailService;
+}
 
 namespace node {
 
@@ -39,6 +42,7 @@ struct HttpApiOptions {
     read_model::ReadModel* lists = nullptr;                     // null: the node has no read model
     bool only_status = false;                                   // the node rebuilds its state
     attachments::FileKeeper* files = nullptr;                   // null only with `only_status`
+    mail::MailService* mail = nullptr;                          // null: the node sends no mail
 };
 
 /// Serves the HTTP API, the web page and the BitTorrent tracker.  Reads the latest view of the

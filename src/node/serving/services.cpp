@@ -2,6 +2,7 @@
 #include "node/serving/services.hpp"
 
 #include "attachments/file_keeper.hpp"
+#include "mail/mail_service.hpp"
 #include "node/peers/network.hpp"
 #include "node/vouching/voucher_service.hpp"
 #include "read_model/read_model.hpp"
@@ -10,7 +11,8 @@
 namespace node {
 
 Services::Services(const Options& options, Network& network, std::optional<base::KeyId> key,
-                   const base::Latest<engine::View>& view, const logging::Logger& log) {
+                   const base::Latest<engine::View>& view,
+                   const base::Latest<api::NodeInfo>& node_info, const logging::Logger& log) {
     // Files must not use the space with which the node warns, or pauses.
     const auto files = std::make_shared<attachments::FileKeeper>(
         attachments::FileOptions{options.home, key, options.keeps_all_files,
@@ -40,6 +42,13 @@ Services::Services(const Options& options, Network& network, std::optional<base:
         lists_ = lists.get();
         services_.push_back({[lists](const auto& next) { lists->follow(next); },
                              [lists](auto& info) { info.read_model = lists->info(); }});
+        if (options.mail) {
+            const auto daily = std::make_shared<mail::MailService>(
+                *options.mail, mail::NodeAccess{options.home, key, lists, view, node_info, log});
+            mail_ = daily.get();
+            services_.push_back(
+                {[](const auto&) {}, [daily](auto& info) { info.mail = daily->info(); }});
+        }
     }
 
     if (options.make_view_observer) {

@@ -13,6 +13,9 @@
 namespace attachments {
 class FileKeeper;
 }
+namespace mail {
+class MailService;
+}
 namespace read_model {
 class ReadModel;
 }
@@ -28,7 +31,8 @@ class Services {
   public:
     /// `key` is that of the node's wallet.  The other arguments must outlive this object.
     Services(const Options& options, Network& network, std::optional<base::KeyId> key,
-             const base::Latest<engine::View>& view, const logging::Logger& log);
+             const base::Latest<engine::View>& view, const base::Latest<api::NodeInfo>& node_info,
+             const logging::Logger& log);
 
     void follow(const std::shared_ptr<const engine::View>& view);
     /// Adds what the status shows about each service.
@@ -37,6 +41,8 @@ class Services {
     [[nodiscard]] attachments::FileKeeper* files() const { return files_; }
     /// Returns null if the node has no read model.
     [[nodiscard]] read_model::ReadModel* lists() const { return lists_; }
+    /// Returns null if the node sends no mail.
+    [[nodiscard]] mail::MailService* mail() const { return mail_; }
 
   private:
     /// The two functions own the service.  Neither may block.
@@ -48,6 +54,7 @@ class Services {
     std::vector<Service> services_;
     attachments::FileKeeper* files_ = nullptr;
     read_model::ReadModel* lists_ = nullptr;
+    mail::MailService* mail_ = nullptr;
 };
 
 }  // namespace node

@@ -51,6 +51,7 @@ post("/v1/dry-run", {"wallet": alice.id, "each": True, "actions": [json.loads(co
 post("/v1/protocol-check", {"actions": [{"action": "set_params", "after": 64, "changes": {"miner_spacing": 2}}]})
 join_code = post("/v1/join-requests", Wallet("bob").wallet_token(aud=node.network))["code"]
 node.get(f"/v1/attention?wallet={alice.id}")
+assert call(node, "/v1/mail", alice.log_in(node)) == (200, {"service": "off"})
 post("/v1/join-requests/decline", {"codes": [join_code]}, node.api_key())
 post("/v1/exports", {"from": 0, "to": 1}, node.api_key())
 assert request_preview(node, alice.log_in(node), "add_course", "id,name,department\nC9,Art,Art", check=True).rows
@@ -82,7 +83,9 @@ EXAMPLES = {"block": 1, "code": "seq_used", "collection": "students", "file": "b
             "key": "S001", "transaction": transaction, "wallet": alice.id, "contract": "ping", "organisation": "alpha"}
 # records_lost.py requests disclosures.  The stream of events does not end, and listeners.py checks it.
 EVENTS = ("GET", "/v1/events")
-UNTESTED = {("GET", "/v1/disclosures/{transaction}"), EVENTS}
+# daily_mail.py has the mail server that a subscription needs.
+UNTESTED = {("GET", "/v1/disclosures/{transaction}"), EVENTS,
+            *(("POST", f"/v1/mail/{step}") for step in ("subscribe", "confirm", "unsubscribe"))}
 for (method, path), operation in description.operations.items():
     if (method, path) == EVENTS:
         continue

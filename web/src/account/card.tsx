@@ -18,8 +18,8 @@ export const Footer = () => <footer>
 </footer>;
 
 type InputProps = {
-  name: string; label: string; hint?: string; type?: "password" | "file"; autocomplete?: string;
-  error?: FieldError;
+  name: string; label: string; hint?: string; type?: "password" | "file" | "email";
+  autocomplete?: string; error?: FieldError;
 };
 
 export const Input = ({label, hint, error, ...rest}: InputProps) =>

@@ -5,6 +5,7 @@ import {LANGUAGES, chooseLanguage, language, t} from "../texts";
 import "../texts/en_account";
 import {Button, Facts, Heading, downloadFile} from "../ui/basics";
 import {Affiliation} from "../widgets/values";
+import {DailyMail} from "./daily_mail";
 import {KeptWallets} from "./passkey_views";
 import {forgetFile, idleMinutes, rememberedFile, rememberedName, theme} from "./preferences";
 import {signOut} from "./session";
@@ -50,6 +51,7 @@ export const SettingsPage = () => <>
     <section><h2>{t.account.yourWallet}</h2><div><OwnWallet/></div></section>
     {rememberedFile.value && <RememberedFile/>}
     <KeptWallets/>
+    {me.value && <DailyMail/>}
     <Choice title={t.account.appearance} options={Object.entries(t.account.themes)}
       value={theme.value} onChoose={(chosen) => theme.value = chosen}/>
     <Choice title={t.account.language} options={LANGUAGES.map(({code, name}) => [code, name])}

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // A short guide for clerks.  A template can add its own tasks.
 import {listCollections} from "../state/collections";
-import {listDescriptions} from "../state/descriptions";
+import {listDescriptions, savedViews} from "../state/descriptions";
 import {hasRole} from "../state/network";
 import {linkTo} from "../state/router";
 import {type GuideTask, template} from "../state/template";
 import {t} from "../texts";
+import "../texts/en_mail";
 import "../texts/en_pages";
 import "../texts/en_transfer";
 import {Facts, Heading, Icon} from "../ui/basics";
@@ -21,6 +22,8 @@ function listTasks(): GuideTask[] {
   const signed = listDescriptions().find(({signs}) => signs.length > 0);
   return [
     {icon: "lock", link: "#sign-in", texts: tasks.signIn},
+    ...savedViews.value.some(({attention}) => attention)
+      ? [{icon: "home", link: "#home", texts: t.mail.guide}] : [],
     {icon: "plus", link, texts: tasks.add},
     {icon: "search", link: "#home", texts: tasks.correct},
     ...table ? [{icon: "table", link, texts: tasks.cells}, {icon: "filter", link, texts: tasks.filter},

@@ -8,8 +8,9 @@ import {
 import {describeWriteObstacle} from "../state/obstacle";
 import {linkTo} from "../state/router";
 import {type Counts, type Task, template} from "../state/template";
+import {waitingViews} from "../state/waiting";
 import {t} from "../texts";
-import {asSentence, formatList} from "../texts/format";
+import {asSentence, formatList, formatNumber, labelOfView} from "../texts/format";
 import {Button, Icon} from "../ui/basics";
 
 const STATUS_MS = 10_000;
@@ -39,6 +40,11 @@ function* listNetworkTasks(): Generator<Task> {
     title: t.home.inviteAdmins, text: t.home.inviteAdvice, action: t.home.invite};
 }
 
+const listViewTasks = (): Task[] => waitingViews.value.map(({collection, name, count}) => ({
+  icon: "filter", link: linkTo("views", collection, name), title: labelOfView(name),
+  text: t.home.waiting(count, formatNumber(count)),
+}));
+
 /** A template adds hooks, so this component needs another key while there is one. */
 export function Attention({counts}: {counts: Counts}) {
   // No event says that a miner has gone.
@@ -46,11 +52,12 @@ export function Attention({counts}: {counts: Counts}) {
     const timer = setInterval(() => document.hidden || notify([":status"]), STATUS_MS);
     return () => clearInterval(timer);
   }, []);
-  const tasks = [...listNetworkTasks(), ...template.value.useTasks?.(counts) ?? []];
+  const tasks =
+    [...listViewTasks(), ...listNetworkTasks(), ...template.value.useTasks?.(counts) ?? []];
   return <section>
     <h2>{t.home.attention}</h2>
     {tasks.length === 0 && <p class="under">{t.home.nothingToDo}</p>}
-    <ul class="todo">{tasks.map(({icon, title, text, link, action}) => <li key={title}>
+    <ul class="todo">{tasks.map(({icon, title, text, link, action}) => <li key={link + title}>
       <Icon name={icon}/>
       <div><strong>{title}</strong><p>{text}</p></div>
       <Button href={link}>{action ?? t.home.look}</Button>

@@ -32,4 +32,5 @@ export type NodeStatus = {
   last_refusal?: {what: string; message: string; rule: string; name: string};
   peers: Peer[]; torrents: Torrent[]; private?: PrivateStatus;
   organisation_copies?: "second_node" | "backup" | "once";
+  mail?: {subscribers: number; sent: number; problem?: string};
 };

@@ -4,6 +4,7 @@ import type {ComponentChildren as Children} from "preact";
 import {offlineSince} from "../state/events";
 import {network} from "../state/network";
 import {t} from "../texts";
+import "../texts/en_mail";
 import "../texts/en_organisations";
 import {formatNumber, formatTime} from "../texts/format";
 import {Facts, Note} from "../ui/basics";
@@ -59,6 +60,9 @@ function listLeaders({protocol_version, leader, failed_leaders}: NodeStatus): [s
   ];
 }
 
+const listMail = ({mail}: NodeStatus): [string, string][] => mail ? [[t.mail.title,
+  (mail.problem ? `${t.mail.fails}. ` : "") + t.mail.summary(mail.subscribers, mail.sent)]] : [];
+
 export const ThisNode = ({node}: {node: NodeStatus}) => <section>
   <h2>{t.network.thisNode}</h2>
   <Facts rows={[
@@ -69,6 +73,7 @@ export const ThisNode = ({node}: {node: NodeStatus}) => <section>
     [t.network.version, node.version],
     [t.network.protocol, String(node.protocol_version)],
     ...listLeaders(node),
+    ...listMail(node),
   ]}/>
 </section>;
 

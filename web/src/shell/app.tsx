@@ -7,6 +7,7 @@ import {useQuery} from "../state/query";
 import {linkTo, route} from "../state/router";
 import {walletId} from "../state/session";
 import {template} from "../state/template";
+import {waitingCount} from "../state/waiting";
 import {language, t} from "../texts";
 import {labelOf} from "../texts/format";
 import {Button, Loading, NotFound, Note} from "../ui/basics";
@@ -26,6 +27,15 @@ function Content({name, args}: {name: string; args: string[]}) {
   return <Loaded query={page}>{(Page) => <Page args={args}/>}</Loaded>;
 }
 
+/** Browsers keep titles, so the title does not name a person. */
+function Title({page}: {page: string}): null {
+  const label = Object.entries(t.navigation).find(([name]) => name === page)?.[1] ?? labelOf(page);
+  const count = waitingCount.value > 0 ? `(${waitingCount.value}) ` : "";
+  const title = `${count}${label} · ${welcome.value!.name}`;
+  useLayoutEffect(() => void (document.title = title), [title]);
+  return null;
+}
+
 function Layout() {
   // A visitor of a closed network signs in, and then sees the page of the address.
   const isShown = isLoaded.value || PAGES.get(route.value[0])?.isBare;
@@ -34,15 +44,13 @@ function Layout() {
   const main = useRef<HTMLElement>(null);
   const focusContent = () => main.current!.focus({preventScroll: true});
   useLayoutEffect(() => {
-    // Browsers keep titles, so the title does not name a person.
-    const label = Object.entries(t.navigation).find(([page]) => page === name)?.[1];
-    document.title = `${label ?? labelOf(name)} · ${welcome.value!.name}`;
     isMenuOpen.value = false;
     scrollTo(0, 0);
     focusContent();
   }, [address]);
   const hasNavigation = !PAGES.get(name)?.isBare;
   return <div data-page={name} data-menu={isMenuOpen.value || undefined}>
+    <Title page={name}/>
     {hasNavigation && <>
       <Button class="skip" onClick={focusContent}>{t.navigation.skip}</Button>
       <header class="bar">

@@ -8,6 +8,7 @@ import {
 } from "../state/network";
 import {listOwnLinks} from "../state/own_views";
 import {linkTo, route} from "../state/router";
+import {waitingCount, waitingViews} from "../state/waiting";
 import {t} from "../texts";
 import {Avatar, Icon} from "../ui/basics";
 import {Brand} from "../widgets/brand";
@@ -32,6 +33,12 @@ const Group = ({title, links}: {title?: string; links: LinkProps[]}) => <>
 
 const pageLink = (page: keyof typeof t.navigation, icon: string, count?: number) =>
   ({to: [page], icon, label: t.navigation[page], count});
+
+const listViewLinks = (collection: string): LinkProps[] => listViews(collection).map((view) => ({
+  ...view, count: waitingViews.value
+    .find((one) => one.collection === collection && one.name === view.name)?.count,
+}));
+const homeLink = (): LinkProps => pageLink("home", "home", waitingCount.value);
 
 function Account() {
   if (!me.value) return <>
@@ -59,12 +66,12 @@ export function Sidebar() {
   const hasOrganisations =
     organisations.value.size > 0 || (hasRole("admin") && network.value.protocol_version > 1);
   const lists = listCollections()
-    .flatMap((list) => [list, ...listViews(list.name), ...listOwnLinks(list.name),
+    .flatMap((list) => [list, ...listViewLinks(list.name), ...listOwnLinks(list.name),
       ...listCertificates(list.name)]);
   return <nav class="side" aria-label={t.navigation.main} onClick={() => isMenuOpen.value = false}>
     <Brand/>
     <SearchButton label={t.common.search}/>
-    <Group links={[pageLink("home", "home")]}/>
+    <Group links={[homeLink()]}/>
     {lists.length > 0 && <Group title={t.navigation.records} links={lists}/>}
     <Group title={t.navigation.work} links={[pageLink("import", "import"),
       ...hasNotary() ? [pageLink("notarise", "check")] : [],
@@ -84,7 +91,7 @@ export function Sidebar() {
 }
 
 export const PhoneTabs = () => <nav class="tabs" aria-label={t.navigation.shortcuts}>
-  {[pageLink("home", "home"), ...listCollections().slice(0, 3)].map((link) => <Link {...link}/>)}
+  {[homeLink(), ...listCollections().slice(0, 3)].map((link) => <Link {...link}/>)}
   <button aria-expanded={isMenuOpen.value} onClick={() => isMenuOpen.value = !isMenuOpen.value}>
     <Icon name="more"/>{t.navigation.more}
   </button>

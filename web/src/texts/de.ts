@@ -6,6 +6,7 @@ import designerTexts from "./de_designer";
 import fileTexts from "./de_files";
 import formTexts from "./de_forms";
 import gridTexts from "./de_grid";
+import mailTexts from "./de_mail";
 import memberTexts from "./de_members";
 import organisationTexts from "./de_organisations";
 import pageTexts from "./de_pages";
@@ -21,6 +22,7 @@ const texts: Texts = {
   ...fileTexts,
   ...formTexts,
   ...gridTexts,
+  ...mailTexts,
   ...memberTexts,
   ...organisationTexts,
   ...pageTexts,
@@ -180,6 +182,8 @@ const texts: Texts = {
     showAll: (count: number) => `Alle ${count} anzeigen`,
     visitorAdvice: "Sie können lesen, was öffentlich ist.",
     attention: "Zu erledigen",
+    waiting: (count, written) =>
+      `${written} ${count === 1 ? "Datensatz wartet" : "Datensätze warten"}.`,
     nothingToDo: "Nichts wartet auf Sie.",
     look: "Ansehen",
     refused: (count: number) =>

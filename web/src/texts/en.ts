@@ -150,6 +150,8 @@ const texts = {
     visitorAdvice: "You can read what is public.",
     attention: "Needs attention",
     nothingToDo: "Nothing needs your attention.",
+    waiting: (count: number, written: string) =>
+      `${written} ${count === 1 ? "record is" : "records are"} waiting.`,
     look: "Look",
     refused: (count: number) => `${count} of your changes ${count === 1 ? "was" : "were"} refused`,
     approvals: (count: number) =>

@@ -9,6 +9,7 @@ import type {DesignerTexts} from "./en_designer";
 import type {FileTexts} from "./en_files";
 import type {FormTexts} from "./en_forms";
 import type {GridTexts} from "./en_grid";
+import type {MailTexts} from "./en_mail";
 import type {MemberTexts} from "./en_members";
 import type {OrganisationTexts} from "./en_organisations";
 import type {PageTexts} from "./en_pages";
@@ -20,7 +21,7 @@ import type {NodeSentences} from "./node_text";
 type CommonTexts =
   typeof english & AccountTexts & FileTexts & FormTexts & RegisterTexts & TransferTexts;
 export type Texts = CommonTexts & DesignerTexts & MemberTexts & OrganisationTexts & PageTexts &
-  AuditTexts & GridTexts & StatementTexts & {nodeSentences?: NodeSentences};
+  AuditTexts & GridTexts & MailTexts & StatementTexts & {nodeSentences?: NodeSentences};
 /** A template declares its own texts as members of this. */
 export interface TemplateTexts {}
 const en = english as Texts;

@@ -283,6 +283,12 @@ std::string describe_webhook_row(const Json& webhook) {
                        webhook.find("problem") ? "; it fails now" : "");
 }
 
+std::string describe_mail(const Json& mail) {
+    return fmt::format(
+        "{}, {} sent since the start{}", count(number_of(mail, "subscribers"), "subscriber"),
+        count(number_of(mail, "sent"), "mail"), mail.find("problem") ? "; it fails now" : "");
+}
+
 std::string describe_storage(const Json& storage) {
     auto text = fmt::format("saved up to block {}, base file at block {}",
                             number_of(storage, "saved"), number_of(storage, "base"));
@@ -350,6 +356,7 @@ void print_status(const Json& status) {
     if (status.find("webhooks") != nullptr)
         for (const char* name = "webhooks"; const auto& webhook : list_of(status, "webhooks"))
             print_row(std::exchange(name, ""), describe_webhook_row(webhook));
+    if (const Json* mail = status.find("mail")) print_row("mail", describe_mail(*mail));
     print_row("mining", describe_mining(status));
     print_row("difficulty", describe_difficulty(status));
     if (const auto wallet = text_of(status, "wallet"); !wallet.empty()) print_row("wallet", wallet);

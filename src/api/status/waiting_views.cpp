@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/status/waiting_views.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <optional>
+#include <vector>
+
+#include "api/access/credentials.hpp"
+#include "api/records/list_answers.hpp"
+#include "api/records/lists.hpp"
+#include "base/loose_json.hpp"
+#include "base/percent.hpp"
+#include "contract/formats.hpp"
+#include "registers/collection_description.hpp"
+
+namespace api {
+
+namespace loose = base::loose;
+using base::Json;
+
+namespace {
+
+constexpr std::size_t kAttentionViewsMax = 64;
+
+struct AttentionView {
+    std::string collection;
+    std::string name;
+    bool operator==(const AttentionView&) const = default;
+};
+
+/// A contract can call for attention only in its own collections.
+std::vector<AttentionView> list_attention_views(const ledger::State& state) {
+    std::vector<AttentionView> views;
+    for (const Json& contract : registers::read_contract_records(state))
+        for (const Json& entry :
+             loose::items_or_none(loose::part_or_null(contract, {"description", "views"}))) {
+            AttentionView view{loose::text_or_empty(entry, "collection"),
+                               loose::text_or_empty(entry, "name")};
+            if (views.size() < kAttentionViewsMax && !contract.find("retired") &&
+                loose::member_or_null(entry, "attention") == Json{true} &&
+                loose::member_or_null(contract, "collections").find(view.collection) &&
+                std::ranges::count(views, view) == 0)
+                views.push_back(std::move(view));
+        }
+    return views;
+}
+
+/// Returns the `total` of a list, or nullopt if the list is refused.
+std::optional<Json> read_list_total(NodeHandler list, const NodeRequest& request,
+                                    Queries& queries) {
+    const auto outcome = list(request);
+    const auto* query = std::get_if<Query>(&outcome);
+    if (query == nullptr) return std::nullopt;
+    const auto answer = base::parse_json(query->answer(queries, request.view).body);
+    const auto* total = answer ? answer->find("total") : nullptr;
+    return total != nullptr ? std::optional{*total} : std::nullopt;
+}
+
+Response answer_waiting(const Caller& caller, const std::string& today, Queries& queries,
+                        const engine::View& node) {
+    const bool is_reader = caller.has_api_key || has_scope(caller, "private");
+    const NodeInfo info;
+    Json::Array items;
+    for (const auto& [collection, name] : list_attention_views(queries.block().state)) {
+        const PathValues path{{"collection", collection}};
+        Request http;
+        http.caller = caller;
+        // The order of the view is left out, because it may need private values.
+        http.query = "limit=0&sort=&view=" + base::percent_encode(name) +
+                     (today.empty() ? "" : "&today=" + today);
+        const NodeRequest request{path, http, node, info};
+        auto count = read_list_total(list_records, request, queries);
+        if (!count && is_reader) count = read_list_total(list_private_records, request, queries);
+        if (count)
+            items.push_back(
+                Json::object({{"collection", collection}, {"count", *count}, {"name", name}}));
+    }
+    return list_response(Json::object({{"views", std::move(items)}}), queries.height(), node);
+}
+
+}  // namespace
+
+Query count_waiting(const Caller& caller, const std::string& today) {
+    return {std::bind_front(answer_waiting, caller, today)};
+}
+
+Outcome list_waiting_views(const NodeRequest& request) {
+    ListParameters parameters{request.http.query};
+    const auto today = parameters.take("today");
+    if (today && !contract::parse_date(*today))
+        parameters.report("`today` must be a date such as 2027-03-01.");
+    return make_query(parameters, count_waiting(request.http.caller, today.value_or("")).answer);
+}
+
+}  // namespace api

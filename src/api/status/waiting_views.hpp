@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+// Which records wait for a wallet.  The page, the daily mail and other clients all get this answer.
+#pragma once
+#include <string>
+
+#include "api/endpoints.hpp"
+
+namespace api {
+
+/// Counts the matches of each view that has `attention`, as its list would for this caller.  A view
+/// that the caller cannot list is left out, so only the scope `private` lets a count depend on a
+/// private value.  `today` is a date, or empty for the day in UTC.
+Query count_waiting(const Caller& caller, const std::string& today);
+
+/// Handles GET /v1/attention/views.
+Outcome list_waiting_views(const NodeRequest& request);
+
+}  // namespace api

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+// What all connections to servers that the operator has named have in common.
+#pragma once
+#include <curl/curl.h>
+
+#include <cstdlib>
+#include <memory>
+#include <stop_token>
+#include <string>
+
+#include "http/http_client.hpp"
+
+namespace http {
+
+/// Returns an empty text if the URL is invalid or lacks this part.
+inline std::string url_part(const std::string& url, CURLUPart which) {
+    const std::unique_ptr<CURLU, decltype(&curl_url_cleanup)> parts{curl_url(), curl_url_cleanup};
+    char* value = nullptr;
+    if (curl_url_set(parts.get(), CURLUPART_URL, url.c_str(), 0) != CURLUE_OK ||
+        curl_url_get(parts.get(), which, &value, CURLU_DEFAULT_PORT) != CURLUE_OK)
+        return {};
+    const std::unique_ptr<char, decltype(&curl_free)> owner{value, curl_free};
+    return value;
+}
+
+/// Returns null unless the variable has a value.
+inline const char* read_trust_variable(const char* name) {
+    const char* value = std::getenv(name);  // NOLINT(concurrency-mt-unsafe): nothing sets it
+    return value != nullptr && *value != '\0' ? value : nullptr;
+}
+
+inline std::string describe_outside_error(CURLcode result) {
+    auto text = curl_easy_strerror(result) + std::string{"."};
+    if (result != CURLE_PEER_FAILED_VERIFICATION && result != CURLE_SSL_CACERT_BADFILE) return text;
+    return text + (read_trust_variable("SSL_CERT_FILE") != nullptr
+                       ? " Check the certificates in SSL_CERT_FILE."
+                       : " To trust an authority of your own, set SSL_CERT_FILE or SSL_CERT_DIR.");
+}
+
+/// Sets the options of one transfer.  As long as it exists, the transfer ends soon after a stop. It
+/// trusts the certificates of the system, or of SSL_CERT_FILE and SSL_CERT_DIR.
+class OutsideOptions {
+  public:
+    OutsideOptions(CURL* curl, const std::stop_token& stop) : curl_{curl} {
+        const auto& set = *this;
+        if (const char* file = read_trust_variable("SSL_CERT_FILE")) set(CURLOPT_CAINFO, file);
+        if (const char* folder = read_trust_variable("SSL_CERT_DIR")) set(CURLOPT_CAPATH, folder);
+        set(CURLOPT_NOSIGNAL, 1L);
+        set(CURLOPT_XFERINFOFUNCTION, &abort_if_stopped);
+        set(CURLOPT_XFERINFODATA, &stop);
+        set(CURLOPT_NOPROGRESS, 0L);
+    }
+    /// The stop token may be gone when the connection closes.
+    ~OutsideOptions() { curl_easy_setopt(curl_, CURLOPT_NOPROGRESS, 1L); }
+    OutsideOptions(const OutsideOptions&) = delete;
+    OutsideOptions& operator=(const OutsideOptions&) = delete;
+
+    /// Throws ConnectionError.
+    template <class Value>
+    void operator()(CURLoption option, Value value) const {
+        if (const auto result = curl_easy_setopt(curl_, option, value); result != CURLE_OK)
+            throw ConnectionError{describe_outside_error(result)};
+    }
+
+  private:
+    static int abort_if_stopped(void* stop, curl_off_t, curl_off_t, curl_off_t, curl_off_t) {
+        return static_cast<const std::stop_token*>(stop)->stop_requested() ? 1 : 0;
+    }
+
+    CURL* curl_;
+};
+
+}  // namespace http

@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "mail/mail_service.hpp"
+
+#include <chrono>
+#include <ctime>
+#include <future>
+#include <system_error>
+#include <utility>
+
+#include "api/status/health.hpp"
+#include "api/status/mail_status.hpp"
+#include "api/status/waiting_views.hpp"
+#include "base/loose_json.hpp"
+#include "chain/genesis.hpp"
+#include "contract/formats.hpp"
+#include "mail/letters.hpp"
+#include "registers/collection_description.hpp"
+#include "registers/labels.hpp"
+#include "store/data_dir.hpp"
+
+namespace mail {
+
+namespace loose = base::loose;
+using base::Json;
+
+namespace {
+
+LocalTime read_local_time() {
+    const auto now = std::chrono::system_clock::to_time_t(std::chrono::system_clock::now());
+    std::tm parts{};
+    localtime_r(&now, &parts);
+    return {{now}, parts.tm_gmtoff};
+}
+
+std::string find_view_label(const Json::Array& contracts, const Waiting& waiting,
+                            const std::string& language) {
+    auto text = waiting.view;
+    for (const Json& contract : contracts) {
+        if (contract.find("retired") ||
+            !loose::member_or_null(contract, "collections").find(waiting.collection))
+            continue;
+        // The labels for all languages come first.
+        for (auto& label : registers::list_labels(contract, "view:"))
+            if (label.subject == "view:" + waiting.view && !label.text.empty() &&
+                (label.language.empty() || label.language == language))
+                text = std::move(label.text);
+    }
+    return text;
+}
+
+/// `answer` is that of api::count_waiting.
+std::vector<Waiting> list_waiting(const Json& answer, const ledger::State& state,
+                                  const std::string& language) {
+    const auto contracts = registers::read_contract_records(state);
+    std::vector<Waiting> views;
+    for (const Json& item : loose::items_or_none(loose::member_or_null(answer, "views"))) {
+        Waiting one{loose::text_or_empty(item, "collection"),
+                    loose::text_or_empty(item, "name"),
+                    {},
+                    loose::number_or(item, "count", 0)};
+        if (one.count == 0) continue;
+        one.label = find_view_label(contracts, one, language);
+        views.push_back(std::move(one));
+    }
+    return views;
+}
+
+}  // namespace
+
+MailService::MailService(Settings settings, NodeAccess node)
+    : settings_{std::move(settings)}, node_{std::move(node)} {
+    const auto path = node_.home + "/mail.txt";
+    try {
+        subscriptions_.emplace(
+            store::read_file(path, kSavedBytesMax).value_or(""),
+            [path](const std::string& text) { store::write_file(path, text, 0600); });
+    } catch (const std::system_error& error) {
+        const api::MailInfo info{.problem =
+                                     "It cannot read its file mail.txt: " + error.code().message() +
+                                     ". Restore or delete the file, and start the node again."};
+        info_.set(std::make_shared<api::MailInfo>(info));
+        node_.log.write("mail_fails", api::mail_advice(info), Json::object(),
+                        logging::Level::warning);
+        return;
+    }
+    mailer_.emplace(*subscriptions_, static_cast<MailerHost&>(*this), settings_.hour, node_.log);
+    info_.set(std::make_shared<api::MailInfo>(mailer_->info()));
+    worker_.start({"mail", [this](const std::stop_token& stop) { return run_round(stop); },
+                   [this](const std::string& problem) {
+                       node_.log.write("mail_fails", "The node cannot send mail: " + problem,
+                                       Json::object(), logging::Level::warning);
+                   }});
+}
+
+api::Response MailService::answer(const api::Request& request, base::Time now) {
+    if (!subscriptions_)
+        return api::problem(500, "Internal Server Error", api::mail_advice(info()));
+    const auto& wallet = request.caller.wallet;
+    auto response = answer_mail_request(
+        {request, now, wallet && has_right(*wallet), !info().problem.empty()}, &*subscriptions_);
+    if (request.method == "POST") worker_.wake();
+    return response;
+}
+
+worker::Worker::Pause MailService::run_round(const std::stop_token& stop) {
+    stop_ = stop;
+    const bool has_more = mailer_->step(read_local_time());
+    info_.set(std::make_shared<api::MailInfo>(mailer_->info()));
+    return {{}, std::chrono::seconds{has_more ? 0 : 1}};
+}
+
+bool MailService::is_current() {
+    constexpr std::int64_t kFirstSyncSeconds = 60;
+    const auto view = node_.view.get();
+    const auto info = node_.info.get();
+    // A ready node can lack some blocks.  Right after its start, these can be old, and revoke a
+    // wallet.
+    const bool is_starting = view->best_peer_height > view->tip->height() &&
+                             view->now.seconds - info->started.seconds < kFirstSyncSeconds;
+    return !is_starting && api::readiness_response(*view, *info).status == 200;
+}
+
+bool MailService::has_right(const base::WalletId& wallet) {
+    return may_get_mail(node_.view.get()->tip->state, wallet, node_.key);
+}
+
+/// Returns nullopt after a stop, because the read model may then never answer.
+std::optional<api::Response> MailService::ask_read_model(const base::WalletId& wallet,
+                                                         std::int64_t day) {
+    api::Request request;
+    // This caller has no scope, so no count can depend on a private value.
+    request.caller.wallet = wallet;
+    const auto promise = std::make_shared<std::promise<api::Response>>();
+    auto response = promise->get_future();
+    node_.lists->ask(request, api::count_waiting(request.caller, contract::write_date(day).value()),
+                     [promise](api::Response answer) { promise->set_value(std::move(answer)); });
+    while (response.wait_for(std::chrono::milliseconds{100}) != std::future_status::ready)
+        if (is_stopping()) return std::nullopt;
+    return response.get();
+}
+
+std::expected<std::optional<Letter>, std::string> MailService::write(const Recipient& recipient,
+                                                                     std::int64_t day) {
+    const auto view = node_.view.get();
+    const Letters letters{recipient.language, chain::network_name(*view->genesis),
+                          settings_.node_url};
+    if (!recipient.code.empty()) return letters.write_code(recipient.code);
+    const auto response = ask_read_model(recipient.wallet, day).value_or(api::Response{});
+    const auto answer = base::parse_json(response.body).value_or(Json{});
+    if (answer.find("views") == nullptr)
+        return std::unexpected{"It cannot count what waits. " +
+                               loose::text_or_empty(answer, "detail")};
+    const auto views = list_waiting(answer, view->tip->state, recipient.language);
+    const auto person = ledger::find_wallet(view->tip->state, recipient.wallet);
+    if (views.empty() || !person) return std::nullopt;
+    return letters.write_daily(person->name, views);
+}
+
+std::optional<http::SmtpFailure> MailService::send(const std::string& address,
+                                                   const Letter& letter) {
+    const auto message = write_message(settings_.sender, address, letter, read_local_time().time);
+    return http::send_mail(settings_.server, settings_.sender, address, message, stop_);
+}
+
+std::optional<http::SmtpFailure> MailService::check_server() {
+    return http::check_smtp_server(settings_.server, stop_);
+}
+
+}  // namespace mail
