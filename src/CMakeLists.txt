@@ -50,8 +50,7 @@ jot_module(client             USES base jose oisc wire text templates contract l
                               workbench api store wallet log http
                          TESTS_USE testnet)
 jot_module(tables             USES base jose text csv sheets contract registers ledger api store read_model wallet log http client
-                              templates
-                         TESTS_USE lang)
+                              templates lang)
 jot_module(statement_files    USES base jose archive sheets contract ledger chain lang registers statements api wallet
                               http client tables)
 jot_module(design             USES base text sheets contract ledger lang api http client tables

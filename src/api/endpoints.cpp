@@ -25,6 +25,7 @@
 #include "api/records/old_blocks.hpp"
 #include "api/records/private_values.hpp"
 #include "api/records/proofs.hpp"
+#include "api/records/totals.hpp"
 #include "api/records/trails.hpp"
 #include "api/respond.hpp"
 #include "api/status/health.hpp"
@@ -457,6 +458,14 @@ constexpr std::array kEndpoints{
              "Lists the collections, and counts their records."},
     Endpoint{"GET", "/v1/records/{collection}", list_records, anyone,
              "Lists, sorts and searches the records of a collection."},
+    Endpoint{"GET", "/v1/totals/{collection}", get_totals, anyone,
+             "Counts and adds up the records that a list would have, also in groups."},
+    Endpoint{"GET", "/v1/totals/{collection}/private", get_private_totals, reader,
+             "Counts, adds up and groups records with their private values."},
+    Endpoint{"GET", "/v1/keys/{collection}", list_keys, anyone,
+             "Lists the keys of all records that a list would have."},
+    Endpoint{"GET", "/v1/keys/{collection}/private", list_private_keys, reader,
+             "Lists the keys of the records that meet conditions on private values."},
     Endpoint{"POST", "/v1/keys", find_keys, anyone,
              "Finds the keys of records that are the given texts, or look like them.",
              "application/json"},

@@ -55,7 +55,7 @@ std::vector<ProblemType> list_problem_types() {
                       kStopsNetwork,     kMembersOnly,         kFileUnknown,
                       kFileErased,       kFileFetching,        kFileKeyWrong,
                       kFileQuota,        kFileUnclaimed,       kUnknownPosition,
-                      kNoTrails};
+                      kNoTrails,         kTooManyGroups,       kTotalOverflow};
     for (const auto& [status, code] : kCodesByStatus) types.push_back({code, status, {}});
     for (const auto& rule : base::all_rules()) types.push_back(problem_type_of(rule));
     return types;

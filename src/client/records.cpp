@@ -36,7 +36,8 @@ std::string write_selection(const RecordSelection& selection) {
     for (const auto& [member, value] : selection.where)
         query += "&where." + base::percent_encode(member) + '=' + base::percent_encode(value);
     for (const auto& [op, member, value] : selection.conditions)
-        query += '&' + op + '.' + base::percent_encode(member) + '=' + base::percent_encode(value);
+        query += '&' + base::percent_encode(op) + '.' + base::percent_encode(member) + '=' +
+                 base::percent_encode(value);
     if (!selection.view.empty()) query += "&view=" + base::percent_encode(selection.view);
     // Older nodes do not know this parameter.
     if (const auto today = selection.today.value_or(find_utc_offset().day_of(now()));
@@ -44,6 +45,7 @@ std::string write_selection(const RecordSelection& selection) {
         query += "&today=" + contract::write_date(today).value_or("");
     if (!selection.search.empty()) query += "&q=" + base::percent_encode(selection.search);
     if (!selection.sort.empty()) query += "&sort=" + base::percent_encode(selection.sort);
+    if (selection.only_outdated) query += "&outdated=true";
     if (selection.at) query += "&at=" + std::to_string(*selection.at);
     return query;
 }
@@ -194,7 +196,7 @@ ListedView request_view(const std::string& url, const std::string& collection,
     const auto answer = get(url, "/v1/contracts");
     const auto view = api::ContractView::find(list_of(answer, "contracts"), collection, name);
     if (!view) throw UsageError{view.error()};
-    return {view->sort(), view->needs_caller()};
+    return {view->sort(), view->needs_caller(), view->columns(), view->group()};
 }
 
 void for_each_page(const std::function<Json(const std::string&)>& request) {
@@ -263,17 +265,32 @@ void RecordReader::check_member(const std::string& name) {
                      suggest_listed_name(name, known)};
 }
 
-void RecordReader::read(const RecordSelection& selection,
-                        const std::function<void(ListedRecord)>& visit) {
+ListedView RecordReader::prepare(const RecordSelection& selection) {
     for (const auto& filter : selection.where) check_member(filter.first);
     for (const auto& [op, member, value] : selection.conditions)
         check_member(op == "refers" ? member.substr(0, member.find('.')) : member);
+    auto view = selection.view.empty()
+                    ? ListedView{}
+                    : request_view(node_url(common_), collection_.name, selection.view);
+    needs_caller_ = view.needs_caller;
+    return view;
+}
+
+Json RecordReader::read_totals(const RecordSelection& selection, const std::string& parameters) {
+    prepare(selection);
+    const auto path = "/v1/totals/" + base::percent_encode(collection_.name);
+    const auto query = '?' + write_selection(selection) + parameters;
+    if (collection_.has_private() && can_read_private())
+        return get_signed_in(common_, path + "/private" + query, wallet_);
+    return needs_caller_ ? get_signed_in(common_, path + query, wallet_)
+                         : get(node_url(common_), path + query);
+}
+
+void RecordReader::read(const RecordSelection& selection,
+                        const std::function<void(ListedRecord)>& visit) {
+    const auto view = prepare(selection);
     const auto sort = selection.sort.substr(selection.sort.starts_with('-') ? 1 : 0);
     if (!sort.empty() && sort != "key") check_member(sort);
-    const auto view = selection.view.empty()
-                          ? ListedView{}
-                          : request_view(node_url(common_), collection_.name, selection.view);
-    needs_caller_ = view.needs_caller;
     const bool can_move = !sort.empty() || (!view.sort.empty() && !selection.at);
     const auto limit = selection.limit.value_or(INT64_MAX);
     std::set<std::string> seen;

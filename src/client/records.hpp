@@ -55,6 +55,7 @@ struct RecordSelection {
     std::vector<Condition> conditions = {};
     std::string view = {};
     std::optional<std::int64_t> today = {};  // for the view; by default that of this machine
+    bool only_outdated = false;              // not with `at`
 };
 
 inline constexpr const char* kWhereForms =
@@ -70,6 +71,8 @@ base::Json request_collection_entry(const std::string& url, const std::string& n
 struct ListedView {
     std::string sort;
     bool needs_caller = false;
+    std::vector<std::string> columns = {};
+    std::string group = {};
 };
 /// Throws UsageError, with a similar name, if the collection has no such view.
 ListedView request_view(const std::string& url, const std::string& collection,
@@ -102,6 +105,9 @@ class RecordReader {
     /// earlier page comes last.  Throws UsageError if the selection names an unknown member, and
     /// RefusedError if it names a private one that the user cannot read.
     void read(const RecordSelection& selection, const std::function<void(ListedRecord)>& visit);
+    /// Returns the answer of `/v1/totals`.  `parameters` are like `&group=state`.  The selection
+    /// has only conditions and a view.  Throws as `read` does.
+    base::Json read_totals(const RecordSelection& selection, const std::string& parameters);
     /// Calls `visit` for each version as `/v1/history` describes it, newest first.  Its `value` and
     /// its reasons are like the value of ListedRecord, or have the digests after
     /// `skip_private_values`. Returns the height of the snapshot at which the history begins, or 0.
@@ -120,6 +126,8 @@ class RecordReader {
     bool read_pages(const std::string& query, std::int64_t limit, std::set<std::string>& keys,
                     const std::function<void(ListedRecord)>& visit);
     void check_member(const std::string& name);
+    /// Checks the members of the conditions, and returns the view.
+    ListedView prepare(const RecordSelection& selection);
 
     CommonOptions common_;
     ListedCollection collection_;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Compares lists with a plain model.  The records are written without blocks, so there can be many.
+// Compares lists with a plain model.
 #include "read_model/filters.hpp"
 
 #include <gtest/gtest.h>
@@ -9,7 +9,7 @@
 
 #include "contract/formats.hpp"
 #include "read_model/pages.hpp"
-#include "read_model/schema.hpp"
+#include "read_model/records_fixture.hpp"
 
 namespace read_model {
 
@@ -26,26 +26,12 @@ constexpr const char* kFees = R"({"singular":"fee","schema":{"type":"object","pr
     "tags":{"type":"array","items":{"type":"string"}},"lines":{"type":"array","items":{
         "type":"object","properties":{"product":{"type":"string"}}}}}}})";
 
-struct Filters : testing::Test {
-    Filters() {
-        database.execute(kSchema);
-        database.run("INSERT INTO collections (id, name) VALUES (1, 'fees')");
-        index.describe(1, base::parse_json(kFees).value());
-    }
-
-    /// nullopt deletes the record.  A change counts after `index.write()`.
-    void put(const std::string& key, const std::optional<std::string>& text) {
-        const auto id = ids.try_emplace(key, kRecordsPerCollection + std::ssize(ids)).first->second;
-        database.run("INSERT OR IGNORE INTO records VALUES (?, 1, ?)", {id, key});
-        database.run("INSERT INTO versions (id, record, position, value) VALUES (NULL, ?, ?, ?)",
-                     {id, ++position, text ? SqlValue{*text} : SqlValue{}});
-        index.update(id, key, std::exchange(texts[key], text), text);
-    }
+struct Filters : testing::Test, RecordsFixture {
+    Filters() : RecordsFixture{kFees} {}
 
     /// Returns the keys of all pages.
-    Keys list(api::RecordQuery query) {
-        index.write();
-        try {
+    Keys list(const api::RecordQuery& query) {
+        return with_sort_keys([&] {
             Keys keys;
             api::RecordPage page;
             for (auto rest = query; keys.empty() || !page.next.empty(); rest.after = page.next) {
@@ -55,24 +41,19 @@ struct Filters : testing::Test {
             }
             EXPECT_EQ(page.total.value_or(std::ssize(keys)), std::ssize(keys));
             return keys;
-        } catch (const SortKeysMissing& missing) {
-            index.add_sorting(missing.collection, missing.member);
-            return list(std::move(query));
-        }
+        });
     }
 
-    /// Asks with the indexes, and without them as for an earlier height.
+    /// Asks with the indexes, without them as for an earlier height, and for the keys alone.
     Keys where(const QueryFilters& filters) {
         auto keys = list({.collection = "fees", .filters = filters, .limit = 2});
         EXPECT_EQ(list({.collection = "fees", .filters = filters, .at = base::Height{0}}), keys);
+        Keys alone;
+        const auto page = read_keys({database, 1}, {.collection = "fees", .filters = filters});
+        for (const auto& row : page.value().rows) alone.push_back(row.key);
+        EXPECT_EQ(alone, keys);
         return keys;
     }
-
-    Database database{":memory:", Database::Mode::write};
-    RecordIndex index{database};
-    std::map<std::string, std::int64_t> ids;
-    std::map<std::string, std::optional<std::string>> texts;
-    std::int64_t position = 0;
 };
 
 TEST_F(Filters, compare_numbers_decimals_dates_and_texts) {
@@ -170,6 +151,20 @@ TEST_F(Filters, agree_with_a_plain_model_while_thousands_of_records_change) {
                   expected);
     }
     EXPECT_GT(database.find_integer("SELECT count(*) FROM sort_counts"), 4);
+}
+
+TEST_F(Filters, continue_keys_that_exceed_a_page) {
+    const auto key_of = [](int number) {
+        return std::to_string(number) + std::string(1 << 16, '-');
+    };
+    for (int number = 10; number < 50; ++number) put(key_of(number), "{}");
+    index.write();
+    const auto first = read_keys({database, 1}, {.collection = "fees"}).value();
+    const auto rest = read_keys({database, 1}, {.collection = "fees", .after = first.next}).value();
+    EXPECT_EQ(first.total, 40);
+    ASSERT_EQ(first.rows.size(), 32U);
+    ASSERT_EQ(rest.rows.size(), 8U);
+    EXPECT_TRUE(rest.rows[0].key == key_of(42) && rest.next.empty());
 }
 
 TEST_F(Filters, fill_a_page_whose_records_come_after_many_that_do_not_pass) {

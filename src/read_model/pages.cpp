@@ -55,7 +55,7 @@ class PageReader {
     /// If the query has one filter and no other condition, counts its records without reading them.
     std::optional<std::int64_t> count_only_filter() {
         if (filters_.size() != 1 || is_items(filters_[0].index) || !query_.keys.empty() ||
-            !query_.search.empty())
+            !query_.search.empty() || query_.only_outdated)
             return std::nullopt;
         return collection_.count(filters_[0]);
     }
@@ -235,39 +235,62 @@ RecordPage read_earlier_page(const Collection& collection, const RecordQuery& qu
     return page;
 }
 
-/// Says why the query cannot sort or filter by this member.
-std::optional<std::string> refuse_member(const Collection& collection, const RecordQuery& query,
-                                         const std::string& member) {
-    if (is_items(member) || (!collection.members.contains(member) && is_full(collection.members)))
-        return "Only the members that /v1/collections lists can be used to sort or filter.";
-    if (!collection.is_private(member)) return std::nullopt;
-    if (query.at && !collection.members.at(member).is_public)
-        return '`' + member + "` is private, so it cannot filter an earlier height.";
-    if (collection.private_terms != nullptr) return std::nullopt;
-    return '`' + member + "` is private. To sort or filter by it, sign in and use /v1/private/" +
-           query.collection + '.';
+/// Returns the keys of all records, or of the selected ones, that follow `after`.
+RecordPage read_key_page(const Collection& collection, const std::optional<RecordIds>& selected,
+                         const Cursor& after) {
+    RecordPage page{.total = selected ? std::ssize(*selected) : collection.count_records()};
+    std::size_t bytes = 0;
+    auto row = collection.database.query("SELECT record, sort_key FROM sort_keys WHERE member = ? "
+                                         "AND sort_key > CAST(? AS BLOB) ORDER BY sort_key",
+                                         {collection.sorted_member(""), after.sort_key});
+    while (std::ssize(page.rows) < page.total && row.next()) {
+        if (selected && !std::ranges::binary_search(*selected, row.integer(0))) continue;
+        if (bytes >= kPageBytesMax) {
+            page.next = write_cursor({page.rows.back().key});
+            break;
+        }
+        page.rows.push_back({row.text(1), {}, {}});
+        bytes += page.rows.back().key.size() + std::size("\"\"");  // as an item of a list in JSON
+    }
+    return page;
+}
+
+/// Checks the query, and lets `read` make the page of its filters and its cursor.
+std::expected<RecordPage, std::string> check_and_read(const Collection& collection,
+                                                      const RecordQuery& query,
+                                                      const std::string& order, const auto& read) {
+    const auto filters = make_filters(collection.database, query, collection.description);
+    if (auto why = refuse_members(collection, query, filters, order)) return std::unexpected{*why};
+    const auto after = parse_cursor(query.after);
+    if (!after && !query.after.empty())
+        return std::unexpected{"`after` must be the value of `next` in the previous page."};
+    auto page =
+        query.at || !collection.members.empty() ? read(filters, after) : RecordPage{.total = 0};
+    page.unknown_member = find_unknown_member(collection, filters, {order});
+    return page;
 }
 
 }  // namespace
 
 std::expected<RecordPage, std::string> read_page(const Collection& collection,
                                                  const RecordQuery& query) {
-    const auto filters = make_filters(collection.database, query, collection.description);
-    std::vector named{collection.resolve_sort(query.sort)};
-    for (const auto& filter : filters) named.push_back(filter.member);
-    for (const auto& member : named)
-        if (auto why = refuse_member(collection, query, member)) return std::unexpected{*why};
-    const auto after = parse_cursor(query.after);
-    if (!after && !query.after.empty())
-        return std::unexpected{"`after` must be the value of `next` in the previous page."};
-    RecordPage page{.total = 0};
-    if (query.at)
-        page = read_earlier_page(collection, query, filters, after.value_or(Cursor{}));
-    else if (!collection.members.empty())
-        page = PageReader{collection, query, filters, after}.read();
-    for (const auto& member : named)
-        if (!is_key(member) && !collection.members.contains(member)) page.unknown_member = member;
-    return page;
+    const auto read = [&](const std::vector<Filter>& filters, const std::optional<Cursor>& after) {
+        if (query.at)
+            return read_earlier_page(collection, query, filters, after.value_or(Cursor{}));
+        auto page = PageReader{collection, query, filters, after}.read();
+        if (!collection.description.computed.empty()) page.outdated = collection.count_outdated();
+        return page;
+    };
+    return check_and_read(collection, query, collection.resolve_sort(query.sort), read);
+}
+
+std::expected<RecordPage, std::string> read_keys(const Collection& collection,
+                                                 const RecordQuery& query) {
+    const auto read = [&](const std::vector<Filter>& filters, const std::optional<Cursor>& after) {
+        return read_key_page(collection, select_records(collection, query, filters),
+                             after.value_or(Cursor{}));
+    };
+    return check_and_read(collection, query, "", read);
 }
 
 }  // namespace read_model

@@ -55,8 +55,8 @@ struct PrivateCollection {
     }
 };
 
-/// The terms of all current records whose private values this node may show.  Only one thread may
-/// use it.  After an exception, or for a new file, it must be replaced by an empty one.
+/// The terms of all current records whose private values this node may show.  Only one thread at a
+/// time may use it.  After an exception, or for a new file, it must be replaced by an empty one.
 class PrivateIndex {
   public:
     /// Reads what has changed, but at most `records_max` records.  Requires: the newest block in

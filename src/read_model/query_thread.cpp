@@ -45,9 +45,10 @@ api::Response report_delay(const api::Query& query, const api::ReadModelInfo& in
 
 }  // namespace
 
-QueryThread::QueryThread(Follower& follower, Clients clients)
+QueryThread::QueryThread(Follower& follower, Clients clients, SharedPrivateIndex& shared)
     : follower_{follower},
       clients_{clients},
+      shared_{shared},
       thread_{[this](const std::stop_token& stop) { run(stop); }} {}
 
 void QueryThread::push(const std::string& client, api::Query query, Respond respond) {
@@ -72,22 +73,18 @@ void QueryThread::run(const std::stop_token& stop) {
     while (!stop.stop_requested()) {
         if (auto job = pop(stop)) {
             job->respond(answer(*job, stop));
-            is_loading_ = !private_index_.is_complete();
         } else if (clients_ == Clients::signed_in && follower_.view()->private_values) {
             // Fills the private index after the start, and removes erased values from it.
-            is_loading_ =
-                try_query({[](api::Queries&, const engine::View&) { return api::Response{}; }},
-                          {0}) &&
-                !private_index_.is_complete();
+            try_query({[](api::Queries&, const engine::View&) { return api::Response{}; }}, {0});
         }
     }
 }
 
 std::optional<QueryThread::Job> QueryThread::pop(const std::stop_token& stop) {
+    // The short pause lets the other thread take the index.
+    const std::chrono::milliseconds pause{std::exchange(is_loading_, false) ? 1 : 2'000};
     std::unique_lock lock{mutex_};
-    if (!has_jobs_.wait_for(lock, stop, seconds{std::exchange(is_loading_, false) ? 0 : 2},
-                            [&] { return !jobs_.empty(); }))
-        return std::nullopt;
+    if (!has_jobs_.wait_for(lock, stop, pause, [&] { return !jobs_.empty(); })) return std::nullopt;
     auto next = jobs_.upper_bound(last_client_);
     if (next == jobs_.end()) next = jobs_.begin();
     last_client_ = next->first;
@@ -113,11 +110,12 @@ api::Response QueryThread::answer(Job& job, const std::stop_token& stop) {
 }
 
 std::optional<api::Response> QueryThread::try_query(const api::Query& query, base::Height height) {
+    std::unique_lock lock{shared_.mutex};
     try {
         auto file = follower_.open();
         try {
             std::optional<api::Response> response;
-            auto error = api::catch_unreadable([&] { response = read(file, query, height); });
+            auto error = api::catch_unreadable([&] { response = read(file, query, height, lock); });
             return error ? std::move(error) : std::move(response);
         } catch (const DamagedFile& error) {
             follower_.report_damage(error.what());
@@ -126,16 +124,17 @@ std::optional<api::Response> QueryThread::try_query(const api::Query& query, bas
         follower_.add_sorting(member);
     } catch (const TimeExceeded&) {
         return api::problem(400, "Bad Request",
-                            "This request needs too much time. Search for longer words, or use "
-                            "`after` instead of a large `offset`.");
+                            "This request needs too much time. Search for longer words, use "
+                            "`after` instead of a large `offset`, or add up fewer members.");
     } catch (const std::exception&) {
-        private_index_ = {};  // its update may be incomplete
+        if (lock) shared_.index = {};  // its update may be incomplete
     }
     return std::nullopt;
 }
 
 std::optional<api::Response> QueryThread::read(Follower::OpenFile& file, const api::Query& query,
-                                               base::Height height) {
+                                               base::Height height,
+                                               std::unique_lock<std::mutex>& lock) {
     const auto id = begin_reading(file.database);
     const auto view = follower_.view();  // afterwards, so that it knows the block
     if (!id) return std::nullopt;
@@ -143,10 +142,12 @@ std::optional<api::Response> QueryThread::read(Follower::OpenFile& file, const a
     const auto& tip = block ? **block : *view->tip;
     const auto newest = block ? tip.height() : api::find_archived(tip, *id);
     if (!newest || *newest < height) return std::nullopt;
-    if (std::exchange(generation_, file.generation) != file.generation) private_index_ = {};
-    if (clients_ == Clients::signed_in) private_index_.update(file.database, tip, *newest, *view);
+    auto& index = shared_.index;
+    if (std::exchange(shared_.generation, file.generation) != file.generation) index = {};
+    if (clients_ == Clients::signed_in) index.update(file.database, tip, *newest, *view);
+    is_loading_ = !index.is_complete();
     file.database.limit_time(clients_ == Clients::signed_in ? kSignedInTime : kAnonymousTime);
-    Reader reader{file.database, tip, *newest, private_index_};
+    Reader reader{file.database, tip, *newest, index, [&lock] { lock.unlock(); }};
     return query.answer(reader, *view);
 }
 

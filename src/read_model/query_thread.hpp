@@ -2,10 +2,19 @@
 #pragma once
 #include <deque>
 #include <map>
+#include <mutex>
 
 #include "read_model/follower.hpp"
 
 namespace read_model {
+
+/// The threads for one kind of clients share this.  A thread keeps the lock from before it opens
+/// the file, so the index never goes back to an older snapshot.  A long query releases it early.
+struct SharedPrivateIndex {
+    std::mutex mutex;
+    PrivateIndex index;           // empty for anonymous clients
+    std::int64_t generation = 0;  // of the file to which the index belongs
+};
 
 /// A thread that answers queries.  Its clients take turns, and each query has limited time.
 class QueryThread {
@@ -13,7 +22,7 @@ class QueryThread {
     enum class Clients { anonymous, signed_in };
     using Respond = std::function<void(api::Response)>;
 
-    QueryThread(Follower& follower, Clients clients);
+    QueryThread(Follower& follower, Clients clients, SharedPrivateIndex& shared);
     /// Any thread may call this.  `client` is an address or a wallet.
     void push(const std::string& client, api::Query query, Respond respond);
     /// Ends the thread after its current query.
@@ -33,13 +42,12 @@ class QueryThread {
     /// Returns nullopt if the file has no block at this height, or the writer has more to do first.
     std::optional<api::Response> try_query(const api::Query& query, base::Height height);
     std::optional<api::Response> read(Follower::OpenFile& file, const api::Query& query,
-                                      base::Height height);
+                                      base::Height height, std::unique_lock<std::mutex>& lock);
 
     Follower& follower_;
     const Clients clients_;
-    PrivateIndex private_index_;   // empty for anonymous clients
-    bool is_loading_ = false;      // the index has more to read, so the thread must not wait
-    std::int64_t generation_ = 0;  // of the file to which the index belongs
+    SharedPrivateIndex& shared_;
+    bool is_loading_ = false;  // the index has more to read, so the thread must not wait long
 
     std::mutex mutex_;  // guards the jobs
     std::condition_variable_any has_jobs_;

@@ -5,10 +5,19 @@
 
 namespace read_model {
 
+/// The threads for one kind of clients.
+struct QueryThreads {
+    Follower& follower;
+    QueryThread::Clients clients;
+    SharedPrivateIndex index = {};
+    QueryThread short_queries{follower, clients, index};
+    QueryThread long_queries{follower, clients, index};
+};
+
 struct ReadModel::Impl {
     Follower follower;
-    QueryThread anonymous{follower, QueryThread::Clients::anonymous};
-    QueryThread signed_in{follower, QueryThread::Clients::signed_in};
+    QueryThreads anonymous{follower, QueryThread::Clients::anonymous};
+    QueryThreads signed_in{follower, QueryThread::Clients::signed_in};
 };
 
 ReadModel::ReadModel(std::string path, std::shared_ptr<const engine::View> view,
@@ -24,14 +33,17 @@ void ReadModel::follow(std::shared_ptr<const engine::View> view) {
 void ReadModel::ask(const api::Request& request, api::Query query,
                     std::function<void(api::Response)> respond) {
     const auto& caller = request.caller;
-    auto& thread = caller.wallet || caller.has_api_key ? impl_->signed_in : impl_->anonymous;
+    auto& threads = caller.wallet || caller.has_api_key ? impl_->signed_in : impl_->anonymous;
+    auto& thread = query.is_long ? threads.long_queries : threads.short_queries;
     thread.push(caller.wallet ? base::text(*caller.wallet) : request.client, std::move(query),
                 std::move(respond));
 }
 
 void ReadModel::stop_answering() {
-    impl_->anonymous.join();
-    impl_->signed_in.join();
+    for (auto* threads : {&impl_->anonymous, &impl_->signed_in}) {
+        threads->short_queries.join();
+        threads->long_queries.join();
+    }
 }
 
 api::ReadModelInfo ReadModel::info() const { return impl_->follower.info(); }

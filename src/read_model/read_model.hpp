@@ -3,8 +3,8 @@
 // state cannot: pages in any order, search, histories, and SQL for auditors.
 //
 // The file follows from the blocks, and may be deleted at any time.  Consensus never reads it, and
-// the loop of the node never waits for it.  One thread writes it (Follower).  Two threads read it
-// (QueryThread), so that strangers cannot delay clients that have signed in.
+// the loop of the node never waits for it.  One thread writes it (Follower).  Four threads read it
+// (QueryThread), so that strangers cannot delay clients that have signed in, nor totals a list.
 #pragma once
 #include <functional>
 #include <memory>

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <ranges>
+#include <utility>
 
 #include "ledger/trails/entry.hpp"
 #include "read_model/change_log.hpp"
@@ -10,6 +11,7 @@
 #include "read_model/schema.hpp"
 #include "read_model/similar_keys.hpp"
 #include "read_model/terms.hpp"
+#include "read_model/totals.hpp"
 #include "read_model/trails.hpp"
 
 namespace read_model {
@@ -43,6 +45,13 @@ base::Height Reader::first_height() {
 
 std::int64_t Reader::find_collection(const std::string& name) {
     return database_.find_integer("SELECT id FROM collections WHERE name = ?", {name}).value_or(0);
+}
+
+Collection Reader::open_collection(const api::RecordQuery& query) {
+    const auto id = find_collection(query.collection);
+    const bool has_terms = (query.reads_private || query.reads_own) && private_index_ != nullptr;
+    const auto* terms = has_terms ? private_index_->find(id) : nullptr;
+    return {database_, id, terms, query.reads_private, query.reads_own, query.may_read};
 }
 
 const chain::ExecutedBlock* Reader::read_block(base::Height height) {
@@ -125,14 +134,21 @@ std::expected<api::RecordPage, std::string> Reader::list_records(const api::Reco
     if (at > height_)
         return std::unexpected{"There is no block " + std::to_string(query.at->value) +
                                " yet. The newest one is " + std::to_string(height_.value) + '.'};
-    const auto id = find_collection(query.collection);
-    const auto* terms = query.reads_private || query.reads_own ? private_index_.find(id) : nullptr;
-    const Collection collection{database_,     id, terms, query.reads_private, query.reads_own,
-                                query.may_read};
-    auto page = read_page(collection, query);
+    auto page = read_page(open_collection(query), query);
     if (!page) return page;
     check_rows(query.collection, *page, at);
     return page;
+}
+
+std::expected<api::RecordPage, std::string> Reader::list_keys(const api::RecordQuery& query) {
+    return read_keys(open_collection(query), query);
+}
+
+std::expected<api::Totals, api::TotalsRefusal> Reader::compute_totals(
+    const api::TotalsQuery& query) {
+    return read_totals(open_collection(query.records), query, [this] {
+        if (std::exchange(private_index_, nullptr) != nullptr && release_index_) release_index_();
+    });
 }
 
 std::vector<api::SimilarKey> Reader::find_similar_keys(const std::string& text) {

@@ -3,6 +3,7 @@
 #include "api/records/old_blocks.hpp"
 #include "api/records/queries.hpp"
 #include "read_model/private_index.hpp"
+#include "read_model/selection.hpp"
 
 namespace read_model {
 
@@ -15,9 +16,14 @@ std::optional<base::BlockId> begin_reading(Database& database);
 class Reader final : public api::Queries {
   public:
     /// Requires: begin_reading has named the block at `height` in the chain of `block`.
+    /// After a long query has called `release_index`, another thread may change the index.
     Reader(Database& database, const chain::ValidBlock& block, base::Height height,
-           const PrivateIndex& private_index)
-        : database_{database}, block_{block}, height_{height}, private_index_{private_index} {}
+           const PrivateIndex& private_index, std::function<void()> release_index = {})
+        : database_{database},
+          block_{block},
+          height_{height},
+          private_index_{&private_index},
+          release_index_{std::move(release_index)} {}
 
     [[nodiscard]] const chain::ValidBlock& block() const override { return block_; }
     [[nodiscard]] base::Height height() const override { return height_; }
@@ -26,6 +32,9 @@ class Reader final : public api::Queries {
     std::vector<api::CollectionInfo> list_collections() override;
     std::expected<api::RecordPage, std::string> list_records(
         const api::RecordQuery& query) override;
+    std::expected<api::RecordPage, std::string> list_keys(const api::RecordQuery& query) override;
+    std::expected<api::Totals, api::TotalsRefusal> compute_totals(
+        const api::TotalsQuery& query) override;
     std::vector<api::SimilarKey> find_similar_keys(const std::string& text) override;
     std::vector<api::RecordVersion> list_versions(const ledger::RecordKey& key, std::int64_t before,
                                                   std::int64_t limit) override;
@@ -38,6 +47,7 @@ class Reader final : public api::Queries {
   private:
     /// Returns 0 if the file does not have the collection.
     std::int64_t find_collection(const std::string& name);
+    Collection open_collection(const api::RecordQuery& query);
     void check_rows(const std::string& collection, const api::RecordPage& page, base::Height at);
     bool may_be_in_chain(const ledger::RecordKey& key, const api::RecordVersion& version);
     bool may_be_text_after(base::Height height, const ledger::RecordKey& key,
@@ -50,7 +60,8 @@ class Reader final : public api::Queries {
     const chain::ValidBlock& block_;
     base::Height height_;
     api::LimitedBlocks blocks_{block_};
-    const PrivateIndex& private_index_;
+    const PrivateIndex* private_index_;  // null after its release
+    std::function<void()> release_index_;
 };
 
 }  // namespace read_model

@@ -11,7 +11,7 @@ namespace read_model {
 
 /// A file with an older version is made again.  Raise it when the schema changes.  A change of
 /// words or sort keys needs only another `terms_version`.
-inline constexpr std::int64_t kSchemaVersion = 7;
+inline constexpr std::int64_t kSchemaVersion = 8;
 inline constexpr std::int64_t kPositionsPerBlock = 1'000'000;
 inline constexpr std::int64_t kRecordsPerCollection = std::int64_t{1} << 40;
 /// Rows of `members` for one collection: two for its key, and the first 32 names in its records.
@@ -68,7 +68,8 @@ CREATE TABLE collections (
     id          INTEGER PRIMARY KEY,
     name        TEXT NOT NULL UNIQUE,
     count       INTEGER NOT NULL DEFAULT 0,
-    description TEXT NOT NULL DEFAULT 'null'  -- JSON: its entry in the newest contract
+    description TEXT NOT NULL DEFAULT 'null',  -- JSON: its entry in the newest contract
+    formulas_since INTEGER NOT NULL DEFAULT 0  -- the position from which it has had its formulas
 );
 
 CREATE TABLE records (               -- a row remains when its record is deleted or undone
@@ -92,6 +93,10 @@ CREATE TABLE versions (              -- the newest version of a record is the cu
     value    TEXT                    -- JSON; null: the record was deleted
 );
 CREATE INDEX versions_by_record ON versions (record, position);
+
+CREATE TABLE outdated (              -- the records that were last written before `formulas_since`
+    record INTEGER PRIMARY KEY
+);
 
 CREATE TABLE erasures (              -- of the earlier private values of a record
     position   INTEGER NOT NULL,

@@ -122,12 +122,30 @@ RecordIds find_term(const Collection& collection, const Selection& selected,
     return ids;
 }
 
+std::optional<std::string> refuse_member(const Collection& collection,
+                                         const api::RecordQuery& query, const std::string& member) {
+    if (auto why = refuse_unindexed(collection, member)) return why;
+    if (!collection.is_private(member)) return std::nullopt;
+    if (query.at && !collection.members.at(member).is_public)
+        return '`' + member + "` is private, so it cannot filter an earlier height.";
+    if (collection.private_terms != nullptr) return std::nullopt;
+    return '`' + member + "` is private. To sort or filter by it, sign in and use /v1/private/" +
+           query.collection + ", or add /private to the path of totals or keys.";
+}
+
 }  // namespace
 
 std::int64_t Collection::first_record() const { return id * kRecordsPerCollection; }
 
 std::int64_t Collection::count_records() const {
     return database.find_integer("SELECT count FROM collections WHERE id = ?", {id}).value_or(0);
+}
+
+std::int64_t Collection::count_outdated() const {
+    return database
+        .find_integer("SELECT count(*) FROM outdated WHERE record >= ? AND record < ?",
+                      {first_record(), first_record() + kRecordsPerCollection})
+        .value_or(0);
 }
 
 bool Collection::is_private(const std::string& member) const {
@@ -158,12 +176,43 @@ std::optional<std::int64_t> Collection::count(const Filter& filter) const {
     return count_sort_keys(database, sorted_member(filter.index), filter.ranges);
 }
 
+std::optional<std::string> refuse_unindexed(const Collection& collection,
+                                            const std::string& member) {
+    if (is_items(member) || (!collection.members.contains(member) && is_full(collection.members)))
+        return "Only the members that /v1/collections lists can be used to sort or filter.";
+    return std::nullopt;
+}
+
+std::optional<std::string> refuse_members(const Collection& collection,
+                                          const api::RecordQuery& query,
+                                          const std::vector<Filter>& filters,
+                                          const std::string& order) {
+    if (auto why = refuse_member(collection, query, order)) return why;
+    for (const auto& filter : filters)
+        if (auto why = refuse_member(collection, query, filter.member)) return why;
+    return std::nullopt;
+}
+
+std::string find_unknown_member(const Collection& collection, const std::vector<Filter>& filters,
+                                std::vector<std::string> members) {
+    for (const auto& filter : filters) members.push_back(filter.member);
+    std::erase_if(members, [&](const std::string& member) {
+        return is_key(member) || collection.members.contains(member);
+    });
+    return members.empty() ? "" : members.back();
+}
+
 std::optional<RecordIds> select_records(const Collection& collection, const api::RecordQuery& query,
                                         const std::vector<Filter>& filters) {
     Selection selected;
     Filter keys;
     for (const auto& key : query.keys) keys.ranges.push_back({key, key + '\0'});
     if (!query.keys.empty()) selected = read_ranges(collection, keys);
+    if (const auto first = collection.first_record(); query.only_outdated)
+        selected = intersect(selected, read_ids(collection.database.query(
+                                           "SELECT record FROM outdated WHERE record >= ? AND "
+                                           "record < ? ORDER BY record",
+                                           {first, first + kRecordsPerCollection})));
     std::multimap<std::int64_t, const Filter*> by_count;
     for (const auto& filter : filters)
         by_count.emplace(collection.count(filter).value_or(INT64_MAX), &filter);

@@ -51,6 +51,7 @@ struct Collection {
     [[nodiscard]] std::int64_t sorted_member(const std::string& member) const;
     /// Returns the current form of a record that exists.
     [[nodiscard]] base::Json read_record(std::int64_t record) const;
+    [[nodiscard]] std::int64_t count_outdated() const;
     /// Returns how many sort keys pass, if the file has them.  Throws SortKeysMissing.
     [[nodiscard]] std::optional<std::int64_t> count(const Filter& filter) const;
 };
@@ -61,8 +62,20 @@ inline constexpr std::int64_t kSortKeysPerRecord = 30;
 /// Numbers of records in ascending order.
 using RecordIds = std::vector<std::int64_t>;
 
-/// Applies `keys`, the filters and `search`.  Returns nullopt, which means all records, if the
-/// query has none of them.  Requires: the collection has `private_terms` if a filter needs them.
+/// Says why the file has no sort keys for this member, although records may have it.
+std::optional<std::string> refuse_unindexed(const Collection& collection,
+                                            const std::string& member);
+/// Says why the query cannot have its filters, or cannot be sorted or grouped by `order`.
+std::optional<std::string> refuse_members(const Collection& collection,
+                                          const api::RecordQuery& query,
+                                          const std::vector<Filter>& filters,
+                                          const std::string& order);
+/// Returns one of these members, or of those of the filters, that no record has, or an empty text.
+std::string find_unknown_member(const Collection& collection, const std::vector<Filter>& filters,
+                                std::vector<std::string> members);
+
+/// Applies `keys`, `only_outdated`, the filters and `search`.  Returns nullopt, which means all
+/// records, if the query has none of them.  Requires: `refuse_members` has no objection.
 std::optional<RecordIds> select_records(const Collection& collection, const api::RecordQuery& query,
                                         const std::vector<Filter>& filters);
 

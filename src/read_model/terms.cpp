@@ -104,7 +104,12 @@ std::string sort_key_of(const Json* value, const registers::ValueType* kind) {
         return formatted ? std::move(*formatted) : sort_key_of_text(*text);
     }
     if (value->array() && value->array()->empty()) return "8";
-    return value->boolean() ? '3' + base::write_json(*value) : "4";
+    return value->boolean() ? '3' + base::write_json(*value) : std::string{kContainerSortKey};
+}
+
+std::string_view cut_to_normal_form(std::string_view sort_key) {
+    if (!sort_key.starts_with('2')) return sort_key;
+    return sort_key.substr(0, sort_key.find('\0', sort_key.find('\0') + 1) + 1);
 }
 
 bool is_key(std::string_view member) { return member.empty() || member == kCollatedKey; }

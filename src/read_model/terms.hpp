@@ -23,6 +23,12 @@ void append_words(const base::Json& value, std::string& words);
 std::string sort_key_of(const base::Json* value,
                         const registers::ValueType* kind = &registers::kAnyType);
 inline constexpr const char* kAfterSortKeys = "\xff";
+/// That of a list or an object, and so of the digest of a private value.
+inline constexpr std::string_view kContainerSortKey = "4";
+/// Whether it is that of a missing value, null or an empty list, which an erasure leaves.
+inline bool is_missing(std::string_view sort_key) { return sort_key.front() >= '8'; }
+/// Returns the beginning that the keys of all forms of a text share.  Other keys stay as they are.
+std::string_view cut_to_normal_form(std::string_view sort_key);
 
 /// Whether this row of the table `members` represents the key of a record.
 bool is_key(std::string_view member);

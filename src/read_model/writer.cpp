@@ -6,6 +6,8 @@
 #include "api/functions/functions.hpp"
 #include "api/records/lists.hpp"
 #include "api/records/old_blocks.hpp"
+#include "ledger/contracts/ownership.hpp"
+#include "ledger/contracts/registration.hpp"
 #include "ledger/limits.hpp"
 #include "ledger/trails/entry.hpp"
 #include "ledger/trails/head.hpp"
@@ -79,6 +81,7 @@ base::Height Writer::advance(const chain::ValidBlock& tip) {
     const auto height = fork.next() < api::first_with_receipts(tip) ? copy_first_state(tip)
                                                                     : add_blocks_above(fork, tip);
     index_.write();
+    outdated_.write();
     database_.run("COMMIT");
     return height;
 }
@@ -94,13 +97,17 @@ void Writer::follow_contracts(const ledger::State& state) {
     for (const auto& [name, entry] : entries) {
         const auto id = find_or_add_collection(name).id;
         const bool was_hidden = read_description(database_, id).is_hidden;
-        const bool is_hidden = registers::CollectionDescription::parse(entry).is_hidden;
+        auto description = registers::CollectionDescription::parse(entry);
+        const bool is_hidden = description.is_hidden;
         if (is_hidden ? database_.find_integer("SELECT 1 FROM records WHERE collection = ?", {id})
                             .has_value()
                       : was_hidden && has_records_or_trail(state, name))
             throw DamagedFile{"a contract has changed which collections are hidden"};
         if (is_hidden) hidden_.insert(name);
         index_.describe(id, entry);
+        const auto owner = ledger::find_collection_owner(state, name);
+        outdated_.describe(id, name, ledger::contract_key(owner ? owner->contract : ""),
+                           std::move(description.computed));
     }
     contracts_.emplace(texts.begin(), texts.end());
 }
@@ -184,6 +191,7 @@ void Writer::undo_above(base::Height height) {
                                     {*first});
          row.next();) {
         records.push_back(row.integer(0));
+        outdated_.note(row.integer(0));
         index_.update(row.integer(0), row.text(1), row.optional_text(2), std::nullopt);
     }
     database_.run("DELETE FROM versions WHERE id >= ?", {*first});
@@ -263,6 +271,7 @@ void Writer::add_changes(std::int64_t position, const ledger::RecordDiff& change
                  .version = next_version_,
                  .owner_before = before ? SqlValue{ledger::find_owner(*before)} : SqlValue{}});
         index_.update(record, key.key, std::move(before), text);
+        outdated_.note(record);
         database_.run(
             "INSERT INTO versions VALUES (?, ?, ?, ?, ?)",
             {next_version_++, record, position, text_or_null(actions), text_or_null(text)});

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include "chain/valid_block.hpp"
+#include "read_model/outdated.hpp"
 #include "read_model/record_index.hpp"
 #include "read_model/trails.hpp"
 
@@ -64,6 +65,7 @@ class Writer {
 
     Database database_;
     RecordIndex index_{database_};
+    OutdatedWriter outdated_{database_};
     TrailWriter trails_{database_};
     std::map<std::string, Collection> collections_;
     std::optional<std::vector<std::string>>

@@ -33,15 +33,12 @@ std::unexpected<std::string> refuse_for_excel(const std::string& what, std::size
         fmt::format("{}; the limit of Excel is {}. Export less, or export CSV.", what, limit)};
 }
 
-}  // namespace
-
-std::expected<std::string, std::string> write_xlsx(std::string_view sheet_name,
-                                                   const base::Json::Array& rows,
-                                                   const std::vector<NumberColumn>& columns) {
+std::expected<SheetPlan, std::string> plan_table_sheet(const TableSheet& table) {
+    const auto& rows = *table.rows;
     if (rows.size() > kExcelRowsMax)
         return refuse_for_excel(fmt::format("The table has {} rows", rows.size()), kExcelRowsMax);
-    SheetPlan plan{make_sheet_name(sheet_name), {}, {}};
-    for (const auto& numbers : columns) plan.columns.push_back({.numbers = numbers});
+    SheetPlan plan{make_sheet_name(table.name), {}, {}};
+    for (const auto& numbers : *table.columns) plan.columns.push_back({.numbers = numbers});
     for (std::size_t row = 0; row < rows.size(); ++row) {
         const auto* cells = rows[row].array();
         if (cells == nullptr)
@@ -63,12 +60,28 @@ std::expected<std::string, std::string> write_xlsx(std::string_view sheet_name,
         }
     }
     if (!rows.empty()) plan.header = *rows.front().array();
+    return plan;
+}
+
+}  // namespace
+
+std::expected<std::string, std::string> write_xlsx(std::string_view sheet_name,
+                                                   const base::Json::Array& rows,
+                                                   const std::vector<NumberColumn>& columns) {
+    return write_xlsx({TableSheet{sheet_name, &rows, &columns}});
+}
+
+std::expected<std::string, std::string> write_xlsx(const std::vector<TableSheet>& tables) {
     archive::Memory bytes;
     ZipSink sink{bytes};
     WorkbookWriter workbook{sink};
-    workbook.begin_sheet(std::move(plan));
-    for (const auto& row : rows | std::views::drop(1)) workbook.add_row(*row.array());
-    workbook.end_sheet();
+    for (const auto& table : tables) {
+        auto plan = plan_table_sheet(table);
+        if (!plan) return std::unexpected{std::move(plan.error())};
+        workbook.begin_sheet(std::move(*plan));
+        for (const auto& row : *table.rows | std::views::drop(1)) workbook.add_row(*row.array());
+        workbook.end_sheet();
+    }
     workbook.finish();
     return bytes.take();
 }

@@ -29,4 +29,12 @@ std::expected<std::string, std::string> write_xlsx(std::string_view sheet_name,
                                                    const base::Json::Array& rows,
                                                    const std::vector<NumberColumn>& columns = {});
 
+/// The arguments of `write_xlsx` for one of several sheets.
+struct TableSheet {
+    std::string_view name;
+    const base::Json::Array* rows;
+    const std::vector<NumberColumn>* columns;
+};
+std::expected<std::string, std::string> write_xlsx(const std::vector<TableSheet>& tables);
+
 }  // namespace sheets

@@ -287,7 +287,7 @@ void ImportColumns::check_matches() {
             question.remark.message = "Several columns match " + field.path + ". Choose one" +
                                       option + ", or join them with --join.";
         } else if (columns.empty() && field.is_required && !takes_files(field) &&
-                   !(field.is_private && is_export()) && &field != find_reason_field(fields_)) {
+                   (field.about.is_key || !is_export()) && &field != find_reason_field(fields_)) {
             const auto row = header_index_ == 0
                                  ? "The first row"
                                  : fmt::format("Row {}", rows_[header_index_].number());

@@ -32,6 +32,21 @@ Json make_private_fields_optional(Json schema) {
         });
 }
 
+/// An export may have only some columns.  Its rows then keep the other values of their records.
+Json make_absent_fields_optional(Json schema, const ImportColumns& columns,
+                                 const std::string& prefix = {}) {
+    if (!columns.is_export()) return schema;
+    return registers::change_members(std::move(schema), [&](const auto& name, Json& member,
+                                                            bool& is_required) {
+        const auto inside = prefix + name + '.';
+        is_required = is_required && std::ranges::any_of(columns.paths(), [&](const auto& path) {
+                          return (path + '.').starts_with(inside);
+                      });
+        if (columns.fields().find(prefix + name) == nullptr)
+            member = make_absent_fields_optional(std::move(member), columns, inside);
+    });
+}
+
 /// Returns the enumerator that has the position of the value in `names`.
 template <class Enum>
 std::optional<Enum> parse_import_choice(const char* option, const std::string& value,
@@ -105,7 +120,9 @@ ImportFile::ImportFile(ChosenSheet chosen, const client::ArgumentFields& fields,
       layout_{sheet_, header_index_, columns_},
       erasable_fields_{
           fields.action(),
-          make_private_fields_optional(make_reason_optional(fields).schema().document()),
+          make_absent_fields_optional(
+              make_private_fields_optional(make_reason_optional(fields).schema().document()),
+              columns_),
           fields.description()},
       questions_{std::move(chosen.questions)},
       notes_{layout_.notes()} {

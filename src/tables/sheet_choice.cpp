@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "tables/exports/report.hpp"
 #include "tables/sheet_layout.hpp"
 
 namespace tables {
@@ -52,6 +53,13 @@ bool find_fitting_sheet(std::string_view bytes, const client::ArgumentFields& fi
     return is_found;
 }
 
+/// Whether it is the first sheet of an export, whose only other sheet has its totals.
+bool is_report(const sheets::Sheet& sheet) {
+    return sheet.sheets.size() == 2 && sheet.sheets[0].name == sheet.name &&
+           is_totals_sheet(sheet.sheets[1].name) && sheet.rows.size() > 0 &&
+           std::ranges::count(sheet.rows[0].to_texts(), registers::kRevisionArgument) > 0;
+}
+
 }  // namespace
 
 ChosenSheet choose_sheet(std::string_view bytes, const client::ArgumentFields& fields,
@@ -64,7 +72,7 @@ ChosenSheet choose_sheet(std::string_view bytes, const client::ArgumentFields& f
     auto& sheet = chosen.sheet;
     if (sheet.encoding_certainty != sheets::Certainty::certain)
         chosen.questions.push_back(ask_for_encoding(sheet));
-    if (sheet.is_sheet_guess) {
+    if (sheet.is_sheet_guess && !is_report(sheet)) {
         Question question{{"sheet", "The workbook has several sheets. Choose one with --sheet."},
                           "sheet"};
         for (const auto& one : sheet.sheets) question.choices.push_back({one.name, one.first_row});

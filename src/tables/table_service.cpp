@@ -11,8 +11,9 @@
 #include "http/in_process.hpp"
 #include "sheets/sheet.hpp"
 #include "sheets/xlsx_writer.hpp"
-#include "tables/export_labels.hpp"
-#include "tables/export_table.hpp"
+#include "tables/exports/export_labels.hpp"
+#include "tables/exports/export_table.hpp"
+#include "tables/exports/list_workbook.hpp"
 #include "tables/import.hpp"
 #include "tables/preview_json.hpp"
 
@@ -95,16 +96,41 @@ bool is_rectangular(const Json::Array& rows) {
            });
 }
 
+api::Response send_workbook(std::string bytes) {
+    return {200,
+            "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+            std::move(bytes),
+            {{"Cache-Control", "no-store"}, {"X-Accel-Buffering", "no"}}};
+}
+
+api::Response refuse_cells() {
+    return api::problem(413, "Payload Too Large",
+                        "The rows have more than 3,000,000 cells. Export fewer, or use CSV.");
+}
+
+api::Response export_list(const Json& request) {
+    client::CommonOptions common;
+    common.node_url = http::kInProcessUrl;
+    try {
+        auto bytes = write_list_workbook(request, common, kWorkbookValuesMax);
+        return bytes ? send_workbook(std::move(*bytes)) : refuse_cells();
+    } catch (const client::UsageError& error) {
+        return api::problem(400, "Bad Request", error.what());
+    } catch (const client::RefusedError& error) {
+        return api::problem(409, "Conflict", error.what());
+    }
+}
+
 api::Response write_workbook(std::string body) {
     const auto begins_value = [](char c) { return c == ',' || c == '[' || c == '{'; };
-    if (std::ranges::count_if(body, begins_value) > kWorkbookValuesMax)
-        return api::problem(413, "Payload Too Large",
-                            "The rows have more than 3,000,000 cells. Export fewer, or use CSV.");
+    if (std::ranges::count_if(body, begins_value) > kWorkbookValuesMax) return refuse_cells();
     const auto json = base::parse_json(std::exchange(body, {}));
+    if (json && json->find("collection")) return export_list(*json);
     if (!json || !base::has_members(*json, {"name", "rows"}, {"at", "formats", "labels"}) ||
         !json->find("name")->string() || !json->find("rows")->array())
         return api::problem(400, "Bad Request",
-                            R"(The body must be {"name":SHEET,"rows":[[CELL,…],…]}.)");
+                            R"(The body must be {"name":SHEET,"rows":[[CELL,…],…]}, )"
+                            R"(or have a `collection`.)");
     ExportSheet sheet{*json->find("name")->string(), {}};
     if (const Json* formats = json->find("formats"); formats && formats->array())
         for (const Json& format : *formats->array() | std::views::take(kWorkbookColumnsMax))
@@ -130,10 +156,7 @@ api::Response write_workbook(std::string body) {
     }
     auto bytes = sheets::write_xlsx(sheet.name, *rows, sheet.numbers);
     if (!bytes) return api::problem(400, "Bad Request", std::move(bytes.error()));
-    return {200,
-            "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
-            std::move(*bytes),
-            {{"Cache-Control", "no-store"}, {"X-Accel-Buffering", "no"}}};
+    return send_workbook(std::move(*bytes));
 }
 
 }  // namespace

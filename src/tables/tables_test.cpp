@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "client/errors.hpp"
-#include "tables/export_table.hpp"
+#include "tables/exports/export_table.hpp"
 #include "tables/import_journal.hpp"
 #include "tests/support/temporary_folder.hpp"
 

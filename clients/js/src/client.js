@@ -17,6 +17,16 @@ function writeFilters(where) {
       [`${op === "eq" ? "where" : op}.${member}`, op === "in" ? JSON.stringify(value) : value])));
 }
 
+/**
+ * Returns the parameters that select records.
+ * @param {T.ListOptions} options @returns {Record<string, unknown>}
+ */
+function writeConditions({where = {}, q, key, view, today, outdated, utc_offset, stale}) {
+  // Without `key`, the node would take all records.
+  return {q, key: key?.length === 0 ? [""] : key, view, today, outdated, utc_offset, stale,
+    ...writeFilters(where)};
+}
+
 /** The API of one node.  In an open network, anyone can read public values without signing in. */
 export class Client {
   #network;
@@ -165,10 +175,9 @@ export class Client {
    * @param {string} collection @param {T.ListOptions} options
    * @returns {Promise<T.Page & {records: T.Row<V>[], total?: number}>}
    */
-  async list(collection, {private: isPrivate, signal, where = {}, ...rest} = {}) {
-    const query = {...rest, ...writeFilters(where)};
+  async list(collection, {private: isPrivate, signal, where, ...rest} = {}) {
+    const query = {...rest, ...writeConditions({...rest, where})};
     const path = apiPath(isPrivate ? "private" : "records", collection);
-    if (rest.key?.length === 0) query.key = [""];  // Without `key`, the node would list all records.
     return revealAnswer(await this.request(path, {query, signal}));
   }
 
@@ -181,6 +190,36 @@ export class Client {
    */
   records(collection, options = {}) {
     return iterateRecords((page) => this.list(collection, {limit: 500, ...page}), options);
+  }
+
+  /**
+   * Returns the keys of all matches, in the order of their bytes.  It ignores the options that
+   * choose an order or a page.
+   * @param {string} collection @param {T.ListOptions} options @returns {Promise<string[]>}
+   */
+  async keys(collection, options = {}) {
+    const path = apiPath("keys", collection) + (options.private ? "/private" : "");
+    const readPage = async (/** @type {T.ListOptions} */ {after}) => {
+      const query = {...writeConditions(options), at: options.at, after};
+      /** @type {T.Page & {keys: string[]}} */
+      const {keys, ...page} = await this.request(path, {query, signal: options.signal});
+      return {...page, records: keys.map((key) => ({key, value: null, height: page.height}))};
+    };
+    const keys = [];
+    for await (const {key} of iterateRecords(readPage, {})) keys.push(key);
+    return keys;
+  }
+
+  /**
+   * Counts and adds up all matches, also in groups.  It ignores the options that choose an order or
+   * a page.  Throws ApiError with the code `too_many_groups` or `total_overflow`.
+   * @param {string} collection @param {T.TotalsOptions} options @returns {Promise<T.Totals>}
+   */
+  totals(collection, options = {}) {
+    const {at, group, of, signal} = options;
+    const path = apiPath("totals", collection) + (options.private ? "/private" : "");
+    const query = {...writeConditions(options), at, group, of: of?.join(",")};
+    return this.request(path, {query, signal});
   }
 
   /**

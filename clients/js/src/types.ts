@@ -186,6 +186,33 @@ export interface ListOptions extends ReadOptions, PageOptions {
   view?: string;
   /** The reader's day for the view, as YYYY-MM-DD.  Without it, the view uses the day in UTC. */
   today?: string;
+  /** Selects the records whose last write is older than a formula of their collection. */
+  outdated?: boolean;
+}
+export interface TotalsOptions extends ListOptions {
+  /** MEMBER, or `month:MEMBER` or `year:MEMBER` for a date, or for a time in `utc_offset`. */
+  group?: string;
+  /** Members that are numbers, dates or times. */
+  of?: string[];
+}
+/** `sum`, `min` and `max` have the form of the member.  Dates and times have no sum and no mean. */
+export interface MemberTotals {
+  count: number; sum?: number | string; min?: number | string; max?: number | string;
+  /** A decimal with the digits of the member, but at least 2. */
+  mean?: string;
+  /** How many private values are left out, because the caller cannot read them. */
+  lacking: number;
+}
+export interface GroupTotals {
+  /** It is null for the records whose member is empty.  A month is like 2027-03. */
+  value: FilterValue | null;
+  count: number; members: Record<string, MemberTotals>;
+  /** How many records are in this group because the caller cannot read their value. */
+  lacking?: number;
+}
+export interface Totals {
+  height: number; final: number; count: number; members: Record<string, MemberTotals>;
+  groups?: GroupTotals[]; utc_offset?: number;
 }
 export interface PrivateItem {
   disclosure?: string; missing?: "not_delivered" | "deleted" | "not_for_you"; by?: string;
@@ -196,6 +223,8 @@ export interface Page {
   height: number; final: number; next?: string;
   /** If `at` is a day or a time: the last second that the list includes, and its time zone. */
   as_of?: {time: number; utc_offset: number};
+  /** If the collection has formulas: how many of all its records are outdated. */
+  outdated?: number;
   /** By digest, the organisations that a private value is for. */
   readers?: Record<string, string[]>;
   /** Says for the digest of each value that is still sealed why it is missing. */

@@ -110,10 +110,15 @@ class Client:
 
     def list(self, collection, *, private=False, where=None, **query):
         """Returns one page.  It can be short or empty although `next` leads to more records."""
-        query |= dict(_write_filters(where or {}))
-        if query.get("key") is not None:
-            query["key"] = query["key"] or ""  # Without `key`, the node would list all records.
-        return reveal_answer(self.request(api_path("private" if private else "records", collection), query))
+        path = api_path("private" if private else "records", collection)
+        return reveal_answer(self.request(path, _add_conditions(query, where)))
+
+    def totals(self, collection, *, private=False, where=None, group=None, of=(), **query):
+        """Counts all matches, and adds up the members in `of`.  `group` is MEMBER, "month:MEMBER" or "year:MEMBER".
+        Decimals are exact texts."""
+        query |= {"group": group, "of": of if isinstance(of, str) else ",".join(of)}
+        path = api_path("totals", collection) + ("/private" if private else "")
+        return self.request(path, _add_conditions(query, where))
 
     def records(self, collection, *, limit=500, **options):
         """Yields the records of all pages, each key once.  `limit` is the size of a page."""
@@ -212,6 +217,12 @@ class Client:
         if session := self._session:
             return session
         raise SignedOutError("Nobody is signed in. Call `sign_in` first.")
+
+
+def _add_conditions(query, where):
+    if query.get("key") is not None:
+        query["key"] = query["key"] or ""  # Without `key`, the node would take all records.
+    return query | dict(_write_filters(where or {}))
 
 
 def _write_filters(where):

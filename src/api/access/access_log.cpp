@@ -27,7 +27,7 @@ std::optional<std::string> describe_access(const Request& request, const Respons
     if (!wallet && !request.caller.has_api_key && request.method != "POST") return std::nullopt;
     const auto route = route_of(request);
     const bool is_read = route.starts_with("/v1/private/") ||
-                         route.starts_with("/v1/disclosures") || route == "/v1/change-log/private";
+                         route.starts_with("/v1/disclosures") || route.ends_with("/private");
     const bool has_succeeded = response.status == 200;
     std::string what;
     if (is_read && response.status == 403 && response.body.contains(kNoPrivateValuesYet)) {

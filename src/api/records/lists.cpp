@@ -8,11 +8,9 @@
 #include "api/records/list_answers.hpp"
 #include "api/records/list_parameters.hpp"
 #include "api/records/private_values.hpp"
-#include "api/records/record_filters.hpp"
+#include "api/records/record_request.hpp"
 #include "api/records/time_parameters.hpp"
 #include "base/nearest.hpp"
-#include "contract/formats.hpp"
-#include "private_data/snapshot.hpp"
 
 namespace api {
 
@@ -24,66 +22,25 @@ constexpr std::int64_t kPageRows = 50;
 constexpr std::int64_t kPageRecordsMax = 1'000;
 constexpr std::int64_t kPageVersionsMax = 100;
 constexpr std::int64_t kPageTransactionsMax = 200;
-constexpr std::size_t kListKeysMax = 200;
-
-/// Makes a query about the collection in the path.  `read` gets a PrivateReader if `is_private`.
-Outcome query_collection(
-    const NodeRequest& request, ListParameters& parameters, bool is_private,
-    std::function<Response(Queries&, const engine::View&, PrivateReader*)> read) {
-    const auto& name = request.path.at("collection");
-    if (auto refusal = refuse_unlisted(name, request.view.tip->state)) return std::move(*refusal);
-    // Rights are checked against the view of the answer, which can be newer than that of the
-    // request.
-    return make_query(
-        parameters, [=, caller = request.http.caller](Queries& queries, const engine::View& view) {
-            if (auto refusal = refuse_unknown_collection(name, view.tip->state)) return *refusal;
-            if (!is_private) return read(queries, view, nullptr);
-            PrivateReader reader{view, caller, name};
-            if (auto refusal = reader.refuse()) return *refusal;
-            return read(queries, view, &reader);
-        });
-}
-
-struct RecordRequest {
-    RecordQuery query;
-    Caller caller;
-    std::optional<std::string> view = {};
-    std::optional<std::string> sort = {};
-    std::optional<std::int64_t> today = {};  // of the reader
-    std::optional<registers::Moment> as_of = {};
-    std::optional<lang::UtcOffset> zone = {};
-};
 
 RecordRequest parse_record_request(ListParameters& parameters, const NodeRequest& request) {
-    RecordQuery query{request.path.at("collection")};
-    query.search = parameters.take("q").value_or("");
-    query.filters = take_filters(parameters);
-    auto view = parameters.take("view");
-    const auto day = parameters.take("today");
-    const auto today = day ? contract::parse_date(*day) : std::nullopt;
-    if (day && !today) parameters.report("`today` must be a date such as 2027-03-01.");
-    query.keys = parameters.take_all("key", kListKeysMax);
-    auto sort = parameters.take("sort");
+    auto parsed = take_conditions(parameters, request);
+    auto& query = parsed.query;
+    parsed.sort = parameters.take("sort");
     query.limit = parameters.take_number("limit", 0, kPageRecordsMax).value_or(kPageRows);
     query.after = parameters.take("after").value_or("");
     query.offset = parameters.take_number("offset", 0, base::kJsonIntegerMax).value_or(0);
     const auto at = parameters.take("at");
-    const auto as_of = at ? registers::Moment::parse(*at) : std::nullopt;
+    parsed.as_of = at ? registers::Moment::parse(*at) : std::nullopt;
     if (const auto height = parse_number(at.value_or(""));
         height && *height <= base::kJsonIntegerMax)
         query.at = base::Height{*height};
-    else if (at && !as_of)
+    else if (at && !parsed.as_of)
         parameters.report(std::string{"`at` must be a height, "} + registers::kMomentForms + '.');
-    const auto zone = take_zone(parameters);
-    if (at && (!sort.value_or("").empty() || !query.search.empty() || query.offset > 0))
+    if (at && (!parsed.sort.value_or("").empty() || !query.search.empty() || query.offset > 0))
         parameters.report("`at` cannot be combined with `q`, `sort` or `offset`.");
-    return {std::move(query),
-            request.http.caller,
-            std::move(view),
-            std::move(sort),
-            today,
-            as_of,
-            zone};
+    if (at && query.only_outdated) parameters.report("`at` cannot be combined with `outdated`.");
+    return parsed;
 }
 
 /// Sets the height of the query, and the day of its view.  Returns the member `as_of` of the list.
@@ -104,25 +61,6 @@ std::expected<Json, std::string> apply_time(RecordRequest& request, Queries& que
     return Json::object({{"time", time.seconds}, {"utc_offset", zone.minutes}});
 }
 
-/// Adds the conditions and the order of the view to the request.
-std::expected<void, std::string> apply_view(RecordRequest& request, const ledger::State& state,
-                                            const engine::View& node) {
-    auto& query = request.query;
-    const auto contracts = registers::read_contract_records(state);
-    const auto view = ContractView::find(contracts, query.collection, request.view.value());
-    if (!view) return std::unexpected{view.error()};
-    std::optional<ledger::Wallet> caller;
-    if (request.caller.has_api_key && node.private_values)
-        caller = ledger::find_wallet_by_key(state, node.private_values->key);
-    if (request.caller.wallet) caller = ledger::find_wallet(state, *request.caller.wallet);
-    const auto filters =
-        view->filters(request.today.value_or(node.now.seconds / contract::kSecondsPerDay), caller);
-    if (!filters) return std::unexpected{filters.error()};
-    query.filters.insert(query.filters.end(), filters->begin(), filters->end());
-    if (!request.sort && !query.at) request.sort = view->sort();
-    return {};
-}
-
 Response answer_records(RecordRequest request, Queries& queries, const engine::View& view,
                         PrivateReader* reader) {
     const auto& state = queries.block().state;
@@ -132,18 +70,10 @@ Response answer_records(RecordRequest request, Queries& queries, const engine::V
         if (!as_of) return bad_request(as_of.error());
         list.set("as_of", std::move(*as_of));
     }
-    if (request.view)
-        if (const auto applied = apply_view(request, state, view); !applied)
-            return bad_request(applied.error());
-    auto& query = request.query;
-    const auto sort = request.sort.value_or("");
-    query.descending = sort.starts_with('-');
-    query.sort = sort.substr(query.descending ? 1 : 0);
+    const auto& query = request.query;
     const auto description = registers::describe_collection(state, query.collection);
-    if (auto mistake = find_query_mistake(query, description)) return bad_request(*mistake);
-    query.reads_private = reader != nullptr && reader->reads_common();
-    query.reads_own = reader != nullptr && reader->reads_own();
-    if (reader != nullptr) query.may_read = std::bind_front(&PrivateReader::may_show, reader);
+    if (auto mistake = complete_query(request, description, state, view, reader))
+        return bad_request(*mistake);
     const auto page = queries.list_records(query);
     if (!page) return problem(400, "Bad Request", page.error());
     const auto at = query.at.value_or(queries.height());
@@ -156,9 +86,9 @@ Response answer_records(RecordRequest request, Queries& queries, const engine::V
         records.back().set("value", std::move(value));
     }
     list.set("records", std::move(records));
-    if (!page->unknown_member.empty())
-        list.set("warning", "No record has the member `" + page->unknown_member + "`.");
+    warn_of_unknown_member(list, page->unknown_member);
     if (page->total) list.set("total", *page->total);
+    if (page->outdated) list.set("outdated", *page->outdated);
     if (!page->next.empty()) list.set("next", page->next);
     if (reader) list.set("private", reader->items());
     return list_response(std::move(list), at, view);
@@ -169,6 +99,31 @@ Outcome query_records(const NodeRequest& request, bool is_private) {
     const auto query = parse_record_request(parameters, request);
     return query_collection(request, parameters, is_private,
                             std::bind_front(answer_records, query));
+}
+
+Response answer_matching_keys(RecordRequest request, Queries& queries, const engine::View& view,
+                              PrivateReader* reader) {
+    const auto& state = queries.block().state;
+    const auto description = registers::describe_collection(state, request.query.collection);
+    if (auto mistake = complete_query(request, description, state, view, reader))
+        return bad_request(*mistake);
+    auto page = queries.list_keys(request.query);
+    if (!page) return bad_request(page.error());
+    Json::Array keys;
+    for (auto& row : page->rows) keys.emplace_back(std::move(row.key));
+    auto list = Json::object({{"total", page->total.value()}});
+    list.set("keys", std::move(keys));
+    warn_of_unknown_member(list, page->unknown_member);
+    if (!page->next.empty()) list.set("next", page->next);
+    return list_response(std::move(list), queries.height(), view);
+}
+
+Outcome query_keys(const NodeRequest& request, bool is_private) {
+    ListParameters parameters{request.http.query};
+    auto parsed = take_conditions(parameters, request);
+    parsed.query.after = parameters.take("after").value_or("");
+    return query_collection(request, parameters, is_private,
+                            std::bind_front(answer_matching_keys, parsed));
 }
 
 Json version_document(const RecordVersion& version, const ledger::State& state) {
@@ -286,6 +241,8 @@ Outcome list_collections(const NodeRequest& request) {
 
 Outcome list_records(const NodeRequest& request) { return query_records(request, false); }
 Outcome list_private_records(const NodeRequest& request) { return query_records(request, true); }
+Outcome list_keys(const NodeRequest& request) { return query_keys(request, false); }
+Outcome list_private_keys(const NodeRequest& request) { return query_keys(request, true); }
 Outcome list_versions(const NodeRequest& request) { return query_versions(request, false); }
 Outcome list_private_versions(const NodeRequest& request) { return query_versions(request, true); }
 

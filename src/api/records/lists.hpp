@@ -16,6 +16,8 @@ std::optional<Response> refuse_unknown_collection(const std::string& name,
 Outcome list_collections(const NodeRequest& request);
 Outcome list_records(const NodeRequest& request);
 Outcome list_private_records(const NodeRequest& request);
+Outcome list_keys(const NodeRequest& request);
+Outcome list_private_keys(const NodeRequest& request);
 Outcome list_versions(const NodeRequest& request);
 Outcome list_private_versions(const NodeRequest& request);
 Outcome list_transactions(const NodeRequest& request);

@@ -49,6 +49,7 @@ struct RecordQuery {
     bool reads_own = false;      // the caller may read those of the node's organisation
     /// Decides about the values for which the roles of this collection do not count.
     std::function<bool(const ledger::ValueId&)> may_read = {};
+    bool only_outdated = false;  // those whose last write is older than a formula; not with `at`
 };
 
 struct RecordPage {
@@ -61,7 +62,14 @@ struct RecordPage {
     std::optional<std::int64_t> total = {};  // of all pages; not known for an earlier height
     std::string next = {};                   // empty on the last page
     std::string unknown_member = {};         // one that the query names, but no record has
+    /// Of the whole collection, if it has formulas.  It is not known for an earlier height.
+    std::optional<std::int64_t> outdated = {};
 };
+
+// totals_query.hpp defines these.
+struct Totals;
+struct TotalsQuery;
+struct TotalsRefusal;
 
 struct SimilarKey {
     ledger::RecordKey record;
@@ -159,6 +167,11 @@ class Queries {
     virtual std::vector<CollectionInfo> list_collections() = 0;
     /// The error is a sentence that says what is wrong with the query.
     virtual std::expected<RecordPage, std::string> list_records(const RecordQuery& query) = 0;
+    /// The rows have only keys, in the order of their bytes.  Of the members that choose a page,
+    /// only `after` counts.
+    virtual std::expected<RecordPage, std::string> list_keys(const RecordQuery& query) = 0;
+    /// Afterwards, no function of this snapshot can use private values.
+    virtual std::expected<Totals, TotalsRefusal> compute_totals(const TotalsQuery& query) = 0;
     /// Returns keys of all collections that look like the text, or are the text.
     virtual std::vector<SimilarKey> find_similar_keys(const std::string& text) = 0;
     /// Newest first, below the position `before`.
@@ -184,6 +197,7 @@ struct Query {
     bool may_be_stale = false;  // it does not wait until the read model has the newest block
     /// The response of a node without a read model, if it is not `read_model_off`.
     std::optional<Response> without_read_model = {};
+    bool is_long = false;  // it reads all matches, so other queries must not wait for it
 };
 
 }  // namespace api

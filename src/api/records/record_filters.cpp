@@ -147,10 +147,16 @@ std::optional<std::string> find_query_mistake(const RecordQuery& query,
         if (description.is_declared || filter.op != FilterOperator::eq)
             if (auto mistake = find_filter_mistake(query.collection, filter, description))
                 return mistake;
-    if (!description.is_declared || query.sort.empty() || query.sort == "key" ||
-        std::ranges::count(description.members, query.sort) > 0)
+    if (query.sort.empty() || query.sort == "key") return std::nullopt;
+    return find_member_mistake(query.collection, query.sort, description);
+}
+
+std::optional<std::string> find_member_mistake(
+    const std::string& collection, const std::string& member,
+    const registers::CollectionDescription& description) {
+    if (!description.is_declared || std::ranges::count(description.members, member) > 0)
         return std::nullopt;
-    return describe_unknown_member(query.collection, query.sort, description);
+    return describe_unknown_member(collection, member, description);
 }
 
 std::expected<ContractView, std::string> ContractView::find(const Json::Array& contracts,
@@ -170,6 +176,12 @@ std::expected<ContractView, std::string> ContractView::find(const Json::Array& c
 }
 
 std::string ContractView::sort() const { return loose::text_or_empty(view_, "sort"); }
+
+std::vector<std::string> ContractView::columns() const {
+    return loose::list_texts(view_, "columns");
+}
+
+std::string ContractView::group() const { return loose::text_or_empty(view_, "group"); }
 
 bool ContractView::needs_caller() const {
     return std::ranges::any_of(

@@ -22,6 +22,11 @@ std::optional<std::vector<std::string>> list_filter_values(const RecordQuery::Fi
 std::optional<std::string> find_query_mistake(const RecordQuery& query,
                                               const registers::CollectionDescription& description);
 
+/// Says why no record of a declared collection has this member.
+std::optional<std::string> find_member_mistake(const std::string& collection,
+                                               const std::string& member,
+                                               const registers::CollectionDescription& description);
+
 /// A `view` in the description of a contract.
 class ContractView {
   public:
@@ -31,6 +36,10 @@ class ContractView {
                                                          const std::string& name);
     /// MEMBER, -MEMBER or an empty text.
     [[nodiscard]] std::string sort() const;
+    /// The members that it shows.  None means all.
+    [[nodiscard]] std::vector<std::string> columns() const;
+    /// An empty text, or one for Grouping::parse.
+    [[nodiscard]] std::string group() const;
     /// Whether it compares with `caller` or `organisation`.
     [[nodiscard]] bool needs_caller() const;
     [[nodiscard]] std::expected<std::vector<RecordQuery::Filter>, std::string> filters(

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include <algorithm>
 #include <filesystem>
 
 #include "api/contracts/contract_rights.hpp"
@@ -11,11 +12,13 @@
 #include "client/errors.hpp"
 #include "client/open_changes.hpp"
 #include "client/organisations/staff.hpp"
+#include "client/records.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "lang/utc_offset.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
 #include "programs/jotchain/commands/development/register_functions.hpp"
+#include "registers/collection_description.hpp"
 #include "templates/catalog.hpp"
 
 namespace programs {
@@ -71,6 +74,21 @@ void check_registration(const ContractRegisterOptions& options,
                  : " The change then retires " + join(difference.cut_off) + '.')};
 }
 
+/// Returns the collections that exist, and to which this version gives a new or changed formula.
+std::vector<std::string> find_changed_formulas(const std::string& url,
+                                               const ComparedContract& contract) {
+    using registers::CollectionDescription;
+    std::vector<std::string> names;
+    for (const auto& [name, entry] : members_of(member_of(contract.draft.payload, "collections"))) {
+        const auto formulas = CollectionDescription::parse(entry).computed;
+        const auto before = formulas.empty() ? Json{} : request_collection_entry(url, name);
+        if (!before.is_null() &&
+            !std::ranges::includes(CollectionDescription::parse(before).computed, formulas))
+            names.push_back(name);
+    }
+    return names;
+}
+
 void register_as_unit(const ContractRegisterOptions& options, const Source& source) {
     const auto& common = options.common;
     const auto url = node_url(common);
@@ -95,7 +113,13 @@ void register_as_unit(const ContractRegisterOptions& options, const Source& sour
         print(contract.heading);
         for (const auto& sentence : contract.difference.sentences) print("  " + sentence);
     }
+    const auto outdated = find_changed_formulas(url, contract);
     submit_actions(common, *signer, upload_contract(url, *signer, source, contract));
+    for (const auto& name : outdated)
+        print_error(
+            "note: Existing records do not get a new formula by themselves. As soon as this "
+            "version applies, each owner runs: jotchain recompute " +
+            name);
 }
 
 void print_reader_notes(const lang::File& file) {

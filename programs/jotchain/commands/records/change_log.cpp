@@ -18,7 +18,7 @@
 #include "programs/jotchain/cli/time_options.hpp"
 #include "programs/jotchain/commands/records/record_changes.hpp"
 #include "registers/period.hpp"
-#include "tables/export_table.hpp"
+#include "tables/exports/export_table.hpp"
 #include "tables/private_file.hpp"
 
 namespace programs {

@@ -4,6 +4,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cstdio>
 #include <filesystem>
 
@@ -14,10 +15,11 @@
 #include "csv/table.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/time_options.hpp"
+#include "read_model/tally.hpp"
 #include "store/data_dir.hpp"
-#include "tables/export_labels.hpp"
-#include "tables/export_selection.hpp"
-#include "tables/export_table.hpp"
+#include "tables/exports/export_selection.hpp"
+#include "tables/exports/export_table.hpp"
+#include "tables/exports/report.hpp"
 #include "tables/private_file.hpp"
 
 namespace programs {
@@ -33,6 +35,8 @@ struct TableExportOptions {
     AsOfOptions at;
     std::string columns;
     std::string sort;
+    std::string group;
+    std::string totals;
     std::string out;
     char separator = ',';
     bool csv = false;
@@ -105,19 +109,51 @@ struct WrittenExport {
     bool has_private_values = false;
 };
 
-WrittenExport write_export(const TableExportOptions& options, ExportFormat format,
-                           const tables::ExportTable& table, std::int64_t height) {
-    const auto columns = table.choose_columns(cli::split_list(options.columns));
-    if (format == ExportFormat::json) {
-        const auto json = Json::object({{"height", height}, {"rows", table.to_json(columns)}});
-        return {base::write_json(json) + '\n', table.has_private_values()};
+/// The options have precedence over the view.
+tables::ReportLayout choose_layout(const TableExportOptions& options, ExportFormat format,
+                                   const tables::ExportTable& table, std::int64_t height) {
+    const auto url = node_url(options.common);
+    const auto& records = options.records;
+    const auto view =
+        records.view.empty() ? ListedView{} : request_view(url, records.collection, records.view);
+    tables::ReportLayout layout{
+        .columns = options.columns.empty() ? table.list_columns_of(view.columns)
+                                           : cli::split_list(options.columns),
+        .totals = {.group =
+                       api::Grouping::parse(options.group.empty() ? view.group : options.group),
+                   .of = cli::split_list(options.totals)},
+        .sort = options.sort.empty() ? view.sort : options.sort,
+        .at = height};
+    if (options.has_labels()) layout.language = options.language.empty() ? "en" : options.language;
+    auto& totals = layout.totals;
+    if (totals.group) {
+        const auto zone = options.at.zone.parse();
+        totals.zone = zone ? *zone : tables::request_utc_offset(url, records.collection);
     }
-    auto sheet = table.to_sheet(columns);
-    const auto language = options.language.empty() ? "en" : options.language;
-    const bool has_private_titles =
-        options.has_labels() && tables::add_labels(sheet, options.common, language, height);
-    const bool is_private = table.has_private_values() || has_private_titles;
-    if (format == ExportFormat::xlsx) return {sheet.write_xlsx(), is_private};
+    if (format != ExportFormat::xlsx) return layout;
+    if (totals.group && totals.of.empty())
+        for (auto& name : read_model::list_amounts(table.description()))
+            if (layout.columns.empty() || std::ranges::count(layout.columns, name) > 0)
+                totals.of.push_back(std::move(name));
+    // Programs that name only columns get exactly these.
+    layout.completes_columns =
+        options.columns.empty() || layout.language || totals.group || !totals.of.empty();
+    return layout;
+}
+
+WrittenExport write_export(const TableExportOptions& options, ExportFormat format,
+                           tables::ExportTable& table, std::int64_t height) {
+    const auto layout = choose_layout(options, format, table, height);
+    if (!layout.sort.empty()) table.sort(layout.sort);
+    const auto report = tables::make_report(table, layout, options.common);
+    const auto& sheet = report.rows;
+    const bool is_private = report.has_private_values;
+    if (format == ExportFormat::json) {
+        const auto json =
+            Json::object({{"height", height}, {"rows", table.to_json(sheet.header())}});
+        return {base::write_json(json) + '\n', is_private};
+    }
+    if (format == ExportFormat::xlsx) return {report.write_xlsx(), is_private};
     warn_of_changed_cells(options, sheet);
     return {std::string{options.out.empty() ? "" : csv::kByteOrderMark} +
                 sheet.write_csv(options.separator,
@@ -127,6 +163,9 @@ WrittenExport write_export(const TableExportOptions& options, ExportFormat forma
 
 void export_records(const TableExportOptions& options) {
     const auto format = choose_export_format(options);
+    if (format != ExportFormat::xlsx && !options.totals.empty())
+        throw UsageError{"Only a workbook has a sheet for totals. Write one with -o FILE.xlsx, or "
+                         "use `jotchain totals`."};
     const auto url = node_url(options.common);
     auto records = options.records;
     records.at = options.at.request(url, records.collection);
@@ -139,10 +178,6 @@ void export_records(const TableExportOptions& options) {
     auto table = read_export_table(options.common, records, height);
     if (request_block_id(url, height) != block)
         throw RefusedError{"Another chain has replaced blocks during the export. Run it again."};
-    const auto sort = options.sort.empty() && !options.records.view.empty()
-                          ? request_view(url, options.records.collection, options.records.view).sort
-                          : options.sort;
-    if (!sort.empty()) table.sort(sort);
     if (table.size() == 0)
         print_error(options.records.where.empty()
                         ? "note: The export has no rows, because no records were found."
@@ -175,10 +210,21 @@ void add_export(cli::CommandLine& line) {
                      std::string{"only records that meet this condition: "} + kWhereForms +
                          ". It applies to the collection of --in if that has the member. You can "
                          "repeat the option.");
-    command.add_text("--view NAME", options.records.view,
-                     "only the records of this view of the contract, in its order");
+    command.add_text(
+        "--view NAME", options.records.view,
+        "only the records of this view of the contract, with its order, columns and groups");
+    command.add_text("--search WORDS", options.records.search,
+                     "only records with words that begin like these");
     options.at.add_to(command);
-    command.add_text("--columns NAME,…", options.columns, "columns to write (default: all)");
+    command.add_text("--columns NAME,…", options.columns,
+                     "columns to write (default: all). A workbook with labels, groups or totals "
+                     "also gets the key and the revision, so that it can be imported again.");
+    command.add_text("--group MEMBER", options.group,
+                     "order the rows by this member, or by month:MEMBER or year:MEMBER. A workbook "
+                     "gets a second sheet with the totals of each group.");
+    command.add_text(
+        "--totals MEMBER,…", options.totals,
+        "numbers, dates or times for that sheet (default with groups: the columns with numbers)");
     command.add_text("--sort COLUMN", options.sort,
                      "column to sort by; --sort=-COLUMN reverses the order (default: key)");
     command.add_choice<char>("--separator NAME", options.separator,

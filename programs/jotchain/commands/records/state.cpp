@@ -30,7 +30,7 @@ struct StateOptions {
 
     [[nodiscard]] bool has_selection() const {
         return !where.empty() || !selection.search.empty() || !selection.sort.empty() ||
-               selection.limit || !selection.view.empty();
+               selection.limit || !selection.view.empty() || selection.only_outdated;
     }
 };
 
@@ -114,8 +114,9 @@ void show_earlier_state(const std::string& url, const StateOptions& options) {
 
 void show_state(const StateOptions& options) {
     if (options.has_selection() && (options.collection.empty() || !options.key.empty()))
-        throw UsageError{"--search, --sort, --view, --where and --limit need a collection without "
-                         "a key, for example: jotchain state students --search zoe"};
+        throw UsageError{
+            "--search, --sort, --view, --where, --outdated and --limit need a collection without "
+            "a key, for example: jotchain state students --search zoe"};
     const auto url = node_url(options.common);
     if (!options.at.text.empty()) return show_earlier_state(url, options);
     if (options.collection.empty()) return show_record_counts(url);
@@ -148,6 +149,8 @@ void add_state(cli::CommandLine& line) {
                          ". You can repeat the option.");
     command.add_text("--view NAME", options.selection.view,
                      "show the records of this view of the contract, in its order");
+    command.add_flag("--outdated", options.selection.only_outdated,
+                     "show the records that were last written before a formula was registered");
     command.add_text("--sort MEMBER", options.selection.sort,
                      "sort by this member or by `key`, with numbers by value; --sort=-MEMBER "
                      "reverses the order (default: the bytes of the key)");

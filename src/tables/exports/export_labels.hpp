@@ -5,7 +5,7 @@
 #include <string>
 
 #include "client/common_options.hpp"
-#include "tables/export_table.hpp"
+#include "tables/exports/export_table.hpp"
 
 namespace tables {
 
@@ -15,6 +15,8 @@ namespace tables {
 /// another one.  `revision` keeps its name, by which the import recognises an export.  The column
 /// `key` is left out if the members of the key have columns.  Before a reference stands a column
 /// with the titles of its records as of block `at`, such as `Tool (Maker, Serial no.)`.
+///
+/// An organisation or a wallet gets its name, if no other one has it.
 ///
 /// Returns true if a title has a private value.  Throws as the requests of client.hpp do.
 bool add_labels(ExportSheet& sheet, const client::CommonOptions& common,

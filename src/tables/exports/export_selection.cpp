@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "tables/export_selection.hpp"
+#include "tables/exports/export_selection.hpp"
 
 #include <fmt/core.h>
 
@@ -12,7 +12,8 @@
 #include "client/records.hpp"
 #include "log/notes.hpp"
 #include "registers/collection_description.hpp"
-#include "tables/export_table.hpp"
+#include "registers/period.hpp"
+#include "tables/exports/export_table.hpp"
 #include "tables/record_comparison.hpp"
 
 namespace tables {
@@ -49,16 +50,17 @@ std::vector<std::string> read_linked_keys(const CommonOptions& common,
 }
 
 /// Takes the conditions on private members out of `selection`, and returns the keys of the records
-/// that meet them now, or nothing if there are no such conditions.  A node indexes only present
-/// private values.
-std::optional<std::vector<std::string>> read_keys_by_private_values(RecordReader& reader,
-                                                                    RecordSelection& selection) {
-    RecordSelection present{.keys = selection.keys};
+/// that meet them and the search now, or nothing if there is neither.  A node indexes only present
+/// words and private values.
+std::optional<std::vector<std::string>> read_present_keys(RecordReader& reader,
+                                                          RecordSelection& selection,
+                                                          const std::string& search) {
+    RecordSelection present{.keys = selection.keys, .search = search};
     for (const auto& condition : std::exchange(selection.conditions, {})) {
         const auto* member = reader.collection().find(condition.member);
         (member && member->is_private ? present : selection).conditions.push_back(condition);
     }
-    if (present.conditions.empty()) return std::nullopt;
+    if (present.conditions.empty() && search.empty()) return std::nullopt;
     std::vector<std::string> keys;
     reader.read(present, [&keys](const ListedRecord& record) { keys.push_back(record.key); });
     return keys;
@@ -68,6 +70,8 @@ std::optional<std::vector<std::string>> read_keys_by_private_values(RecordReader
 
 ExportTable read_export_table(const CommonOptions& common, const ExportSelection& options,
                               std::int64_t height) {
+    if (options.at && !options.search.empty())
+        throw UsageError{"An earlier day cannot be searched. Use either --at or --search."};
     const auto url = node_url(common);
     RecordReader reader{common, request_collection(url, options.collection)};
     ExportTable table{reader.collection(), registers::CollectionDescription::parse(
@@ -80,13 +84,19 @@ ExportTable read_export_table(const CommonOptions& common, const ExportSelection
         selection.keys = read_linked_keys(common, options, selection);
         if (selection.keys.empty()) return table;
     }
-    if (auto keys = options.at ? std::nullopt : read_keys_by_private_values(reader, selection)) {
+    if (auto keys =
+            options.at ? std::nullopt : read_present_keys(reader, selection, options.search)) {
         if (keys->empty()) return table;
         selection.keys = std::move(*keys);
     }
     reader.read(selection, [&table](const ListedRecord& record) { table.add(record); });
     if (!reader.note().empty()) logging::write_note("note: " + reader.note());
     return table;
+}
+
+lang::UtcOffset request_utc_offset(const std::string& url, const std::string& collection) {
+    const auto answer = get(url, "/v1/contracts");
+    return registers::choose_utc_offset(list_of(answer, "contracts"), {collection});
 }
 
 }  // namespace tables

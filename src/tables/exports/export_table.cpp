@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "tables/export_table.hpp"
+#include "tables/exports/export_table.hpp"
 
 #include <algorithm>
 #include <cstdlib>
+#include <iterator>
 #include <map>
 
 #include "client/errors.hpp"
 #include "contract/file_schema.hpp"
 #include "contract/formats.hpp"
+#include "read_model/tally.hpp"
 #include "read_model/terms.hpp"
 #include "tables/record_comparison.hpp"
 
@@ -73,8 +75,10 @@ std::string ExportSheet::write_csv(char separator, csv::Formulas formulas) const
     return text;
 }
 
-std::string ExportSheet::write_xlsx() const {
-    auto bytes = sheets::write_xlsx(name, rows, numbers);
+std::string ExportSheet::write_xlsx(const ExportSheet* second) const {
+    std::vector<sheets::TableSheet> all{{name, &rows, &numbers}};
+    if (second != nullptr) all.push_back({second->name, &second->rows, &second->numbers});
+    auto bytes = sheets::write_xlsx(all);
     if (!bytes) throw RefusedError{bytes.error()};
     return std::move(*bytes);
 }
@@ -110,6 +114,7 @@ void ExportTable::add_cells(const std::string& column, const Json& value) {
     columns_.insert(name);
     if (missing && *missing == Json{"private"}) unreadable_columns_.insert(name);
     if (!missing && !value.is_null()) rows_.back().set(name, value);
+    if (missing && *missing != Json{"erased"}) rows_.back().set(name, {});
 }
 
 void ExportTable::check_column(const std::string& name) const {
@@ -134,6 +139,60 @@ void ExportTable::sort(const std::string& order) {
     rows_.clear();
     for (auto& entry : sorted) rows_.push_back(std::move(entry.second));
     if (is_reversed) std::ranges::reverse(rows_);
+}
+
+api::Totals ExportTable::add_up(const api::TotalsQuery& query, bool is_descending) try {
+    const auto grouped = query.group ? query.group->member : "";
+    if (query.group) check_column(grouped);
+    for (const auto& member : query.of)
+        if (!unreadable_columns_.contains(member)) check_column(member);
+    read_model::Tally tally{query, description_};
+    std::string sort_key;
+    const auto read = [&](const Json& row, const std::string& column) {
+        const Json* value = row.find(column);
+        sort_key = read_model::sort_key_of(value, description_.type_of(column).kind);
+        return value && value->is_null() ? std::nullopt : read_model::Tally::SortKey{sort_key};
+    };
+    std::map<std::string, std::vector<Json*>> groups;
+    for (std::int64_t index = 0; Json & row : rows_) {
+        const auto group = tally.add_records(read(row, grouped), index++);
+        for (std::size_t i = 0; i < query.of.size(); ++i)
+            tally.add_value(group, i, read(row, query.of[i]));
+        groups[tally.order_of(group)].push_back(&row);
+    }
+    auto totals = tally.finish([&](std::int64_t index, api::GroupTotals& group) {
+        group.value = *rows_[static_cast<std::size_t>(index)].find(grouped);
+    });
+    std::vector<Json> ordered;
+    while (!groups.empty())
+        for (const auto next =
+                 groups.extract(is_descending ? std::prev(groups.end()) : groups.begin());
+             Json * row : next.mapped())
+            ordered.push_back(std::move(*row));
+    rows_ = std::move(ordered);
+    if (is_descending) std::ranges::reverse(totals.groups);
+    return totals;
+} catch (const api::TotalsRefusal& refusal) {
+    if (refusal.type) throw RefusedError{refusal.detail};
+    throw UsageError{refusal.detail};
+}
+
+std::vector<std::string> ExportTable::list_columns_of(
+    const std::vector<std::string>& members) const {
+    const auto all = choose_columns({});
+    std::vector<std::string> columns;
+    for (const auto& member : members) {
+        const auto known = columns.size();
+        std::ranges::copy_if(all, std::back_inserter(columns), [&](const std::string& column) {
+            return column.starts_with(member + '.');
+        });
+        const auto is_inside = [&](const std::string& column) {
+            return (column + '.').starts_with(member + '.');
+        };
+        if (columns.size() == known && std::ranges::none_of(unreadable_columns_, is_inside))
+            columns.push_back(member);
+    }
+    return columns;
 }
 
 std::vector<std::string> ExportTable::choose_columns(std::vector<std::string> wanted) const {
@@ -175,7 +234,8 @@ Json ExportTable::to_json(const std::vector<std::string>& columns) const {
     for (const Json& row : rows_) {
         rows.push_back(Json::object());
         for (const auto& column : columns)
-            if (const Json* value = row.find(column)) rows.back().set(column, *value);
+            if (const Json* value = row.find(column); value && !value->is_null())
+                rows.back().set(column, *value);
     }
     return rows;
 }

@@ -8,7 +8,8 @@
 
 #include "client/changes/as_of.hpp"
 #include "client/common_options.hpp"
-#include "tables/export_table.hpp"
+#include "lang/utc_offset.hpp"
+#include "tables/exports/export_table.hpp"
 
 namespace tables {
 
@@ -19,10 +20,14 @@ struct ExportSelection {
     std::vector<std::string> where;
     std::string view;
     std::optional<client::AsOf> at;
+    std::string search = {};  // not with `at`
 };
 
 /// Returns the chosen records as they were after this block.
 ExportTable read_export_table(const client::CommonOptions& common, const ExportSelection& options,
                               std::int64_t height);
+
+/// Returns the time zone of the contract that declares the collection.
+lang::UtcOffset request_utc_offset(const std::string& url, const std::string& collection);
 
 }  // namespace tables

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "tables/export_labels.hpp"
+#include "tables/exports/export_labels.hpp"
 
 #include <fmt/format.h>
 
@@ -13,6 +13,7 @@
 
 #include "base/loose_json.hpp"
 #include "client/client.hpp"
+#include "client/organisations/party_names.hpp"
 #include "contract/formats.hpp"
 #include "registers/action_description.hpp"
 #include "registers/labels.hpp"
@@ -260,6 +261,7 @@ bool add_labels(ExportSheet& sheet, const client::CommonOptions& common,
     const bool has_key_members = std::ranges::all_of(
         description.key, [&](const auto& name) { return std::ranges::count(paths, name) > 0; });
     sheet.numbers.resize(paths.size());
+    client::PartyNames parties{client::node_url(common)};
     // From the right, so that the columns that are still to do keep their positions.
     for (auto column = paths.size(); column-- > 0;) {
         const auto& path = paths[column];
@@ -271,8 +273,13 @@ bool add_labels(ExportSheet& sheet, const client::CommonOptions& common,
         }
         (*sheet.rows.front().array())[column] = find_or_keep(labels, path);
         const auto choices = collection.label_choices(path);
+        const auto& kind = *description.type_of(path).kind;
+        const bool is_party =
+            &kind == &registers::kOrganisationType || &kind == &registers::kWalletType;
         for (Json& row : sheet.rows | std::views::drop(1))
-            if (Json& cell = (*row.array())[column]; cell.string() && !choices.empty())
+            if (Json& cell = (*row.array())[column]; cell.string() && is_party)
+                cell = parties.show(kind.format.value(), *cell.string());
+            else if (cell.string() && !choices.empty())
                 cell = find_or_keep(choices, *cell.string());
         // A column that is repeated in a request gets its titles only once.
         if (const auto target = description.type_of(path).target;

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "api/records/totals_query.hpp"
 #include "client/records.hpp"
 #include "csv/table.hpp"
 #include "registers/collection_description.hpp"
@@ -28,8 +29,9 @@ struct ExportSheet {
 
     [[nodiscard]] std::vector<std::string> header() const;
     [[nodiscard]] std::string write_csv(char separator, csv::Formulas formulas) const;
-    /// Returns the bytes of an .xlsx file.  Throws RefusedError at a limit of Excel.
-    [[nodiscard]] std::string write_xlsx() const;
+    /// Returns the bytes of an .xlsx file, which has `second` too unless it is null.  Throws
+    /// RefusedError at a limit of Excel.
+    [[nodiscard]] std::string write_xlsx(const ExportSheet* second = nullptr) const;
     /// Returns the headers of the columns that have such a cell.
     [[nodiscard]] std::vector<std::string> find_columns(bool (*matches)(std::string_view)) const;
 };
@@ -45,12 +47,23 @@ class ExportTable {
     /// `order` is COLUMN, or -COLUMN for the reverse order.  Throws as `choose_columns` does.
     void sort(const std::string& order);
 
+    /// Orders the rows by their groups, and keeps their order within each.  Throws UsageError, and
+    /// RefusedError for a column that the user may not read, too many groups or an overflow.
+    api::Totals add_up(const api::TotalsQuery& query, bool is_descending);
+
+    /// Returns the columns of these members, without those that the user may not read.
+    [[nodiscard]] std::vector<std::string> list_columns_of(
+        const std::vector<std::string>& members) const;
     /// Returns `wanted`, or all columns that the user may read if it is empty.  Throws UsageError
     /// for an unknown column, and RefusedError for one that the user may not read.
     [[nodiscard]] std::vector<std::string> choose_columns(std::vector<std::string> wanted) const;
     [[nodiscard]] ExportSheet to_sheet(const std::vector<std::string>& columns) const;
     [[nodiscard]] base::Json to_json(const std::vector<std::string>& columns) const;
+    [[nodiscard]] const registers::CollectionDescription& description() const {
+        return description_;
+    }
     [[nodiscard]] std::size_t size() const { return rows_.size(); }
+    [[nodiscard]] std::size_t count_cells() const { return rows_.size() * columns_.size(); }
     [[nodiscard]] bool has_private_values() const { return has_private_values_; }
 
   private:
@@ -59,7 +72,8 @@ class ExportTable {
 
     client::ListedCollection collection_;
     registers::CollectionDescription description_;
-    std::vector<base::Json> rows_;  // objects whose members are the columns
+    /// Objects whose members are the columns.  A private value that is not known is null.
+    std::vector<base::Json> rows_;
     std::set<std::string> columns_;
     std::set<std::string> unreadable_columns_;
     bool has_private_values_ = false;

@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/records/totals.hpp"
+
+#include <algorithm>
+#include <ranges>
+#include <utility>
+
+#include "api/handler_checks.hpp"
+#include "api/records/list_answers.hpp"
+#include "api/records/record_filters.hpp"
+#include "api/records/record_request.hpp"
+#include "api/records/time_parameters.hpp"
+#include "api/records/totals_query.hpp"
+#include "contract/disclosure.hpp"
+
+namespace api {
+
+using base::Json;
+
+namespace {
+
+/// Returns each member once.
+std::vector<std::string> take_totalled_members(ListParameters& parameters) {
+    std::vector<std::string> members;
+    const auto list = parameters.take("of").value_or("");
+    for (const auto part : list | std::views::split(',')) {
+        std::string name{part.begin(), part.end()};
+        if (name.empty() || std::ranges::any_of(name, [](char c) { return c <= ' ' || c > '~'; }))
+            parameters.report("`of` must be names of members with commas between them.");
+        if (std::ranges::count(members, name) == 0) members.push_back(std::move(name));
+    }
+    return members;
+}
+
+Json describe_group(const GroupTotals& group, const std::vector<std::string>& names) {
+    auto members = Json::object();
+    for (std::size_t i = 0; i < names.size(); ++i) {
+        const auto& [count, lacking, sum, mean, min, max] = group.members.at(i);
+        auto item = Json::object({{"count", count}, {"lacking", lacking}});
+        for (const auto& [name, value] :
+             {std::pair{"sum", &sum}, {"mean", &mean}, {"min", &min}, {"max", &max}})
+            if (!value->is_null()) item.set(name, *value);
+        members.set(names[i], std::move(item));
+    }
+    auto item = Json::object({{"count", group.count}});
+    item.set("members", std::move(members));
+    return item;
+}
+
+/// Returns null if a private value has been deleted since the read model saw it.
+Json reveal_group_value(const GroupTotals& group, const std::string& collection, Queries& queries,
+                        PrivateReader* reader) {
+    if (reader == nullptr || contract::digest_in(group.value) == nullptr) return group.value;
+    reader->add({{collection, group.key}, base::write_json(group.value)}, queries.block(),
+                queries.height());
+    const auto value = reader->reveal(group.value);
+    return value.array() != nullptr ? Json{} : value;
+}
+
+Response answer_totals(RecordRequest request, TotalsQuery query, Queries& queries,
+                       const engine::View& view, PrivateReader* reader) {
+    const auto& state = queries.block().state;
+    const auto& collection = request.query.collection;
+    const auto description = registers::describe_collection(state, collection);
+    if (auto mistake = complete_query(request, description, state, view, reader))
+        return bad_request(*mistake);
+    auto named = query.of;
+    if (query.group) named.push_back(query.group->member);
+    for (const auto& member : named)
+        if (auto mistake = find_member_mistake(collection, member, description))
+            return bad_request(*mistake);
+    const bool has_periods = query.group && query.group->period != Grouping::Period::none;
+    if (has_periods) query.zone = choose_zone(request.zone, state, {collection});
+    query.records = request.query;
+    const auto totals = queries.compute_totals(query);
+    if (!totals) {
+        const auto& [detail, type] = totals.error();
+        return type ? problem(*type, detail) : bad_request(detail);
+    }
+    auto answer = describe_group(totals->all, query.of);
+    Json::Array groups;
+    for (const auto& group : totals->groups) {
+        auto& item = groups.emplace_back(describe_group(group, query.of));
+        item.set("value", reveal_group_value(group, collection, queries, reader));
+        if (group.lacking > 0) item.set("lacking", group.lacking);
+    }
+    if (query.group) answer.set("groups", std::move(groups));
+    if (has_periods) answer.set("utc_offset", query.zone.minutes);
+    warn_of_unknown_member(answer, totals->unknown_member);
+    return list_response(std::move(answer), queries.height(), view);
+}
+
+Outcome query_totals(const NodeRequest& request, bool is_private) {
+    ListParameters parameters{request.http.query};
+    const auto records = take_conditions(parameters, request);
+    const TotalsQuery query{.group = Grouping::parse(parameters.take("group").value_or("")),
+                            .of = take_totalled_members(parameters)};
+    auto outcome = query_collection(request, parameters, is_private,
+                                    std::bind_front(answer_totals, records, query));
+    if (auto* made = std::get_if<Query>(&outcome)) made->is_long = true;
+    return outcome;
+}
+
+}  // namespace
+
+Outcome get_totals(const NodeRequest& request) { return query_totals(request, false); }
+Outcome get_private_totals(const NodeRequest& request) { return query_totals(request, true); }
+
+}  // namespace api

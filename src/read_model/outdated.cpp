@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "read_model/outdated.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "read_model/schema.hpp"
+#include "read_model/terms.hpp"
+
+namespace read_model {
+
+void OutdatedWriter::describe(std::int64_t id, std::string name, ledger::RecordKey contract,
+                              Formulas formulas) {
+    collections_.erase(id);
+    if (formulas.empty()) return set_since(id, 0);
+    collections_.emplace(id, Collection{std::move(name), std::move(contract), std::move(formulas)});
+}
+
+void OutdatedWriter::note(std::int64_t record) {
+    const auto found = collections_.find(record / kRecordsPerCollection);
+    if (found != collections_.end()) found->second.noted.insert(record);
+}
+
+void OutdatedWriter::write() {
+    for (auto& [id, collection] : collections_) {
+        find_since(collection);
+        set_since(id, collection.since);
+        for (const auto record : std::exchange(collection.noted, {}))
+            check_records(record, record + 1, collection.since);
+    }
+}
+
+/// Goes back through the versions of the contract while they have all the formulas.  If the file
+/// has not reached such a version yet, all records are outdated.
+void OutdatedWriter::find_since(Collection& collection) {
+    auto row = database_.query(
+        "SELECT position, value FROM versions WHERE record = (SELECT records.id FROM collections "
+        "JOIN records ON collection = collections.id WHERE name = ? AND key = ?) ORDER BY position "
+        "DESC",
+        {collection.contract.collection, collection.contract.key});
+    if (!row.next() || std::exchange(collection.registered, row.integer(0)) == row.integer(0))
+        return;
+    collection.since = INT64_MAX;
+    do {
+        const auto earlier = registers::CollectionDescription::parse(
+            registers::find_collection_entry(parse_members(row.view(1)), collection.name));
+        if (!std::ranges::includes(earlier.computed, collection.formulas)) return;
+        collection.since = row.integer(0);
+    } while (row.next());
+}
+
+void OutdatedWriter::set_since(std::int64_t collection, std::int64_t since) {
+    if (database_.find_integer("UPDATE collections SET formulas_since = ?2 WHERE id = ?1 AND "
+                               "formulas_since != ?2 RETURNING 1",
+                               {collection, since}))
+        check_records(collection * kRecordsPerCollection, (collection + 1) * kRecordsPerCollection,
+                      since);
+}
+
+void OutdatedWriter::check_records(std::int64_t first, std::int64_t end, std::int64_t since) {
+    database_.run("DELETE FROM outdated WHERE record >= ? AND record < ?", {first, end});
+    database_.run("INSERT INTO outdated SELECT latest.record FROM latest CROSS JOIN versions ON "
+                  "versions.id = version WHERE latest.record >= ? AND latest.record < ? AND "
+                  "latest.value IS NOT NULL AND position < ?",
+                  {first, end, since});
+}
+
+}  // namespace read_model

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+// The rules of totals and groups (SPEC 11, Totals).  They work on sort keys, from which numbers,
+// dates and times can be read back exactly.  So the node parses no record to add up a member.
+#pragma once
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "api/records/totals_query.hpp"
+#include "registers/collection_description.hpp"
+
+namespace read_model {
+
+/// Returns the members that are numbers, apart from the key and the revision.
+std::vector<std::string> list_amounts(const registers::CollectionDescription& description);
+/// Returns the decimals of the mean of a member.
+int count_mean_decimals(const registers::MemberType& type);
+
+/// Collects records and their values, in any order.  All functions throw api::TotalsRefusal.
+class Tally {
+  public:
+    /// nullopt stands for a private value that cannot be read.
+    using SortKey = std::optional<std::string_view>;
+
+    /// The query must outlive it.  Its member `records` is not used.
+    Tally(const api::TotalsQuery& query, const registers::CollectionDescription& description);
+
+    /// Counts records with this value of the member that is grouped by, and returns the number of
+    /// their group.  Without groups, the value is not used.  `example` identifies one of them.
+    std::uint32_t add_records(SortKey value, std::int64_t example, std::int64_t count = 1);
+    /// `member` is an index into `of`.
+    void add_value(std::uint32_t group, std::size_t member, SortKey value);
+
+    /// Returns a text by which the groups are in ascending order.
+    [[nodiscard]] const std::string& order_of(std::uint32_t group) const {
+        return groups_.at(group).order;
+    }
+    /// `describe` gets an example of a group, and sets its value.  It is not called for a month, a
+    /// year, or the records without a value.
+    [[nodiscard]] api::Totals finish(
+        const std::function<void(std::int64_t example, api::GroupTotals&)>& describe) const;
+
+  private:
+    __extension__ using Wide = __int128;
+
+    /// Values are whole numbers here: units of the last decimal, days or seconds.
+    struct Sum {
+        Wide total = 0;
+        std::int64_t count = 0;
+        std::int64_t lacking = 0;
+        std::int64_t min = INT64_MAX;
+        std::int64_t max = INT64_MIN;
+
+        void add(const Sum& other);
+    };
+    struct Group {
+        std::string order;
+        std::int64_t example = 0;
+        std::vector<Sum> sums;
+        std::int64_t count = 0;
+        std::int64_t lacking = 0;
+    };
+
+    std::uint32_t find_group(std::string_view sort_key, std::int64_t example);
+    [[nodiscard]] std::string find_order(std::string_view sort_key) const;
+    [[nodiscard]] api::MemberTotals write_sum(const Sum& sum, std::size_t member) const;
+    [[nodiscard]] api::GroupTotals write_group(const Group& group) const;
+
+    const api::TotalsQuery& query_;
+    registers::MemberType grouped_type_;
+    std::vector<registers::MemberType> types_;  // of `of`
+    std::vector<Group> groups_;
+    std::map<std::string, std::uint32_t> numbers_;  // of the groups, by their order
+    /// Equal values usually follow each other.
+    std::string last_key_;
+    std::uint32_t last_group_ = 0;
+};
+
+}  // namespace read_model

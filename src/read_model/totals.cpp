@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: Apache-2.0
+// The table `sort_keys` has the values of one member side by side, like a column store.  So totals
+// take one pass over the member that makes the groups, which notes the group of each record, and
+// one pass over each member that is added up.  Nothing is sorted, and no record is parsed.
+//
+// The sort key of a private member says only that the record has a value.  The value comes from the
+// private terms, or is counted as lacking.
+#include "read_model/totals.hpp"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "read_model/schema.hpp"
+#include "read_model/tally.hpp"
+
+namespace read_model {
+
+namespace {
+
+/// A copy of the sort keys of one private member, by the number of the record.
+class PrivateColumn {
+  public:
+    PrivateColumn(const Collection& collection, const std::string& member) {
+        if (collection.private_terms == nullptr) return;
+        for (const auto& terms : collection.private_terms->records()) {
+            bytes_ += collection.visible(terms).sort_key(member);
+            starts_.push_back(bytes_.size());
+        }
+    }
+
+    /// Requires: the record has a private value there.
+    [[nodiscard]] Tally::SortKey find(std::size_t number) const {
+        static const auto kUnread = sort_key_of(nullptr);
+        if (number + 1 >= starts_.size()) return std::nullopt;
+        const auto sort_key =
+            std::string_view{bytes_}.substr(starts_[number], starts_[number + 1] - starts_[number]);
+        return sort_key == kUnread ? std::nullopt : Tally::SortKey{sort_key};
+    }
+
+  private:
+    std::string bytes_;
+    std::vector<std::size_t> starts_{0};
+};
+
+class TotalsReader {
+  public:
+    /// Only the constructor uses private terms.  `members` are all that `query` groups and adds up.
+    TotalsReader(const Collection& collection, const api::TotalsQuery& query,
+                 const std::vector<Filter>& filters, const std::vector<std::string>& members)
+        : collection_{collection},
+          query_{query},
+          selected_{collection.members.empty()
+                        ? RecordIds{}
+                        : select_records(collection, query.records, filters)} {
+        constexpr std::size_t kParsedRecordsMax = 2'000;
+        reads_records_ = selected_ && selected_->size() <= kParsedRecordsMax &&
+                         std::ssize(*selected_) * kSortKeysPerRecord <= collection.count_records();
+        for (const auto& member : members) {
+            if (!collection.members.contains(member)) continue;
+            if (!reads_records_) member_ids_[member] = collection.sorted_member(member);
+            if (collection.members.at(member).is_private)
+                private_columns_.try_emplace(member, collection, member);
+        }
+    }
+
+    api::Totals read() {
+        if (reads_records_)
+            add_parsed_records();
+        else
+            add_sort_keys();
+        return tally_.finish([this](std::int64_t record, api::GroupTotals& group) {
+            auto row = database_.query("SELECT key, value FROM latest WHERE record = ?", {record});
+            if (!row.next()) throw DamagedFile{"a record is missing"};
+            const auto members = parse_members(row.view(1), collection_.description);
+            group.key = row.text(0);
+            if (const auto* value = members.find(query_.group->member)) group.value = *value;
+        });
+    }
+
+  private:
+    static constexpr std::uint32_t kNotSelected = UINT32_MAX;
+
+    [[nodiscard]] std::size_t number_of(std::int64_t record) const {
+        return static_cast<std::size_t>(record - collection_.first_record());
+    }
+    [[nodiscard]] const PrivateColumn* find_private_column(const std::string& member) const {
+        const auto found = private_columns_.find(member);
+        return found == private_columns_.end() ? nullptr : &found->second;
+    }
+    static Tally::SortKey reveal(const PrivateColumn* column, std::size_t number,
+                                 std::string_view sort_key) {
+        return column != nullptr && sort_key == kContainerSortKey ? column->find(number) : sort_key;
+    }
+
+    /// For a few records, this is faster than a pass over all sort keys.
+    void add_parsed_records() {
+        for (const auto record : *selected_) {
+            const auto members = collection_.read_record(record);
+            std::string sort_key;
+            const auto find = [&](const std::string& member) {
+                sort_key =
+                    sort_key_of(members.find(member), collection_.description.type_of(member).kind);
+                return reveal(find_private_column(member), number_of(record), sort_key);
+            };
+            const auto group =
+                tally_.add_records(find(query_.group ? query_.group->member : ""), record);
+            for (std::size_t i = 0; i < query_.of.size(); ++i)
+                tally_.add_value(group, i, find(query_.of[i]));
+        }
+    }
+
+    void add_sort_keys() {
+        const auto last = database_.find_integer(
+            "SELECT id FROM records WHERE id >= ? AND id < ? ORDER BY id DESC",
+            {collection_.first_record(), collection_.first_record() + kRecordsPerCollection});
+        const auto count = selected_ ? std::ssize(*selected_) : collection_.count_records();
+        if (count == 0) return;
+        // Each record begins in the first group, which is the only one unless the query has groups.
+        groups_.assign(last ? number_of(*last) + 1 : 0, selected_ ? kNotSelected : 0);
+        if (selected_)
+            for (const auto record : *selected_) group_of(record) = 0;
+        if (query_.group && member_ids_.contains(query_.group->member))
+            scan(query_.group->member,
+                 [this](std::int64_t record, std::uint32_t& group, Tally::SortKey value) {
+                     group = tally_.add_records(value, record);
+                 });
+        else
+            tally_.add_records(sort_key_of(nullptr), 0, count);
+        for (std::size_t i = 0; i < query_.of.size(); ++i)
+            if (member_ids_.contains(query_.of[i]))
+                scan(query_.of[i],
+                     [this, i](std::int64_t, std::uint32_t group, Tally::SortKey value) {
+                         tally_.add_value(group, i, value);
+                     });
+    }
+
+    std::uint32_t& group_of(std::int64_t record) {
+        if (number_of(record) >= groups_.size()) throw DamagedFile{"a record is missing"};
+        return groups_[number_of(record)];
+    }
+
+    /// Visits each selected record with its group and its value.
+    void scan(const std::string& member, const auto& visit) {
+        const auto* column = find_private_column(member);
+        auto row = database_.query("SELECT record, sort_key FROM sort_keys WHERE member = ?",
+                                   {member_ids_.at(member)});
+        while (row.next()) {
+            const auto record = row.integer(0);
+            if (auto& group = group_of(record); group != kNotSelected)
+                visit(record, group, reveal(column, number_of(record), row.view(1)));
+        }
+    }
+
+    const Collection& collection_;
+    Database& database_ = collection_.database;
+    const api::TotalsQuery& query_;
+    Tally tally_{query_, collection_.description};
+    std::optional<RecordIds> selected_;
+    bool reads_records_ = false;
+    std::map<std::string, std::int64_t> member_ids_;  // of those that any record has
+    std::map<std::string, PrivateColumn> private_columns_;
+    std::vector<std::uint32_t> groups_;  // by the number of the record
+};
+
+}  // namespace
+
+std::expected<api::Totals, api::TotalsRefusal> read_totals(
+    const Collection& collection, const api::TotalsQuery& query,
+    const std::function<void()>& release_private_terms) {
+    const auto filters = make_filters(collection.database, query.records, collection.description);
+    const auto grouped = query.group ? query.group->member : "";
+    auto why = refuse_members(collection, query.records, filters, grouped);
+    for (const auto& member : query.of)
+        if (!why) why = refuse_unindexed(collection, member);
+    if (why) return std::unexpected{api::TotalsRefusal{std::move(*why)}};
+    auto members = query.of;
+    if (!is_key(grouped)) members.push_back(grouped);
+    try {
+        TotalsReader reader{collection, query, filters, members};
+        release_private_terms();
+        auto totals = reader.read();
+        totals.unknown_member = find_unknown_member(collection, filters, members);
+        return totals;
+    } catch (const api::TotalsRefusal& refusal) {
+        return std::unexpected{refusal};
+    }
+}
+
+}  // namespace read_model
