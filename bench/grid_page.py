@@ -29,7 +29,8 @@ collection entries {
 """
 # `nextSave` has the milliseconds from Enter to the first frame in which the change no longer waits.
 CLOCKS = """{
-  window.afterFrame = () => new Promise(requestAnimationFrame).then(() => new Promise((resolve) => setTimeout(resolve)));
+  window.afterFrame = () =>
+    new Promise(requestAnimationFrame).then(() => new Promise((resolve) => setTimeout(resolve)));
   const isWaiting = () => !!document.querySelector(".me [data-state=waiting]");
   const until = (condition) => new Promise((resolve) => {
     const observer = new MutationObserver(() => condition() && resolve(observer.disconnect()));
@@ -51,7 +52,8 @@ def report(title: str, times: list[float]) -> float:
 def measure_key(page: GridPage, key: str) -> float:
     """Returns the processor time of the page's thread for a key and its frame, in milliseconds."""
     def read_clock() -> float:
-        return next(one["value"] for one in page.call("Performance.getMetrics")["metrics"] if one["name"] == "TaskDuration")
+        metrics = page.call("Performance.getMetrics")["metrics"]
+        return next(one["value"] for one in metrics if one["name"] == "TaskDuration")
     page.wait("the rows", "!document.querySelector('tr.loading')")
     page.run("afterFrame()")
     begin = read_clock()
@@ -97,7 +99,8 @@ def main(rows: int) -> None:
         time.sleep(0.5)
         begin = time.monotonic()
         client.submit_and_follow({"action": "create_entry", "record": {
-            "id": f"N{number}", "name": "New", "kind": "first", "day": "2026-01-01", "fee": "1.00", "seats": 1, "room": "R"}})
+            "id": f"N{number}", "name": "New", "kind": "first", "day": "2026-01-01", "fee": "1.00",
+            "seats": 1, "room": "R"}})
         writes.append(1000 * (time.monotonic() - begin))
     print(f"  ratio: {shown / report('lone write with the library for Python', writes):.2f}; the target is at most 2")
 

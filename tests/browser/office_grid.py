@@ -72,11 +72,12 @@ def start_register() -> None:
     wait_for_reader(node)
     anna.submit_and_follow(
         *({"action": "create_person", "record": {"id": f"P{n}", "name": name}} for n, name in enumerate(NAMES)),
-        *({"action": "create_instrument", "@readers": ["beta"], "record": {"id": key, "maker": "Acme", "customer": "Zoë"}}
-          for key in ("I1", "I2")))
+        *({"action": "create_instrument", "@readers": ["beta"],
+           "record": {"id": key, "maker": "Acme", "customer": "Zoë"}} for key in ("I1", "I2")))
     proofs = [{"action": "create_proof", "record": {
-        "person": f"P{n * 5 % 6}", "kind": KINDS[n % 3], "day": f"2026-{n % 12 + 1:02}-{n % 28 + 1:02}", "fee": f"{n}.10",
-        "paid": n % 4 == 0, "room": "Archive" if n == 9 else f"Room {n % 7}"}} for n in range(1, PROOFS + 1)]
+        "person": f"P{n * 5 % 6}", "kind": KINDS[n % 3], "day": f"2026-{n % 12 + 1:02}-{n % 28 + 1:02}",
+        "fee": f"{n}.10", "paid": n % 4 == 0, "room": "Archive" if n == 9 else f"Room {n % 7}"}}
+        for n in range(1, PROOFS + 1)]
     for first in range(0, PROOFS, 44):
         anna.submit_and_follow(*proofs[first:first + 44])
     page.sign_in(ANNA)
@@ -300,14 +301,15 @@ def test_private_value_keeps_its_readers_and_stays_out_of_addresses() -> None:
         close_dialog("Apply")
     page.fill("Search", "zoe")
     page.expect("tbody th a", ["I1"])
-    assert "Acme" in page.run("location.hash")
+    assert page.run("location.hash") == "#records/instruments?sort=key&in.maker=%5B%22Acme%22%5D"
     page.click("Save as view")
     page.fill("Name", "Mine")
     page.see("leaves out the search, and the filters of private columns", "dialog")
     close_dialog("Save")
     page.see("Mine", "h1")
     page.expect("tbody th a", ["I1", "I2"])
-    assert "zo" not in page.run("[location.hash, ...Object.values(localStorage)].map((one) => one.replace(/\"id\":\"\\w+|\\/\\/\\w+/g, '')).join()").lower()
+    kept = page.run("[location.hash, ...Object.values(localStorage)].join()")
+    assert "Acme" in kept and not any(text in kept for text in ("customer", "Zo%", "Zoë", "zoe")), kept
 
 
 def test_groups_and_totals_are_in_the_address() -> None:

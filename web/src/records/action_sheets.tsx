@@ -12,7 +12,7 @@ import {Reason, ReasonField} from "../forms/reason";
 import {describeFailure} from "../forms/refusals";
 import {makeUpdate, withoutRevision} from "../forms/revisions";
 import {takesFiles} from "../registers/schema";
-import {labelIn, rankIn, scopeOfCollection} from "../registers/scope";
+import {labelIn, rankIn, scopeOf, scopeOfCollection} from "../registers/scope";
 import {type Description, save, unlessOffline} from "../state/changes";
 import {describeCollection, memberOf, textsOf} from "../state/descriptions";
 import {linkToList, linkToRecord, navigate} from "../state/router";
@@ -26,11 +26,12 @@ import {listErasable} from "./actions";
 import {deletionDay} from "./history";
 import {type Offer, type StoredRecord, listGivenSignOffs, listOffers, nameRecord} from "./offers";
 import {awaitRefusals, saveEach} from "./save_each";
+import {rememberSent} from "./steps";
 
 /** `shown` has the private values that the user can read. */
 export type TitledRecord = StoredRecord & {title: string; shown?: unknown};
-/** Gets the keys of the records that were refused, and the other records. */
-export type OnDone = (refused: string[], done: TitledRecord[]) => void;
+/** Gets the keys of the records that were refused. */
+export type OnDone = (refused: string[]) => void;
 type Props = {offer: Offer; records: TitledRecord[]; onDone?: OnDone};
 type MakeActions = (record: TitledRecord) => Action | Action[];
 
@@ -96,6 +97,13 @@ async function applyToEach(
   return refusals;
 }
 
+function remember({called, label}: Offer, records: TitledRecord[]): void {
+  const {verb, name} = scopeOf(called);
+  if (verb !== "update" && verb !== "delete") return;
+  rememberSent(name, `${label}: ${describeRecords(records)}`, records.map(({key, shown, stored}) =>
+    ({key, before: shown ?? stored, isDeleted: verb === "delete"})));
+}
+
 /** The refusal of a single record stays in its form.  Those of several get a report. */
 async function apply(props: Props, makeActions: MakeActions, also?: Offer): Promise<void> {
   const {offer, records, onDone} = props;
@@ -106,13 +114,15 @@ async function apply(props: Props, makeActions: MakeActions, also?: Offer): Prom
   if (records.length === 1) {
     await save(makeActions(records[0]), {records: [{collection, key}],
       ...describe(records[0].title, linkToRecord(collection, key))}, seen);
-    onDone?.([], records);
+    remember(offer, records);
+    onDone?.([]);
     return;
   }
   const refusals = await applyToEach(records, makeActions,
     (count) => describe(t.register.records(count), linkToList(collection)), seen)
     .finally(() => progress.value = undefined);
-  onDone?.([...refusals.keys()], records.filter((one) => !refusals.has(one.key)));
+  remember(offer, records.filter((one) => !refusals.has(one.key)));
+  onDone?.([...refusals.keys()]);
   if (refusals.size > 0) showRefusals(props, refusals);
 }
 

@@ -31,6 +31,7 @@ import {
 import {readVersions} from "./history";
 import {listGivenSignOffs} from "./offers";
 import {type SeenRecord, watchOverwrites} from "./overwrites";
+import {rememberSent} from "./steps";
 
 /** The new values of members.  An undefined value removes its member. */
 type Edits = Map<string, unknown>;
@@ -97,8 +98,9 @@ async function saveCorrection({called, seen, edits: newEdits, shared, title}: Co
   const change = await save(makeActions, {title: t.forms.corrected(title),
     link: linkToRecord(collection, key), records: [{collection, key}]}, [called]);
   editsOfChanges.set(change, edits);
-  if (takesRevision(called)) watchRefusal(change, title);
-  else watchOverwrites(change, [seen]);
+  if (!takesRevision(called)) return void watchOverwrites(change, [seen]);
+  rememberSent(collection, change.description.title, [{key, before: seen.value}]);
+  watchRefusal(change, title);
 }
 
 /** Saves, or first shows what somebody else has changed since the user saw the record. */

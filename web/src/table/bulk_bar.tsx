@@ -1,20 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // The actions for the ticked rows.
 import type {VNode} from "preact";
-import type {TitledRecord} from "../records/action_sheets";
 import type {ListAdditions} from "../records/additions";
 import {openBulkAction} from "../records/bulk";
 import {reportFailure} from "../records/failure";
 import {readMatches} from "../records/matches";
 import {type Offer, listOffers} from "../records/offers";
-import {describeAction} from "../state/descriptions";
 import {t} from "../texts";
 import "../texts/en_grid";
 import {formatNumber} from "../texts/format";
 import {Button} from "../ui/basics";
 import {Menu} from "../ui/menu";
 import {ListOutput} from "./list_output";
-import {rememberWrites} from "./undo";
 import type {Worksheet} from "./worksheet";
 
 export const isOffered = ({offered}: ListAdditions, name: string): boolean =>
@@ -33,22 +30,6 @@ export async function tickAll(sheet: Worksheet): Promise<void> {
     reportFailure(t.grid.selectMatches));
 }
 
-function OfferButton({sheet, offer}: {sheet: Worksheet; offer: Offer}): VNode {
-  const {collection, ticked} = sheet;
-  const {verb} = describeAction(offer.called.name) ?? {};
-  function onDone(refused: string[], done: TitledRecord[]): void {
-    ticked.value = new Set(refused);
-    if (verb !== "update" && verb !== "delete") return;
-    const what = done.length === 1 ? done[0].title : t.register.records(done.length);
-    rememberWrites(collection, `${offer.label}: ${what}`,
-      done.map(({key, shown}) => ({key, before: shown, isDeleted: verb === "delete"})));
-  }
-  return <Button class={isDangerous(offer) ? "danger" : undefined}
-    onClick={() => openBulkAction(offer, collection, {key: [...ticked.value]}, onDone)}>
-    {offer.label}
-  </Button>;
-}
-
 const isDangerous = ({verb}: Offer): boolean => verb === "delete" || verb === "erase";
 
 export function BulkBar({sheet, added}: {sheet: Worksheet; added: ListAdditions}): VNode | null {
@@ -57,7 +38,11 @@ export function BulkBar({sheet, added}: {sheet: Worksheet; added: ListAdditions}
   // A signer must see each record.
   const offers = listOffers(sheet.collection)
     .filter(({called, sign}) => !sign && isOffered(added, called.name));
-  const show = (offer: Offer): VNode => <OfferButton key={offer.called.name} {...{sheet, offer}}/>;
+  const show = (offer: Offer): VNode => <Button class={isDangerous(offer) ? "danger" : undefined}
+    onClick={() => openBulkAction(offer, sheet.collection, {key: keys},
+      (refused) => sheet.ticked.value = new Set(refused))}>
+    {offer.label}
+  </Button>;
   const total = sheet.rows.loaded.value?.total ?? 0;
   return <div class="bulk">
     <p role="status">{t.table.selected(keys.length)}</p>

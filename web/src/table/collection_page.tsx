@@ -91,8 +91,8 @@ function OutdatedNote({collection, count}: {collection: string; count: number}):
 
 function NoRows({list, change}: {list: ShownList; change: Change}): VNode {
   const {collection, members, view, filters, options: {q}} = list;
-  if (!q && !filters.length)
-    return <Empty icon={view ? "filter" : "table"} title={view ? t.register.emptyView : t.table.empty}/>;
+  if (!q && !filters.length) return view ? <Empty icon="filter" title={t.register.emptyView}/>
+    : <Empty icon="table" title={t.table.empty}/>;
   const clear = <Button onClick={() => change({q: "", filters: []})}>
     {filters.length > 0 ? t.table.clearFilters : t.table.clear}
   </Button>;
@@ -116,7 +116,8 @@ function Tools({sheet, list, q, change, isPlain, children}: ToolsProps): VNode {
   const addFilter = (): void =>
     edit(filterable.find(({name}) => name === sheet.member?.name) ?? filterable[0]);
   const chooseColumns = (): void => showDialog(<ColumnsSheet {...{collection, members}}
-    first={listShownNames(list.columns)} isRemembered={isPlain} onChange={(columns) => change({columns})}/>);
+    first={listShownNames(list.columns)} isRemembered={isPlain}
+    onChange={(columns) => change({columns})}/>);
   return <>
     <div class="tools">
       <SearchField label={t.common.search} value={q} onInput={(text) => change({q: text})}/>
@@ -145,7 +146,8 @@ function findUsualView({members, added, view, own}: Props): View {
 export function CollectionPage(given: Props): VNode {
   const {collection, added, view, own} = given;
   const members = given.members.filter(({name}) => !added.omitted?.includes(name));
-  const id = own ? addressOfOwnView(own).join("/") : view ? `${collection}/${view.name}` : collection;
+  const id = own ? addressOfOwnView(own).join("/")
+    : view ? `${collection}/${view.name}` : collection;
   const chosen = useView(id, findUsualView({...given, members}), members);
   const change: Change = (part) => setView(id, {...views.value.get(id) ?? chosen, ...part});
   const sheet = worksheetOf(id, collection);
@@ -157,10 +159,11 @@ export function CollectionPage(given: Props): VNode {
   const totals = useQuery([collection, "epochs"], async (signal) =>
     list.totals.size > 0 ? readTotals(list, undefined, signal) : undefined,
   [{...list.options, sort: ""}, [...list.totals.keys()]]);
-  const {q} = list.options;
-  const suggestions = useQuery(topics, async (signal) => q && offerReferredMatches(members, q, signal,
-    (filter) => change({q: "",
-      filters: [...list.filters.filter(({member}) => member !== filter.member), filter]})), [q, list.filters]);
+  const {q, sort = ""} = list.options;
+  const replaceSearch = (filter: Filter): void => change({q: "",
+    filters: [...list.filters.filter(({member}) => member !== filter.member), filter]});
+  const suggestions = useQuery(topics, async (signal) =>
+    q && offerReferredMatches(members, q, signal, replaceSearch), [q, list.filters]);
   const {loaded: {value: loaded}, error: {value: error}} = sheet.rows;
   useLayoutEffect(() => printout.value = undefined, [loaded?.list, loaded?.height]);
   const {text, isForOwners} = describeCollection(collection);
@@ -187,9 +190,10 @@ export function CollectionPage(given: Props): VNode {
       {!!totals.error && !error && <Note kind="bad" title={describeError(totals.error)}/>}
       {(!loaded || !!error) && <Loaded query={{error, isLoading: !error}}>{() => null}</Loaded>}
       {loaded && <Grid {...{sheet, list, totals}} isTall={added.isTall}
-        sorting={{sort: list.options.sort!.replace(/^(-?)key$/, "$1"), onSort: (sort) => change({sort})}}
+        sorting={{sort: sort.replace(/^(-?)key$/, "$1"), onSort: (next) => change({sort: next})}}
         onTotal={(name, kind) => change({totals: new Map(chosen.totals).set(name, kind)})}
-        empty={loaded.total === 0 && !suggestions.data && <NoRows list={loaded.list} change={change}/>}>
+        empty={loaded.total === 0 && !suggestions.data &&
+          <NoRows list={loaded.list} change={change}/>}>
         <BulkBar sheet={sheet} added={added}/>
       </Grid>}
     </div>

@@ -20,7 +20,7 @@ import {continueInForm, saveRow, validateRow} from "./save_row";
 import type {Worksheet} from "./worksheet";
 
 /** `text` and `fault` are what the cell had when its field opened. */
-type Editor = {edit: RowEdit; name: string; cell: EditedCell; text: string; fault: string};
+type Editor = {edit: RowEdit; cell: EditedCell; text: string; fault: string; isSelected: boolean};
 
 export class Editing {
   readonly editor = signal<Editor | undefined>(undefined);
@@ -52,11 +52,12 @@ export class Editing {
     if (id === this.sheet.line.id) this.close();
     else this.leave();
     this.remark.value = "";
-    this.sheet.cursor.put({...position, line: this.sheet.lines.value.find(id) ?? position.line}, id);
+    const line = this.sheet.lines.value.find(id) ?? position.line;
+    this.sheet.cursor.put({...position, line}, id);
   }
 
-  /** Opens the field of the active cell, with another text if one is given.  Returns if it has. */
-  open(text?: string): boolean {
+  /** Opens the field of the active cell, with another text or for one.  Returns whether it has. */
+  open({text, isSelected = false}: {text?: string; isSelected?: boolean} = {}): boolean {
     const {sheet} = this;
     const {kind, id, row} = sheet.line;
     this.remark.value = this.obstacle;
@@ -68,7 +69,7 @@ export class Editing {
     if (cell.theirs) [cell.seen, cell.theirs] = [cell.theirs.value, undefined];
     sheet.cursor.put(sheet.cursor.at.value, id);
     this.editor.value =
-      {edit, name, cell, text: cell.draft.text.value, fault: cell.draft.error.value};
+      {edit, cell, isSelected, text: cell.draft.text.value, fault: cell.draft.error.value};
     if (text !== undefined) [cell.draft.text.value, cell.draft.error.value] = [text, ""];
     return true;
   }
@@ -112,10 +113,11 @@ export class Editing {
     const column = list.columns.findIndex(({member}) =>
       member && faulty.includes(member.name) && isSimple(edit.cells.value.get(member.name)!.draft));
     if (column >= 0) return column;
+    const isAsBefore =
+      [...edit.cells.value.values()].every((one) => isSame(one.seen, one.draft.value));
     if (faulty.length > 0) {
       if (!row) continueInForm(edit);
-    } else if (row && [...edit.cells.value.values()].every((one) => isSame(one.seen, one.draft.value)))
-      edits.remove(edit);
+    } else if (row && isAsBefore) edits.remove(edit);
     else void this.#send(edit, row?.value);
     return undefined;
   }
@@ -124,8 +126,9 @@ export class Editing {
   openForm(): void {
     const {collection, edits, line: {row}} = this.sheet;
     if (!row) return continueInForm(this.rowEdit ?? this.#startRow(`${edits.blankId} form`));
-    showDialog(<CorrectSheet name={findUpdate(collection)!.name} collection={collection} id={row.key}
-      value={row.value} recordTitle={makeTitle(collection, row.key, row.value, row.titles)}/>);
+    showDialog(<CorrectSheet name={findUpdate(collection)!.name} collection={collection}
+      id={row.key} value={row.value}
+      recordTitle={makeTitle(collection, row.key, row.value, row.titles)}/>);
   }
 
   /** A new row begins with the values that the filters ask for, so that the list will have it. */

@@ -25,12 +25,12 @@ import {type Worksheet, isPhone} from "./worksheet";
 /** This many lines beyond the screen are rendered, and this many are loaded. */
 const RENDERED_LINES = 8, LOADED_LINES = 16;
 
-type Element = RefObject<HTMLDivElement | null>;
+type Scroller = RefObject<HTMLDivElement | null>;
 
 function findPosition({target}: Event): Position | undefined {
   const cell = (target as HTMLElement).closest<HTMLElement>("[data-column]");
-  return cell ? {line: Number(cell.parentElement!.dataset.line), column: Number(cell.dataset.column)}
-    : undefined;
+  if (!cell) return undefined;
+  return {line: Number(cell.parentElement!.dataset.line), column: Number(cell.dataset.column)};
 }
 
 function makeMouseHandlers(editing: Editing): object {
@@ -61,7 +61,7 @@ function makeMouseHandlers(editing: Editing): object {
 }
 
 /** Keeps the focus on the active cell while lines come and go, and saves a row when it leaves. */
-function useFocus(editing: Editing, scroller: Element): object {
+function useFocus(editing: Editing, scroller: Scroller): object {
   const {sheet} = editing;
   const hasDialog = !!openDialog.value;
   useLayoutEffect(() => {
@@ -92,7 +92,7 @@ function useFocus(editing: Editing, scroller: Element): object {
   };
 }
 
-function useClipboard(editing: Editing, scroller: Element): void {
+function useClipboard(editing: Editing, scroller: Scroller): void {
   useLayoutEffect(() => {
     const {sheet} = editing;
     function onEvent(event: ClipboardEvent): void {
@@ -104,7 +104,7 @@ function useClipboard(editing: Editing, scroller: Element): void {
       // One value cannot be a whole new record.
       const isEntry = event.type === "paste" && line.kind === "new" && !/[\t\n]/.test(text) &&
         !member?.schema.enum && member?.schema.type !== "boolean";
-      if (isEntry) return void editing.open(text);
+      if (isEntry) return void editing.open({text});
       editing.leave();
       if (event.type === "copy") copyRange(sheet.range, event);
       else pasteRange(sheet.range, event.clipboardData!);
@@ -125,8 +125,7 @@ function useRefusal(editing: Editing): void {
 }
 
 function renderBody(
-  {editing: {sheet}}: Pick<LineProps, "editing">, viewport: Viewport,
-  describe: (number: number) => LineProps,
+  sheet: Worksheet, viewport: Viewport, describe: (number: number) => LineProps,
 ): VNode[] {
   const {count} = sheet.lines.value;
   const begin = viewport.first - RENDERED_LINES;
@@ -158,7 +157,7 @@ export function Grid({sheet, list, sorting, totals, onTotal, ...props}: GridProp
   const scroller = useRef<HTMLDivElement>(null);
   const {cursor, rows, edits, lines: {value: lines}} = sheet;
   cursor.follow(lines, sheet.last);
-  const [at, corner, {top, bottom, left, right}] = [cursor.at.value, cursor.corner.value, cursor.area];
+  const {at: {value: at}, corner: {value: corner}, area: {top, bottom, left, right}} = cursor;
   const viewport = useViewport(scroller, sheet);
   const isEditing = !!editing.editor.value;
   const columns = useMemo((): Columns => {
@@ -187,8 +186,8 @@ export function Grid({sheet, list, sorting, totals, onTotal, ...props}: GridProp
     event.preventDefault();
     if (event.key !== "a") queueMicrotask(show);
   }
-  const describe = (number: number): LineProps => ({editing, columns, number, line: lines.at(number),
-    active: number === at.line ? at.column : undefined,
+  const describe = (number: number): LineProps => ({editing, columns, number,
+    line: lines.at(number), active: number === at.line ? at.column : undefined,
     ...corner && number >= top && number <= bottom && {left, right}});
   return <>
     <div ref={scroller} class={`scroller cells ${props.isTall ? "tall" : ""}`}
@@ -197,7 +196,7 @@ export function Grid({sheet, list, sorting, totals, onTotal, ...props}: GridProp
         aria-rowcount={sheet.last.line + 2} onKeyDown={onKeyDown} {...focusHandlers}
         {...makeMouseHandlers(editing)}>
         <thead><HeaderLine {...describe(HEADER)} sorting={sorting}/></thead>
-        <tbody>{renderBody({editing}, viewport, describe)}</tbody>
+        <tbody>{renderBody(sheet, viewport, describe)}</tbody>
         {sheet.hasTotals &&
           <tfoot><TotalsLine {...describe(lines.count)} {...{totals, onTotal}}/></tfoot>}
       </table>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// The keys of the grid.  They follow the grid pattern of ARIA and, where it is silent, spreadsheets.
+// The keys of the grid.  They follow the grid pattern of ARIA, and otherwise spreadsheets.
 import {reportFailure} from "../records/failure";
+import {stepsOf} from "../records/steps";
 import {linkToRecord, navigate} from "../state/router";
 import {t} from "../texts";
 import "../texts/en_grid";
@@ -9,7 +10,7 @@ import type {Editing} from "./editing";
 import {HEADER} from "./lines";
 import {clearRange, fillDown, readRange} from "./ranges";
 import {explainColumn} from "./read_only";
-import {isPhone} from "./worksheet";
+import {type Worksheet, isPhone} from "./worksheet";
 
 export const CONTROLS = "a[href], button, input";
 export const hasCommandKey = ({ctrlKey, metaKey, altKey}: KeyboardEvent): boolean =>
@@ -89,7 +90,8 @@ function handleEditorKey(editing: Editing, event: KeyboardEvent): boolean {
   const step = {ArrowUp: -1, ArrowDown: 1}[event.key];
   if (event.key === "Tab") {
     // A picker takes its suggestion at Enter.
-    if (field.ariaExpanded === "true") field.dispatchEvent(new KeyboardEvent("keydown", {key: "Enter"}));
+    if (field.ariaExpanded === "true")
+      field.dispatchEvent(new KeyboardEvent("keydown", {key: "Enter"}));
     return handleTab(editing, event.shiftKey ? -1 : 1);
   }
   if (event.key === "Escape") editing.cancel();
@@ -133,11 +135,13 @@ function handleSpace(editing: Editing, event: KeyboardEvent, cell: Element): voi
 
 /** Returns false, because the browser must then put the character into the new field. */
 function startTyping(editing: Editing, event: KeyboardEvent): boolean {
-  if (!editing.open()) return false;
-  const {draft} = editing.editor.value!.cell;
-  if (!draft.choices) [draft.text.value, draft.error.value] = ["", ""];
-  event.stopPropagation();  // A slash would open the search.
+  // A slash would otherwise open the search.
+  if (editing.open({isSelected: true})) event.stopPropagation();
   return false;
+}
+
+function changeRange({collection, range}: Worksheet, change: typeof fillDown, title: string): void {
+  stepsOf(collection).turns.run(() => change(range)).catch(reportFailure(title));
 }
 
 function handleCommand(editing: Editing, key: string): boolean {
@@ -145,7 +149,7 @@ function handleCommand(editing: Editing, key: string): boolean {
   if (key === "a") {
     move(editing, {line: 0, column: 0});
     selectUpTo(editing, sheet.last);
-  } else if (key === "d") fillDown(sheet.range).catch(reportFailure(t.grid.fillDown));
+  } else if (key === "d") changeRange(sheet, fillDown, t.grid.fillDown);
   else if (key === "enter") finishRow(editing);
   else return false;
   return true;
@@ -163,8 +167,8 @@ function handleCellKey(editing: Editing, event: KeyboardEvent, cell: Element): b
       else editing.cancel();
       break;
     case "Delete": case "Backspace":
-      if (sheet.cursor.corner.value) clearRange(sheet.range).catch(reportFailure(t.grid.clear));
-      else if (editing.open("")) editing.close();
+      if (sheet.cursor.corner.value) changeRange(sheet, clearRange, t.grid.clear);
+      else if (editing.open({text: ""})) editing.close();
       break;
     default: return /^(.|Dead|Process)$/u.test(event.key) && startTyping(editing, event);
   }

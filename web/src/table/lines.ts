@@ -23,7 +23,8 @@ export class Lines {
    * disappear.  `blankId` names the last line, in which the user begins a new record.
    */
   constructor(
-    readonly sections: Section[], loaded: LoadedRows | undefined, edits: RowEdit[], blankId?: string,
+    readonly sections: Section[], loaded: LoadedRows | undefined, edits: RowEdit[],
+    blankId?: string,
   ) {
     this.#put(HEADER, {kind: "header", id: "header"});
     for (const section of sections.filter(({group}) => group))

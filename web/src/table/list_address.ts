@@ -16,7 +16,8 @@ const listPublic = (members: Member[]): Member[] =>
 export const keepPublic = (filters: Filter[], members: Member[]): Filter[] =>
   filters.filter(({member}) => listPublic(members).some(({name}) => name === member));
 
-export function writeView({sort, group, columns, totals, filters}: View, members: Member[]): string {
+export function writeView(view: View, members: Member[]): string {
+  const {sort, group, columns, totals, filters} = view;
   const parts = [
     ["sort", sort || "key"], ["group", group || undefined], ["columns", columns?.join()],
     ...[...totals].map(([name, kind]) => [`total.${name}`, kind]),
@@ -62,7 +63,8 @@ export function useView(id: string, usual: View, members: Member[]): View {
   const write = (view: View): string => writeView(view, members);
   useMemo(() => {
     const query = readQuery();
-    if (query && query !== write(views.peek().get(id) ?? usual)) setView(id, readView(query, members));
+    if (query && query !== write(views.peek().get(id) ?? usual))
+      setView(id, readView(query, members));
   }, [route.value]);
   const view = views.value.get(id) ?? usual;
   const query = write(view) === write(usual) ? "" : write(view);

@@ -12,6 +12,7 @@ import {type Row, isChange} from "../import/row";
 import {Source} from "../import/source";
 import {findTransaction} from "../import/transactions";
 import {reportFailure} from "../records/failure";
+import {stepsOf} from "../records/steps";
 import {changes, waitUntil} from "../state/changes";
 import {readRecords} from "../state/records";
 import {useLeaveWarning} from "../state/router";
@@ -26,7 +27,6 @@ import {PastePlan, fillSelection} from "./paste_plan";
 import {PastePreview} from "./paste_preview";
 import {findDecimalMark, readRange} from "./range_text";
 import type {GridRange} from "./shown_list";
-import {rememberWrites} from "./undo";
 
 type Records = Map<string, StoredRow<unknown>>;
 
@@ -81,7 +81,7 @@ async function remember(job: Job, {list}: GridRange, before: Records, saved: Row
   const transactions = await Promise.all(
     [...new Set(saved.filter(({status}) => status === "new").map((row) => row.receipt!.transaction))]
       .map((id) => findTransaction(id)));
-  rememberWrites(list.collection, job.title, [
+  stepsOf(list.collection).add(job.title, [
     ...corrected.map((key) => ({key, before: before.get(key)!.value})),
     ...transactions.flatMap((one) => listCreatedKeys(one ?? {})).map((key) => ({key}))]);
 }
@@ -149,7 +149,8 @@ export function pasteRange(range: GridRange, data: DataTransfer): void {
   }
   if (!plain) return;
   ++openPastes.value;
-  start().catch(reportFailure(t.clipboard.paste)).finally(() => --openPastes.value);
+  const done = start().catch(reportFailure(t.clipboard.paste)).finally(() => --openPastes.value);
+  void stepsOf(range.list.collection).turns.run(() => done);
 }
 
 /** Tells of a paste that has no dialog. */

@@ -6,6 +6,7 @@ import {findUpdate, revisionOf} from "../forms/revisions";
 import type {TitledRow} from "../records/columns";
 import {isSame} from "../records/differences";
 import {BULK_RECORDS_MAX} from "../records/matches";
+import {stepsOf} from "../records/steps";
 import type {Member} from "../registers/members";
 import {memberOf} from "../state/descriptions";
 import {readRecords} from "../state/records";
@@ -16,7 +17,6 @@ import {formatNumber} from "../texts/format";
 import {planUpdate, savePlans} from "./plans";
 import {explainColumn, explainValue} from "./read_only";
 import type {GridRange} from "./shown_list";
-import {rememberWrites} from "./undo";
 
 export function readRange({rowCount, readRows}: GridRange): Promise<TitledRow[]> {
   return rowCount <= BULK_RECORDS_MAX ? readRows(rowCount)
@@ -34,11 +34,13 @@ function listEditable({list: {collection, columns}, column, columnCount}: GridRa
 async function setCells(
   collection: string, title: string, rows: TitledRow[], values: Map<Member, unknown>,
 ): Promise<void> {
+  const steps = stepsOf(collection);
   const seen = new Map(rows.map((row) => [row.key, row]));
   const current = await readRecords(collection, [...seen.keys()], {private: false});
   const saved = await savePlans(collection, title, [...seen.keys()], async (key) => {
     const [row, stored] = [seen.get(key)!, current.get(key)?.value];
-    const edits = [...values].filter(([{name}, value]) => !isSame(value, memberOf(row.value, name)));
+    const edits =
+      [...values].filter(([{name}, value]) => !isSame(value, memberOf(row.value, name)));
     if (!edits.length) return {actions: [], warnings: []};
     const obstacle = revisionOf(stored) !== revisionOf(row.value) ? t.register.hasChanged
       : edits.map(([member]) => explainValue(member, row)).find(Boolean);
@@ -46,7 +48,7 @@ async function setCells(
     return planUpdate(collection, {stored, shown: row.value},
       new Map(edits.map(([{name}, value]) => [name, value])));
   });
-  rememberWrites(collection, title, saved?.map((key) => ({key, before: seen.get(key)!.value})) ?? []);
+  steps.add(title, saved?.map((key) => ({key, before: seen.get(key)!.value})) ?? []);
 }
 
 export async function clearRange(range: GridRange): Promise<void> {

@@ -46,19 +46,20 @@ function Entry({member, draft}: {member: Member; draft: Draft}): VNode {
   </div>;
 }
 
-function Editor({draft}: {draft: Draft}): VNode {
+function Editor({draft, isSelected}: {draft: Draft; isSelected: boolean}): VNode {
   const element = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const field = element.current!.querySelector<HTMLInputElement>("input, select, textarea")!;
     field.focus({preventScroll: true});
-    field.setSelectionRange?.(field.value.length, field.value.length);
+    field.setSelectionRange?.(isSelected ? 0 : field.value.length, field.value.length);
   }, [draft]);
   return <div class="editor" ref={element}>
     <CellInput draft={draft} control={{"aria-describedby": `${FAULT_ID} ${HINT_ID}`}}/>
   </div>;
 }
 
-function renderCell(props: LineProps, {member, cell, ...column}: TableColumn, index: number): VNode {
+function renderCell(props: LineProps, column: TableColumn, index: number): VNode {
+  const {member, cell} = column;
   const {editing, line: {id, row}, columns, active, left = 0, right = -1} = props;
   const [entry, isSent] = (member && editing.sheet.edits.findCell(id, member.name)) ?? [];
   const isActive = index === active;
@@ -68,13 +69,14 @@ function renderCell(props: LineProps, {member, cell, ...column}: TableColumn, in
   const isOpen = row ? columns.isOpen[index] && !explainValue(member!, row)
     : columns.isOpenIfNew[index];
   const Tag = index === 0 && row ? "th" : "td";
-  return <Tag key={index} {...describeCell(index, isActive)} scope={Tag === "th" ? "row" : undefined}
-    class={column.class} data-entry={entry && (isSent ? "sent" : "open")} aria-readonly={!isOpen}
-    aria-selected={isActive || (index >= left && index <= right)} aria-invalid={fault ? true : undefined}
+  return <Tag key={index} {...describeCell(index, isActive)} class={column.class}
+    scope={Tag === "th" ? "row" : undefined} data-entry={entry && (isSent ? "sent" : "open")}
+    aria-readonly={!isOpen} aria-invalid={fault ? true : undefined}
+    aria-selected={isActive || (index >= left && index <= right)}
     aria-describedby={isActive ? `${FAULT_ID} ${HINT_ID}` : undefined}>
     {entry && !isEdited ? <Entry member={member!} draft={entry.draft}/>
       : row && (member || index === 0 ? cell(row) : <div class="cell">{cell(row)}</div>)}
-    {isEdited && <Editor draft={entry.draft}/>}
+    {isEdited && <Editor draft={entry.draft} isSelected={editing.editor.value!.isSelected}/>}
     {message && <p id={FAULT_ID} class={fault ? "bubble bad" : "bubble"} role="alert">{message}</p>}
   </Tag>;
 }

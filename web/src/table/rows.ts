@@ -89,7 +89,7 @@ export class Rows {
   #spans = FIRST_LINES;
   #loadMissing?: () => Promise<void>;
 
-  /** Loads the list, and again after each event of a topic.  Returns the function that ends this. */
+  /** Loads the list, and again after each event of a topic.  The result ends this. */
   follow(list: ShownList, topics: Topic[]): () => void {
     const controller = new AbortController();
     let [isStale, isRunning] = [true, false];

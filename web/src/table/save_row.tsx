@@ -13,6 +13,7 @@ import {describeFailure, findRefusedMember, isAboutRevision} from "../forms/refu
 import {makeUpdate, warnOfFormerReaders} from "../forms/revisions";
 import {compareWithStoredKeys, warnOfLookAlikes} from "../forms/typed_keys";
 import {isSame} from "../records/differences";
+import {stepsOf} from "../records/steps";
 import {listMembers} from "../registers/members";
 import {scopeOf} from "../registers/scope";
 import {makeTitle, readTitles, showValue} from "../registers/titles";
@@ -21,7 +22,6 @@ import {describeCollection, memberOf} from "../state/descriptions";
 import {findFunction} from "../state/network";
 import {readRecord} from "../state/records";
 import {linkToRecord} from "../state/router";
-import {walletId} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_grid";
 import {labelOf} from "../texts/format";
@@ -29,7 +29,6 @@ import {showDialog} from "../widgets/sheet";
 import {type AddReason, confirmWrite, warnOfSignOffs} from "./confirm";
 import {type RowEdit, editsOf, isChanged} from "./edits";
 import type {BothForms} from "./plans";
-import {rememberWrites} from "./undo";
 
 const ATTEMPTS_MAX = 3;
 
@@ -48,17 +47,18 @@ async function awaitBlock(change: Change): Promise<number> {
   throw change.error ?? (failure ? new RefusedError(failure) : new Error(change.note.value));
 }
 
+/** Only the receipt has a running number. */
 function rememberCreation(collection: string, change: Change): void {
-  if (change.wallet !== walletId.value) return;
-  rememberWrites(collection, change.description.title,
-    listCreatedKeys(change.transaction!).map((key) => ({key})));
+  const steps = stepsOf(collection);
+  void steps.turns.run(async () => await change.waitUntilSaved() && steps.add(
+    change.description.title, listCreatedKeys(change.transaction!).map((key) => ({key}))));
 }
 
 /** Opens the form for a new record, which can then be undone like a new row. */
 export function openCreation(called: LedgerFunction, record?: object, onSent?: () => void): void {
-  async function onSaved(change: Change): Promise<void> {
+  function onSaved(change: Change): void {
     onSent?.();
-    if (await change.waitUntilSaved()) rememberCreation(scopeOf(called).name, change);
+    rememberCreation(scopeOf(called).name, change);
   }
   showDialog(<CallSheet name={called.name} values={record && {record}} onSaved={onSaved}/>);
 }
@@ -76,9 +76,8 @@ async function create(edit: RowEdit, addReason: AddReason): Promise<number> {
   const readers = isRestricted(called.params) && {[READERS]: []};
   const change = await save(addReason({action: called.name, record, ...readers}),
     describeCreation(called, collection, record), [called]);
-  const height = await awaitBlock(change);
   rememberCreation(collection, change);
-  return height;
+  return awaitBlock(change);
 }
 
 async function readBothForms(collection: string, key: string): Promise<BothForms> {
@@ -109,8 +108,8 @@ async function markConflicts(edit: RowEdit, shown: unknown): Promise<void> {
 async function update(
   edit: RowEdit, seen: unknown, addReason: AddReason, attempt = 1,
 ): Promise<number> {
-  const [collection, {key}, wallet] = [collectionOf(edit), edit.row!, walletId.value];
-  const earlier = findChange(collection, key);
+  const [collection, {key}] = [collectionOf(edit), edit.row!];
+  const [earlier, steps] = [findChange(collection, key), stepsOf(collection)];
   let before: unknown;
   async function makeActions(): Promise<Action[]> {
     await earlier?.waitUntilSaved();
@@ -124,7 +123,7 @@ async function update(
   try {
     const height = await awaitBlock(await save(makeActions,
       {title, link: linkToRecord(collection, key), records: [{collection, key}]}, [edit.called]));
-    if (wallet === walletId.value) rememberWrites(collection, title, [{key, before}]);
+    steps.add(title, [{key, before}]);
     return height;
   } catch (error) {
     const wasOvertaken = error instanceof RefusedError && isAboutRevision(error.failure);
@@ -150,8 +149,8 @@ export function validateRow(edit: RowEdit): string[] {
 /** Continues a new row in the form, which also has the members that the grid cannot take. */
 export function continueInForm(edit: RowEdit): void {
   const changed = [...edit.cells.value].filter(([, cell]) => isChanged(cell) || cell.seen);
-  openCreation(edit.called, Object.fromEntries(changed.map(([name, {draft}]) => [name, draft.value])),
-    () => editsOf(collectionOf(edit)).remove(edit));
+  const record = Object.fromEntries(changed.map(([name, {draft}]) => [name, draft.value]));
+  openCreation(edit.called, record, () => editsOf(collectionOf(edit)).remove(edit));
 }
 
 /** Returns false if the row was refused after it was sent.  `seen` is the record on the screen. */
@@ -169,7 +168,8 @@ export async function saveRow(edit: RowEdit, seen: unknown): Promise<boolean> {
     const obstacle = findFunction(called.name)?.version === called.version
       ? findObstacle(called) : t.errors.functionReplaced;
     if (obstacle) throw new Error(obstacle);
-    edits.markSaved(edit, await (edit.row ? update(edit, seen, addReason) : create(edit, addReason)));
+    const height = await (edit.row ? update(edit, seen, addReason) : create(edit, addReason));
+    edits.markSaved(edit, height);
     return true;
   } catch (error) {
     if (!(error instanceof MarkedError))

@@ -21,7 +21,8 @@ const NAME_CHARACTERS_MAX = 60;
 type Props = {list: ShownList; chosen: View; own?: OwnView; onSaved: () => void};
 
 /** A view with the same name is replaced. */
-function saveOwnView({list: {collection, members, view}, chosen, onSaved}: Props, name: string): void {
+function saveOwnView({list, chosen, onSaved}: Props, name: string): void {
+  const {collection, members, view} = list;
   const all = listOwnViews();
   const old = all.find((one) => one.collection === collection && one.name === name);
   const saved = {id: old?.id ?? Date.now().toString(36), collection, name, base: view?.name ?? "",

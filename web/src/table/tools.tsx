@@ -9,6 +9,7 @@ import type {ListAdditions} from "../records/additions";
 import {AsOfButton} from "../records/days";
 import {reportFailure} from "../records/failure";
 import {StatementButton} from "../records/statement";
+import {stepsOf} from "../records/steps";
 import {describeCollection} from "../state/descriptions";
 import {offlineSince} from "../state/events";
 import {hasRole, mayCall} from "../state/network";
@@ -27,7 +28,7 @@ import {ListOutput} from "./list_output";
 import {openCreation} from "./save_row";
 import {removeOwnView} from "./save_view";
 import type {ShownList} from "./shown_list";
-import {type Direction, stepsOf} from "./undo";
+import {type Direction, reverseStep} from "./undo";
 import type {Worksheet} from "./worksheet";
 
 type HeadProps = {list: ShownList; added: ListAdditions; own?: OwnView};
@@ -52,7 +53,8 @@ export function HeadButtons({list, added, own}: HeadProps): VNode {
       <StatementButton collection={collection}/>
       {singular && hasRole("admin") &&
         <Button icon="settings" href={linkTo("design", contract)}>{t.register.change}</Button>}
-      {own && <Button icon="close" onClick={() => removeOwnView(own)}>{t.grid.views.remove}</Button>}
+      {own &&
+        <Button icon="close" onClick={() => removeOwnView(own)}>{t.grid.views.remove}</Button>}
     </Menu>
     {adding.map((called) => called === create
       ? <Button class="main compact" icon="plus" onClick={() => openCreation(called)}>
@@ -89,7 +91,7 @@ async function reverse(sheet: Worksheet, direction: Direction): Promise<void> {
   if (unsent) return sheet.edits.remove(unsent);
   await sheet.settle();
   if (offlineSince.value) throw new Error(t.errors.noAnswer);
-  await stepsOf(sheet.collection).reverse(direction);
+  await reverseStep(sheet.collection, direction);
 }
 
 /** They also take their keys, unless a field has the focus. */

@@ -2,18 +2,17 @@
 // Undo and redo.  The ledger forgets nothing, so each of them is a new signed change.
 //
 // A step has what its records were before, and so which revisions it has made.  Its undo names
-// these revisions, so the contract refuses it after any other write.  The user's own undo of a later
-// step is such a write too.  But it leaves the record as it was, so its revision stands in for the
-// earlier one.
-import {signal} from "@preact/signals";
+// these revisions, so the contract refuses it after any other write.  The user's own undo of a
+// later step is such a write too.  But it leaves the record as it was, so its revision stands in
+// for the earlier one.
 import {findDigests} from "jotchain/disclosures";
-import {TaskQueue} from "jotchain/time";
 import {findUpdate, makeUpdate, revisionOf} from "../forms/revisions";
 import {findDifferences} from "../records/differences";
 import {findErased} from "../records/erasures";
 import {readVersions} from "../records/history";
 import {listOffers, nameRecord} from "../records/offers";
 import {planRestore} from "../records/restore";
+import {type Step, type Write, stepsOf} from "../records/steps";
 import {listMembers} from "../registers/members";
 import {readRecords} from "../state/records";
 import {walletId} from "../state/session";
@@ -21,12 +20,7 @@ import {t} from "../texts";
 import "../texts/en_grid";
 import {type BothForms, type Plan, planUpdate, savePlans} from "./plans";
 
-/** `before` has the private values that the user could read.  A new record has none. */
-export type Write = {key: string; before?: unknown; isDeleted?: boolean};
-type Step = {title: string; writes: Write[]};
 export type Direction = "undo" | "redo";
-
-const STEPS_MAX = 100;
 
 /** Returns the revision with which the user has created a record, or 0 if it was somebody else. */
 async function findFirstRevision(collection: string, key: string, now: number): Promise<number> {
@@ -55,79 +49,54 @@ async function planReturn(collection: string, {key, before}: Write, now: BothFor
   return planUpdate(collection, now, new Map(differences.map(({name, after}) => [name, after])));
 }
 
-/** The steps of one collection in this tab. */
-export class Steps {
-  readonly undo = signal<Step[]>([]);
-  readonly redo = signal<Step[]>([]);
-  /** By `REVISION/KEY`, the later revision that has the same values. */
-  #equals = new Map<string, number>();
-  #turns = new TaskQueue();
-
-  constructor(readonly collection: string) {}
-
-  add(step: Step): void {
-    this.undo.value = [...this.undo.value, step].slice(-STEPS_MAX);
-    this.redo.value = [];
-  }
-
-  /** Reverses the newest step of a stack.  A step that is refused is reported, and dropped. */
-  reverse(direction: Direction): Promise<void> {
-    return this.#turns.run(async () => {
-      const [from, to] = [this[direction], direction === "undo" ? this.redo : this.undo];
-      const step = from.value.at(-1);
-      const writes = step && await this.#save(step, t.grid.reversed[direction](step.title));
-      if (!writes) return;
-      from.value = from.value.filter((other) => other !== step);
-      if (writes.length > 0) to.value = [...to.value, {title: step.title, writes}];
-    });
-  }
-
-  /** Returns the writes that it has made, or nothing if the user has cancelled. */
-  async #save(step: Step, title: string): Promise<Write[] | undefined> {
-    const {collection} = this;
-    const writes = new Map(step.writes.map((write) => [write.key, write]));
-    const keys = [...writes.keys()];
-    const [shown, stored] = await Promise.all(
-      [readRecords(collection, keys), readRecords(collection, keys, {private: false})]);
-    const incomplete = new Set<string>();
-    const saved = await savePlans(collection, title, keys, async (key) => {
-      const write = writes.get(key)!;
-      const now = {shown: shown.get(key)?.value, stored: stored.get(key)?.value};
-      if (!await this.#isNewest(write, now)) throw new Error(t.grid.changedSince);
-      if (!write.isDeleted)
-        return write.before ? planReturn(collection, write, now) : planDeletion(collection, key, now);
-      const {action, lost} = await planRestore(collection, key);
-      if (lost.length > 0) incomplete.add(key);
-      return {actions: [action], warnings: lost};
-    });
-    return saved?.map((key) => {
-      const {before} = writes.get(key)!;
-      const replaced = shown.get(key)?.value;
-      if (before && !incomplete.has(key))
-        this.#equals.set(`${revisionOf(before)}/${key}`, revisionOf(replaced ?? before) + 1);
-      return {key, before: replaced, isDeleted: !before};
-    });
-  }
-
-  async #isNewest({key, before, isDeleted}: Write, {shown, stored}: BothForms): Promise<boolean> {
-    if (isDeleted || !stored) return !!isDeleted && !stored;
-    const now = revisionOf(stored);
-    let made: number | undefined =
-      before ? revisionOf(before) + 1 : await findFirstRevision(this.collection, key, now);
-    while (made !== undefined && made < now) made = this.#equals.get(`${made}/${key}`);
-    return made === now && revisionOf(shown) === now;
-  }
+async function isNewest(
+  collection: string, {key, before, isDeleted}: Write, {shown, stored}: BothForms,
+): Promise<boolean> {
+  if (isDeleted || !stored) return !!isDeleted && !stored;
+  const now = revisionOf(stored);
+  let made: number | undefined =
+    before ? revisionOf(before) + 1 : await findFirstRevision(collection, key, now);
+  while (made !== undefined && made < now) made = stepsOf(collection).equals.get(`${made}/${key}`);
+  return made === now && revisionOf(shown) === now;
 }
 
-const all = new Map<string, Steps>();
-walletId.subscribe(() => all.clear());
-
-export function stepsOf(collection: string): Steps {
-  if (!all.has(collection)) all.set(collection, new Steps(collection));
-  return all.get(collection)!;
+/** Returns the writes that it has made, or nothing if the user has cancelled. */
+async function saveReversal(
+  collection: string, step: Step, title: string,
+): Promise<Write[] | undefined> {
+  const writes = new Map(step.writes.map((write) => [write.key, write]));
+  const [keys, {equals}] = [[...writes.keys()], stepsOf(collection)];
+  const [shown, stored] = await Promise.all(
+    [readRecords(collection, keys), readRecords(collection, keys, {private: false})]);
+  const incomplete = new Set<string>();
+  const saved = await savePlans(collection, title, keys, async (key) => {
+    const write = writes.get(key)!;
+    const now = {shown: shown.get(key)?.value, stored: stored.get(key)?.value};
+    if (!await isNewest(collection, write, now)) throw new Error(t.grid.changedSince);
+    if (!write.before) return planDeletion(collection, key, now);
+    if (!write.isDeleted) return planReturn(collection, write, now);
+    const {action, lost} = await planRestore(collection, key);
+    if (lost.length > 0) incomplete.add(key);
+    return {actions: [action], warnings: lost};
+  });
+  return saved?.map((key) => {
+    const [{before}, replaced] = [writes.get(key)!, shown.get(key)?.value];
+    if (before && !incomplete.has(key))
+      equals.set(`${revisionOf(before)}/${key}`, revisionOf(replaced ?? before) + 1);
+    return {key, before: replaced, isDeleted: !before};
+  });
 }
 
-/** Makes one step of these writes, which must all have been made by generated actions. */
-export function rememberWrites(collection: string, title: string, writes: Write[]): void {
-  if (writes.length > 0) stepsOf(collection).add({title, writes});
+/** Reverses the newest step of a stack.  A step that is refused is reported, and dropped. */
+export function reverseStep(collection: string, direction: Direction): Promise<void> {
+  const {undo, redo, turns} = stepsOf(collection);
+  const [from, to] = direction === "undo" ? [undo, redo] : [redo, undo];
+  return turns.run(async () => {
+    const step = from.value.at(-1);
+    const writes =
+      step && await saveReversal(collection, step, t.grid.reversed[direction](step.title));
+    if (!writes) return;
+    from.value = from.value.filter((other) => other !== step);
+    if (writes.length > 0) to.value = [...to.value, {title: step.title, writes}];
+  });
 }

@@ -30,7 +30,8 @@ export function useViewport(scroller: RefObject<HTMLElement | null>, sheet: Work
       setViewport((old) => old.first === now.first && old.count === now.count &&
         old.linePixels === now.linePixels ? old : now);
     }
-    setViewport({...measure(element), first: Math.round(sheet.place.top / measure(element).linePixels)});
+    const start = measure(element);
+    setViewport({...start, first: Math.round(sheet.place.top / start.linePixels)});
     const observer = new ResizeObserver(update);
     observer.observe(element);
     element.addEventListener("scroll", update, {passive: true});

@@ -10,7 +10,8 @@ const texts = {
     saveRow: "Save the row",
     discard: "Discard",
     show: "Show",
-    unsaved: (count: number): string => `${count} ${count === 1 ? "row is" : "rows are"} not saved.`,
+    unsaved: (count: number): string =>
+      `${count} ${count === 1 ? "row is" : "rows are"} not saved.`,
     leaveUnsaved: "Some rows are not saved. Leave this list?",
     conflict: (label: string, value: string): string => "Somebody has just " +
       (value ? `changed ${label} to “${value}”. ` : `changed or emptied ${label}. `) +

@@ -49,7 +49,8 @@ export type Sorting = {sort: string; onSort: (sort: string) => void};
 type Selection = {keys: string[]; onChange: (keys: string[]) => void};
 
 /** The children follow the title. */
-type HeaderProps<V> = {column: Column<V>; sorting?: Sorting; attributes?: object; children?: Children};
+type HeaderProps<V> =
+  {column: Column<V>; sorting?: Sorting; attributes?: object; children?: Children};
 
 export function ColumnHeader<V>({column, sorting, attributes, children}: HeaderProps<V>): VNode {
   const {title, sort} = column;
