@@ -78,8 +78,8 @@ def start_register() -> None:
         "person": f"P{n * 5 % 6}", "kind": KINDS[n % 3], "day": f"2026-{n % 12 + 1:02}-{n % 28 + 1:02}",
         "fee": f"{n}.10", "paid": n % 4 == 0, "room": "Archive" if n == 9 else f"Room {n % 7}"}}
         for n in range(1, PROOFS + 1)]
-    for first in range(0, PROOFS, 44):
-        anna.submit_and_follow(*proofs[first:first + 44])
+    for first in range(0, PROOFS, 10):
+        anna.submit_and_follow(*proofs[first:first + 10])
     page.sign_in(ANNA)
 
 
