@@ -29,7 +29,7 @@ collection proofs {
     room?: string(1..12);
     check fee < 5000.00, "it is too expensive";
     create, delete by clerk;
-    update by clerk if room != "Archive", "an archived proof stays as it is";
+    update by clerk if !exists(room) || room != "Archive", "an archived proof stays as it is";
 }
 
 collection instruments owned {
@@ -271,7 +271,7 @@ def test_required_reason_is_asked_for() -> None:
     page.see("Reason for the change", "dialog")
     page.press(*"Married", "Enter")
     expect_stored("P0", "people", name="Amara Berg")
-    assert anna.history("people", "P0")["versions"][0]["actions"][0]["reason"] == "Married"
+    assert next(anna.history("people", "P0"))["actions"][0]["reason"] == "Married"
     page.wait("the next row", "document.activeElement.closest('tr')?.ariaRowIndex === '3'")
 
 

@@ -175,6 +175,10 @@ export function Grid({sheet, list, sorting, totals, onTotal, ...props}: GridProp
   const show = (): void => reveal(scroller.current!, cursor.corner.value ?? cursor.at.value,
     sheet.lines.value.count);
   useLayoutEffect(() => isEditing ? show() : undefined, [isEditing, at.line]);
+  // A note that appears above the grid must not push the cursor out of it.
+  const isNearEdge =
+    sheet.place.hasFocus && Math.abs(at.line - viewport.first - viewport.count) < 4;
+  useLayoutEffect(() => isNearEdge ? show() : undefined, [viewport.count]);
   useLayoutEffect(() => () => editing.end(), []);
   const focusHandlers = useFocus(editing, scroller);
   useClipboard(editing, scroller);

@@ -16,7 +16,7 @@ function measure(scroller: HTMLElement): Viewport & {pixels: number} {
   const linePixels = parseFloat(getComputedStyle(scroller).getPropertyValue("--row")) * rem;
   const pixels = scroller.clientHeight - heightOf(scroller, "thead") - heightOf(scroller, "tfoot");
   return {first: Math.round(scroller.scrollTop / linePixels), linePixels, pixels,
-    count: Math.max(1, Math.floor(pixels / linePixels))};
+    count: Math.max(1, Math.round(pixels / linePixels))};
 }
 
 /** It also keeps the place in `sheet`, and returns to it. */
