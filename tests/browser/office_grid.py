@@ -332,7 +332,7 @@ def test_groups_and_totals_are_in_the_address() -> None:
     guest.go_to("100", "Fee")
     guest.see("Sign in to change records.", ".pages")
     guest.visit("#records/proofs?sort=nothing&group=month:fee&in.kind=[&total.fee=toString")
-    guest.see(f"of {PROOFS}", ".pages")
+    guest.see(f"of {len(node.records('proofs'))}", ".pages")
     open_list("#views/proofs/Open%20fees")
     page.see("No Fee Person", "thead")
     page.see("First aid", "tr.group")

@@ -56,10 +56,11 @@ FIND = """((selector, label, within) => {
   return found?.matches(":disabled, [aria-disabled=true]") ? undefined : found;
 })"""
 # Returns the button of a closed menu that has a button with this name.
-FIND_MENU = """((label) => document.querySelector("dialog[open]") ? undefined
-  : [...document.querySelectorAll("[popovertarget]")].find((e) => e.checkVisibility() &&
-    [...e.popoverTargetElement.querySelectorAll(":not(:popover-open) > :is(a, button)")]
-      .some((item) => item.textContent.trim().startsWith(label))))"""
+FIND_MENU = """((label) => {
+  const items = [...document.querySelectorAll("body:not(:has(dialog[open])) .dropdown > :is(a, button)")];
+  const item = items.find((e) => e.textContent === label) ?? items.find((e) => e.textContent.startsWith(label));
+  return item?.closest(":popover-open") ? undefined : item?.parentElement.previousElementSibling;
+})"""
 # Returns the centre of an element that nothing covers.  If the page moves before the click, the click has no effect.
 AIM = """((element) => {
   if (!element) return;
