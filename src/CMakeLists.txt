@@ -54,7 +54,7 @@ jot_module(tables             USES base jose text csv sheets contract registers 
 jot_module(statement_files    USES base jose archive sheets contract ledger chain lang registers statements api wallet
                               http client tables)
 jot_module(design             USES base text sheets contract ledger lang api http client tables
-                         TESTS_USE workbench)
+                         TESTS_USE registers workbench)
 jot_module(node               USES base vouchers jose ledger chain wire private_data engine api read_model store swarm miner wallet
                               contract disk chain_store log worker http attachments webhooks mail tables design statement_files
                          TESTS_USE testnet LINKS Threads::Threads PkgConfig::prometheus jot_allocator jot_built_in)

@@ -409,6 +409,8 @@ constexpr std::array kEndpoints{
     Endpoint{"POST", "/v1/design/compile", ask_table_service, signed_in,
              "Edits and compiles a source, and says what registering it would change.",
              "application/json"},
+    Endpoint{"POST", "/v1/design/cells", ask_table_service, signed_in,
+             "Says which texts an import could not convert to a type.", "application/json", true},
     Endpoint{"GET", "/v1/attention", ask_worker<WorkerRequest::attention>, anyone,
              "Lists waiting and refused transactions, open changes and requests to join."},
     Endpoint{"GET", "/v1/attention/views", list_waiting_views, signed_in,

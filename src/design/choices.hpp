@@ -28,6 +28,7 @@ struct SheetChoices {
     std::string date_order = {};
     std::string decimal_mark = {};
     std::map<std::size_t, ColumnChoices> columns = {};  // by index
+    std::optional<bool> has_number = {};                // the key is a running number
 
     [[nodiscard]] ColumnChoices of(std::size_t column) const {
         const auto found = columns.find(column);
@@ -62,6 +63,9 @@ struct Choices {
     SheetChoices other_sheets = {};
     lang::UtcOffset utc_offset = {};  // of the user
     AuditChoices audit = {};
+    /// Running numbers, formulas and the type `time` need protocol version 3.
+    bool has_protocol_3 = false;
+    std::string number_label = "No.";  // of a running number
 
     [[nodiscard]] const SheetChoices& of(const std::string& sheet) const {
         const auto found = sheets.find(sheet);

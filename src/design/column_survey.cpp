@@ -7,6 +7,7 @@
 #include "contract/formats.hpp"
 #include "design/names.hpp"
 #include "tables/cell_checks.hpp"
+#include "tables/registers/local_times.hpp"
 #include "tables/truth_values.hpp"
 #include "text/latin_name.hpp"
 #include "text/normal_form.hpp"
@@ -63,13 +64,18 @@ std::size_t survey_dates(ColumnSurvey& survey, FilledCells cells, const Spelling
     const bool is_birth = tables::is_birth_name(text::to_latin_name(survey.header));
     std::vector<std::size_t> hashes;
     forget_fitting(survey, Kind::date);
+    forget_fitting(survey, Kind::time);
     for (const auto& one : cells) {
         const auto date = column.read(
             one.cell.type == CellType::date ? one.cell.value : std::string_view{one.clean});
         if (!date || !date->exists || !contract::parse_date(date->iso)) continue;
         if (date->has_time) note_doubt(survey, Kind::date, one.row, Doubt::time_of_day);
         if (date->has_short_year && !is_birth)
-            note_doubt(survey, Kind::date, one.row, Doubt::short_year);
+            for (const auto kind : {Kind::date, Kind::time})
+                note_doubt(survey, kind, one.row, Doubt::short_year);
+        if (date->has_time) survey.has_time_of_day = true;
+        if (one.cell.type == CellType::date || tables::split_local_time(one.clean))
+            mark_fitting(survey, one.row, Kind::time);
         hashes.push_back(hash_cell_value(date->iso));
         mark_fitting(survey, one.row, Kind::date);
     }
@@ -171,7 +177,7 @@ ColumnSurvey survey_column(std::string header, std::span<const sheets::Cell> cel
         auto clean = text::clean(tables::write_exact_text(cell));
         const bool is_error = cell.type == CellType::error || cell.type == CellType::formula ||
                               tables::is_spreadsheet_error(clean);
-        if (is_error || !clean.empty()) survey.misfit_bits[row] = 0xff;
+        if (is_error || !clean.empty()) survey.misfit_bits[row] = 0xffff;
         if (is_error)
             ++survey.errors;
         else if (!clean.empty())

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "contract/formats.hpp"
+#include "design/formula.hpp"
 #include "design/member.hpp"
 #include "sheets/rows.hpp"
 #include "tables/local_dates.hpp"
@@ -19,12 +20,19 @@
 namespace design {
 
 inline constexpr std::size_t kLineCharactersMax = 300;  // a longer value is a `text`
-/// The number of decimals can never change, and money needs two even if its cells have one.
+/// Money needs two decimals even if its cells have one.
 inline constexpr std::size_t kProposedDecimalsMin = 2;
 
-constexpr std::uint8_t to_misfit_bit(Kind kind) {
-    return static_cast<std::uint8_t>(1U << static_cast<unsigned>(kind));
+constexpr std::uint16_t to_misfit_bit(Kind kind) {
+    return static_cast<std::uint16_t>(1U << static_cast<unsigned>(kind));
 }
+
+/// The formula of the first row of data that has one.
+struct ColumnFormula {
+    std::string text;
+    std::optional<Formula> simple = {};  // none if a contract could not compute it
+    int other_row = 0;                   // the first one whose stored result it does not give
+};
 
 /// What the importer would make of the cells of one column, for each type.
 struct ColumnSurvey {
@@ -45,12 +53,14 @@ struct ColumnSurvey {
     std::vector<std::size_t> hashes = {};
     /// For each row, a bit for each kind that its cell does not fit.  A blank cell has none, and
     /// any valid key fits `ref`.
-    std::vector<std::uint8_t> misfit_bits = {};
+    std::vector<std::uint16_t> misfit_bits = {};
     /// The answers to what the cells leave open, if they are read as dates or as numbers.
     std::vector<tables::Question::Choice> date_orders = {};
     std::vector<tables::Question::Choice> decimal_marks = {};
     /// For a kind, the first doubt that it keeps a cell, and the index of that row.
     std::map<Kind, std::pair<tables::Doubt, std::size_t>> doubts = {};
+    bool has_time_of_day = false;
+    std::optional<ColumnFormula> formula = {};
 
     [[nodiscard]] std::size_t count(Kind kind) const {
         return fitting.at(static_cast<std::size_t>(kind));

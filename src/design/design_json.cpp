@@ -2,11 +2,11 @@
 #include "design/design_json.hpp"
 
 #include <algorithm>
-#include <array>
 #include <ranges>
 
 #include "client/client.hpp"
 #include "contract/formats.hpp"
+#include "design/conversion.hpp"
 #include "design/names.hpp"
 #include "lang/registers/parse_register.hpp"
 #include "tables/preview_json.hpp"
@@ -36,6 +36,9 @@ class OptionalMembers {
         const auto value = has(name) ? client::number_of(json_, name) : 0;
         if (value < 0 || value > max) throw client::RefusedError{"A number is out of range."};
         return static_cast<std::size_t>(value);
+    }
+    [[nodiscard]] std::vector<std::string> texts(const char* name) const {
+        return has(name) ? client::texts_of(json_, name) : std::vector<std::string>{};
     }
     [[nodiscard]] std::span<const Json> list(const char* name) const {
         return has(name) ? std::span{client::list_of(json_, name)} : std::span<const Json>{};
@@ -83,6 +86,7 @@ Json describe_proposed_column(const SheetSurvey& sheet, const ColumnSurvey& surv
                       {"type", column.type.name()},
                       {"types", std::move(types)}});
     if (column.doubt) described.set("doubt", describe_row_note(*column.doubt));
+    if (column.formula) described.set("formula", tables::describe_remark(*column.formula));
     return described;
 }
 
@@ -117,6 +121,7 @@ Json describe_proposed_sheet(const SheetSurvey& survey, const ProposedSheet& she
                       {"left_out", survey.is_left_out},
                       {"name", survey.name},
                       {"notes", std::move(notes)},
+                      {"number", sheet.number.has_value()},
                       {"questions", std::move(questions)},
                       {"rows", to_json_count(survey.rows)}});
     if (survey.why_left_out)
@@ -137,15 +142,45 @@ SignOffChoices parse_sign_off_choices(const Json& json) {
     return choices;
 }
 
+Comparison parse_comparison(const Json& json) {
+    const OptionalMembers given{json, {"days", "member", "op", "other", "values", "variable"}};
+    return {given.text("member"),
+            given.text("op"),
+            given.texts("values"),
+            given.text("variable"),
+            json.find("days") != nullptr ? client::number_of(json, "days") : 0,
+            given.text("other")};
+}
+
+Member parse_edited_member(const Json& json, const OptionalMembers& given) {
+    const auto kind = parse_kind(json.find("type") != nullptr ? given.text("type") : "string");
+    if (!kind) throw client::RefusedError{"A type is unknown."};
+    Member member{.name = given.text("member"),
+                  .label = given.text("label"),
+                  .kind = *kind,
+                  .target = given.text("target"),
+                  .is_private = *kind != Kind::ref && given.flag("public") != true};
+    if (const auto decimals = given.number("decimals", contract::kDeclaredDecimalsMax))
+        member.decimals = decimals;
+    for (const auto& written : given.texts("choices"))
+        if (auto choice = make_label(written);
+            !choice.empty() && std::ranges::count(member.choices, choice) == 0)
+            member.choices.push_back(std::move(choice));
+    return member;
+}
+
 }  // namespace
 
-Choices parse_choices(const Json& json, bool can_keep_history) {
+Choices parse_choices(const Json& json, bool has_protocol_3) {
     const OptionalMembers all{json,
-                              {"encoding", "erase_role", "history", "history_years", "reasons",
-                               "role", "sheets", "sign", "title", "utc_offset"}};
+                              {"encoding", "erase_role", "history", "history_years", "number_label",
+                               "reasons", "role", "sheets", "sign", "title", "utc_offset"}};
     Choices choices{.title = all.text("title"), .encoding = all.text("encoding")};
+    choices.has_protocol_3 = has_protocol_3;
+    if (!make_label(all.text("number_label")).empty())
+        choices.number_label = all.text("number_label");
     auto& audit = choices.audit;
-    audit.keeps_history = all.flag("history").value_or(can_keep_history);
+    audit.keeps_history = all.flag("history").value_or(has_protocol_3);
     audit.years = static_cast<std::int64_t>(all.number("history_years", lang::kHistoryYearsMax));
     audit.needs_reasons = all.flag("reasons") == true;
     if (json.find("erase_role") != nullptr) audit.erase_role = all.text("erase_role");
@@ -157,13 +192,14 @@ Choices parse_choices(const Json& json, bool can_keep_history) {
             throw client::RefusedError{"A number is out of range."};
     }
     for (const Json& item : all.list("sheets")) {
-        const OptionalMembers sheet{
-            item,
-            {"columns", "date_order", "decimal_mark", "header_row", "label", "left_out", "name"}};
+        const OptionalMembers sheet{item,
+                                    {"columns", "date_order", "decimal_mark", "header_row", "label",
+                                     "left_out", "name", "number"}};
         auto& chosen = choices.sheets[sheet.text("name")];
         chosen = {sheet.text("label"), sheet.flag("left_out"),
                   static_cast<int>(sheet.number("header_row", kSheetRowNumberMax)),
                   sheet.text("date_order"), sheet.text("decimal_mark")};
+        chosen.has_number = sheet.flag("number");
         for (const Json& inner : sheet.list("columns")) {
             const OptionalMembers column{
                 inner,
@@ -182,27 +218,42 @@ Choices parse_choices(const Json& json, bool can_keep_history) {
 }
 
 Edit parse_edit(const Json& json) {
-    constexpr std::array<std::string_view, 4> kVerbs{"rename", "add", "remove", "correct"};
     const OptionalMembers given{json,
-                                {"choices", "collection", "decimals", "label", "language", "member",
-                                 "public", "target", "type", "value", "verb"}};
-    const auto* verb = std::ranges::find(kVerbs, given.text("verb"));
-    const auto kind = parse_kind(json.find("type") != nullptr ? given.text("type") : "string");
-    if (verb == kVerbs.end() || !kind) throw client::RefusedError{"A verb or a type is unknown."};
-    Member member{.name = given.text("member"),
-                  .label = given.text("label"),
-                  .kind = *kind,
-                  .target = given.text("target"),
-                  .is_private = *kind != Kind::ref && given.flag("public") != true};
-    if (const auto decimals = given.number("decimals", contract::kDeclaredDecimalsMax))
-        member.decimals = decimals;
-    if (json.find("choices") != nullptr)
-        for (const auto& written : client::texts_of(json, "choices"))
-            if (auto choice = make_label(written);
-                !choice.empty() && std::ranges::count(member.choices, choice) == 0)
-                member.choices.push_back(std::move(choice));
-    return {static_cast<Edit::Verb>(verb - kVerbs.begin()), given.text("collection"),
-            std::move(member), given.text("value"), given.text("language")};
+                                {"attention", "choices", "collection", "columns", "decimals",
+                                 "formula", "group", "label", "language", "member", "number_label",
+                                 "public", "sign", "sort", "target", "type", "value", "verb",
+                                 "where"}};
+    const auto* verb = std::ranges::find(kEditVerbNames, given.text("verb"));
+    if (verb == kEditVerbNames.end()) throw client::RefusedError{"A verb is unknown."};
+    Edit edit{static_cast<Edit::Verb>(verb - kEditVerbNames.begin()), given.text("collection"),
+              parse_edited_member(json, given), given.text("value"), given.text("language")};
+    for (const Json& item : given.list("where")) edit.conditions.push_back(parse_comparison(item));
+    edit.view = {given.flag("attention") == true, given.text("sort"), given.text("group"),
+                 given.texts("columns")};
+    if (const Json* formula = json.find("formula")) {
+        const OptionalMembers parts{*formula, {"left", "op", "right"}};
+        edit.calculation = {parts.text("left"), parts.text("op"), parts.text("right")};
+    }
+    if (const Json* sign = json.find("sign")) edit.sign_off = parse_sign_off_choices(*sign);
+    if (json.find("number_label") != nullptr) edit.number_label = given.text("number_label");
+    return edit;
+}
+
+Json check_requested_cells(const Json& json) {
+    const OptionalMembers given{json, {"cells", "date_order", "decimal_mark", "member", "schema"}};
+    if (given.list("cells").size() > sheets::kRowsMax)
+        refuse("too_many_rows", "A request can have 100,000 cells.");
+    const auto checked = check_cells(
+        client::text_of(json, "member"), client::member_of(json, "schema"), given.texts("cells"),
+        parse_spellings(given.text("date_order"), given.text("decimal_mark")));
+    Json::Array questions;
+    Json::Array remarks;
+    for (const auto& one : checked.questions) questions.push_back(tables::describe_question(one));
+    for (const auto& [index, remark, is_fault] : checked.remarks)
+        remarks.push_back(Json::object({{"fault", is_fault},
+                                        {"index", to_json_count(index)},
+                                        {"remark", tables::describe_remark(remark)}}));
+    return Json::object({{"questions", std::move(questions)}, {"remarks", std::move(remarks)}});
 }
 
 Json describe_proposal(const std::vector<SheetSurvey>& surveys, const Proposal& proposal) {

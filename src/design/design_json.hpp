@@ -10,8 +10,10 @@
 namespace design {
 
 /// These throw client::RefusedError if a member is unknown or has the wrong type.
-Choices parse_choices(const base::Json& json, bool can_keep_history);
+Choices parse_choices(const base::Json& json, bool has_protocol_3);
 Edit parse_edit(const base::Json& json);
+/// Answers a DesignCells.
+base::Json check_requested_cells(const base::Json& json);
 
 base::Json describe_proposal(const std::vector<SheetSurvey>& surveys, const Proposal& proposal);
 

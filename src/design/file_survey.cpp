@@ -5,7 +5,9 @@
 
 #include <algorithm>
 
+#include "design/cell_formulas.hpp"
 #include "design/keys.hpp"
+#include "design/names.hpp"
 #include "tables/sheet_choice.hpp"
 #include "text/normal_form.hpp"
 
@@ -16,6 +18,7 @@ using base::Json;
 namespace {
 
 constexpr std::size_t kHeaderSearchRows = 100;
+constexpr std::size_t kPrivateColumnsMax = 64;  // of a collection
 
 /// Returns an action with a required text for each column, since the true one does not exist yet.
 client::ArgumentFields make_provisional_fields(std::size_t columns) {
@@ -112,6 +115,31 @@ bool is_about_workbook(const SheetSurvey& survey, const std::vector<sheets::Shee
     });
 }
 
+bool is_unreadable(const tables::Remark& remark) {
+    return remark.code == "unreadable" || remark.code == "too_many_cells";
+}
+
+std::optional<ColumnFormula> survey_formula(std::span<const sheets::CellFormula> formulas,
+                                            std::size_t column, const SheetSurvey& survey,
+                                            std::span<const sheets::Row> body) {
+    const auto first = std::ranges::find_if(formulas, [&](const sheets::CellFormula& one) {
+        return std::ranges::binary_search(survey.row_numbers, one.row);
+    });
+    if (first == formulas.end()) return std::nullopt;
+    std::vector<std::string> headers;
+    headers.reserve(survey.columns.size());
+    for (const auto& one : survey.columns) headers.push_back(one.header);
+    ColumnFormula formula{make_label(first->text.substr(first->text.starts_with("of:=") ? 4 : 0)),
+                          parse_cell_formula(*first, headers)};
+    if (!formula.simple) return formula;
+    round_quotients(*formula.simple,
+                    std::max(survey.columns[column].decimals, kProposedDecimalsMin));
+    const auto other = std::ranges::find_if_not(
+        body, [&](sheets::Row row) { return gives_result(*formula.simple, row, column); });
+    if (other != body.end()) formula.other_row = other->number();
+    return formula;
+}
+
 class FileSurveyor {
   public:
     FileSurveyor(std::string_view bytes, const Choices& choices, const std::function<void()>& tick)
@@ -126,6 +154,11 @@ class FileSurveyor {
             survey.is_left_out =
                 choices_.of(sheet.name)
                     .is_left_out.value_or(sheet.is_hidden || included == kSheetsMax);
+            if (survey.is_left_out && !choices_.of(sheet.name).is_left_out)
+                survey.why_left_out =
+                    sheet.is_hidden
+                        ? tables::Remark{"hidden_sheet", "It is hidden."}
+                        : tables::Remark{"too_many_sheets", "A register can have 15 sheets."};
             if (survey.is_left_out) continue;
             if (++included > kSheetsMax)
                 refuse("too_many_sheets",
@@ -137,14 +170,14 @@ class FileSurveyor {
             if (survey.why_left_out) --included;
         }
         for (auto& survey : surveys) {
-            if (!survey.why_left_out) continue;
+            if (!survey.why_left_out || survey.is_left_out) continue;
             if (included > 0) {
                 survey = {
                     .name = survey.name, .is_left_out = true, .why_left_out = survey.why_left_out};
                 continue;
             }
             // No sheet is a table, so the user must see what each one lacks.
-            if (survey.why_left_out->code == "unreadable")
+            if (is_unreadable(*survey.why_left_out))
                 throw tables::ImportError{*survey.why_left_out};
             survey.why_left_out.reset();
         }
@@ -158,7 +191,7 @@ class FileSurveyor {
         try {
             survey_sheet(survey);
         } catch (const tables::ImportError& error) {
-            if (error.remark().code != "unreadable") throw;
+            if (!is_unreadable(error.remark())) throw;
             return error.remark();
         }
         const auto& chosen = choices_.of(survey.name);
@@ -167,7 +200,10 @@ class FileSurveyor {
                                   "It has no rows below a row with the names of columns."};
         if (chosen.columns.empty() && is_about_workbook(survey, all))
             return tables::Remark{"no_table", "It looks like an index or like notes."};
-        if (chosen.columns.empty() && find_key(survey, chosen).empty())
+        if (chosen.columns.empty() && survey.columns.size() > kPrivateColumnsMax)
+            return tables::Remark{"too_many_columns", "It has more than 64 columns."};
+        const bool may_get_number = choices_.has_protocol_3 && survey.columns.size() > 1;
+        if (chosen.columns.empty() && !may_get_number && find_key(survey, chosen).empty())
             return tables::Remark{"no_key", "No columns tell its rows apart."};
         return std::nullopt;
     }
@@ -182,26 +218,28 @@ class FileSurveyor {
     void survey_sheet(SheetSurvey& survey) {
         tick_();
         const auto& choices = choices_.of(survey.name);
-        const Spellings spellings{
-            parse_spelling<tables::DateOrder>("date-order", choices.date_order,
-                                              tables::kDateOrderNames),
-            parse_spelling<tables::DecimalMark>("decimal-mark", choices.decimal_mark,
-                                                tables::kDecimalMarkNames)};
+        const auto spellings = parse_spellings(choices.date_order, choices.decimal_mark);
         auto chosen = tables::choose_sheet(bytes_, make_provisional_fields(1),
                                            {.sheet = survey.name, .encoding = choices_.encoding});
         survey.questions = std::move(chosen.questions);
         const auto body = survey_layout(chosen.sheet, choices.header_row, survey);
         survey.rows = body.size();
-        cells_ += body.size() * survey.columns.size();
-        if (body.size() > sheets::kRowsMax || cells_ > kSurveyedCellsMax)
+        const auto count = body.size() * survey.columns.size();
+        if (body.size() > sheets::kRowsMax || cells_ + count > kSurveyedCellsMax)
             refuse("too_many_cells", "A sheet can have 100,000 rows, and all sheets 10 million "
                                      "cells. Design the register from a part of the file.");
+        cells_ += count;
         std::vector<sheets::Cell> cells(body.size());
         for (std::size_t index = 0; auto& column : survey.columns) {
             tick_();
             std::ranges::transform(body, cells.begin(), [index](auto row) { return row[index]; });
             column = survey_column(std::move(column.header), cells, spellings);
             ++index;
+        }
+        for (const auto& [index, formulas] : chosen.sheet.formulas) {
+            tick_();
+            if (index < survey.columns.size())
+                survey.columns[index].formula = survey_formula(formulas, index, survey, body);
         }
     }
 
@@ -222,6 +260,12 @@ int SheetSurvey::find_row(const std::function<bool(std::size_t)>& condition) con
 std::vector<SheetSurvey> survey_file(std::string_view bytes, const Choices& choices,
                                      const std::function<void()>& tick) {
     return FileSurveyor{bytes, choices, tick}.run();
+}
+
+Spellings parse_spellings(const std::string& date_order, const std::string& decimal_mark) {
+    return {parse_spelling<tables::DateOrder>("date-order", date_order, tables::kDateOrderNames),
+            parse_spelling<tables::DecimalMark>("decimal-mark", decimal_mark,
+                                                tables::kDecimalMarkNames)};
 }
 
 void refuse(const char* code, std::string message) {

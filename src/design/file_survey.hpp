@@ -35,10 +35,14 @@ struct SheetSurvey {
 };
 
 /// Hidden sheets, and those after the first kSheetsMax, are left out unless the user chooses them.
-/// So is a sheet that cannot be read, has no key, or is an index or notes, if another one is a
-/// table. It calls `tick` for each column, which may throw to stop it.  Throws tables::ImportError.
+/// So is a sheet that cannot be read, is too large, can get no key, or is an index or notes, if
+/// another one is a table.  It calls `tick` for each column, which may throw to stop it.  Throws
+/// tables::ImportError.
 std::vector<SheetSurvey> survey_file(std::string_view bytes, const Choices& choices,
                                      const std::function<void()>& tick);
+
+/// An empty text leaves the decision to the cells.  Throws tables::ImportError.
+Spellings parse_spellings(const std::string& date_order, const std::string& decimal_mark);
 
 /// Throws tables::ImportError.
 [[noreturn]] void refuse(const char* code, std::string message);

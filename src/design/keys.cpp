@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <memory>
 #include <unordered_map>
 
 #include "design/names.hpp"
@@ -74,6 +75,14 @@ std::vector<std::size_t> find_key(const SheetSurvey& sheet, const SheetChoices& 
     for (auto& key : candidates)
         if (find_key_faults(sheet, key).count == 0) return std::move(key);
     return {};
+}
+
+bool is_meant_as_key(const SheetSurvey& sheet, std::span<const std::size_t> key) {
+    if (key.size() != 1) return false;
+    const auto& column = sheet.columns[key[0]];
+    const auto first = std::ranges::find_if(sheet.columns, &ColumnSurvey::filled);
+    return has_identifiers(column) || (&column == std::to_address(first) &&
+                                       (column.has_only_digits || !column.fits(Kind::date)));
 }
 
 KeyFaults find_key_faults(const SheetSurvey& sheet, std::span<const std::size_t> key) {

@@ -23,6 +23,9 @@ struct KeyFaults {
 
 /// Returns the columns of the likeliest key, which has at most three, or none.
 std::vector<std::size_t> find_key(const SheetSurvey& sheet, const SheetChoices& choices);
+/// Returns false for a key that may tell the present rows apart only by chance: several columns, a
+/// date, or a later column whose header does not say so.
+bool is_meant_as_key(const SheetSurvey& sheet, std::span<const std::size_t> key);
 KeyFaults find_key_faults(const SheetSurvey& sheet, std::span<const std::size_t> key);
 /// Returns the column that a user would expect as the key, if faulty rows have ruled it out.
 std::optional<std::size_t> find_missed_key(const SheetSurvey& sheet, const SheetChoices& choices,

@@ -7,10 +7,10 @@
 #include <utility>
 
 #include "base/json.hpp"
+#include "contract/formats.hpp"
+#include "design/file_survey.hpp"
 
 namespace design {
-
-namespace {
 
 std::string write_member_type(const Member& member) {
     switch (member.kind) {
@@ -26,12 +26,40 @@ std::string write_member_type(const Member& member) {
         case Kind::integer:
         case Kind::date:
         case Kind::file:
+        case Kind::time:
+        case Kind::organisation:
+        case Kind::wallet:
+        case Kind::number:
+        case Kind::computed:
         case Kind::boolean: return std::string{name_kind(member.kind)};
     }
     std::unreachable();
 }
 
-}  // namespace
+std::string write_literal(const Member& member, const std::string& value) {
+    const auto expect = [&](bool is_valid, const std::string& what) {
+        if (!is_valid)
+            refuse("bad_default", fmt::format("The value of {} must be {}.", member.label, what));
+        return value;
+    };
+    if (member.kind == Kind::file) expect(false, "empty, because the member is a file");
+    if (member.kind == Kind::boolean)
+        return expect(value == "true" || value == "false", "true or false");
+    if (member.kind == Kind::date)
+        return expect(contract::parse_date(value).has_value(), "a date such as 2027-03-01");
+    if (member.kind == Kind::time)
+        expect(contract::parse_instant(value).has_value(), "a time such as 2027-03-01T09:30:00Z");
+    if (member.kind == Kind::integer) {
+        const auto json = base::parse_json(value);
+        return expect(json && json->integer() != nullptr, "a whole number");
+    }
+    if (member.kind != Kind::decimal) return base::quote_json(value);
+    auto padded = value.contains('.') ? value : value + '.';
+    padded.resize(std::max(padded.size(), padded.find('.') + 1 + member.decimals), '0');
+    expect(contract::parse_decimal(padded, static_cast<std::int64_t>(member.decimals)).has_value(),
+           fmt::format("a number with at most {} decimals after a point", member.decimals));
+    return padded;
+}
 
 std::optional<Kind> parse_kind(std::string_view name) {
     const auto* found = std::ranges::find(kKindNames, name);
@@ -48,7 +76,10 @@ std::string write_label(const std::string& name, const std::string& label) {
 }
 
 std::string write_member(const Member& member) {
-    const char* privacy = member.is_for_owner ? "private(owner) " : "private ";
+    if (member.kind == Kind::computed)
+        return fmt::format("{} = {}{};", member.name, member.formula,
+                           write_label(member.name, member.label));
+    const auto privacy = "private" + member.readers + ' ';
     return fmt::format("{}{}{}: {}{}{}{};", member.is_key ? "key " : "", member.name,
                        member.is_optional ? "?" : "", member.is_private ? privacy : "",
                        write_member_type(member),

@@ -11,9 +11,26 @@
 
 namespace design {
 
-enum class Kind : std::uint8_t { string, text, integer, decimal, date, boolean, choice, ref, file };
-inline constexpr std::array<std::string_view, 9> kKindNames{
-    "string", "text", "int", "decimal", "date", "bool", "choice", "ref", "file"};
+/// `number` is a running number, and `computed` has a formula.
+enum class Kind : std::uint8_t {
+    string,
+    text,
+    integer,
+    decimal,
+    date,
+    boolean,
+    choice,
+    ref,
+    file,
+    time,
+    organisation,
+    wallet,
+    number,
+    computed
+};
+inline constexpr std::array<std::string_view, 14> kKindNames{
+    "string", "text", "int",  "decimal",      "date",   "bool",   "choice",
+    "ref",    "file", "time", "organisation", "wallet", "number", "computed"};
 std::optional<Kind> parse_kind(std::string_view name);
 inline std::string_view name_kind(Kind kind) {
     return kKindNames.at(static_cast<std::size_t>(kind));
@@ -30,10 +47,17 @@ struct Member {
     bool is_key = false;
     bool is_optional = false;
     bool is_private = false;
-    bool is_for_owner = false;  // `private(owner)` or `ref(owner)`
+    bool is_for_owner = false;  // `ref(owner)`
+    std::string readers = {};   // of a private member, such as `(owner, buyer)`
     std::string default_literal = {};
+    std::string formula = {};  // of a computed member
 };
 
+/// Returns the type without `private`.
+std::string write_member_type(const Member& member);
+/// Returns a value, which is spelt as in the ledger, as a literal of the type of the member.
+/// Throws tables::ImportError if it has another type.
+std::string write_literal(const Member& member, const std::string& value);
 /// Returns the declaration with its `;`.
 std::string write_member(const Member& member);
 /// Returns ` label "…"`, or nothing if the name says the same.

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "design/member_uses.hpp"
 
-#include "lang/builtins.hpp"
+#include <algorithm>
+#include <array>
 
 #include "base/json.hpp"
+#include "lang/builtins.hpp"
 
 namespace design {
 
@@ -24,8 +26,10 @@ class UseRenamer {
             const auto [first, last] = declaration;
             if (text_.is(first, "collection") && text_.is(first + 1, renaming_.collection))
                 rename_in_rules(declaration);
-            else if (text_.is(first, "view") && text_.is(first + 3, renaming_.collection))
-                rename_in_condition({first + 4, last});
+            else if (text_.is(first, "view"))
+                rename_in_view(declaration);
+            else if (!renaming_.changes_programs && !text_.is(first, "test"))
+                continue;
             else if (text_.is(first, "certificate"))
                 rename_in_certificate(declaration);
             else if (text_.is(first, "action") || text_.is(first, "function") ||
@@ -46,12 +50,31 @@ class UseRenamer {
 
     void rename_in_rules(TokenRange collection) {
         for (const auto item : text_.list_items(collection)) {
-            if (find_member_name(text_, item) != 0) continue;
+            if (const auto name = find_member_name(text_, item)) {
+                if (renaming_.changes_programs) rename_in_member({name + 1, item.last});
+                continue;
+            }
             const auto word = text_.is(item.first, "check") ? item.first : text_.find(item, "if");
-            if (word != 0)
+            if (word == item.first || (word != 0 && renaming_.changes_programs))
                 rename_in_condition({word + 1, item.last},
                                     word != item.first && lang::is_caller_value(renaming_.from));
         }
+    }
+
+    /// The declaration of a member names others in its readers, its formula and as its successor.
+    void rename_in_member(TokenRange rest) {
+        if (const auto word = text_.find(rest, "private"); word != 0 && text_.is(word + 1, "("))
+            rename_in_condition({word + 1, text_.find_partner(word + 1)});
+        if (const auto formula = find_formula(text_, rest); formula.first != 0)
+            rename_in_condition({formula.first, formula.last + 1});
+        if (const auto by = text_.find(rest, "by"); by != 0 && text_.is(by + 1, renaming_.from))
+            text_.replace(by + 1, renaming_.to);
+    }
+
+    void rename_in_view(TokenRange view) {
+        if (!text_.is(find_view_collection(text_, view), renaming_.collection)) return;
+        for (const auto index : list_view_members(text_, view))
+            if (text_.is(index, renaming_.from)) text_.replace(index, renaming_.to);
     }
 
     /// In a right, `lab == organisation` is meant to say who has it.
@@ -162,8 +185,45 @@ class UseRenamer {
 }  // namespace
 
 std::size_t find_member_name(const SourceText& text, TokenRange item) {
-    if (text.is(item.first + 1, ":") || text.is(item.first + 1, "?")) return item.first;
+    for (const char* sign : {":", "?", "="})
+        if (text.is(item.first + 1, sign)) return item.first;
     return text.is(item.first, "key") ? item.first + 1 : 0;
+}
+
+TokenRange find_formula(const SourceText& text, TokenRange member) {
+    const auto sign = text.find(member, "=");
+    if (sign == 0) return {};
+    auto end = sign + 2;
+    // A rule follows a value, and a member of the same name an operator.
+    const auto follows_value = [&] {
+        return text.at(end - 1).kind != lang::Token::Kind::symbol || text.is(end - 1, ")");
+    };
+    while (end < member.last &&
+           !((text.is(end, "label") || text.is(end, "was")) && follows_value()))
+        ++end;
+    return {sign + 1, end - 1};
+}
+
+std::size_t find_view_collection(const SourceText& text, TokenRange declaration) {
+    return text.is(declaration.first, "view") ? text.find(declaration, "=") + 1 : 0;
+}
+
+std::vector<std::size_t> list_view_members(const SourceText& text, TokenRange view) {
+    constexpr std::array kBeforeMember{"where", "&&", "sort", "group", "show", ","};
+    std::vector<std::size_t> members;
+    bool is_due = false;
+    for (auto index = find_view_collection(text, view) + 1; index < view.last; ++index) {
+        if (text.is(index, "[")) {
+            index = text.find_partner(index);
+        } else if (!is_due) {
+            is_due = std::ranges::any_of(kBeforeMember,
+                                         [&](const char* word) { return text.is(index, word); });
+        } else if (text.at(index).kind == lang::Token::Kind::name && !text.is(index + 1, "(")) {
+            members.push_back(index);
+            is_due = false;
+        }
+    }
+    return members;
 }
 
 void rename_uses(SourceText& text, const Renaming& renaming) { UseRenamer{text, renaming}.run(); }

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Finds the uses of a member by their tokens.  The compiler reports one that this misses.
 #pragma once
+#include <cstddef>
 #include <string>
+#include <vector>
 
 #include "design/source_text.hpp"
 
@@ -12,12 +14,21 @@ struct Renaming {
     std::string singular;
     std::string from;
     std::string to;
+    /// Otherwise rights, formulas, certificates, actions and functions keep the old name.
+    bool changes_programs = true;
 };
 
 /// Returns the name of the member that a statement of a collection declares, or 0.
 std::size_t find_member_name(const SourceText& text, TokenRange item);
 
-/// Renames a member in checks, rights, views, certificates, actions, functions and tests.
+/// Returns the formula in the declaration of a member.  `first` is 0 if it has none.
+TokenRange find_formula(const SourceText& text, TokenRange member);
+/// Returns the name of the collection in the declaration of a view, or 0 for another declaration.
+std::size_t find_view_collection(const SourceText& text, TokenRange declaration);
+/// Returns the names of members in the declaration of a view.
+std::vector<std::size_t> list_view_members(const SourceText& text, TokenRange view);
+
+/// Renames a member in checks, rights, formulas, views, certificates, actions, functions and tests.
 void rename_uses(SourceText& text, const Renaming& renaming);
 
 }  // namespace design

@@ -20,7 +20,7 @@ bool is_reserved_name(const std::string& name) {
     constexpr std::array kWords{
         "check",        "contract", "create",  "erase",  "erased",  "height",   "key",  "none",
         "organisation", "owner",    "private", "record", "removed", "revision", "time", "today",
-        "utc_offset",   "update",   "version", "view",   "labels",  "reason"};
+        "utc_offset",   "update",   "version", "view",   "labels",  "reason",   "now"};
     return lang::is_keyword(name) || std::ranges::count(kWords, name) > 0 ||
            contract::is_protocol_collection(name);
 }
@@ -50,6 +50,14 @@ std::string make_label(std::string_view written) {
         rest.remove_prefix(std::max<std::size_t>(control, 1));
     }
     return text::clean(label);
+}
+
+Names reserve_collection_names(const std::string& contract) {
+    Names names;
+    names.reserve(contract + "_index");
+    // A collection also declares a type with its name.
+    for (const char* type : {"date", "decimal", "ref", "text"}) names.reserve(type);
+    return names;
 }
 
 std::string Names::add(std::string_view label, const std::string& context) {

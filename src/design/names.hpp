@@ -25,4 +25,7 @@ class Names {
     std::set<std::string> used_;
 };
 
+/// Returns the names that no collection of this contract can have.
+Names reserve_collection_names(const std::string& contract);
+
 }  // namespace design

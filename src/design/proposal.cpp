@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
-#include "contract/contract.hpp"
 #include "design/names.hpp"
+#include "design/proposed_formulas.hpp"
 #include "design/proposed_source.hpp"
 #include "lang/registers/parse_register.hpp"
 #include "text/latin_name.hpp"
@@ -17,7 +17,6 @@ namespace {
 
 constexpr std::size_t kProposedChoicesMax = 8;
 constexpr std::size_t kRowsPerChoiceMin = 3;
-constexpr std::size_t kSignOffNameMax = 12;
 
 /// Returns the kind other than a text that at least so many cells have.
 std::optional<Kind> guess_value_kind(const ColumnSurvey& column, std::size_t cells) {
@@ -70,9 +69,7 @@ class Proposer {
 
     Proposal run() {
         const auto contract = Names{}.add(make_label(choices_.title), "register");
-        names_.reserve(contract + "_index");
-        // A collection also declares a type with its name.
-        for (const char* type : {"date", "decimal", "ref", "text"}) names_.reserve(type);
+        names_ = reserve_collection_names(contract);
         std::vector<std::size_t> included;
         for (std::size_t sheet = 0; sheet < surveys_.size(); ++sheet)
             if (!surveys_[sheet].is_left_out) included.push_back(sheet);
@@ -82,7 +79,7 @@ class Proposer {
         std::vector<std::size_t> order;
         for (const auto sheet : included) add_to_order(sheet, order);
         const bool is_complete = std::ranges::all_of(included, [this](std::size_t sheet) {
-            return !sheets_[sheet].key.empty() &&
+            return (!sheets_[sheet].key.empty() || sheets_[sheet].number) &&
                    std::ranges::none_of(sheets_[sheet].questions, &tables::Question::is_open);
         });
         Proposal proposal{contract, std::move(sheets_), std::move(order), {}};
@@ -114,6 +111,11 @@ class Proposer {
             const auto missed = find_missed_key(survey, choices_of(index), key);
             if (missed) sheets_[index].key_faults = find_key_faults(survey, {&*missed, 1});
             sheets_[index].missed_key = missed;
+            if (choices_.has_protocol_3 &&
+                choices_of(index).has_number.value_or(!is_meant_as_key(survey, key))) {
+                key.clear();
+                sheets_[index].number = {.kind = Kind::number, .is_key = true};
+            }
         } else {
             sheets_[index].key_faults = find_key_faults(survey, key);
         }
@@ -159,6 +161,8 @@ class Proposer {
             if (is_key ? suits_key : kind != Kind::choice || (is_public && !column.choices.empty()))
                 offer(kind, column.count(kind), 0);
         }
+        if (choices_.has_protocol_3 && column.has_time_of_day && !is_key)
+            offer(Kind::time, column.count(Kind::time), 0);
         for (std::size_t target = 0; target < keys_.size() && column.filled > 0; ++target)
             if (!keys_[target].empty() && !depends_on(target, sheet))
                 offer(Kind::ref, count_references(column, keys_[target]), target);
@@ -189,6 +193,10 @@ class Proposer {
         for (const auto& type : types)
             if (type.kind == Kind::ref && type.misfits == column.errors && may_be_public &&
                 seems_to_refer(sheet, index, type.target))
+                return type;
+        for (const auto& type : types)
+            if (type.kind == Kind::time && column.fits(Kind::time) &&
+                !column.doubts.contains(Kind::time))
                 return type;
         const auto found = std::ranges::find(
             types, guess_kind(column, chosen.is_public.value_or(false)), &PossibleType::kind);
@@ -230,7 +238,8 @@ class Proposer {
                                                             const Member& member) const {
         const auto& column = surveys_[sheet].columns[index];
         auto kind = guess_value_kind(column, column.filled);
-        if (member.kind == Kind::ref || !choices_of(sheet).of(index).type.empty())
+        if (member.kind == Kind::ref || member.kind == Kind::time ||
+            !choices_of(sheet).of(index).type.empty())
             kind = member.kind;
         if (!kind || !column.doubts.contains(*kind)) return std::nullopt;
         const auto [doubt, row] = column.doubts.at(*kind);
@@ -256,7 +265,7 @@ class Proposer {
                  option,
                  choices});
         };
-        if (member.kind == Kind::date)
+        if (member.kind == Kind::date || member.kind == Kind::time)
             ask("date_order", "date-order", "the order of day, month and year", survey.date_orders);
         if (member.kind == Kind::integer || member.kind == Kind::decimal)
             ask("decimal_mark", "decimal-mark", "the mark of decimals", survey.decimal_marks);
@@ -270,17 +279,22 @@ class Proposer {
                         choices_of(index).decimal_mark, survey.header_row};
         Names names;  // a parameter cannot have the name of a collection
         for (const auto& other : sheets_) names.reserve(other.collection);
+        for (std::size_t column = 0; column < survey.columns.size(); ++column)
+            sheet.columns.push_back(propose_column(index, column, names));
+        propose_formulas(survey, choices_, sheet.columns);
         for (std::size_t column = 0; column < survey.columns.size(); ++column) {
-            const auto& added = sheet.columns.emplace_back(propose_column(index, column, names));
+            const auto& added = sheet.columns[column];
+            const bool is_imported = !added.is_left_out && added.member.kind != Kind::computed;
             sheet.import.maps.push_back(fmt::format(
-                "#{}={}", column + 1, added.is_left_out ? "" : "record." + added.member.name));
-            if (!added.is_left_out) ask_about_spelling(index, column);
+                "#{}={}", column + 1, is_imported ? "record." + added.member.name : ""));
+            if (is_imported) ask_about_spelling(index, column);
         }
-        // The names of its actions begin with `unsign_` and the singular.
+        if (sheet.number) {
+            sheet.number->label = make_label(choices_.number_label);
+            sheet.number->name = names.add(sheet.number->label, sheet.singular);
+        }
         if (const auto& sign_off = choices_.audit.sign_off)
-            sheet.sign_off = names.add(
-                text::to_latin_name(make_label(sign_off->meaning)).substr(0, kSignOffNameMax),
-                "sign");
+            sheet.sign_off = name_sign_off(*sign_off, names);
     }
 
     const std::vector<SheetSurvey>& surveys_;
@@ -304,15 +318,9 @@ bool ProposedSheet::has_private_members() const {
 }
 
 Proposal propose(const std::vector<SheetSurvey>& surveys, const Choices& choices) {
-    const auto& sign_off = choices.audit.sign_off;
-    const auto signer = sign_off ? sign_off->role : choices.role;
-    for (const auto& role : {choices.role, choices.audit.erase_role, signer})
-        if (!contract::is_name(role) || lang::is_keyword(role) ||
-            (sign_off && (signer == "not" || signer == "locks")))
-            refuse("bad_role", "The name of a role has lowercase letters, digits and underscores, "
-                               "begins with a letter, and is no keyword.");
-    if (sign_off && make_label(sign_off->meaning).empty())
-        refuse("no_meaning", "A sign-off needs a meaning, such as Checked.");
+    check_role(choices.role);
+    check_role(choices.audit.erase_role);
+    if (choices.audit.sign_off) check_sign_off(*choices.audit.sign_off);
     return Proposer{surveys, choices}.run();
 }
 

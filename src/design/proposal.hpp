@@ -38,6 +38,8 @@ struct ProposedColumn {
     std::optional<PossibleType> missed_type = {};
     /// The first cell that a type would not keep: the chosen one, or that which all cells fit.
     std::optional<tables::RowNote> doubt = {};
+    /// If its cells have a formula: whether it is computed, or why it becomes values.
+    std::optional<tables::Remark> formula = {};
 };
 
 /// It has the same index and columns as its survey.
@@ -46,12 +48,14 @@ struct ProposedSheet {
     std::string singular = {};
     std::string label = {};
     std::vector<ProposedColumn> columns = {};
-    std::vector<std::size_t> key = {};           // empty if no columns can be one
+    std::vector<std::size_t> key = {};           // empty if no columns are the key
     std::optional<std::size_t> missed_key = {};  // see `find_missed_key`
     KeyFaults key_faults = {};                   // of that column, or of a key of the user's choice
     std::vector<tables::Question> questions = {};
     tables::ImportChoices import = {};  // for the action `create_SINGULAR`
     std::string sign_off = {};          // the name of its member, if one is chosen
+    std::optional<Member> number = {};  // the running number, which is the key instead of columns
+    bool is_owned = false;
 
     [[nodiscard]] bool has_private_members() const;
 };

@@ -363,6 +363,15 @@ TEST(Proposal, leaves_out_a_sheet_that_is_no_table_and_says_why) {
                                 {{"Index", listed}, {"Tools", {{"Id"}, {"T1"}}}, {"Hints", hints}}))
                     .order,
                 ElementsAre(1));
+    Table wide(2);
+    for (int column = 0; column < 65; ++column)
+        for (auto& row : wide)
+            row.push_back(fmt::format("{}{}", &row == wide.data() ? 'h' : 'v', column));
+    EXPECT_EQ(
+        survey_file(make_workbook({{"Wide", wide}, {"Tools", {{"Id"}, {"T1"}}}}), {}, [] {})[0]
+            .why_left_out.value()
+            .code,
+        "too_many_columns");
     // Without any table, the user must see what each sheet lacks.
     const auto alone = survey_file(make_workbook({{"A", index}, {"B", index}}), {}, [] {});
     EXPECT_FALSE(alone[0].is_left_out || alone[1].is_left_out);
@@ -410,6 +419,33 @@ TEST(Proposal, finds_a_key_of_several_columns_or_none) {
     EXPECT_EQ(moved.missed_key, 1U);
     EXPECT_THAT(moved.key_faults, FieldsAre(1U, 4, 0));
     EXPECT_THAT(moved.columns[2].missed_type, Optional(FieldsAre(Kind::date, 1U, 0U, 5)));
+}
+
+TEST(Proposal, gives_a_running_number_unless_one_column_is_meant_as_the_key) {
+    Choices choices{.title = "Proofs", .has_protocol_3 = true};
+    for (const char* file : {"Name,Fee\na,1.5\na,1.5\n", "Course,Student\nA,s\nA,t\nB,s\n",
+                             "Day,Fee\n2027-03-01,1.5\n2027-03-02,2.5\n"}) {
+        const auto proposal = propose_for(file, choices);
+        EXPECT_THAT(proposal.source, HasSubstr("{\n    key no: number label \"No.\";")) << file;
+        std::size_t saved = 0;
+        EXPECT_EQ(import_own_rows(file, proposal, saved), "");
+        EXPECT_GE(saved, 2U);
+    }
+    EXPECT_THAT(propose_for("Name,Fee\na,1\nb,1\n", choices).sheets[0].key, ElementsAre(0));
+    choices.other_sheets.has_number = false;
+    EXPECT_THAT(propose_for("A,B\nA,s\nA,t\nB,s\n", choices).sheets[0].key, ElementsAre(0, 1));
+    choices.other_sheets.has_number = true;
+    EXPECT_THAT(propose_for("No.,Fee\n1,1\n", choices).source, HasSubstr("key no_2: number"));
+}
+
+TEST(Proposal, takes_a_time_only_if_each_cell_has_one) {
+    const auto propose_column = [](const std::vector<std::string>& cells) {
+        const auto file = make_column("A", cells);
+        return propose_for(file, {.has_protocol_3 = true}).sheets[0].columns[1].member.kind;
+    };
+    EXPECT_EQ(propose_column({"2027-03-01 13:45", "25.03.2027 0:00"}), Kind::time);
+    EXPECT_EQ(propose_column({"2027-03-01 00:00"}), Kind::date);
+    EXPECT_EQ(propose_column({"2027-03-01 13:45", "2027-03-02"}), Kind::string);
 }
 
 TEST(Proposal, takes_numbers_for_references_only_if_the_header_agrees) {

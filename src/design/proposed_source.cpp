@@ -6,14 +6,18 @@
 #include <algorithm>
 #include <array>
 
+#include "contract/contract.hpp"
 #include "design/names.hpp"
+#include "lang/cursor.hpp"
 #include "lang/registers/parse_register.hpp"
+#include "text/latin_name.hpp"
 
 namespace design {
 
 namespace {
 
 constexpr std::size_t kTitleNamesMax = 3;
+constexpr std::size_t kSignOffNameMax = 12;
 
 /// Returns the members by which people know a record.  A title has only their names, so they can be
 /// private: a page then shows the key alone to those who cannot read them.
@@ -33,21 +37,23 @@ std::vector<std::string> list_title_members(const ProposedSheet& sheet) {
     if (!names.empty()) return names;
     for (const auto* member : texts)
         if (member->name.ends_with("name")) return {member->name};
+    if (sheet.number && sheet.columns.size() == 1 && !texts.empty()) return {texts[0]->name};
     for (const auto* member : texts)
-        if (!member->is_private && !member->is_optional && sheet.key.size() == 1)
+        if (!member->is_private && !member->is_optional && sheet.key.size() <= 1)
             return {member->name};
     return {};
 }
 
 std::string write_collection_options(const ProposedSheet& sheet, const AuditChoices& audit) {
     std::vector<std::string> options;
+    if (sheet.is_owned) options.emplace_back(" owned");
     if (sheet.singular != lang::guess_singular(sheet.collection))
         options.push_back(" singular " + sheet.singular);
     if (auto label = write_label(sheet.collection, sheet.label); !label.empty())
         options.push_back(std::move(label));
     if (const auto names = list_title_members(sheet); !names.empty()) {
         // Many records may have the same name, so the key comes first.
-        std::string title;
+        std::string title = sheet.number ? " {" + sheet.number->name + '}' : "";
         for (const auto column : sheet.key) title += " {" + sheet.columns[column].member.name + '}';
         for (const auto& name : names) title += " {" + name + '}';
         options.push_back(" title \"" + title.substr(1) + '"');
@@ -66,29 +72,55 @@ std::string write_rights(const ProposedSheet& sheet, const Choices& choices) {
     if (audit.keeps_history && sheet.has_private_members())
         text += fmt::format("    erase by {}{};\n", audit.erase_role,
                             audit.needs_reasons ? " with reason" : "");
-    if (const auto& sign_off = audit.sign_off)
-        text += fmt::format("    sign {} {} by {}{}{};\n", sheet.sign_off,
-                            base::quote_json(make_label(sign_off->meaning)), sign_off->role,
-                            sign_off->excludes_authors ? ", not author" : "",
-                            sign_off->locks ? ", locks" : "");
+    if (audit.sign_off) text += "    " + write_sign_off(sheet.sign_off, *audit.sign_off) + '\n';
     return text;
 }
 
-std::string write_collection(const ProposedSheet& sheet, const Choices& choices) {
-    auto text = fmt::format("\ncollection {}{} {{\n", sheet.collection,
-                            write_collection_options(sheet, choices.audit));
-    for (const auto& column : sheet.columns)
-        if (!column.is_left_out) text += "    " + write_member(column.member) + '\n';
-    return text + write_rights(sheet, choices) + "}\n";
+[[noreturn]] void refuse_role() {
+    refuse("bad_role", "The name of a role has lowercase letters, digits and underscores, begins "
+                       "with a letter, and is no keyword.");
 }
 
 }  // namespace
+
+void check_role(const std::string& role) {
+    if (!contract::is_name(role) || lang::is_keyword(role)) refuse_role();
+}
+
+void check_sign_off(const SignOffChoices& sign_off) {
+    check_role(sign_off.role);
+    if (sign_off.role == "not" || sign_off.role == "locks") refuse_role();
+    if (make_label(sign_off.meaning).empty())
+        refuse("no_meaning", "A sign-off needs a meaning, such as Checked.");
+}
+
+std::string name_sign_off(const SignOffChoices& sign_off, Names& names) {
+    // The names of its actions begin with `unsign_` and the singular.
+    return names.add(text::to_latin_name(make_label(sign_off.meaning)).substr(0, kSignOffNameMax),
+                     "sign");
+}
+
+std::string write_sign_off(const std::string& name, const SignOffChoices& sign_off) {
+    return fmt::format("sign {} {} by {}{}{};", name,
+                       base::quote_json(make_label(sign_off.meaning)), sign_off.role,
+                       sign_off.excludes_authors ? ", not author" : "",
+                       sign_off.locks ? ", locks" : "");
+}
+
+std::string write_collection(const ProposedSheet& sheet, const Choices& choices) {
+    auto text = fmt::format("collection {}{} {{\n", sheet.collection,
+                            write_collection_options(sheet, choices.audit));
+    if (sheet.number) text += "    " + write_member(*sheet.number) + '\n';
+    for (const auto& column : sheet.columns)
+        if (!column.is_left_out) text += "    " + write_member(column.member) + '\n';
+    return text + write_rights(sheet, choices) + '}';
+}
 
 std::string write_source(const Proposal& proposal, const Choices& choices) {
     auto source = fmt::format("contract {} version 1;\n{}", proposal.contract,
                               choices.utc_offset.write_declaration());
     for (const auto sheet : proposal.order)
-        source += write_collection(proposal.sheets[sheet], choices);
+        source += '\n' + write_collection(proposal.sheets[sheet], choices) + '\n';
     return source;
 }
 

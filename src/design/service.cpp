@@ -2,6 +2,7 @@
 #include "design/service.hpp"
 
 #include <chrono>
+#include <utility>
 
 #include "api/json_response.hpp"
 #include "client/changes/compared_contract.hpp"
@@ -21,6 +22,7 @@ using base::Json;
 namespace {
 
 constexpr std::size_t kChoicesBytesMax = 1 << 20;
+constexpr std::size_t kCellsBytesMax = 4 << 20;
 constexpr std::chrono::seconds kDesignTimeMax{120};
 
 /// The result sends a sign of life, and throws once the time is up.  It also throws if the client
@@ -126,11 +128,24 @@ api::Response serve_compiler(const tables::TableCall& call) {
     return api::json_response(Json::object({{"compiled", std::move(compiled)}}));
 }
 
+api::Response serve_cells(const tables::TableCall& call) {
+    if (call.body.size() > kCellsBytesMax)
+        return api::problem(413, "Payload Too Large", "The cells have more than 4 MiB.");
+    try {
+        auto checked = check_requested_cells(base::parse_json(call.body).value_or(Json{}));
+        call.stream("{}\n");
+        return api::json_response(Json::object({{"cells", std::move(checked)}}));
+    } catch (const client::RefusedError&) {
+        return refuse_design_body("DesignCells");
+    }
+}
+
 }  // namespace
 
 api::Response serve(tables::TableCall& call) {
     if (!call.route.starts_with("/v1/design/")) return tables::serve_table(call);
     try {
+        if (call.route == "/v1/design/cells") return serve_cells(call);
         return call.route == "/v1/design/proposal" ? serve_proposal(call) : serve_compiler(call);
     } catch (const tables::ImportError& error) {
         return api::json_response(

@@ -5,9 +5,8 @@
 
 namespace design {
 
-/// Answers `POST /v1/design/proposal` and `POST /v1/design/compile`, which docs/SPEC.md
-/// describes, and passes other calls to `tables::serve_table`.  It writes neither to the disk nor
-/// to the log.
+/// Answers `POST /v1/design/…`, which docs/SPEC.md describes, and passes other calls to
+/// `tables::serve_table`.  It writes neither to the disk nor to the log.
 api::Response serve(tables::TableCall& call);
 
 }  // namespace design

@@ -74,8 +74,14 @@ bool SourceText::has_own_lines(TokenRange item) const {
            at(item.last).position.line < at(item.last + 1).position.line;
 }
 
-void SourceText::replace(std::size_t index, std::string text) {
-    splices_.push_back({begin_of(index), begin_of(index) + at(index).size, std::move(text)});
+std::string SourceText::spell(TokenRange range) const {
+    const auto begin = begin_of(range.first);
+    return source_.substr(begin, begin_of(range.last) + at(range.last).size - begin);
+}
+
+void SourceText::replace(TokenRange range, std::string text) {
+    splices_.push_back(
+        {begin_of(range.first), begin_of(range.last) + at(range.last).size, std::move(text)});
 }
 
 void SourceText::insert_before(std::size_t index, std::string text) {

@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "lang/lexer.hpp"
@@ -33,7 +34,11 @@ class SourceText {
     /// Returns the statements in the braces at the end of a declaration, each with its `;`.
     [[nodiscard]] std::vector<TokenRange> list_items(TokenRange declaration) const;
 
-    void replace(std::size_t index, std::string text);
+    /// Returns the tokens as the source has them.
+    [[nodiscard]] std::string spell(TokenRange range) const;
+
+    void replace(std::size_t index, std::string text) { replace({index, index}, std::move(text)); }
+    void replace(TokenRange range, std::string text);
     void insert_before(std::size_t index, std::string text);
     /// Adds a statement after the comment that follows another one, with the same indentation.
     void add_after(TokenRange item, const std::string& statement);

@@ -172,6 +172,7 @@ class OdsReader : public XmlHandler {
         const std::uint64_t columns = std::max(1U, tag.get_count("number-columns-spanned", 1));
         if (rows > 1 || columns > 1)
             builder_.merge({row_, row_ + rows - 1, column_, column_ + columns - 1});
+        builder_.add_formula(row_, column_, tag.get("formula"));
         is_cell_counted_ = false;
         if (!tag.get("value-type").empty()) count_cell();
         if (builder_.needs_rows()) cell_.begin(tag);

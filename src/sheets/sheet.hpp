@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <expected>
+#include <map>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -46,6 +47,14 @@ struct SheetChoice {
     std::vector<std::string> first_row;  // up to 8 cells, each cut to 100 bytes
 };
 
+/// The formula of a cell as the file has it: `C2+365` in .xlsx, and `of:=[.C2]+365` in .ods.
+struct CellFormula {
+    int row = 0;
+    std::string text;  // cut to kFormulaBytesMax
+};
+inline constexpr std::size_t kFormulaBytesMax = 1'000;
+inline constexpr std::size_t kColumnFormulasMax = 16;
+
 struct Sheet {
     Format format = Format::csv;
     Rows rows;  // at least one
@@ -70,6 +79,8 @@ struct Sheet {
     std::vector<std::size_t> hidden_columns;  // from 0; their cells are in `rows`
     /// The rows that got a value from a merged cell which begins above them.
     std::vector<int> merged_rows;
+    /// The first kColumnFormulasMax of each column.  Cells that share a formula have it only once.
+    std::map<std::size_t, std::vector<CellFormula>> formulas;
 };
 
 struct Refusal {

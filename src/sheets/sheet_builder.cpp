@@ -113,6 +113,12 @@ void SheetBuilder::add_cell(std::uint64_t row, std::uint64_t column, const Cell&
     }
 }
 
+void SheetBuilder::add_formula(std::uint64_t row, std::uint64_t column, std::string_view text) {
+    if (text.empty() || current_.rank == 0 || column >= kColumnsMax || row > kRowNumberMax) return;
+    if (auto& known = current_.formulas[column]; known.size() < kColumnFormulasMax)
+        known.push_back({static_cast<int>(row), cut_for_choice(text, kFormulaBytesMax)});
+}
+
 void SheetBuilder::end_row(bool is_hidden) {
     if (std::exchange(current_.next_column, 0) == 0) return;
     current_.has_first_row = true;
@@ -156,6 +162,7 @@ Sheet SheetBuilder::finish() {
     sheet_.is_sheet_guess =
         wanted_.empty() && std::ranges::count(sheet_.sheets, false, &SheetChoice::is_hidden) != 1;
     sheet_.rows = std::move(best_.rows);
+    sheet_.formulas = std::move(best_.formulas);
     if (!best_.merges.empty()) apply_merges(std::move(best_.merges), sheet_);
     for (std::size_t column = 0; column < kColumnsMax; ++column) {
         if (!best_.hidden_columns[column]) continue;

@@ -2,8 +2,10 @@
 #pragma once
 #include <bitset>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "sheets/sheet.hpp"
@@ -35,6 +37,7 @@ class SheetBuilder {
     [[nodiscard]] bool needs_rows() const;
     /// Rows and columns must ascend.
     void add_cell(std::uint64_t row, std::uint64_t column, const Cell& cell);
+    void add_formula(std::uint64_t row, std::uint64_t column, std::string_view text);
     void end_row(bool is_hidden);
     void hide_columns(std::uint64_t first, std::uint64_t count);
     void merge(const CellRange& range);
@@ -51,6 +54,7 @@ class SheetBuilder {
         std::optional<Refusal> refusal{};
         std::bitset<kColumnsMax> hidden_columns{};
         std::vector<CellRange> merges{};
+        std::map<std::size_t, std::vector<CellFormula>> formulas{};
         std::uint64_t row = 0;
         std::uint64_t next_column = 0;
         bool has_first_row = false;

@@ -36,10 +36,13 @@ class XlsxSheetReader : public XmlHandler {
     bool open(const XmlTag& tag) override {
         const auto name = tag.name;
         is_in_text_ = name == "v" || name == "t";
+        is_in_formula_ = name == "f";
         if (is_in_text_) {
             // Some programs write an inline string in both elements.
             if (name == "t" && std::exchange(has_value_, false)) text_.clear();
             has_value_ = name == "v";
+        } else if (is_in_formula_) {
+            has_formula_ = true;
         } else if (name == "c") {
             open_cell(tag);
         } else if (name == "row") {
@@ -47,7 +50,6 @@ class XlsxSheetReader : public XmlHandler {
             next_column_ = 0;
             is_row_hidden_ = tag.is_true("hidden");
         } else {
-            if (name == "f") has_formula_ = true;
             if (name == "col" && tag.is_true("hidden")) hide_columns(tag);
             if (name == "mergeCell") merge(tag.get("ref"));
             return name == "is" || name == "r" || name == "sheetData" || name == "worksheet" ||
@@ -57,9 +59,10 @@ class XlsxSheetReader : public XmlHandler {
     }
     void add_text(std::string_view piece) override {
         if (is_in_text_) append_to_cell(text_, piece);
+        if (is_in_formula_ && formula_.size() <= kFormulaBytesMax) formula_ += piece;
     }
     void close(std::string_view name) override {
-        is_in_text_ = false;
+        is_in_text_ = is_in_formula_ = false;
         if (name == "c") close_cell();
         if (name == "row") builder_.end_row(is_row_hidden_);
         if (name == "worksheet") builder_.end_row(false);
@@ -75,9 +78,11 @@ class XlsxSheetReader : public XmlHandler {
         type_ = tag.get("t");
         style_ = tag.get_count("s", 0);
         text_.clear();
+        formula_.clear();
         has_formula_ = has_value_ = false;
     }
     void close_cell() {
+        builder_.add_formula(address_.row, address_.column, formula_);
         if (type_ != "s" || text_.empty())
             return builder_.add_cell(address_.row, address_.column, make_cell().view());
         const auto text = book_.find_string(parse_count(text_));
@@ -124,7 +129,9 @@ class XlsxSheetReader : public XmlHandler {
     std::string type_;
     std::uint32_t style_ = 0;
     std::string text_;
+    std::string formula_;
     bool is_in_text_ = false;
+    bool is_in_formula_ = false;
     bool has_value_ = false;
     bool has_formula_ = false;
 };

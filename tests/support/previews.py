@@ -17,8 +17,9 @@ class Preview:
 
 
 def request_design(node: Node, token: str, body: Document, file: bytes | None = None) -> Document:
-    """Asks for a proposal for the file, or else compiles.  Returns the last line, or the problem."""
-    name, kind, rest = ("compile", "json", b"") if file is None else ("proposal", "octet-stream", b"\n" + file)
+    """Asks for a proposal for the file, or else checks cells or compiles.  Returns the last line, or the problem."""
+    plain = "cells" if "cells" in body else "compile"
+    name, kind, rest = (plain, "json", b"") if file is None else ("proposal", "octet-stream", b"\n" + file)
     answer = fetch(f"{node.api}/v1/design/{name}", json.dumps(body).encode() + rest,
                    {"Authorization": f"Bearer {token}", "Content-Type": f"application/{kind}"})[1]
     last: Document = json.loads(answer.splitlines()[-1])

@@ -61,6 +61,7 @@ assert b'{"done":' in fetch(node.api + "/v1/statements", b'{"collections":["cour
                             {"Authorization": f"Bearer {node.api_key()}", "Content-Type": "application/json"})[1]
 proposal = request_design(node, node.api_key(), {"title": "tools"}, b"id,maker\nT1,Kern\n")["proposal"]
 assert request_design(node, node.api_key(), {"source": proposal["source"]})["compiled"]["draft"]["functions"]
+assert request_design(node, node.api_key(), {"member": "m", "schema": {"type": "integer"}, "cells": ["x"]})["cells"]
 fetch_torrent(node.api + "/v1/torrents/blocks.torrent")
 node.get("/v1/proofs?record=students/S001&record=students/S002&at=1")
 node.get("/v1/state/wallets")

@@ -52,6 +52,10 @@ assert "keep history 6 years {" in house and 'sign seen "Seen" by reviewer, lock
 for expected in ("the collection rooms.", "rent: private decimal(3);", "the cell in row 3 does not fit the type int.",
                  "The column id is not the key, because row 3 has no valid value."):
     assert expected in shown, shown
+CSV.write_text("Guest,Came\nAnn,2027-03-01 13:45\nAnn,2027-03-01 13:45\n")
+assert "Pass --protocol-version 3 for a running number" in propose("--yes", file=CSV, code=2)
+shown = propose("visits", "--protocol-version", "3", "--yes", file=CSV)
+assert "PUBLIC  key no: number" in shown and "came: private time;" in shown, shown
 CSV.write_text("ID,Name,\n1,Hall,x\n2,Shed,x\n")
 assert "Every row of rooms is faulty, so nothing was written. Row 2: " in propose("--yes", file=CSV, code=2)
 CSV.write_text("".join(",".join(f"{row}{column}" for column in range(66)) + "\n" for row in "ab"))
@@ -83,6 +87,8 @@ draft = request_design(node, key, {"source": source, "edits": [rename]})["compil
 assert not draft["obstacles"] and any("brand" in sentence for sentence in draft["sentences"]), draft["sentences"]
 answer = request_design(node, key, {"source": source, "edits": [rename | {"member": "x"}]})
 assert answer["refusal"]["code"] == "no_member"
+for cells, status in ({"schema": {"type": "saw"}, "cells": []}, 400), ({"schema": {}, "cells": ["x" * (5 << 20)]}, 413):
+    assert request_design(node, key, {"member": "m"} | cells)["status"] == status
 breaking = source.replace("version 1", "version 2").replace("    maker:", "    room: int;\n    maker:")
 assert "room" in " ".join(request_design(node, key, {"source": breaking})["compiled"]["draft"]["obstacles"])
 [error] = request_design(node, key, {"source": source.replace("private date", "private dat")})["compiled"]["errors"]

@@ -105,6 +105,7 @@ export function DesignStep(props: Props): JSX.Element {
   const {name, bytes} = props.file;
   const [choices, setChoices] = useState<Choices>({title: name.replace(/\.[^.]*$/, ""),
     role: "clerk", sheets: [], utc_offset: -new Date().getTimezoneOffset(),
+    number_label: t.designer.numberLabel,
     ...hasProtocol3() && {history: true, history_years: 0, erase_role: "admin"}});
   const answer = useAnswer(choices, async (signal): Promise<Design> => {
     const proposal = await propose(bytes, choices, signal);

@@ -46,6 +46,7 @@ std::string write_proposed_column(const design::ProposedColumn& column) {
             fmt::format("\n            {} in row {}, {}", is_text ? "It is a text, because" : "But",
                         doubt->row, doubt->remark.message);
     }
+    if (column.formula) text += "\n            " + column.formula->message;
     return text;
 }
 
@@ -87,6 +88,10 @@ class ProposalCommand {
         choices_.utc_offset = find_utc_offset();
         choices_.audit = choose_audit(options);
         choices_.encoding = options.encoding;
+        // Without the option, scripts get the source that earlier releases wrote.
+        choices_.has_protocol_3 = options.protocol_version == 3;
+        if (!options.numbered.empty() && !choices_.has_protocol_3)
+            throw UsageError{"--number needs --protocol-version 3."};
         choices_.other_sheets = {.header_row = static_cast<int>(options.header_row.value_or(0)),
                                  .date_order = options.date_order,
                                  .decimal_mark = options.decimal_mark};
@@ -145,9 +150,12 @@ class ProposalCommand {
             throw UsageError{fmt::format(
                 "{} {}. Name it as the proposal does, with its collection: COLLECTION.MEMBER.",
                 found.empty() ? "The file has no column" : "Several columns are called", given)};
-        const auto& name = surveys_[found[0].first].name;
-        return choices_.sheets.try_emplace(name, choices_.other_sheets)
-            .first->second.columns[found[0].second];
+        return choose_sheet(found[0].first).columns[found[0].second];
+    }
+
+    design::SheetChoices& choose_sheet(std::size_t index) {
+        return choices_.sheets.try_emplace(surveys_[index].name, choices_.other_sheets)
+            .first->second;
     }
 
     void apply_column_options() {
@@ -155,6 +163,14 @@ class ProposalCommand {
         for (const auto& given : options_.private_columns) choose(given).is_public = false;
         for (const auto& given : options_.keys) choose(given).is_key = true;
         for (const auto& given : options_.omitted) choose(given).is_left_out = true;
+        for (const auto& given : options_.numbered) {
+            const auto sheet =
+                std::ranges::find(proposal_.sheets, given, &design::ProposedSheet::collection);
+            if (given.empty() || sheet == proposal_.sheets.end())
+                throw UsageError{"The proposal has no collection " + given + ". Correct --number."};
+            choose_sheet(static_cast<std::size_t>(sheet - proposal_.sheets.begin())).has_number =
+                true;
+        }
         for (const auto& given : options_.types) {
             const auto equals = given.rfind('=');
             if (equals == std::string::npos)
@@ -224,12 +240,13 @@ class ProposalCommand {
             throw UsageError{
                 fmt::format("Every row of {} is faulty, so nothing was written. Row {}: {}",
                             sheet.label, fault->row, fault->remark.message)};
-        if (sheet.key.empty())
+        if (sheet.key.empty() && !sheet.number)
             throw UsageError{fmt::format(
-                "No columns tell the rows of {} apart, so it has no key.{} Add a column that gives "
-                "each row its own number, or name each column of a longer key with --key. If the "
-                "sheet is no table, "
-                "choose the others with --sheet.",
+                "No columns tell the rows of {} apart, so it has no key.{} Pass --protocol-version "
+                "3 "
+                "for a running number, add a column that gives each row its own number, or name "
+                "each column of a longer key with --key. If the sheet is no table, choose the "
+                "others with --sheet.",
                 sheet.label, write_key_fault(sheet))};
     }
 
@@ -249,6 +266,7 @@ class ProposalCommand {
         const auto& survey = surveys_[index];
         print(fmt::format("{}: {} rows below row {} become the collection {}.", sheet.label,
                           survey.rows, survey.header_row, sheet.collection));
+        if (sheet.number) print(write_proposed_column({*sheet.number}));
         for (const auto& column : sheet.columns)
             if (!column.is_left_out) print(write_proposed_column(column));
         if (sheet.key_faults.count > 0) print(' ' + write_key_fault(sheet));
@@ -271,6 +289,9 @@ class ProposalCommand {
         else if (std::ranges::any_of(proposal_.sheets, &design::ProposedSheet::has_private_members))
             print(
                 "Nodes delete replaced private values. To keep them for an audit, pass --history.");
+        if (!options_.protocol_version)
+            print("For running numbers, formulas and times of day, pass --protocol-version 3 if "
+                  "the network has this version.");
         if (options_.yes) return;
         require_yes("Write " + path + " with these public columns?", "nothing was written");
     }

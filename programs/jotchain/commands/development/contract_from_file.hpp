@@ -19,11 +19,13 @@ struct ProposalOptions {
     std::vector<std::string> keys;
     std::vector<std::string> types;
     std::vector<std::string> omitted;
+    std::vector<std::string> numbered;
     std::string encoding;
     std::string date_order;
     std::string decimal_mark;
     std::optional<std::int64_t> header_row;
     std::optional<std::int64_t> history_years;
+    std::optional<std::int64_t> protocol_version;
     bool keeps_history = false;
     design::AuditChoices audit;  // the two options above and `sign_off` complete it
     design::SignOffChoices sign_off;

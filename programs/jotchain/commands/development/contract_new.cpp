@@ -91,8 +91,12 @@ void add_contract_new(cli::CommandLine& line) {
     command.add_list("--key COLUMN", from.keys, "column that is the key, or a part of it");
     command.add_list(
         "--type COLUMN=TYPE", from.types,
-        "string, text, int, decimal, decimal(N), date, bool, choice or ref:COLLECTION");
+        "string, text, int, decimal, decimal(N), date, time, bool, choice or ref:COLLECTION");
     command.add_list("--omit COLUMN", from.omitted, "column to leave out");
+    command.add_number("--protocol-version NUMBER", from.protocol_version, {2, 3},
+                       "of the network; 3 adds running numbers, formulas and times (default: 2)");
+    command.add_list("--number COLLECTION", from.numbered,
+                     "collection whose key is a running number, although a column could be one");
     command.add_text("--role NAME", from.role, "role that may write (default: clerk)");
     command.add_flag("--history", from.keeps_history,
                      "keep earlier private values until they are erased");

@@ -1,0 +1,195 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "design/conversion.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "client/argument_fields.hpp"
+#include "client/errors.hpp"
+#include "design/corrections.hpp"
+#include "design/file_survey.hpp"
+#include "design/member_uses.hpp"
+#include "design/source_edits.hpp"
+#include "lang/compiler.hpp"
+#include "tables/field_reader.hpp"
+#include "text/normal_form.hpp"
+
+namespace design {
+
+using base::Json;
+
+namespace {
+
+bool has_same_type(const Member& old, const Member& next) {
+    return old.kind == next.kind && (old.kind != Kind::decimal || old.decimals == next.decimals);
+}
+
+bool is_convertible(const Member& old, const Member& next) {
+    const auto is_one_of = [](Kind kind, std::initializer_list<Kind> kinds) {
+        return std::ranges::count(kinds, kind) > 0;
+    };
+    if (old.is_private && !next.is_private && !is_one_of(next.kind, {Kind::choice, Kind::ref}))
+        return false;
+    if (has_same_type(old, next))
+        return !old.is_private && next.is_private && !is_one_of(old.kind, {Kind::ref, Kind::file});
+    if (is_one_of(old.kind, {Kind::integer, Kind::decimal}))
+        return next.kind == Kind::decimal && next.decimals > old.decimals;
+    return is_one_of(old.kind, {Kind::string, Kind::text, Kind::choice}) &&
+           is_one_of(next.kind, {Kind::choice, Kind::integer, Kind::decimal, Kind::date,
+                                 Kind::boolean, Kind::ref});
+}
+
+void require_changeable(EditedCollection& edited, const Member& old, const Member& next) {
+    const auto& declared = edited.declared();
+    const auto& rules = edited.find_rules(old.name);
+    if (rules.is_key || rules.is_initial ||
+        find_formula(edited.text(), edited.find_member(old.name)).first != 0)
+        refuse("fixed_type", "The type of a key, a computed or an `initial` member cannot change.");
+    if (std::ranges::any_of(declared.members, [](auto& one) { return !one.successor.empty(); }))
+        refuse("conversion_open",
+               "Another type in this collection is changing. Finish that first.");
+    if (!is_convertible(old, next))
+        refuse("bad_conversion", "A text can become a choice, a number, a date, a truth value or a "
+                                 "reference. A number can get more decimals, and a public value "
+                                 "can become private.");
+    const auto update = std::ranges::find(declared.rights, "update", &lang::Right::verb);
+    const auto names_member = [&](const lang::Token& token) {
+        return token.kind == lang::Token::Kind::name &&
+               std::ranges::count(declared.members, token.text, &lang::MemberRules::name) > 0;
+    };
+    if (update == declared.rights.end() ||
+        (update->condition && std::ranges::any_of(update->condition->tokens, names_member)))
+        refuse("no_update", "The register does not let users correct every record, so they could "
+                            "not all be converted.");
+}
+
+/// Returns the type of a simple member as the source has it, without `private`.
+std::string spell_plain_type(const SourceText& text, TokenRange member) {
+    const auto end_of = [&](std::size_t word) {
+        return text.is(word + 1, "(") ? text.find_partner(word + 1) : word;
+    };
+    auto first = text.find(member, ":") + 1;
+    if (text.is(first, "private")) first = end_of(first) + 1;
+    return text.spell({first, end_of(first)});
+}
+
+/// A member with a default keeps it, because old records can lack the member.
+std::string write_frozen_member(const Member& old, const std::string& type,
+                                const lang::MemberRules& rules, const std::string& successor) {
+    return fmt::format("{}{}: {}{}{}{}{} replaced by {} label {};", old.name,
+                       rules.value ? "" : "?", old.is_private ? "private" + old.readers + ' ' : "",
+                       type, rules.is_unique && !rules.value ? " unique" : "",
+                       rules.value ? " initial " + rules.value_source : "",
+                       rules.former_names.empty()
+                           ? ""
+                           : fmt::format(" was {}", fmt::join(rules.former_names, ", ")),
+                       successor, base::quote_json(old.label));
+}
+
+/// Moves the labels to the new member.  Returns the one that its declaration needs, if any.
+std::string move_labels(EditedCollection& edited, const Member& old, const Member& next) {
+    auto& text = edited.text();
+    auto label = old.name;
+    std::ranges::replace(label, '_', ' ');
+    if (label[0] >= 'a') label[0] = static_cast<char>(label[0] - 'a' + 'A');
+    if (const auto rule = edited.find_label(edited.find_member(old.name)))
+        label = text.at(rule + 1).text;
+    for (const auto& [entry, language] : edited.list_labels(old.name)) {
+        const bool is_of_choice = text.is(entry.first + 3, ".");
+        if (is_of_choice && next.kind != Kind::choice) continue;
+        text.replace(entry.first + 2, next.name);
+        if (!is_of_choice && language.empty()) label.clear();
+    }
+    return label;
+}
+
+/// The compiler finds each use that has not followed, and each one that does not suit the new type.
+void require_finishable(const std::string& source, const Edit& edit) {
+    const auto last =
+        correct_source(apply_edit(source, {Edit::Verb::remove, edit.collection, edit.member}));
+    const auto compiled = lang::compile(last.source);
+    if (compiled) return;
+    std::vector<std::string> lines;
+    for (const auto& error : compiled.error())
+        if (auto line = text::clean(lang::line_of(last.source, error.position.line));
+            std::ranges::count(lines, line) == 0)
+            lines.push_back(std::move(line));
+    throw tables::ImportError{
+        {"member_used",
+         fmt::format("These lines cannot follow the change, so remove or change them first: {}",
+                     fmt::join(lines, " ")),
+         Json::object({{"lines", Json::Array(lines.begin(), lines.end())}})}};
+}
+
+}  // namespace
+
+std::string begin_conversion(EditedCollection& edited, const Edit& edit) {
+    auto& text = edited.text();
+    auto old = edited.describe(edit.member.name);
+    auto next = edit.member;
+    require_changeable(edited, old, next);
+    const auto item = edited.find_member(old.name);
+    const auto& rules = edited.find_rules(old.name);
+    const auto old_type = spell_plain_type(text, item);
+    const bool keeps_type = has_same_type(old, next);
+    if (keeps_type) next.choices = old.choices;
+    edited.prepare_member(next);
+    old.readers = next.readers;
+    old.label = require_label(edit.member.label);
+    next.name = edited.list_used_names().add(old.name, edited.declared().singular);
+    next.label = move_labels(edited, old, next);
+
+    text.replace(item, fmt::format("{}?: {}{}{}{};", next.name,
+                                   next.is_private ? "private" + next.readers + ' ' : "",
+                                   keeps_type ? old_type : write_member_type(next),
+                                   rules.is_unique && !next.is_private ? " unique" : "",
+                                   write_label(next.name, next.label)));
+    text.add_after(item, write_frozen_member(old, old_type, rules, next.name));
+    // A new member must be optional, so a check takes over.
+    if (!old.is_optional)
+        text.add_after(edited.list_members().back(),
+                       fmt::format("check exists({}), {};", next.name,
+                                   base::quote_json(require_label(edit.value))));
+    edited.replace_in_title(old.name, '{' + next.name + '}');
+    rename_uses(text, {edit.collection, edited.declared().singular, old.name, next.name, false});
+    auto source = text.finish();
+    require_finishable(source, edit);
+    return source;
+}
+
+CheckedCells check_cells(const std::string& name, const Json& schema,
+                         std::span<const std::string> cells, const Spellings& spellings) {
+    auto properties = Json::object();
+    properties.set(name, schema);
+    const client::ArgumentFields fields{"convert",
+                                        Json::object({{"additionalProperties", false},
+                                                      {"properties", std::move(properties)},
+                                                      {"required", Json::Array{}},
+                                                      {"type", "object"}})};
+    if (fields.fields().size() != 1) throw client::RefusedError{"The schema has no simple type."};
+    const auto& field = fields.fields().front();
+    tables::FieldReader reader{field,
+                               {.header = {},
+                                .date_order = spellings.date_order,
+                                .decimal_mark = spellings.decimal_mark,
+                                .today = tables::write_today()}};
+    for (const auto& cell : cells) reader.survey({cell, cell});
+    if (auto question = reader.finish_survey()) return {{std::move(*question)}, {}};
+    CheckedCells checked;
+    for (std::size_t index = 0; index < cells.size(); ++index) {
+        std::vector<tables::Remark> warnings;
+        const auto value = reader.read({cells[index], cells[index]}, warnings);
+        if (!value)
+            checked.remarks.push_back({index, value.error(), true});
+        else if (!field.parse(text::clean(*value)))
+            checked.remarks.push_back(
+                {index, reader.make_remark("invalid", "must be " + field.describe() + '.'), true});
+        else if (!warnings.empty() && !reader.is_text())
+            checked.remarks.push_back({index, std::move(warnings.front())});
+    }
+    return checked;
+}
+
+}  // namespace design

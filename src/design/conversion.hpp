@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+// Changes the type of a member.  Stored records cannot get another type, so this takes two
+// versions:
+//
+// 1. A new member takes the label, the place, the title, the views and the checks of the old one.
+//    The old one gets `replaced by`, so nobody can give it another value.
+// 2. The page converts the records.  The description tells any browser what is left to do.
+// 3. The edit `remove` takes the old member away.
+#pragma once
+#include <cstddef>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "base/json.hpp"
+#include "design/column_survey.hpp"
+#include "design/edit.hpp"
+#include "design/edited_collection.hpp"
+
+namespace design {
+
+/// Returns the source for the first step.  `edit.member` has the old name, the new type, and the
+/// label for the old member.  `edit.value` is the message for a record that lacks a required value.
+/// Throws tables::ImportError, also if the last step would not compile.
+std::string begin_conversion(EditedCollection& edited, const Edit& edit);
+
+struct CellRemark {
+    std::size_t index = 0;
+    tables::Remark remark;
+    bool is_fault = false;  // otherwise it is a warning
+};
+
+struct CheckedCells {
+    std::vector<tables::Question> questions;
+    std::vector<CellRemark> remarks;  // none while a question is open
+};
+
+/// Reads texts as an import into a member with this name and schema would, which need not exist
+/// yet.  Throws client::RefusedError if the schema is invalid.
+CheckedCells check_cells(const std::string& name, const base::Json& schema,
+                         std::span<const std::string> cells, const Spellings& spellings);
+
+}  // namespace design

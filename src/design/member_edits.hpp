@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+// The edits of members.  All throw tables::ImportError.
+#pragma once
+#include <string>
+
+#include "design/edit.hpp"
+#include "design/edited_collection.hpp"
+
+namespace design {
+
+void rename_member(EditedCollection& edited, const Edit& edit);
+void add_member(EditedCollection& edited, const Edit& edit);
+/// The member also leaves the title, the labels and the columns of views.
+void remove_member(EditedCollection& edited, const std::string& name);
+void add_choices(EditedCollection& edited, const Member& member);
+/// It compiles the source, which tells the types of computed members.
+void set_formula(EditedCollection& edited, const Edit& edit, const std::string& source);
+
+}  // namespace design

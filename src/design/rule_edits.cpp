@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "design/rule_edits.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <cstdlib>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "design/file_survey.hpp"
+#include "design/member_uses.hpp"
+#include "design/proposed_source.hpp"
+#include "lang/cursor.hpp"
+#include "lang/registers/parse_register.hpp"
+
+namespace design {
+
+namespace {
+
+[[noreturn]] void refuse_comparison(const Comparison& comparison) {
+    refuse("bad_condition", "The condition for " + comparison.member + " is incomplete.");
+}
+
+Member describe_compared(const EditedCollection& edited, const std::string& name) {
+    auto member = edited.describe(name);
+    if (member.is_private)
+        refuse("private_condition", "A source is public, so no condition can name the private "
+                                    "member " +
+                                        name + '.');
+    return member;
+}
+
+std::string write_operand(const EditedCollection& edited, const Member& member,
+                          const Comparison& comparison) {
+    const auto& [name, relation, values, variable, days, other] = comparison;
+    if (!other.empty()) return describe_compared(edited, other).name;
+    if (variable == "today" && days != 0)
+        return fmt::format("today {} {} days", days < 0 ? '-' : '+', std::abs(days));
+    if (variable == "today" || variable == "caller" || variable == "organisation") return variable;
+    if (values.empty() || (values.size() > 1 && relation != "in")) refuse_comparison(comparison);
+    auto literals = values;
+    for (auto& literal : literals) literal = write_literal(member, literal);
+    return relation == "in" ? fmt::format("[{}]", fmt::join(literals, ", ")) : literals[0];
+}
+
+std::string write_comparisons(const EditedCollection& edited, const Edit& edit) {
+    constexpr std::array<std::pair<std::string_view, std::string_view>, 7> kSigns{{{"eq", "=="},
+                                                                                   {"ne", "!="},
+                                                                                   {"lt", "<"},
+                                                                                   {"le", "<="},
+                                                                                   {"gt", ">"},
+                                                                                   {"ge", ">="},
+                                                                                   {"in", "in"}}};
+    std::vector<std::string> terms;
+    for (const auto& one : edit.conditions) {
+        const auto member = describe_compared(edited, one.member);
+        const auto* sign =
+            std::ranges::find(kSigns, one.relation, &decltype(kSigns)::value_type::first);
+        if (one.relation == "empty" || one.relation == "not_empty")
+            terms.push_back(
+                fmt::format("{}exists({})", one.relation == "empty" ? "!" : "", member.name));
+        else if (sign != kSigns.end())
+            terms.push_back(fmt::format("{} {} {}", member.name, sign->second,
+                                        write_operand(edited, member, one)));
+        else
+            refuse_comparison(one);
+    }
+    return fmt::format("{}", fmt::join(terms, " && "));
+}
+
+std::string write_view_options(const EditedCollection& edited, const ViewChoices& view) {
+    std::string text;
+    if (const std::size_t sign = view.sort.starts_with('-') ? 1 : 0; !view.sort.empty())
+        text += " sort " + view.sort.substr(0, sign) + edited.describe(view.sort.substr(sign)).name;
+    const auto period = view.group.substr(0, view.group.find(':') + 1);
+    if (period == "month:" || period == "year:")
+        text += fmt::format(" group {}({})", period.substr(0, period.size() - 1),
+                            edited.describe(view.group.substr(period.size())).name);
+    else if (!view.group.empty())
+        text += " group " + edited.describe(view.group).name;
+    for (const char* word = " show "; const auto& column : view.columns)
+        text += std::exchange(word, ", ") + edited.describe(column).name;
+    return text;
+}
+
+/// Adds a declaration after the last one of these kinds.
+void add_declaration(SourceText& text, std::initializer_list<std::string_view> after,
+                     const std::string& declaration) {
+    TokenRange last;
+    for (const auto one : text.list_declarations())
+        if (std::ranges::any_of(after, [&](auto word) { return text.is(one.first, word); }))
+            last = one;
+    text.add_after(last, text.is(last.first, "view") ? declaration : '\n' + declaration);
+}
+
+}  // namespace
+
+void declare_check(EditedCollection& edited, const Edit& edit) {
+    if (edit.conditions.empty()) refuse("bad_condition", "A check needs a condition.");
+    const auto message = make_label(edit.value);
+    edited.text().add_after(edited.list_members().back(),
+                            fmt::format("check {}{};", write_comparisons(edited, edit),
+                                        message.empty() ? "" : ", " + base::quote_json(message)));
+}
+
+void delete_check(EditedCollection& edited, const std::string& condition) {
+    auto& text = edited.text();
+    for (const auto& check : edited.declared().checks)
+        for (const auto item : edited.list_items())
+            if (text.at(item.first + 1).position == check.tokens.front().position &&
+                lang::spell(check.tokens) == condition)
+                return text.remove(item);
+    refuse("no_check", "The collection has no such check.");
+}
+
+void declare_sign_off(EditedCollection& edited, const SignOffChoices& sign_off) {
+    check_sign_off(sign_off);
+    auto names = edited.list_used_names();
+    edited.text().add_after(edited.list_items().back(),
+                            write_sign_off(name_sign_off(sign_off, names), sign_off));
+}
+
+void declare_view(EditedCollection& edited, const Edit& edit) {
+    const auto name = require_label(edit.value);
+    if (std::ranges::count(edited.file().views, name, &lang::View::name) > 0)
+        refuse("view_taken", "Another view is called " + name + ". Choose another name.");
+    const auto conditions = write_comparisons(edited, edit);
+    add_declaration(edited.text(), {"collection", "view"},
+                    fmt::format("view {}{} = {}{}{};", base::quote_json(name),
+                                edit.view.needs_attention ? " attention" : "", edit.collection,
+                                conditions.empty() ? "" : " where " + conditions,
+                                write_view_options(edited, edit.view)));
+}
+
+void delete_view(EditedCollection& edited, const std::string& name) {
+    auto& text = edited.text();
+    if (std::ranges::count(edited.file().views, name, &lang::View::name) == 0)
+        refuse("no_view", "The source has no such view.");
+    const auto is_name = [&](std::size_t index) {
+        return text.at(index).kind == lang::Token::Kind::text && text.at(index).text == name;
+    };
+    for (const auto declaration : text.list_declarations()) {
+        if (text.is(declaration.first, "view") && is_name(declaration.first + 1))
+            text.remove(declaration);
+        if (text.is(declaration.first, "labels"))
+            for (const auto item : text.list_items(declaration))
+                if (is_name(item.first)) text.remove(item);
+    }
+}
+
+void declare_collection(EditedCollection& model, const Edit& edit) {
+    const auto& file = model.file();
+    Names names = reserve_collection_names(file.name);
+    Names singulars;
+    // A parameter cannot have the name of a collection.
+    for (const auto& type : file.types) {
+        names.reserve(type.name);
+        for (const auto& member : type.members) names.reserve(member.name);
+    }
+    for (const auto& function : file.functions)
+        for (const auto& parameter : function.parameters) names.reserve(parameter.name);
+    for (const auto& other : file.collections) {
+        names.reserve(other.name);
+        if (other.declared) singulars.reserve(other.declared->singular);
+    }
+    ProposedSheet sheet{.label = require_label(edit.value), .columns = {{edit.member}}};
+    sheet.collection = names.add(sheet.label, "list");
+    sheet.singular = singulars.add(lang::guess_singular(sheet.collection), "list");
+    sheet.is_owned = model.collection().is_owned;
+    Names members;
+    members.reserve(sheet.collection);
+    for (const auto& other : file.collections) members.reserve(other.name);
+    auto& first = sheet.columns[0].member;
+    first = {.label = require_label(first.label), .is_private = first.is_private};
+    first.name = members.add(first.label, sheet.singular);
+    if (sheet.is_owned) first.readers = "(owner)";
+    sheet.number = {
+        .label = require_label(edit.number_label), .kind = Kind::number, .is_key = true};
+    sheet.number->name = members.add(sheet.number->label, sheet.singular);
+
+    Choices choices{.role = "admin"};
+    const auto& declared = model.declared();
+    choices.audit.keeps_history = declared.history.has_value();
+    choices.audit.years = declared.history ? declared.history->years : 0;
+    for (const auto& right : declared.rights) {
+        if (right.roles.empty() || right.for_any_owner) continue;
+        const auto roles = fmt::format("{}", fmt::join(right.roles, ", "));
+        if (right.verb == "create") choices.role = roles;
+        if (right.verb == "erase") choices.audit.erase_role = roles;
+        if (right.verb == "update") choices.audit.needs_reasons = right.needs_reason;
+    }
+    add_declaration(model.text(), {"collection"}, write_collection(sheet, choices));
+}
+
+}  // namespace design

@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+// The edits of checks, sign-offs, views and collections.  All throw tables::ImportError.
+//
+// A source is public, so no condition can name a private member.
+#pragma once
+#include <string>
+
+#include "design/edit.hpp"
+#include "design/edited_collection.hpp"
+
+namespace design {
+
+void declare_check(EditedCollection& edited, const Edit& edit);
+void delete_check(EditedCollection& edited, const std::string& condition);
+void declare_sign_off(EditedCollection& edited, const SignOffChoices& sign_off);
+void declare_view(EditedCollection& edited, const Edit& edit);
+void delete_view(EditedCollection& edited, const std::string& name);
+/// The new collection has a running number.  It follows `model` in its roles, owners and history.
+void declare_collection(EditedCollection& model, const Edit& edit);
+
+}  // namespace design

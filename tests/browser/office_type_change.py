@@ -1,0 +1,145 @@
+"""An admin makes a register of a workbook without a key, extends it, and changes two types with the keyboard alone.
+One change waits for another owner.  The other one waits twice for a second admin, and continues in another browser."""
+import datetime
+
+from browser import designer
+from browser.devtools import Browser
+from browser.keyboard import KeyboardPage
+from browser.office import ANNA, INES, IVO, Page, create_office
+from harness import FOLDER, wait_for
+from laboratories import register_contract, sign_in
+from workbook_files import Formula, write_xlsx
+
+PROOFS = [("Zoë", datetime.date(2027, 1, 31), "Halle"), ("Tom", datetime.date(2027, 3, 1), "Werkstatt"),
+          ("Zoë", datetime.date(2027, 3, 1), "Hale"), ("Tom", datetime.date(2027, 5, 4), "Halle")]
+WORKBOOK = write_xlsx(FOLDER / "Schulung.xlsx", {"Nachweise": ["Person;Datum;Gültig bis;Ort", *[
+    [person, day, Formula(f"EDATE(B{row},12)", day.replace(year=2028)), place]
+    for row, (person, day, place) in enumerate(PROOFS, 2)]]})
+YARD = """contract yard version 1;
+collection piles owned { key id: string(1..9); weight?: string(1..20); create, update by clerk with reason; }
+"""
+
+node = create_office("Works", *IVO.registration("miner"), template="none", closed=True).start("--alone", "--api-rate", 0)
+register_contract(node, YARD)
+anna = sign_in(node, ANNA)
+anna.submit_and_follow(*[
+    {"action": "organisation.create", "id": name.lower(), "name": name, "roles": ["clerk"],
+     "token": manager.registration_request(manager.name, node.network, organisation=name.lower(), post="first_manager")}
+    for name, manager in [("Alpha", ANNA), ("Beta", INES)]])
+for person, piles in (ANNA, {"A1": "12,5", "A2": "viel"}), (INES, {"B1": "7", "B2": "?"}):
+    sign_in(node, person).submit_and_follow(
+        {"action": "staff.set_roles", "wallet": person.id, "give": ["clerk"], "take": []},
+        *[{"action": "create_pile", "record": {"id": key, "weight": weight}} for key, weight in piles.items()])
+browser = Browser()
+
+
+def open_in_german(within: Browser) -> KeyboardPage:
+    page = KeyboardPage(within, node)
+    page.sign_in(ANNA)
+    page.go("#settings")
+    page.click("Deutsch")
+    page.see("Neues Register")
+    return page
+
+
+def approve() -> None:
+    [change] = wait_for("the change", lambda: anna.request("/v1/attention")["changes"])
+    sign_in(node, IVO).submit_and_follow({"action": "approve_change", "change": change["id"]})
+
+
+def list_values(collection: str, member: str) -> list[object]:
+    return [row["value"].get(member) for row in anna.records(collection)]
+
+
+def make_register() -> None:
+    designer.design_register(admin, WORKBOOK, {"Nachweise": ["Datum"]})
+    admin.see("=EDATE(B2,12) wird bei jeder Änderung berechnet.")
+    admin.see("Nachweise: Nr., Datum, Gültig bis", ".sentences")
+    admin.check_accessibility("designer_formula")
+    designer.create_register(admin)
+    assert list_values("nachweise", "gultig_bis") == [f"2028-{day:%m-%d}" for _, day, _ in PROOFS]
+
+
+def extend_register() -> None:
+    admin.click("Register ändern")
+    admin.click("Berechnete Spalte hinzufügen")
+    admin.fill("Name der Spalte", "Erinnerung")
+    admin.fill("Spalte", "Gültig bis")
+    admin.fill("Rechnung", "minus Tage oder Datum")
+    admin.fill("Zahl", 30)
+    admin.click("Ansicht hinzufügen")
+    admin.fill("Name der Ansicht", "Läuft ab")
+    admin.click("Ihre Einträge brauchen Aufmerksamkeit")
+    admin.fill("Plus Tage", 60)
+    admin.fill("Gruppen", "Gültig bis, nach Monat")
+    admin.click("Abzeichnung hinzufügen")
+    admin.click("Liste hinzufügen")
+    admin.fill("Name der Liste", "Räume")
+    admin.see("Der Vertrag erhält die Sammlung raume.")
+    admin.check_accessibility("designer_additions")
+    designer.apply_changes(admin)
+    admin.see("4 Einträge in Nachweise sind neu berechnet.")
+    assert list_values("nachweise", "erinnerung")[0] == "2028-01-01"
+    admin.see("Läuft ab", "nav")
+
+
+def convert_with_another_owner() -> None:
+    admin.go("#design/yard")
+    designer.choose_type(admin, "Weight", "Dezimalzahl")
+    admin.see("1 Eintrag passt nicht.")
+    designer.correct_values(admin, {"viel": "3,25"})
+    admin.see("Alle 2 Werte passen.")
+    admin.click("Ich habe das gelesen")
+    admin.click("Typ ändern")
+    admin.see("Einträge, die auf andere warten: 2. Sie gehören Beta.")
+    admin.run("localStorage.removeItem('language')")
+    other = Page(browser, node)
+    other.sign_in(INES)
+    other.go("#records/piles")
+    other.click("Continue the change")
+    designer.correct_values(other, {"?": ""})
+    other.see("Stays empty")
+    other.check_accessibility("designer_other_owner")
+    other.click("Convert 2 records")
+    other.see("An admin now removes the old column")
+    admin.click("Alte Spalte entfernen")
+    admin.see("Der Typ ist geändert.")
+    assert list_values("piles", "weight_2") == ["12.50", "3.25", "7.00", None]
+    assert list_values("piles", "weight") == [None] * 4
+
+
+def convert_with_approvals() -> None:
+    anna.submit_and_follow({"action": "set_roles", "wallet": IVO.id, "give": ["admin"], "take": []})
+    admin.go("#design/schulung")
+    designer.choose_type(admin, "Ort", "Auswahl", ["Halle", "Werkstatt"])
+    admin.click("Öffentlich")
+    admin.see("Dieser Wert steht nicht zur Auswahl.")
+    admin.see("Die privaten Werte dieser Spalte werden dauerhaft öffentlich.")
+    admin.check_accessibility("designer_misfits")
+    designer.correct_values(admin, {"Hale": "Halle"})
+    designer.confirm_type(admin, needs_approval=True)
+    admin.see("Die Änderung geht hier weiter")
+    assert "Hale" not in admin.run("JSON.stringify(localStorage) + location.href")
+    browser.close()
+    approve()
+
+    later = open_in_german(Browser())
+    later.go("#records/nachweise")
+    later.click("Änderung fortsetzen")
+    designer.correct_values(later, {"Hale": "Halle"})
+    later.click("4 Einträge umwandeln")
+    later.see("Die Änderung geht hier weiter")
+    later.check_accessibility("designer_last_step")
+    assert list_values("nachweise", "ort") == [[]] * 4, "The old private values are erased before their member goes."
+    approve()
+    later.see("Der Typ ist geändert.")
+    assert list_values("nachweise", "ort_2") == ["Halle", "Werkstatt", "Halle", "Halle"]
+    later.click("Einträge anzeigen")
+    later.see("Person Datum Gültig bis Ort Erinnerung", "thead")
+
+
+admin = open_in_german(browser)
+make_register()
+extend_register()
+convert_with_another_owner()
+convert_with_approvals()

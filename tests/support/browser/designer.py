@@ -1,0 +1,73 @@
+"""Uses *New register* and *Change the register* as an admin does, in English or in German.
+
+The functions need only `click`, `fill` and `see` of the page, so a `KeyboardPage` does the same without a mouse."""
+import pathlib
+from collections.abc import Mapping, Sequence
+
+from browser.office import Page
+
+GERMAN = {
+    "New register": "Neues Register",
+    "Public": "Öffentlich",
+    "These columns may be public permanently": "Diese Spalten dürfen dauerhaft öffentlich sein",
+    "Create and import": "Anlegen und importieren",
+    "The register is ready.": "Das Register ist fertig.",
+    "Change the register": "Register ändern",
+    "Apply the change": "Änderung übernehmen",
+    "Propose the change": "Änderung vorschlagen",
+    "The register is changed.": "Das Register ist geändert.",
+    "Change the type": "Typ ändern",
+    "New type": "Neuer Typ",
+    "Choices": "Auswahl, ein Wert",
+    "New value": "Neuer Wert",
+    "I have read this": "Ich habe das gelesen",
+    "The type is changed.": "Der Typ ist geändert.",
+}
+
+
+def say(page: Page, text: str) -> str:
+    return GERMAN[text] if page.run("document.documentElement.lang") == "de" else text
+
+
+def design_register(page: Page, workbook: pathlib.Path, public: Mapping[str, Sequence[str]]) -> None:
+    """Chooses the file, and makes these columns of each sheet public."""
+    page.click(say(page, "New register"))
+    page.choose_file(workbook)
+    for sheet, columns in public.items():
+        for column in columns:
+            page.click(f"{say(page, 'Public')}: {column}", None if len(public) == 1 else sheet)
+            page.see(column, ".sentences")
+
+
+def create_register(page: Page) -> None:
+    """Confirms the design, and waits until its rows are imported.  The user must be the only admin."""
+    page.click(say(page, "These columns may be public permanently"))
+    page.click(say(page, "Create and import"))
+    page.see(say(page, "The register is ready."))
+
+
+def apply_changes(page: Page) -> None:
+    page.click(say(page, "Apply the change"))
+    page.see(say(page, "The register is changed."))
+
+
+def choose_type(page: Page, column: str, new_type: str, choices: Sequence[str] = ()) -> None:
+    """Begins on the page *Change the register*.  Without `choices`, a choice gets the most frequent values."""
+    page.click(f"{say(page, 'Change the type')}: {column}")
+    page.fill(say(page, "New type"), new_type)
+    if choices:
+        page.fill(say(page, "Choices"), "\n".join(choices))
+
+
+def correct_values(page: Page, corrections: Mapping[str, str]) -> None:
+    for old, new in corrections.items():
+        page.fill(f"{say(page, 'New value')}: {old}", new)
+
+
+def confirm_type(page: Page, *, needs_approval: bool = False) -> None:
+    """Proposes the change.  Without other admins, it also waits until the change has ended."""
+    page.see("_2", ".sentences")  # The node has named the new member, so the list to confirm is complete.
+    page.click(say(page, "I have read this"))
+    page.click(say(page, "Propose the change" if needs_approval else "Change the type"))
+    if not needs_approval:
+        page.see(say(page, "The type is changed."))
