@@ -59,7 +59,8 @@ def files_with(text):
 
 # Without --private, no private value reaches the database, although the wallet may read it.
 founder.cli("roles", "peer 2", "--give", "reads_students")
-(FOLDER / "papers.jot").write_text("contract papers; collection papers { key id: int; scan: private file; create; }")
+(FOLDER / "papers.jot").write_text("contract papers; collection papers { key id: int; scan: private file; "
+                                   'seen: time default "2028-02-29T23:30:00Z"; create; }')
 founder.cli("contract", "register", FOLDER / "papers.jot")
 founder.cli("roles", "peer 2", "--give", "reads_papers")
 founder.cli("submit", "create_paper", "id=1", f"scan=@{FOLDER / 'papers.jot'}", "--no-wait")
@@ -119,6 +120,7 @@ wait_for("the names", lambda: read_names() == {"S001": "Ada Byron", "S002": "Gra
 FILE_NAME = "SELECT scan -> 'secret' ->> 'name' FROM jotchain_{}views.papers"
 wait_for("the name of the file", lambda: server.sql(FILE_NAME.format("private_")) == "papers.jot")
 assert server.sql(FILE_NAME.format("")) == ""
+assert server.sql("SELECT seen AT TIME ZONE 'Asia/Tokyo' FROM jotchain_views.papers") == "2028-03-01 08:30:00"
 server.sql("ANALYZE")
 assert any("base" in path.parts for path in files_with("Ada Byron"))
 reader = server.open_transaction("SELECT 1")
