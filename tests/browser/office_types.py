@@ -17,7 +17,7 @@ def save_revision(revision: int) -> None:
 
 def add_in_form() -> None:
     page.go("#functions/create_delivery")
-    page.see("No is given when you save.")
+    page.see("gets its running number when you save.")
     page.see("It is calculated when you save: day + 30 days")
     for label, text in [("Day", "1.3.2027"), ("Arrived", "28.3.2027 2:30"), ("Buyer", "Sawmill"),
                         ("Driver", WEN.name), ("Price", "12.5")]:
@@ -40,6 +40,8 @@ def change_buyer() -> None:
     page.click("Correct")
     page.wait("the result of the formula", "[...document.querySelectorAll('dialog input[readonly]')]"
                                            ".some(({value}) => value.includes('31'))")
+    page.wait("the local time", "[...document.querySelectorAll('dialog input')]"
+                                ".some(({value}) => value === '2027-03-28 03:30')")
     page.fill("Buyer", "Trader")
     page.see("Sawmill can still read the private values as they were", "dialog")
     page.check_accessibility("types_correction")

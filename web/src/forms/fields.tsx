@@ -101,7 +101,7 @@ function List({draft, label}: PartProps) {
 const Members = ({draft, fixed}: {draft: Draft; fixed?: string[]}) => <>
   {draft.parts.value.map((part) => part.isAsked
     ? <Part key={part.id} draft={part} label={part.label} isFixed={fixed?.includes(part.name)}/>
-    : part.isNewKey && <p key={part.id} class="hint">{t.register.numberFollows(part.label)}</p>)}
+    : part.isNewKey && <p key={part.id} class="hint">{t.register.numberFollows}</p>)}
 </>;
 
 export function Part({draft, label, isFixed, advice}: PartProps) {

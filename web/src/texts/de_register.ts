@@ -89,7 +89,7 @@ const texts: RegisterTexts = {
       `eine Zahl wie ${example} mit höchstens ${decimals} Nachkommastelle${decimals === 1 ? "" : "n"}`,
     instant: (example) => `ein Tag mit Uhrzeit wie ${example}`,
     chooseFromList: (label) => `${label}: Wählen Sie aus der Liste.`,
-    numberFollows: (label) => `„${label}“ wird beim Speichern vergeben.`,
+    numberFollows: "Der Eintrag erhält beim Speichern seine laufende Nummer.",
     computed: (formula) => `Das wird beim Speichern berechnet: ${formula}`,
     calendar: (label) => `Kalender für ${label}`,
     defaultDay: (day) => `Bleibt das Feld leer, wird der ${day} gespeichert.`,

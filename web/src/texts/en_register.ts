@@ -90,7 +90,7 @@ const texts = {
       `a number with at most ${decimals} ${decimals === 1 ? "decimal" : "decimals"}, such as ${example}`,
     instant: (example: string): string => `a day and a time such as ${example}`,
     chooseFromList: (label: string): string => `${label}: choose one from the list.`,
-    numberFollows: (label: string): string => `${label} is given when you save.`,
+    numberFollows: "The record gets its running number when you save.",
     computed: (formula: string): string => `It is calculated when you save: ${formula}`,
     calendar: (label: string): string => `Calendar for ${label}`,
     defaultDay: (day: string): string => `If you leave it empty, ${day} is saved.`,

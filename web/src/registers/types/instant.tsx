@@ -16,9 +16,8 @@ export const formatInstant = (time: number): string => new Date(time * 1000).toL
   t.locale, {year: "numeric", month: "short", day: "numeric", hour: "2-digit", minute: "2-digit",
     second: "2-digit", timeZoneName: "longOffset"});
 
-/** The text has the offset, because a local time can occur twice in autumn. */
-function edit(stored: string): string {
-  if (!isInstant(stored)) return stored;
+/** Returns the user's local time with its offset, such as "2027-01-25 14:30:00 +01:00". */
+function writeWithOffset(stored: string): string {
   const minutes = -new Date(stored).getTimezoneOffset();
   const local = writeInstant(new Date(Date.parse(stored) + minutes * 60_000));
   const offset = writeInstant(new Date(Math.abs(minutes) * 60_000)).slice(11, 16);
@@ -32,10 +31,21 @@ function read(text: string): string {
   const time = `${parseDate(day)}T${clock.padStart(5, "0")}${seconds}`;
   const instant = isInstant(`${time}Z`) && writeInstant(new Date(time + zone));
   // The browser would move a time that the clocks skip in spring.
-  return instant && (zone || edit(instant).startsWith(time.replace("T", " "))) ? instant : text;
+  return instant && (zone || writeWithOffset(instant).startsWith(time.replace("T", " ")))
+    ? instant : text;
 }
 
-/** The stored spelling shows how the text was understood. */
+/**
+ * An offset would stay when the user changes the month.  So the text has one only for the second
+ * occurrence of a local time, in autumn.
+ */
+function edit(stored: string): string {
+  if (!isInstant(stored)) return stored;
+  const exact = writeWithOffset(stored);
+  return [exact.slice(0, 16), exact.slice(0, 19)].find((text) => read(text) === stored) ?? exact;
+}
+
+/** The new spelling shows how the text was understood. */
 function Input(props: InputProps): VNode {
   const respell = (stored = read(props.value.trim())): unknown =>
     isInstant(stored) && edit(stored) !== props.value && props.onChange(edit(stored));
