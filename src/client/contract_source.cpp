@@ -87,7 +87,11 @@ Source compile_template(std::string path, std::string_view text, lang::UtcOffset
     if (const auto line = ('\n' + source.text).find("\ncontract ");
         line != std::string::npos && text.contains("today"))
         source.text.insert(source.text.find('\n', line) + 1, offset.write_declaration());
-    source.contract = lang::compile(source.text, generation).value();
+    auto contract = lang::compile(source.text, generation);
+    if (!contract)  // the tests compile each template with the newest generation
+        throw UsageError{"The template " + source.file + " needs protocol version 3. Choose " +
+                         "another template, or that version."};
+    source.contract = std::move(*contract);
     return source;
 }
 

@@ -43,6 +43,15 @@ std::string new_home(const std::string& path) {
     return fs::absolute(path).lexically_normal().string();
 }
 
+Json::Array make_staff_actions(const std::vector<std::string>& roles, const std::string& token) {
+    const Json listed = Json::Array(roles.begin(), roles.end());
+    return {Json::object({{"action", "organisation.grant"},
+                          {"give", listed},
+                          {"organisation", DevNetwork::kOrganisation},
+                          {"take", Json::Array{}}}),
+            Json::object({{"action", "staff.add"}, {"roles", listed}, {"token", token}})};
+}
+
 }  // namespace
 
 StopSignals::StopSignals() : set_{} {
@@ -90,9 +99,14 @@ void DevNetwork::add_sample_wallets() {
         throw UsageError{"The template " + template_name_ +
                          " has no sample data. Leave out --sample, and use `jotchain import`."};
     const auto& roles = contracts_.admin_roles();
-    for (const auto& table : built_in->sample)
-        if (!table.wallet.empty() && std::ranges::count(wallets_, table.wallet, &Wallet::name) == 0)
+    for (const auto& table : built_in->sample) {
+        if (table.wallet.empty()) continue;
+        if (std::ranges::count(wallets_, table.wallet, &Wallet::name) == 0)
             add_wallet(table.wallet + '=' + join({roles.begin(), roles.end()}, ","));
+        if (!table.organisation.empty())
+            std::ranges::find(wallets_, table.wallet, &Wallet::name)->own_organisation =
+                table.organisation;
+    }
 }
 
 void DevNetwork::add_wallet(const std::string& option) {
@@ -196,18 +210,17 @@ void DevNetwork::add_staff() const {
         if (wallet.name == kFounder) continue;
         auto own = common_;
         own.wallet = wallet.name;
-        const auto token = sign_staff_token(*open_wallet(own), wallet.name, network, kOrganisation,
-                                            ledger::Post::staff);
-        Json::Array roles;
-        for (const auto& role : wallet.roles)
-            if (!ledger::is_network_role(role)) roles.emplace_back(role);
+        const bool is_staff = wallet.own_organisation.empty();
+        const auto token = sign_staff_token(
+            *open_wallet(own), wallet.name, network, is_staff ? kOrganisation : wallet.name,
+            is_staff ? ledger::Post::staff : ledger::Post::first_manager);
+        auto roles = wallet.roles;
+        std::erase_if(roles, ledger::is_network_role);
         const auto answer = submit_transaction(
             *manager, url_,
-            {Json::object({{"action", "organisation.grant"},
-                           {"give", roles},
-                           {"organisation", kOrganisation},
-                           {"take", Json::Array{}}}),
-             Json::object({{"action", "staff.add"}, {"roles", roles}, {"token", token}})});
+            is_staff ? make_staff_actions(roles, token)
+                     : create_organisation_actions(url_, wallet.name, wallet.own_organisation, roles,
+                                                   token));
         wait_for_block(url_, text_of(answer, "id"), kStaffWaitSeconds);
     }
 }

@@ -41,9 +41,10 @@ class DevNetwork {
         std::vector<std::string> roles;  // sorted
         std::string id;                  // known after `start`
         std::string file;
+        std::string own_organisation = {};  // the name of one that it manages; its id is `name`
     };
     static constexpr const char* kPassphrase = "only-for-development";
-    /// All wallets are its staff, if the template needs an organisation.
+    /// All wallets without one of their own are its staff, if the template needs an organisation.
     static constexpr const char* kOrganisation = "dev";
 
     /// Creates the data directory.  Throws UsageError.

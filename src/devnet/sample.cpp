@@ -34,7 +34,7 @@ std::size_t submit_sample_rows(CommonOptions options, const std::string& wallet,
 std::string import_sample(const CommonOptions& common, jose::Signer& signer,
                           const templates::BuiltIn& used) {
     std::vector<std::string> counts;
-    for (const auto& [action, noun, csv, wallet] : used.sample) {
+    for (const auto& [action, noun, csv, wallet, organisation] : used.sample) {
         const tables::ImportFile file{csv, ArgumentFields::request(node_url(common), action), {}};
         if (!wallet.empty()) {
             counts.push_back(fmt::format("{} {}", submit_sample_rows(common, wallet, file), noun));

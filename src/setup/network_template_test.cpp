@@ -44,7 +44,7 @@ TEST(NetworkTemplate, calibration_has_at_most_100_lines_without_its_tests) {
 }
 
 TEST(NetworkTemplate, the_registers_have_views_and_german_labels_and_no_warnings) {
-    for (const char* name : {"calibration", "membership", "notary"}) {
+    for (const char* name : {"calibration", "custody", "membership", "notary"}) {
         const auto contract = lang::compile(source_of(name)).value();
         EXPECT_THAT(contract.warnings, IsEmpty()) << name;
         EXPECT_FALSE(client::list_of(contract.description, "views").empty()) << name;
@@ -62,7 +62,7 @@ TEST(NetworkTemplate, the_registers_have_views_and_german_labels_and_no_warnings
 }
 
 TEST(NetworkTemplate, gives_an_admin_only_the_roles_that_it_lacks) {
-    EXPECT_EQ(list_template_names(), "university, calibration, membership, notary, none");
+    EXPECT_EQ(list_template_names(), "university, calibration, custody, membership, notary, none");
     EXPECT_THAT(NetworkTemplate{"university"}.admin_roles(),
                 ElementsAre("reads_certificates", "reads_grades", "reads_students"));
     EXPECT_THAT(NetworkTemplate{"membership"}.admin_roles(),
@@ -83,6 +83,8 @@ TEST(NetworkTemplate, says_what_it_needs) {
     EXPECT_NO_THROW(NetworkTemplate{"university"}.check_version(1));
     EXPECT_THAT([] { NetworkTemplate{"membership"}.check_version(1); },
                 ThrowsMessage<client::UsageError>(HasSubstr("needs protocol version 2")));
+    EXPECT_THAT([] { (void)NetworkTemplate("custody", 2); },
+                ThrowsMessage<client::UsageError>(HasSubstr("needs protocol version 3")));
 }
 
 TEST(NetworkTemplate, a_network_of_version_2_gets_the_earlier_version_of_a_register) {

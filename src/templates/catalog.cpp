@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 
+#include "base/loose_json.hpp"
 #include "templates/files.hpp"
 
 namespace templates {
@@ -35,7 +36,8 @@ BuiltIn read_manifest(const std::string& name, const Json& manifest) {
         result.sample.push_back(
             {*table.find("action")->string(), *table.find("noun")->string(),
              built_in_files().at(name + "/sample/" + *table.find("file")->string()),
-             table.find("wallet") != nullptr ? *table.find("wallet")->string() : ""});
+             base::loose::text_or_empty(table, "wallet"),
+             base::loose::text_or_empty(table, "organisation")});
     result.clerk_roles = read_manifest_texts(manifest, "clerk_roles");
     result.node_roles = read_manifest_texts(manifest, "node_roles");
     result.recognised_by = read_manifest_texts(manifest, "recognised_by");
