@@ -219,8 +219,8 @@ void DevNetwork::add_staff() const {
         const auto answer = submit_transaction(
             *manager, url_,
             is_staff ? make_staff_actions(roles, token)
-                     : create_organisation_actions(url_, wallet.name, wallet.own_organisation, roles,
-                                                   token));
+                     : create_organisation_actions(url_, wallet.name, wallet.own_organisation,
+                                                   roles, token));
         wait_for_block(url_, text_of(answer, "id"), kStaffWaitSeconds);
     }
 }

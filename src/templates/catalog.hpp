@@ -23,7 +23,8 @@ struct SampleTable {
     std::string noun;  // for its rows
     std::string_view csv;
     std::string wallet;  // the name of a second one that submits the rows, or empty
-    /// The name of an organisation that this wallet manages, and whose id is the name of the wallet.
+    /// The name of an organisation that this wallet manages, and whose id is the name of the
+    /// wallet.
     std::string organisation;
 };
 

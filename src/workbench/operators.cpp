@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workbench/operators.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
-#include <chrono>
 
 #include "contract/formats.hpp"
 #include "lang/registers/times.hpp"
@@ -24,14 +25,15 @@ Computed apply_order(const std::string& symbol, const Value& left, const Value& 
     return Value::of_json((order < 0) == symbol.starts_with('<'));
 }
 
-/// Returns the last day of the month if it has no such day.
-std::int64_t add_months(std::int64_t days, std::int64_t months) {
-    namespace chrono = std::chrono;
-    constexpr std::int64_t kAllMonths = 120'000;  // more lead out of the years 1 to 9999 too
-    auto date = chrono::year_month_day{chrono::sys_days{chrono::days{days}}} +
-                chrono::months{std::clamp(months, -kAllMonths, kAllMonths)};
-    if (!date.ok()) date = date.year() / date.month() / chrono::last;
-    return chrono::sys_days{date}.time_since_epoch().count();
+/// Gives the last day of the month if it has no such day, and nothing outside the years 1 to 9999.
+std::optional<std::int64_t> add_months(std::int64_t days, std::int64_t months) {
+    const auto date = contract::write_date(days).value();
+    months += (std::stoll(date.substr(0, 4)) * 12) + std::stoll(date.substr(5, 2)) - 1;
+    for (auto day = std::stoi(date.substr(8)); day > 0; --day)
+        if (const auto found = contract::parse_date(
+                fmt::format("{:04}-{:02}-{:02}", months / 12, (months % 12) + 1, day)))
+            return found;
+    return std::nullopt;
 }
 
 Computed apply_to_time(const std::string& symbol, const Value& time, const Value& right,
@@ -58,9 +60,9 @@ Computed apply_to_date(const std::string& symbol, const Value& date, const Value
     const auto amount = symbol == "+" ? right.word : -right.word;
     const auto days =
         unit_months > 0 ? add_months(date.word, amount * unit_months) : date.word + amount;
-    if (!contract::write_date(days))
+    if (!days || !contract::write_date(*days))
         return std::unexpected{"this date is not in the years 1 to 9999"};
-    return Value::of_date(days);
+    return Value::of_date(*days);
 }
 
 /// Operands have at most 18 digits, so their sum does not overflow.

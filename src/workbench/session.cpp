@@ -2,15 +2,14 @@
 #include "workbench/session.hpp"
 
 #include <algorithm>
-#include <ranges>
 #include <set>
-#include <string_view>
 
 #include "base/loose_json.hpp"
 #include "contract/disclosure.hpp"
 #include "contract/formats.hpp"
 #include "lang/types.hpp"
 #include "registers/collection_description.hpp"
+#include "registers/reader_sources.hpp"
 
 namespace workbench {
 
@@ -18,32 +17,29 @@ namespace {
 
 namespace loose = base::loose;
 
-std::string read_text_at(const base::Json& arguments, const std::string& path) {
-    const base::Json* value = &arguments;
-    for (const auto name : std::views::split(path, '.'))
-        value = &loose::member_or_null(*value, std::string{name.begin(), name.end()});
-    if (value->integer() != nullptr) return std::to_string(*value->integer());
-    return value->string() != nullptr ? *value->string() : "";
+std::string read_text_at(const base::Json& action, const std::string& path) {
+    const auto& value = registers::find_argument(action, path);
+    if (value.integer() != nullptr) return std::to_string(*value.integer());
+    return value.string() != nullptr ? *value.string() : "";
 }
 
 }  // namespace
 
 void add_readers(const lang::Contract& contract, const contract::RecordView& records,
                  base::Json& action) {
-    const auto& sources = loose::part_or_null(
-        contract.description, {"actions", loose::text_or_empty(action, "action"), "readers"});
-    if (sources.is_null() || action.find(contract::kReadersArgument) != nullptr) return;
+    const auto sources = registers::read_reader_sources(
+        find_action(contract, loose::text_or_empty(action, "action")).params);
+    if (sources.empty() || action.find(contract::kReadersArgument) != nullptr) return;
     std::set<std::string> readers;
-    for (const base::Json& source : *sources.array()) {
-        auto id = read_text_at(action, loose::text_or_empty(source, "argument"));
-        const contract::RecordKey key{loose::text_or_empty(source, "collection"),
-                                      read_text_at(action, loose::text_or_empty(source, "key"))};
-        if (id.empty() && contract::is_record_key(key.key)) {
+    for (const auto& [argument, collection, key_path, member] : sources) {
+        auto id = read_text_at(action, argument);
+        if (const auto key = read_text_at(action, key_path);
+            id.empty() && contract::is_record_key(key)) {
             const auto description = registers::CollectionDescription::parse(
-                loose::member_or_null(contract.collections, key.collection));
-            id =
-                loose::text_or_empty(description.current_form(registers::read_record(records, key)),
-                                     loose::text_or_empty(source, "member"));
+                loose::member_or_null(contract.collections, collection));
+            id = loose::text_or_empty(
+                description.current_form(registers::read_record(records, {collection, key})),
+                member);
         }
         if (contract::is_name(id)) readers.insert(std::move(id));
     }

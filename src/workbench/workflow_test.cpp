@@ -198,7 +198,8 @@ test "t" {
     recompute_lot(1) by "a" as clerk;
     expect lots[1].twice == 4 && exists(lots[1].seen);
     given lots[1] = old with { seen: { at: AT, by: wallet("h"), meaning: "Seen" } };
-    recompute_lot(1) by "a" as clerk fails "this lot is locked until its sign-off seen is withdrawn";
+    recompute_lot(1) by "a" as clerk
+        fails "this lot is locked until its sign-off seen is withdrawn";
     unsign_lot_seen(1, 1, "New formula") by "h" as head;
     expect lots[1].twice == 4;
     given lots[1] = old;
@@ -207,7 +208,7 @@ test "t" {
 })");
 }
 
-// The tests compute with std::chrono, and the contract with its own function.
+// The tests compute with the texts of dates, and the contract with their numbers.
 TEST(Times, months_and_days_agree_with_the_calendar) {
     const auto contract = run_contract_source(R"(utc_offset "-08:00";
 collection sums {
@@ -239,7 +240,9 @@ test "t" {
 
 TEST(Times, begin_with_the_block_and_can_be_compared) {
     const auto contract = run_contract_source(R"(const GRACE = 1 day;
-collection visits { key id: int; begin: time default now; end?: time; check end > begin, "early"; create; }
+collection visits {
+    key id: int; begin: time default now; end?: time; check end > begin, "early"; create;
+}
 action leave(visit: ref visits) {
     require(now - GRACE <= visits[visit].begin && now > "2023-01-01T00:00:00Z", "late");
     visits[visit].end = now + 30 minutes;
@@ -327,12 +330,9 @@ TEST(Readers, must_be_in_the_call_and_are_described_for_clients) {
               R"(lots["1"].price needs the reader alpha)");
 
     const auto readers_of = [](const lang::Contract& one, const char* action) {
-        const auto text =
-            base::write_json(part_or_null(one.description, {"actions", action, "readers"}));
-        EXPECT_EQ(part_or_null(find_action(one, action).params,
-                               {"properties", "@readers", "description"}),
-                  Json{"readers " + text});
-        return text;
+        const auto& schema =
+            part_or_null(find_action(one, action).params, {"properties", "@readers"});
+        return base::loose::text_or_empty(schema, "description").substr(std::size("readers"));
     };
     EXPECT_EQ(part_or_null(contract.collections, {"lots", "readers"}),
               parse_expected(R"(["buyer"])"));
@@ -352,7 +352,9 @@ TEST(Readers, must_be_in_the_call_and_are_described_for_clients) {
 TEST(OptionalParameters, can_be_tested_read_and_passed_on) {
     run_contract_source(R"(
 collection notes { key id: int; n?: decimal(2); see?: ref notes; day: date; }
-action put(id: int, n?: int(0..9), see?: ref notes) { notes[text(id)] = { id, n, see, day: today }; }
+action put(id: int, n?: int(0..9), see?: ref notes) {
+    notes[text(id)] = { id, n, see, day: today };
+}
 action move(note: ref notes, day?: date, reason?: string(1..9)) {
     notes[note] = notes[note] with { day };
     if (exists(reason)) { emit(reason, { day }); }
@@ -379,7 +381,8 @@ test "t" {
 TEST(ReplacedMembers, keep_or_lose_their_value) {
     run_contract_source(R"(
 collection lots {
-    key id: int; a?: string replaced by c; b?: private string replaced by c; c?: int; create, update;
+    key id: int; a?: string replaced by c; b?: private string replaced by c; c?: int;
+    create, update;
 }
 test "t" {
     given lots[1] = { id: 1, a: "1", b: "2" };
@@ -423,8 +426,9 @@ view "B" = lots where month == caller group month;
 )";
     EXPECT_EQ(lang::format_source(declarations).value(), declarations);
     EXPECT_EQ(*compile_contract_source(declarations).description.find("views"), parse_expected(R"([
-        {"attention":true,"collection":"lots","columns":["no","price"],"group":"month:day","name":"A",
-         "sort":"-day","where":[{"member":"buyer","op":"eq","variable":"organisation"}]},
+        {"attention":true,"collection":"lots","columns":["no","price"],"group":"month:day",
+         "name":"A","sort":"-day",
+         "where":[{"member":"buyer","op":"eq","variable":"organisation"}]},
         {"collection":"lots","group":"month","name":"B",
          "where":[{"member":"month","op":"eq","variable":"caller"}]}])"));
 }

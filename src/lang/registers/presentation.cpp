@@ -11,7 +11,6 @@
 #include "lang/registers/certificates.hpp"
 #include "lang/registers/generated_actions.hpp"
 #include "lang/registers/literals.hpp"
-#include "lang/registers/readers.hpp"
 #include "lang/registers/reasons.hpp"
 
 namespace lang {
@@ -251,12 +250,6 @@ Json describe_actions(const File& file, const TypeTable& types) {
             actions.set(name_action(right, collection), std::move(entry));
         }
     }
-    for (const auto& action : file.functions)
-        if (auto readers = describe_readers(action, file).value(); !readers.empty()) {
-            auto entry = *actions.find(action.name);
-            entry.set("readers", std::move(readers));
-            actions.set(action.name, std::move(entry));
-        }
     return actions;
 }
 

@@ -2,8 +2,8 @@
 // `private(owner, buyer)`: the organisations that a private value is for.
 //
 // The signed call names the readers of all its values in `@readers`, and no contract can add one.
-// So the writer of a collection can only refuse a call that lacks one, and the description of an
-// action tells clients where to find them.
+// So the writer of a collection can only refuse a call that lacks one, and the schema of that
+// argument tells clients where to find them.
 #pragma once
 #include <expected>
 #include <optional>
@@ -21,7 +21,7 @@ const std::vector<std::string>& list_readers(const Type& type);
 /// Returns the first mistake in the readers of its members.  Requires: the collection has its type.
 std::optional<Diagnostic> check_readers(const Collection& collection);
 
-/// Returns the list `readers` in the description of an action, or the first mistake in its
+/// Returns the list of readers for the schema of an action, or the first mistake in its
 /// parameters.  It is empty for a function.  Requires: the checker has set the types of both.
 std::expected<base::Json::Array, Diagnostic> describe_readers(const Function& action,
                                                               const File& file);

@@ -127,6 +127,7 @@ class ContractComparison {
         say(fmt::format("The action {} is new. It is for {}, and uses {}.", name,
                         name_callers(action), name_collections(action)));
         describe_conditions(name, {}, find_action_entry(payload_, name), result_);
+        describe_action_readers(name, {}, action, result_);
     }
 
     void compare_versions(const std::string& name, const Json& old, const Json& action) {
@@ -143,6 +144,7 @@ class ContractComparison {
         const auto& before = find_action_entry(earlier_, name);
         const auto& after = find_action_entry(payload_, name);
         describe_conditions(name, before, after, result_);
+        describe_action_readers(name, old, action, result_);
         // The arguments of a generated action are the members of its collection.
         if (!after.find("verb") ||
             member_or_null(before, "collection") != member_or_null(after, "collection"))

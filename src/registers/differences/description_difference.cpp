@@ -13,6 +13,7 @@
 #include "ledger/organisations/record_lists.hpp"
 #include "registers/collection_description.hpp"
 #include "registers/differences/schema_members.hpp"
+#include "registers/reader_sources.hpp"
 #include "registers/schema.hpp"
 
 namespace registers {
@@ -243,14 +244,12 @@ void describe_collection_readers(const std::string& collection, const Json& befo
 }
 
 /// Names each place in which clients find a reader, such as `buyer` or `lots[lot].buyer`.
-std::vector<std::string> name_reader_sources(const Json& action) {
+std::vector<std::string> name_reader_sources(const Json& function) {
     std::vector<std::string> names;
-    for (const Json& source : loose::items_or_none(member_or_null(action, "readers"))) {
-        if (source.find("argument")) names.push_back(loose::text_or_empty(source, "argument"));
-        if (source.find("collection"))
-            names.push_back(fmt::format("{}[{}].{}", loose::text_or_empty(source, "collection"),
-                                        loose::text_or_empty(source, "key"),
-                                        loose::text_or_empty(source, "member")));
+    for (const auto& source : read_reader_sources(member_or_null(function, "params"))) {
+        if (!source.argument.empty()) names.push_back(source.argument);
+        if (!source.collection.empty())
+            names.push_back(fmt::format("{}[{}].{}", source.collection, source.key, source.member));
     }
     return names;
 }
@@ -351,6 +350,10 @@ void describe_conditions(const std::string& action, const Json& before, const Js
         action, list_parties(before), list_parties(after),
         "The action {} lets the organisation in {} change the record of another owner.",
         "The action {} no longer lets the organisation in {} change a record.", result);
+}
+
+void describe_action_readers(const std::string& action, const Json& before, const Json& after,
+                             ContractDifference& result) {
     const auto added = describe_list_change(
         action, name_reader_sources(before), name_reader_sources(after),
         "The action {} shares its private values with the organisation in {}.",

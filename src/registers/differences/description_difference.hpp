@@ -16,8 +16,11 @@ void describe_collection_change(const std::string& name, const base::Json* befor
 void describe_argument_changes(const std::string& action, const base::Json& before,
                                const base::Json& after, ContractDifference& result);
 
-/// Compares two entries of `description.actions`: which records the action may change, and who
-/// reads its values.
+/// Compares the readers that clients add to the calls of two functions.  `before` can be null.
+void describe_action_readers(const std::string& action, const base::Json& before,
+                             const base::Json& after, ContractDifference& result);
+
+/// Compares two entries of `description.actions`: which records the action may change.
 void describe_conditions(const std::string& action, const base::Json& before,
                          const base::Json& after, ContractDifference& result);
 
