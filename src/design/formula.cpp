@@ -4,19 +4,18 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <chrono>
 #include <cstdlib>
 #include <utility>
 
 #include "base/json.hpp"
 #include "contract/formats.hpp"
+#include "lang/registers/times.hpp"
 
 namespace design {
 
 namespace {
 
 constexpr int kQuotientDecimals = contract::kDeclaredDecimalsMax;
-constexpr std::int64_t kAddedMonthsMax = 120'000;
 
 bool has_unrounded_quotient(const Formula& formula) {
     return formula.what == Operator::divide ||
@@ -51,14 +50,10 @@ std::optional<Quantity> add_quantities(Quantity left, Quantity right, bool subtr
 }
 
 std::optional<Quantity> add_calendar_months(Quantity start, Quantity count) {
-    namespace chrono = std::chrono;
-    if (!start.is_date || count.units < -kAddedMonthsMax || count.units > kAddedMonthsMax)
-        return std::nullopt;
-    auto day = chrono::year_month_day{chrono::sys_days{chrono::days{start.units}}} +
-               chrono::months{count.units};
-    if (!day.ok()) day = day.year() / day.month() / chrono::last;
-    const std::int64_t days = chrono::sys_days{day}.time_since_epoch().count();
-    return contract::write_date(days) ? std::optional{Quantity{days, 0, true}} : std::nullopt;
+    const auto days = start.is_date ? lang::add_months(start.units, count.units) : std::nullopt;
+    if (!days) return std::nullopt;
+    start.units = *days;
+    return start;
 }
 
 WrittenFormula make_written_number(std::string source, std::size_t decimals) {

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workbench/operators.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
 #include "contract/formats.hpp"
@@ -23,17 +21,6 @@ Computed apply_order(const std::string& symbol, const Value& left, const Value& 
         return std::unexpected{"both sides of `" + symbol + "` must be numbers, or both dates"};
     if (order == 0) return Value::of_json(symbol.ends_with('='));
     return Value::of_json((order < 0) == symbol.starts_with('<'));
-}
-
-/// Gives the last day of the month if it has no such day, and nothing outside the years 1 to 9999.
-std::optional<std::int64_t> add_months(std::int64_t days, std::int64_t months) {
-    const auto date = contract::write_date(days).value();
-    months += (std::stoll(date.substr(0, 4)) * 12) + std::stoll(date.substr(5, 2)) - 1;
-    for (auto day = std::stoi(date.substr(8)); day > 0; --day)
-        if (const auto found = contract::parse_date(
-                fmt::format("{:04}-{:02}-{:02}", months / 12, (months % 12) + 1, day)))
-            return found;
-    return std::nullopt;
 }
 
 Computed apply_to_time(const std::string& symbol, const Value& time, const Value& right,
@@ -59,7 +46,7 @@ Computed apply_to_date(const std::string& symbol, const Value& date, const Value
         return std::unexpected{"a test can only add days to a date, or subtract days or a date"};
     const auto amount = symbol == "+" ? right.word : -right.word;
     const auto days =
-        unit_months > 0 ? add_months(date.word, amount * unit_months) : date.word + amount;
+        unit_months > 0 ? lang::add_months(date.word, amount * unit_months) : date.word + amount;
     if (!days || !contract::write_date(*days))
         return std::unexpected{"this date is not in the years 1 to 9999"};
     return Value::of_date(*days);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "lang/registers/times.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <string>
 #include <utility>
@@ -73,6 +75,18 @@ TimeUnit parse_time_unit(Cursor& cursor) {
 std::int64_t count_seconds(TimeUnit unit) { return find_unit_row(unit).seconds; }
 
 std::int64_t count_months(TimeUnit unit) { return find_unit_row(unit).months; }
+
+std::optional<std::int64_t> add_months(std::int64_t days, std::int64_t months) {
+    constexpr std::int64_t kAllMonths = 120'000;
+    const auto date = contract::write_date(days);
+    if (!date || months < -kAllMonths || months > kAllMonths) return std::nullopt;
+    months += (std::stoll(date->substr(0, 4)) * 12) + std::stoll(date->substr(5, 2)) - 1;
+    for (auto day = std::stoi(date->substr(8)); day > 0; --day)
+        if (const auto found = contract::parse_date(
+                fmt::format("{:04}-{:02}-{:02}", months / 12, (months % 12) + 1, day)))
+            return found;
+    return std::nullopt;
+}
 
 std::expected<Type, Diagnostic> check_shift(Expr& binary, TimeUnit unit) {
     Type type = binary.parts[0].type;

@@ -18,6 +18,10 @@ TimeUnit parse_time_unit(Cursor& cursor);
 std::int64_t count_seconds(TimeUnit unit);
 std::int64_t count_months(TimeUnit unit);
 
+/// Computes `day + n months` as a contract does, in days since 1970.  Gives the last day of a month
+/// that has no such day, and nothing outside the years 1 to 9999.
+std::optional<std::int64_t> add_months(std::int64_t days, std::int64_t months);
+
 inline constexpr const char* kTimeUnitHint =
     "write `now + 2 hours` for a time, and `day + 30 days` or `day + 12 months` for a date";
 
