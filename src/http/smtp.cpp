@@ -31,11 +31,12 @@ std::size_t read_message(char* buffer, std::size_t, std::size_t size, void* data
 
 std::size_t drop_smtp_reply(const char*, std::size_t, std::size_t size, void*) { return size; }
 
-/// Gets each line of the server, and keeps the status of its first refusal.  libcurl keeps only the
-/// last status, which is that of QUIT.
-std::size_t note_refusal(const char* line, std::size_t, std::size_t size, void* data) {
-    auto& code = *static_cast<long*>(data);
-    if (code < 400) std::from_chars(line, line + std::min<std::size_t>(size, 3), code);
+/// Gets each line of the server, and keeps the last status before QUIT, which libcurl does not.
+std::size_t note_smtp_status(const char* line, std::size_t, std::size_t size, void* code) {
+    constexpr long kGoodbye = 221;
+    long status = kGoodbye;
+    std::from_chars(line, line + std::min<std::size_t>(size, 3), status);
+    if (status != kGoodbye) *static_cast<long*>(code) = status;
     return size;
 }
 
@@ -78,6 +79,7 @@ SmtpFailure describe_smtp_failure(CURLcode result, long code, std::string_view d
 
 std::optional<SmtpFailure> talk_smtp(const SmtpServer& server, Envelope* envelope,
                                      const std::stop_token& stop) try {
+    long code = 0;
     std::array<char, CURL_ERROR_SIZE> details{};
     const std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)> recipients{
         envelope != nullptr ? curl_slist_append(nullptr, envelope->recipient.c_str()) : nullptr,
@@ -97,8 +99,7 @@ std::optional<SmtpFailure> talk_smtp(const SmtpServer& server, Envelope* envelop
         set(CURLOPT_READFUNCTION, &read_message);
         set(CURLOPT_READDATA, envelope);
     }
-    long code = 0;
-    set(CURLOPT_HEADERFUNCTION, &note_refusal);
+    set(CURLOPT_HEADERFUNCTION, &note_smtp_status);
     set(CURLOPT_HEADERDATA, &code);
     const auto result = curl_easy_perform(curl.get());
     if (result == CURLE_OK) return std::nullopt;

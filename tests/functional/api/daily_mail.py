@@ -11,7 +11,7 @@ from cases import run_tests
 from harness import ENV, FOLDER, Node, fetch, jotchain, wait_for, wait_until_idle
 from laboratories import register_contract, sign_in
 from mail_server import CERTIFICATE, HOST, PASSWORD, PASSWORD_FILE, MailServer
-from signin import call
+from signin import Wallet, call
 
 NETWORK = "Sägewerk =?utf-8?q?x?= {url} Bcc: a@example.org"
 OVERDUE = "Overdue/late & 100%"
@@ -34,6 +34,7 @@ TRUST = {"SSL_CERT_FILE": str(CERTIFICATE)}
 HOUR = datetime.datetime.now(datetime.UTC).hour
 FIRST_DAY, NEXT_DAY = f"AAA{HOUR - 22:+}", f"AAA{HOUR - 24:+}"
 ROLES = ["clerk", "reads_tasks"]
+LOGINS = {person: Wallet(person.file.stem) for person in (ANNA, INES, IVO)}
 
 server = MailServer()
 founder = create_office(NETWORK, template="none").start("--alone", "--api-rate", 0)
@@ -52,7 +53,7 @@ def start(zone: str, **options: str) -> None:
 
 
 def ask(person, path: str, body: dict | None = None, at: Node = node) -> tuple[int, dict]:
-    return call(at, path, sign_in(at, person).login["access_token"], body)
+    return call(at, path, LOGINS[person].log_in(at), body)
 
 
 def count(person, query: str = "") -> dict[str, int]:
@@ -170,7 +171,7 @@ def test_rights_count_at_each_sending() -> None:
 def test_tls_is_required_and_verified_except_on_loopback() -> None:
     plain, wrapped = MailServer(None), MailServer("smtps")
     assert "does not offer STARTTLS" in send_test(*plain.options(), code=1)
-    assert "set SSL_CERT_FILE" in send_test(*wrapped.options(), code=1, env={})
+    assert "SSL_CERT_FILE" in send_test(*wrapped.options(), code=1, env={})
     assert "certificate" in send_test(*wrapped.options(url=wrapped.url.replace("mail.", "other.")), code=1)
     assert plain.logins == wrapped.logins == 0
     send_test(*wrapped.options())

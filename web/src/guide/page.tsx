@@ -2,7 +2,7 @@
 // A short guide for clerks.  A template can add its own tasks.
 import {listCollections} from "../state/collections";
 import {listDescriptions, savedViews} from "../state/descriptions";
-import {hasRole} from "../state/network";
+import {hasRole, status} from "../state/network";
 import {linkTo} from "../state/router";
 import {type GuideTask, template} from "../state/template";
 import {t} from "../texts";
@@ -22,8 +22,8 @@ function listTasks(): GuideTask[] {
   const signed = listDescriptions().find(({signs}) => signs.length > 0);
   return [
     {icon: "lock", link: "#sign-in", texts: tasks.signIn},
-    ...savedViews.value.some(({attention}) => attention)
-      ? [{icon: "home", link: "#home", texts: t.mail.guide}] : [],
+    ...savedViews.value.some(({attention}) => attention) ? [{icon: "home", link: "#home",
+      texts: [...t.mail.guide, ..."mail" in status.value ? [t.mail.guideStep] : []]}] : [],
     {icon: "plus", link, texts: tasks.add},
     {icon: "search", link: "#home", texts: tasks.correct},
     ...table ? [{icon: "table", link, texts: tasks.cells},

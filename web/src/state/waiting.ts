@@ -31,7 +31,8 @@ function followCounts(collections: string[]): () => void {
   });
   // No event reports midnight.  A hidden tab gets no events at all, but its title is visible.
   const timer = setInterval(() => {
-    if (document.hidden || hasFailed || day !== writeToday()) notify([":waiting"]);
+    if (day !== writeToday()) notify();
+    else if (document.hidden || hasFailed) notify([":waiting"]);
   }, CHECK_MS);
   return () => {
     isStopped = true;

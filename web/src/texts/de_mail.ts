@@ -36,8 +36,8 @@ const texts: MailTexts = {
     summary: (subscribers, sent) => `${subscribers} bestellt, ${sent} seit dem Start gesendet`,
     fails: "Gestört",
     guide: ["Sehen, was auf Sie wartet", "Die Startseite zeigt es unter „Zu erledigen“.",
-      "Das Menü und der Titel des Tabs zeigen die Anzahl.",
-      "In den Einstellungen können Sie eine tägliche E-Mail bestellen."],
+      "Das Menü und der Titel des Tabs zeigen die Anzahl."],
+    guideStep: "In den Einstellungen können Sie eine tägliche E-Mail bestellen.",
   },
 };
 

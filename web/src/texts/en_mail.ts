@@ -36,8 +36,8 @@ const texts = {
       `${subscribers} subscribed, ${sent} sent since the start`,
     fails: "Fails",
     guide: ["See what waits for you", "Home lists it under Needs attention.",
-      "The menu and the title of the tab show the number.",
-      "Under Settings, you can ask for a daily mail."],
+      "The menu and the title of the tab show the number."],
+    guideStep: "Under Settings, you can ask for a daily mail.",
   },
 };
 Object.assign(en, texts);

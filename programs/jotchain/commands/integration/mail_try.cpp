@@ -29,7 +29,7 @@ void send_test_mail(MailTestOptions& options) {
         settings->sender, recipient, mail::write_test_letter(settings->node_url), client::now());
     if (const auto failure =
             http::send_mail(settings->server, settings->sender, recipient, message, {}))
-        throw client::RefusedError{"The mail was not sent. " + failure->reason};
+        throw client::RefusedError{"The test has failed. " + failure->reason};
     if (options.node.common.json) return print_json(base::Json::object({{"to", recipient}}));
     print("The server has accepted the mail for " + recipient + '.');
 }
