@@ -15,12 +15,12 @@ labels "de" { "Overdue": "Überfällig"; }
 """
 ADDRESS = "anna@example.org"
 TODAY = datetime.date.today()
-# Lets the test run the timers of a minute, and move the clock of the page.
+# Lets the test run the timers of a minute, and move the day of the page without ending its session.
 CONTROL_TIME = """{
-  const [repeat, now] = [setInterval, Date.now];
+  const [repeat, offset] = [setInterval, new Date().getTimezoneOffset()];
   Object.assign(window, {minutely: [], ahead: 0});
   window.setInterval = (task, ms) => (ms === 60000 && minutely.push(task), repeat(task, ms));
-  Date.now = () => now() + ahead;
+  Date.prototype.getTimezoneOffset = () => offset - 1440 * ahead;
 }"""
 
 server = MailServer()
@@ -42,7 +42,7 @@ def see_title(title: str) -> None:
     page.wait(f"the title {title}", f"document.title === '{title} · Workshop'")
 
 
-def test_counts_follow_blocks_and_the_day() -> None:
+def follow_blocks_and_the_day() -> None:
     page.go("#home")
     see_title("Home")
     for key, days in ("A", -9), ("B", -8), ("C", 2):
@@ -51,14 +51,14 @@ def test_counts_follow_blocks_and_the_day() -> None:
     page.see("Overdue 2 records are waiting.", ".todo")
     assert page.text(".side a[href='#views/tasks/Overdue'] .count") == "2"
     page.check_accessibility("notices_home")
-    page.run("ahead = 4 * 86400e3, minutely.forEach((task) => task())")
+    page.run("ahead = 4, minutely.forEach((task) => task())")
     see_title("(3) Home")
     page.run("ahead = 0, minutely.forEach((task) => task())")
     page.click("Look", within="Overdue")
     page.wait("the view", "location.hash.startsWith('#views/tasks/Overdue') && document.title.startsWith('(2) ')")
 
 
-def test_a_clerk_asks_for_the_mail_and_ends_it() -> None:
+def ask_for_the_mail_and_end_it() -> None:
     page.go("#settings")
     page.fill("Mail address", "anna")
     page.click("Send a code")
@@ -89,7 +89,9 @@ def test_a_clerk_asks_for_the_mail_and_ends_it() -> None:
     page.click("English")
 
 
-def test_the_counts_end_with_the_session() -> None:
+def test_a_clerk_sees_what_waits_until_she_signs_out() -> None:
+    follow_blocks_and_the_day()
+    ask_for_the_mail_and_end_it()
     page.sign_out()
     see_title("Home")
     assert not page.text(".count")

@@ -100,7 +100,7 @@ def test_only_a_node_of_the_own_organisation_with_settings_takes_an_address() ->
     assert ask(INES, "/v1/mail/confirm", {"code": "12345678"})[0] == 409
 
 
-def test_the_mail_has_counts_and_links_but_nothing_private() -> None:
+def check_the_mail_has_counts_and_links_but_nothing_private() -> None:
     subscribe(IVO, "ivo@example.org", "de")
     mail = server.take("ivo@example.org")
     text = mail.get_content().replace("\r\n", "\n")
@@ -110,7 +110,7 @@ def test_the_mail_has_counts_and_links_but_nothing_private() -> None:
     assert IVO.name in text and not any(word in text for word in ("Secret", "insolvent", "Everything")), text
 
 
-def test_a_failure_shows_in_the_status_and_is_retried() -> None:
+def check_a_failure_shows_in_the_status_and_is_retried() -> None:
     server.answers = {"AUTH": "refuse"}
     ask(INES, "/v1/mail/subscribe", {"address": "ines@example.org", "language": "en"})
     wait_for("the failure", lambda: "problem" in node.status()["mail"])
@@ -131,15 +131,15 @@ def test_a_failure_shows_in_the_status_and_is_retried() -> None:
     assert not any(secret in public for secret in (PASSWORD, "ines@", "ivo@", code)), public
 
 
-def test_the_backup_has_the_addresses() -> None:
+def check_the_backup_has_the_addresses() -> None:
     node.cli("backup", FOLDER / "backup")
     restored = Node("restored")
-    restored.cli("restore", FOLDER / "backup")
+    restored.cli("restore", FOLDER / "backup", "--old-node-is-gone")
     assert "ivo@example.org" in (restored.home / "mail.txt").read_text()
     assert (node.home / "mail.txt").stat().st_mode & 0o077 == 0
 
 
-def test_a_silent_server_holds_up_neither_the_node_nor_its_stop() -> None:
+def check_a_silent_server_holds_up_neither_the_node_nor_its_stop() -> None:
     for number, stage in enumerate(("DATA", "QUIT")):
         server.answers, server.is_silent = {stage: "silence"}, False
         ask(INES, "/v1/mail/subscribe", {"address": f"new{number}@example.org", "language": "en"})
@@ -153,7 +153,7 @@ def test_a_silent_server_holds_up_neither_the_node_nor_its_stop() -> None:
     assert not server.mails, "A restart has repeated a mail."
 
 
-def test_rights_count_at_each_sending() -> None:
+def check_rights_count_at_each_sending() -> None:
     node.kill()
     ANNA.submit(founder, {"action": "organisation.suspend", "organisation": "mill"})
     start(NEXT_DAY)
@@ -166,6 +166,14 @@ def test_rights_count_at_each_sending() -> None:
     server.take("ivo@example.org")
     assert ask(IVO, "/v1/mail/unsubscribe", {})[1] == {"service": "on"}
     assert read_saved()[IVO.id]["address"] == "" and read_saved()[INES.id]["barred"] and not server.mails
+
+
+def test_two_subscriptions_from_their_codes_to_their_ends() -> None:
+    check_the_mail_has_counts_and_links_but_nothing_private()
+    check_a_failure_shows_in_the_status_and_is_retried()
+    check_the_backup_has_the_addresses()
+    check_a_silent_server_holds_up_neither_the_node_nor_its_stop()
+    check_rights_count_at_each_sending()
 
 
 def test_tls_is_required_and_verified_except_on_loopback() -> None:
