@@ -78,6 +78,8 @@ std::shared_ptr<const mail::Settings> check_mail_settings(const MailOptions& opt
     } catch (const std::runtime_error& error) {
         require(false, "--mail-password-file", std::string{" cannot be used: "} + error.what());
     }
+    require(settings.server.user.empty() || !settings.server.password.empty(),
+            "--mail-password-file", " names an empty file. Write the password into it.");
     return std::make_shared<const mail::Settings>(std::move(settings));
 }
 

@@ -199,6 +199,8 @@ def test_mistakes_of_the_operator_are_explained() -> None:
     assert "refused the recipient (SMTP status 550)" in send_test(*server.options(), code=1)
     server.answers = {"DATA": "554 Spam"}
     assert "refused the mail (SMTP status 554)" in send_test(*server.options(), code=1)
+    PASSWORD_FILE.write_text("\n")
+    assert "names an empty file" in send_test(*server.options(), code=2)
     PASSWORD_FILE.unlink()
     assert "--mail-password-file cannot be used" in send_test(*server.options(), code=2)
 
