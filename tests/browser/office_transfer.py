@@ -93,7 +93,7 @@ def test_clean_paste_is_one_step_without_dialog() -> None:
     open_list("crane")
     page.go_to(second, "Course")
     paste_cleanly(page, 'Crane "B"\trefresher\t25.01.2028\t1.234,50\t"two\nlines"\tTim',
-                  "Crane C\t\t03.02.2028\t7,5\t\tEva")
+                  "Crane C\t\t03.02.2028\t7,50\t\tEva")
     expect(second, course='Crane "B"', kind="refresher", day="2028-01-25", fee="1234.500", note="two\nlines",
            trainee="Tim", valid_until="2029-01-24")
     assert read_last_action(second)["@readers"] == ["b"]

@@ -157,7 +157,7 @@ export function pasteRange(range: GridRange, data: DataTransfer): void {
 export function PasteStatus(): VNode {
   const job = runningJob.value;
   const isRunning = openPastes.value > 0;
-  useLeaveWarning(isRunning && t.import.leaveRunning);
+  useLeaveWarning(job?.phase.value === "sending" && !job.error.value && t.import.leaveRunning);
   const rows = job?.phase.value === "sending" ? job.rows.value.filter(isChange) : [];
   const counts = [rows.filter(({receipt}) => receipt?.height), rows]
     .map(({length}) => formatNumber(length));
