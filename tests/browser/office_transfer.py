@@ -1,13 +1,14 @@
-"""A clerk pastes and copies ranges, restores records, attaches a folder, and prints and exports what she sees."""
+"""A clerk pastes and copies ranges, restores records, attaches a folder, and prints and exports what she sees.
+She uses only the keyboard, except to drop a folder."""
 # Threat: script-in-record
 import csv
 import io
 
 import openpyxl
 from browser.attachments import write_file, write_pdf
-from browser.cells import GridPage
 from browser.devtools import Browser
-from browser.office import ANNA, IVO, create_office
+from browser.keyboard import KeyboardPage
+from browser.office import ANNA, IVO, SCREENSHOTS, create_office
 from browser.transfer import (
     attach_matches,
     choose_folder,
@@ -54,7 +55,7 @@ anna.submit_and_follow({"action": "staff.set_roles", "wallet": ANNA.id, "give": 
 anna.submit_and_follow({"action": "organisation.create", "id": "b", "name": "Beta", "roles": ["clerk"], "token":
                         IVO.registration_request(IVO.name, node.network, organisation="b", post="first_manager")})
 wait_for("a reader", lambda: "proofs" in node.get("/v1/status", signed_in=True).get("private", {}).get("reads", []))
-page = GridPage(Browser(), node)
+page = KeyboardPage(Browser(), node)
 page.sign_in(ANNA)
 
 
@@ -144,7 +145,6 @@ def test_copy_pastes_back_unchanged() -> None:
     page.go_to(source, "Course")
     page.press(*["Shift+ArrowRight"] * 5)
     clipboard = copy_range(page)
-    write_file("copied.html", clipboard["text/html"].encode())
     assert clipboard["text/plain"] == '\'=Ladder(1)\trefresher\t2027-05-06\t1.500\t"""<b>007</b>""\n\'+49 30"\tZoë\n'
     assert "<b>" not in clipboard["text/html"] and 'sdval="1.5"' in clipboard["text/html"]
     page.go_to(target, "Course")
@@ -208,7 +208,7 @@ def test_folder_is_attached_once() -> None:
     open_list("height")
     page.go_to(keys[0], "Course")
     choose_folder(page, FOLDER / "papers")
-    page.see("2 to attach 2 left out", "dialog")
+    page.see(f"2 to attach 2 left out File Record 2027 eva_lind.pdf Height {keys[1]} · Eva Lind", "dialog")
     page.check_accessibility("folder_matches")
     assert "Tom Berg.txt does not fit." in attach_matches(page)
     assert read(keys[1], "paper")[0]["secret"]["name"] == "2027 eva_lind.pdf"
@@ -233,6 +233,8 @@ def test_print_and_export_have_groups_and_totals() -> None:
     page.wait("the printout", "window.hasPrinted")
     page.call("Emulation.setEmulatedMedia", media="print")
     printed = page.text("main")
+    if SCREENSHOTS:
+        page.screenshot(f"{SCREENSHOTS}/printed_groups.png")
     page.call("Emulation.setEmulatedMedia", media="")
     assert (f"No. Day Fee March 2027 · 2 records {keys[0]} 1 Mar 2027 1.250 {keys[2]} 9 Mar 2027 0.500 Sum 1.750 "
             f"April 2027 · 1 record {keys[1]} 1 Apr 2027 2.000 Sum 2.000 Sum 3.750") in printed, printed
@@ -247,7 +249,8 @@ def test_bulk_action_takes_all_matches() -> None:
     keys = add(*({"course": "Bulk", "trainee": f"Person {number}"} for number in range(120)))
     open_list("bulk")
     page.go_to(keys[0], "Course")
-    page.click("Select all")
+    page.press("Shift+ ")
+    page.click("Select all 120")
     page.click("Correct")
     page.see("Correct 120 records", "dialog")
     anna.submit_and_follow({"action": "close", "proof": keys[60]})

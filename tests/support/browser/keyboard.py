@@ -2,7 +2,7 @@
 import json
 
 from browser.cells import GridPage
-from browser.office import BUTTONS, FIELDS, find
+from browser.office import BUTTONS, FIELDS, FIND_MENU, find
 
 
 class KeyboardPage(GridPage):
@@ -23,7 +23,11 @@ class KeyboardPage(GridPage):
         self.wait_until(f"Tab to reach {label!r}", approach)
 
     def click(self, label: str, within: str | None = None) -> None:
-        self.tab_to(label, find(BUTTONS, label, within))
+        target, menu = find(BUTTONS, label, within), f"{FIND_MENU}({json.dumps(label)})"
+        self.tab_to(label, f"{target} ?? {menu}")
+        if self.run(f"wanted === {menu} && !{target}"):
+            self.press("Enter")
+            self.tab_to(label, target)
         self.press(" " if self.run("wanted.matches('input')") else "Enter")
         self.clicks += 1
 

@@ -90,10 +90,10 @@ const isRare = ({verb}: Offer): boolean => verb === "delete" || verb === "erase"
 
 function RestoreButton({record, version}: {record: TitledRecord; version: Version<unknown>}) {
   const revision = revisionOf(version.value);
-  return revision === 0 ? null : <Button class="restore unprinted"
-    label={t.restore.restoreRevision(revision)} onClick={() => openRestore(record, revision)}>
-    {t.restore.restore}
-  </Button>;
+  return revision === 0 ? null :
+    <Button class="restore unprinted" onClick={() => openRestore(record, revision)}>
+      {t.restore.restoreRevision(revision)}
+    </Button>;
 }
 
 /** A note already says that a record belongs to another organisation. */

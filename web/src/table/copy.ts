@@ -3,6 +3,7 @@
 import {findDigests} from "jotchain/disclosures";
 import {canonicalJson} from "jotchain/encoding";
 import {isFile} from "jotchain/file_values";
+import {sleep} from "jotchain/time";
 import type {Row} from "jotchain/types";
 import {membersOf} from "../records/differences";
 import {reportFailure} from "../records/failure";
@@ -66,15 +67,26 @@ function writeFlavours(range: GridRange, rows: Row<unknown>[]): Record<string, s
   return {"text/plain": writeRange(cells), "text/html": writeHtmlRange(cells, mark)};
 }
 
-/** It must be called while the event is handled.  The rows may still have to be read. */
+/** `navigator.clipboard` would parse the HTML, and browsers then remove or report its styles. */
+function fillClipboard(flavours: Record<string, string>): void {
+  function fill(event: ClipboardEvent): void {
+    event.preventDefault();
+    event.stopImmediatePropagation();
+    for (const [type, text] of Object.entries(flavours)) event.clipboardData!.setData(type, text);
+  }
+  addEventListener("copy", fill, true);
+  const isDone = document.execCommand("copy");
+  removeEventListener("copy", fill, true);
+  if (!isDone) throw new Error(t.clipboard.notCopied);
+}
+
+/** The rows may still have to be read, so the clipboard is filled after the user's event. */
 export function copyRange(range: GridRange, event: ClipboardEvent): void {
-  event.preventDefault();
-  if (range.rowCount === 0) return;
-  const flavours = (async () => {
+  async function copy(): Promise<void> {
     checkSize(range.rowCount);
-    return writeFlavours(range, await range.readRows(range.rowCount));
-  })();
-  const item = new ClipboardItem(Object.fromEntries(["text/plain", "text/html"].map((type) =>
-    [type, flavours.then((texts) => new Blob([texts[type]], {type}))])));
-  Promise.all([flavours, navigator.clipboard.write([item])]).catch(reportFailure(t.common.copy));
+    const [rows] = await Promise.all([range.readRows(range.rowCount), sleep(0)]);
+    fillClipboard(writeFlavours(range, rows));
+  }
+  event.preventDefault();
+  if (range.rowCount > 0) copy().catch(reportFailure(t.common.copy));
 }

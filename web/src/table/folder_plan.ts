@@ -28,7 +28,11 @@ import {NameIndex} from "./file_matches";
 const BATCH_FILES = 16, BATCH_BYTES = 32_000_000;
 
 /** `found` has the records that each file mentions. */
-export type Matching = {label: string; found: Map<File, TitledRecord[]>; count: number};
+export type Matching = {
+  label: string; found: Map<File, TitledRecord[]>; count: number;
+  /** The last one is that which the table shows. */
+  listTexts: (record: TitledRecord) => string[];
+};
 export type Match = {
   file: File; record?: TitledRecord; kind: keyof typeof t.folder.lists; note?: string;
   replaced?: StoredFile;
@@ -46,10 +50,11 @@ export const listFiles = (record: unknown, {name}: Member): StoredFile[] =>
 export function listMatchings(
   files: File[], records: TitledRecord[], members: Member[], titles: Titles,
 ): Matching[] {
-  function match(label: string, listTexts: (record: TitledRecord) => string[]): Matching {
+  function match(label: string, listTexts: Matching["listTexts"]): Matching {
     const index = new NameIndex(records, listTexts);
     const found = new Map(files.map((file) => [file, index.find(file.name)]));
-    return {label, found, count: [...found.values()].filter(({length}) => length === 1).length};
+    const count = [...found.values()].filter(({length}) => length === 1).length;
+    return {label, found, count, listTexts};
   }
   const {collection} = records[0];
   const key = members.filter(({name}) => describeCollection(collection).key.includes(name));

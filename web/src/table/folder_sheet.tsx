@@ -64,7 +64,14 @@ function Chooser({onChoose}: {onChoose: (files: Promise<File[]>) => void}): VNod
   </div>;
 }
 
-function Matches({matches, first}: {matches: Match[]; first: Match["kind"]}): VNode {
+type MatchesProps = {matches: Match[]; matching: Matching; first: Match["kind"]};
+
+function nameRecord(record: TitledRecord, {listTexts}: Matching): string {
+  const text = listTexts(record).at(-1) ?? "";
+  return record.title.includes(text) ? record.title : `${record.title} · ${text}`;
+}
+
+function Matches({matches, matching, first}: MatchesProps): VNode {
   const [{chosen, offset}, setPlace] = useState({chosen: first, offset: 0});
   const lists = KINDS.map((kind) => ({kind, all: matches.filter((one) => one.kind === kind)}))
     .filter(({all}) => all.length > 0);
@@ -82,7 +89,7 @@ function Matches({matches, first}: {matches: Match[]; first: Match["kind"]}): VN
       <tbody>{shown.all.slice(start, start + PAGE_SIZE).map(({file, record, note}) => <tr>
         <th scope="row"><bdi>{showDirections(file.name)}</bdi></th>
         <td>
-          {record && <bdi>{showDirections(record.title)}</bdi>}{" "}
+          {record && <bdi>{showDirections(nameRecord(record, matching))}</bdi>}{" "}
           {note && <p class="hint warning">{showDirections(note)}</p>}
         </td>
       </tr>)}</tbody>
@@ -110,9 +117,8 @@ function MatchSheet({list, called, folder}: Props & {folder: Folder}): VNode {
   const [reason] = useState(() => new Reason([called]));
   const [run, setRun] = useState<Run>();
   const [result, setResult] = useState<{count: number; matches: Match[]}>();
-  const member = members[target];
-  const plan =
-    useQuery([], () => planFolder(folder.matchings[column], {called, member}), [column, target]);
+  const [member, matching] = [members[target], folder.matchings[column]];
+  const plan = useQuery([], () => planFolder(matching, {called, member}), [column, target]);
   const matches = plan.data ?? [];
   const replacing = matches.filter(({kind}) => kind === "replaces");
   const chosen = [...matches.filter(({kind}) => kind === "new"), ...replaces ? replacing : []];
@@ -157,10 +163,10 @@ function MatchSheet({list, called, folder}: Props & {folder: Folder}): VNode {
         {chosen.some(({record}) => listGivenSignOffs(list.collection, record!.stored).length > 0) &&
           <Note kind="warn" title={t.signs.someAreSigned}/>}
         {reason.draft?.isOptional === false && <ReasonField reason={reason}/>}
-        <Matches matches={matches} first="new"/>
+        <Matches matches={matches} matching={matching} first="new"/>
         {without > 0 && <p class="under after">{t.folder.without(without)}</p>}
       </>}
-      {result && <Matches matches={result.matches} first="missed"/>}
+      {result && <Matches matches={result.matches} matching={matching} first="missed"/>}
     </div>
   </Sheet>;
 }

@@ -49,8 +49,8 @@ async function readBelow(range: GridRange, rows: StoredRow<unknown>[]): Promise<
 function makeJob(plan: PastePlan, title: string, decimalMark?: string): Job {
   const obstacle = plan.fields.some(({isPrivate}) => isPrivate) && findObstacle(plan.called);
   if (obstacle) throw new Error(obstacle);
-  const maps = plan.fields.map(({path}, index) => `#${index + 1}=${path}`);
-  const job = new Job(new Source(plan.called, "clipboard", plan.writeFile(),
+  const {file, maps} = plan.writeFile();
+  const job = new Job(new Source(plan.called, "clipboard", file,
     {maps, header_row: 1, decimal_mark: decimalMark}), title);
   // Both protect against an old file.  This user sees the present rows, and has chosen the place.
   job.allowed.add("revert").add("unnumbered");

@@ -89,14 +89,20 @@ export class PastePlan {
     return this.#lines.every(({texts}) => texts.size === 0);
   }
 
-  /** A row without changes is a blank line, so that the others keep their numbers. */
-  writeFile(): Blob {
-    const header = [...this.fields.map(({path}) => path), ...this.#computed];
+  /**
+   * A row without changes is a blank line, so that the others keep their numbers.  The importer
+   * suspects stray quotes if a line of a cell has as many separators as there are columns before
+   * it.  These quotes are right, so the separator is a tab, and an empty column comes first.
+   */
+  writeFile(): {file: Blob; maps: string[]} {
+    const paths = this.fields.map(({path}) => path);
     const lines = this.#lines.map((line) => line.texts.size === 0 ? []
       : [...this.fields.map((field) => this.#writeCell(line, field)),
         ...this.#computed.map((name) => line.texts.get(name) ?? "")]);
-    return new Blob(["\ufeffsep=,\n",
-      ...[header, ...lines].map((cells) => cells.map(quoteCell).join() + "\n")]);
+    const rows = [[...paths, ...this.#computed], ...lines]
+      .map((cells) => ["", ...cells].map(quoteCell).join("\t") + "\n");
+    return {file: new Blob(["\ufeffsep=\t\n", ...rows]),
+      maps: ["", ...paths].map((path, index) => `#${index + 1}=${path}`)};
   }
 
   /** Returns a sentence for each surprise that the importer cannot know of. */
@@ -124,8 +130,8 @@ export class PastePlan {
 
   /** The importer also warns of the stored keys and values that the file repeats. */
   hasWarning({warnings = []}: Finding): boolean {
-    return warnings.some(({column = Infinity}) =>
-      column >= this.fields.length || this.#isPasted(this.fields[column].steps[1]));
+    return warnings.some(({column = 0}) =>
+      !this.fields[column - 1] || this.#isPasted(this.fields[column - 1].steps[1]));
   }
 
   #readLine(below: Row<unknown> | undefined, cells: Cell[]): Line {

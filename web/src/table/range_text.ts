@@ -67,8 +67,9 @@ function writePlainCell({text, kind}: CopiedCell): string {
 export const writeRange = (rows: CopiedCell[][]): string =>
   rows.map((row) => row.map(writePlainCell).join("\t") + "\n").join("");
 
+/** LibreOffice would join repeated spaces. */
 const escapeHtml = (text: string): string =>
-  text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
+  text.replace(/[&<>"]| (?= )|(?<= ) /g, (character) => `&#${character.charCodeAt(0)};`);
 
 /** LibreOffice reads `sdnum` and `sdval`, and Excel the style and `x:num`. */
 function writeHtmlCell({text, kind, value = ""}: CopiedCell): string {
@@ -76,8 +77,6 @@ function writeHtmlCell({text, kind, value = ""}: CopiedCell): string {
     // A program that knows neither could run this one.  A telephone number needs no apostrophe.
     const isFormula = /^\s*(=|[+@-].*(\p{L}\w*\s*\(|[|!]))/su.test(text.slice(0, 8192));
     const lines = escapeHtml(isFormula ? `'${text}` : text).split(/\r?\n/);
-    // LibreOffice ignores the style, and would join these spaces.
-    if (lines.length === 1 && text.includes("  ")) lines[0] = `<pre>${lines[0]}</pre>`;
     return `<td sdnum="1033;0;@" style="mso-number-format:'\\@';white-space:pre-wrap">${
       lines.join('<br style="mso-data-placement:same-cell">')}</td>`;
   }

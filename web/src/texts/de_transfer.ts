@@ -13,6 +13,8 @@ const texts: TransferTexts = {
     preview: "Vor dem Einfügen prüfen",
     tooLarge: (rows, characters) => `Ein Bereich darf ${rows} Zeilen und ${characters} Zeichen ` +
       "haben. Nutzen Sie für mehr den Import oder den Export.",
+    notCopied: "Das Lesen der Zeilen hat zu lange gedauert, und nichts wurde kopiert. Versuchen Sie " +
+      "es erneut, oder exportieren Sie sie.",
     notAllowed: "Hier können Sie nichts einfügen. Ihre Rollen oder das Register erlauben das nicht.",
     inTerminal: "Melden Sie sich zum Einfügen mit Ihrer Wallet-Datei an.",
     noColumns: "Keine dieser Spalten nimmt eingefügte Werte an.",

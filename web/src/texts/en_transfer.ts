@@ -15,6 +15,7 @@ const texts = {
     preview: "Check what you paste",
     tooLarge: (rows: string, characters: string): string => `A range can have ${rows} rows and ` +
       `${characters} characters. For more, use the import or the export.`,
+    notCopied: "Nothing was copied, because reading the rows took too long. Try again, or export them.",
     notAllowed: "You cannot paste here. Your roles or the register do not allow such changes.",
     inTerminal: "To paste, sign in with your wallet file.",
     noColumns: "None of these columns takes pasted values.",
