@@ -8,6 +8,7 @@
 #include <future>
 #include <random>
 
+#include "api/records/totals_query.hpp"
 #include "chain/test_network.hpp"
 #include "contract/disclosure.hpp"
 #include "lang/compiler.hpp"
@@ -423,6 +424,36 @@ TEST_F(Lists, serve_a_member_while_a_stranger_occupies_its_thread) {
               [&](const auto& response) { status.set_value(response.status); });
     EXPECT_EQ(status.get_future().get(), 200);
     release.set_value();
+    model.stop_answering();
+}
+
+TEST_F(Lists, are_answered_while_a_total_of_private_values_runs) {
+    mine({{put("a", "Oslo", 1, "Yan"), put("b", "Rome", 2, "Yan")}});
+    std::promise<void> has_begun;
+    std::promise<void> release;
+    std::promise<std::string> total;
+    std::promise<std::string> found;
+    ReadModel model{path, view(), [](const std::string&) {}};
+    while (model.info().height < tip->height()) std::this_thread::yield();
+    const api::RecordQuery all{.collection = "people", .search = "yan", .reads_private = true};
+    const auto add_up = [&](api::Queries& queries, const engine::View&) {
+        const auto totals = queries.compute_totals({all, api::Grouping{"name"}, {"age"}}).value();
+        has_begun.set_value();
+        release.get_future().wait();
+        return api::Response{200, {}, base::write_json(totals.groups.at(0).members.at(0).sum), {}};
+    };
+    const auto search = [&](api::Queries& queries, const engine::View&) {
+        return api::Response{200, {}, queries.list_records(all).value().rows.at(1).key, {}};
+    };
+    api::Request request;
+    request.caller.has_api_key = true;
+    model.ask(request, {.answer = add_up, .is_long = true},
+              [&](const auto& response) { total.set_value(response.body); });
+    has_begun.get_future().wait();
+    model.ask(request, {search}, [&](const auto& response) { found.set_value(response.body); });
+    EXPECT_EQ(found.get_future().get(), "b");
+    release.set_value();
+    EXPECT_EQ(total.get_future().get(), "3");
     model.stop_answering();
 }
 
