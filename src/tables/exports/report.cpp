@@ -25,7 +25,7 @@ struct TotalsWords {
 const std::array<TotalsWords, 2> kTotalsWords{
     {{"Totals", "Records", "Total", "(empty)", "month", "year", "values", "sum", "mean", "least",
       "greatest", "not readable"},
-     {"Summen", "Datensätze", "Gesamt", "(leer)", "Monat", "Jahr", "Werte", "Summe", "Mittelwert",
+     {"Summen", "Einträge", "Gesamt", "(leer)", "Monat", "Jahr", "Werte", "Summe", "Mittelwert",
       "Minimum", "Maximum", "nicht lesbar"}}};
 
 std::vector<std::string> complete_columns(std::vector<std::string> columns,

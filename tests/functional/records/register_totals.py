@@ -98,8 +98,8 @@ def test_javascript_reads_totals_and_keys() -> None:
         import {{Client}} from {json.dumps(str(CLIENTS / "js/src/index.js"))};
         const client = new Client({json.dumps(node.api)}, {{timeoutSeconds: 300, retrySeconds: 300}});
         const list = {{where: {{amount: {{gt: 0}}}}, sort: "-due", limit: 1}};
-        for (const {{value, members}} of (await client.totals("fees", {{...list, group: "member", of: ["due"]}})).groups)
-            console.log(value, members.due.min);
+        const {{groups}} = await client.totals("fees", {{...list, group: "member", of: ["due"]}});
+        for (const {{value, members}} of groups) console.log(value, members.due.min);
         console.log(...await client.keys("fees", list));""") == "M1 2027-03-01\nM2 2026-12-31\nF1 F2 F4\n"
 
 
@@ -133,7 +133,7 @@ def test_workbook_of_the_page_can_be_corrected_and_imported() -> None:
                               ("Zoe", "M1", 1.5, 10, "F1", 1), ("Zoe", "M1", None, -0.1, "F3", 1),
                               ("Ada", "M2", 2, 20.55, "F2", 1)], sheets
     assert [row[:5] for row in sheets["Summen (fees)"]] == [
-        ("Mitglied (Name)", "Mitglied", "Datensätze", "Gift (Werte)", "Gift (Summe)"), ("Zoe", "M1", 2, 1, 1.5),
+        ("Mitglied (Name)", "Mitglied", "Einträge", "Gift (Werte)", "Gift (Summe)"), ("Zoe", "M1", 2, 1, 1.5),
         ("Ada", "M2", 1, 1, 2), ("Gesamt", None, 3, 2, 3.5)], sheets
     (file := FOLDER / "page.xlsx").write_bytes(body)
     check_import_changes_nothing(file, 3)
@@ -160,7 +160,8 @@ def test_new_formula_is_applied_by_recompute() -> None:
     page = client.list("trips", outdated=True, where={"hours": {"gt": 0}})
     assert (page["outdated"], [row["key"] for row in page["records"]]) == (4, ["T2", "T3", "T4"]), page
     planned = json.loads(node.cli("recompute", "trips", "--dry-run", "--json", code=1))
-    assert (planned["recomputed"], planned["of_others"], [one["key"] for one in planned["refused"]]) == (2, 1, ["T0"]), planned
+    assert (planned["recomputed"], planned["of_others"]) == (2, 1), planned
+    assert [one["key"] for one in planned["refused"]] == ["T0"], planned
     assert client.list("trips")["outdated"] == 4
     assert "--outdated" in node.cli("recompute", "trips", code=1)
     assert client.totals("trips", of="share")["members"]["share"]["sum"] == 1 + 3 + 2
