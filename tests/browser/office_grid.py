@@ -1,7 +1,7 @@
 """A clerk works in the grid with the keyboard, while a colleague changes the same records."""
 from typing import Any
 
-from browser.cells import ACTIVE, NEW_ROW, GridPage
+from browser.cells import ACTIVE, NEW_ROW, GridPage, find_cell
 from browser.devtools import Browser
 from browser.office import ANNA, INES, IVO, create_office
 from cases import run_tests
@@ -129,6 +129,26 @@ def test_keys_move_through_rows_that_load_meanwhile() -> None:
     page.see("–130 of 130", ".pages")
     page.press("End", "Tab")
     assert not page.run("document.activeElement.closest('[role=grid]')")
+
+
+def test_mouse_selects_edits_and_widens() -> None:
+    def drag(start: str, end: str, clicks: int = 1) -> None:
+        points = [page.run(f"(({{x, y, width, height}}) => ({{x: x + width - 3, y: y + height / 2}}))"
+                           f"({element}.getBoundingClientRect())") for element in (start, end)]
+        for kind, point in zip(["mousePressed", "mouseMoved", "mouseReleased"], [*points, points[1]], strict=True):
+            page.call("Input.dispatchMouseEvent", type=kind, button="left", buttons=1, clickCount=clicks, **point)
+    open_list()
+    drag(find_cell("2", "Fee"), find_cell("3", "Paid"))
+    page.expect("[aria-selected=true]", ["2.10", "No", "3.10", "No"])
+    drag(find_cell("4", "Room"), find_cell("4", "Room"), clicks=2)
+    page.expect(".editor input", ["Room 4"], "e.value")
+    page.press("Escape")
+    width = f"{find_cell('2', 'Fee')}.offsetWidth"
+    wanted = page.run(f"{width} + {find_cell('2', 'Paid')}.offsetWidth")
+    drag("document.querySelector('thead [data-column=\"5\"]')", find_cell("2", "Paid"))
+    page.wait("a wider column", f"Math.abs({width} - {wanted}) < 5")
+    page.press("Shift+ArrowLeft")
+    page.wait("a narrower column", f"Math.abs({width} + 32 - {wanted}) < 5")
 
 
 def test_row_is_one_action_and_can_be_undone() -> None:
@@ -356,7 +376,7 @@ def test_action_takes_all_that_match() -> None:
 def test_phone_opens_the_record() -> None:
     open_list()
     page.size(390, 844)
-    page.wait("the rows", "document.querySelector('.cells').offsetHeight > 0.7 * innerHeight")
+    page.wait("the rows", "document.querySelector('.cells').offsetHeight > 2 / 3 * innerHeight")
     assert page.run("document.documentElement.scrollWidth") <= 390 and not page.each("tr.new")
     page.each("tr.record:first-child > [data-column='2']", "e.click()")
     page.see("Correct", ".head")

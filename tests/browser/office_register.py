@@ -148,10 +148,13 @@ def check_filters() -> None:
     expect_rows("C1")
     page.see("Valid until ≤ 30 Jun 2022 Fee ≥ 100.01", ".chips")
     page.check_accessibility("register_filtered")
-    for button, name, options in ("Export", "expected.csv", []), ("Export for Excel", "expected.xlsx", ["--labels"]):
+    shown = "id,instrument,day,valid_until,fee,readings,state,owner,revision"
+    for button, name, options in [("Export", "expected.csv", []),
+                                  ("Export for Excel", "expected.xlsx", ["--labels", "--totals", "fee"])]:
         expected = FOLDER / name
-        node.cli("export", "calibrations", "--where", "id=C1", "-o", expected, *options)
-        assert page.download(button).read_bytes() == expected.read_bytes(), button
+        node.cli("export", "calibrations", "--where", "id=C1", "--columns", shown, "-o", expected, *options)
+        exported = page.download(button).read_bytes()
+        assert exported == expected.read_bytes(), (exported[:300], expected.read_bytes()[:300])
     add_filter("State", {}, "draft", "withdrawn")
     page.click("Clear the search and the filters")
     add_filter("Remarks", {"Condition": "is empty"})

@@ -207,7 +207,7 @@ class Page(Tab):
         self.wait("the application", "!window.isOld && !!document.querySelector('main')")
 
     def click(self, label, within=None):
-        """If only a closed menu has such a button, it opens that menu first."""
+        """If the content has such a button only in a closed menu, it opens that menu first."""
         def press(point):
             for kind in "mousePressed", "mouseReleased":
                 self.call("Input.dispatchMouseEvent", type=kind, button="left", clickCount=1, **point)
@@ -215,7 +215,8 @@ class Page(Tab):
 
         def try_click():
             target = find(BUTTONS, label, within)
-            if opener := self.run(f"{AIM}({target} ? undefined : {FIND_MENU}({json.dumps(label)}))"):
+            in_menu = f"{target}?.closest('nav') === null ? undefined : {FIND_MENU}({json.dumps(label)})"
+            if opener := self.run(f"{AIM}({in_menu})"):
                 press(opener)
             point = self.run(f"{AIM}({target})")
             # `poll` returns None if the click has left the document.  It must not be repeated then.

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // How the user's own changes stand: the message at the bottom, and warnings.
-import {useEffect, useState} from "preact/hooks";
+import {useEffect, useRef, useState} from "preact/hooks";
 import {type Change, changes, hasUnsentChanges} from "../state/changes";
 import {offlineSince} from "../state/events";
 import {me, status} from "../state/network";
@@ -16,7 +16,11 @@ export function Toast() {
   const change = changes.value.at(0);
   const state = change?.state.value;
   const [isShown, setShown] = useState(false);
+  const newest = useRef(0);
   useEffect(() => {
+    // A change that is refused at once leaves the list.  The one before it must not answer for it.
+    if (change && change.time < newest.current && state === "final") return setShown(false);
+    newest.current = Math.max(newest.current, change?.time ?? 0);
     // Late finality is no reason to interrupt other work.
     if (state !== "final" || change!.isFinalAtOnce) setShown(true);
     if (state === "waiting") return;

@@ -46,9 +46,10 @@ export function BulkBar({sheet, added}: {sheet: Worksheet; added: ListAdditions}
   const total = sheet.rows.loaded.value?.total ?? 0;
   return <div class="bulk">
     <p role="status">{t.table.selected(keys.length)}</p>
-    {total > 0 && !isAllTicked(sheet) && <Button class="quiet" onClick={() => tickAll(sheet)}>
-      {t.grid.selectAll(formatNumber(total))}
-    </Button>}
+    {total > 0 && !isAllTicked(sheet) &&
+      <Button class="quiet wide" onClick={() => tickAll(sheet)}>
+        {t.grid.selectAll(formatNumber(total))}
+      </Button>}
     {added.bulk?.(keys)}
     {offers.filter((offer) => !isDangerous(offer)).map(show)}
     <Menu label={t.grid.moreActions} icon="dots">

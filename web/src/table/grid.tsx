@@ -19,7 +19,8 @@ import {explainColumn, explainRecord} from "./read_only";
 import {type Columns, type LineProps, RecordLine} from "./record_line";
 import type {ShownList} from "./shown_list";
 import {StatusBar} from "./status_bar";
-import {type Viewport, keepWidths, reveal, useViewport} from "./viewport";
+import {type Viewport, reveal, useViewport} from "./viewport";
+import {applyWidths} from "./widths";
 import {type Worksheet, isPhone} from "./worksheet";
 
 /** This many lines beyond the screen are rendered, and this many are loaded. */
@@ -171,7 +172,8 @@ export function Grid({sheet, list, sorting, totals, onTotal, ...props}: GridProp
       [at.line - LOADED_LINES, at.line + LOADED_LINES]]);
   }, [viewport, at.line, lines]);
   useLayoutEffect(() => edits.forgetUpTo(rows.loaded.value?.height ?? 0), [lines]);
-  useLayoutEffect(() => keepWidths(scroller.current!), [rows.loaded.value, viewport.first]);
+  useLayoutEffect(() => applyWidths(scroller.current!, sheet),
+    [rows.loaded.value, viewport.first, list, sheet.widths.value]);
   const show = (): void => reveal(scroller.current!, cursor.corner.value ?? cursor.at.value,
     sheet.lines.value.count);
   useLayoutEffect(() => isEditing ? show() : undefined, [isEditing, at.line]);

@@ -10,7 +10,10 @@ import type {Editing} from "./editing";
 import {HEADER} from "./lines";
 import {clearRange, fillDown, readRange} from "./ranges";
 import {explainColumn} from "./read_only";
+import {setWidth} from "./widths";
 import {type Worksheet, isPhone} from "./worksheet";
+
+const GROWTH_PIXELS = new Map([["ArrowLeft", -32], ["ArrowRight", 32]]);
 
 export const CONTROLS = "a[href], button, input";
 export const hasCommandKey = ({ctrlKey, metaKey, altKey}: KeyboardEvent): boolean =>
@@ -194,6 +197,11 @@ export function handleKey(editing: Editing, event: KeyboardEvent, page: number):
   if (target !== cell && ["Enter", " "].includes(event.key)) return false;
   if (target !== cell && handleControlKey(event, cell)) return true;
   const {cursor, last, lines} = editing.sheet;
+  const growth = event.shiftKey && cell.matches("thead th") && GROWTH_PIXELS.get(event.key);
+  if (growth) {
+    setWidth(editing.sheet, cursor.at.value.column, cell.offsetWidth + growth);
+    return true;
+  }
   const from = (event.shiftKey && cursor.corner.value) || cursor.at.value;
   const to = !event.altKey && findTarget(event, from, {...last, line: lines.value.count - 1}, page);
   if (to) (event.shiftKey ? selectUpTo : move)(editing, to);

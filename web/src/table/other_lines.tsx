@@ -14,6 +14,7 @@ import {isAllTicked, tickAll} from "./bulk_bar";
 import {TICKS} from "./cursor";
 import {type LineProps, describeCell, describeLine} from "./record_line";
 import {Total, TotalChoice, listTotalKinds} from "./totals";
+import {WidthHandle} from "./widths";
 
 export function HeaderLine({sorting, ...props}: LineProps & {sorting: Sorting}): VNode {
   const {editing: {sheet}, columns, active} = props;
@@ -35,6 +36,7 @@ export function HeaderLine({sorting, ...props}: LineProps & {sorting: Sorting}):
         attributes={describeCell(index, index === active)}>
         {column.member?.isPrivate && <Icon name="lock"/>}
         {computed.has(column.member?.name ?? "") && <Icon name="function"/>}
+        <WidthHandle sheet={sheet} column={index}/>
       </ColumnHeader>)}
   </tr>;
 }

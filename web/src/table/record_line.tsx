@@ -16,6 +16,7 @@ import {TICKS} from "./cursor";
 import type {Editing} from "./editing";
 import type {Line} from "./lines";
 import {explainValue} from "./read_only";
+import {limitWidth} from "./widths";
 
 export const FAULT_ID = "cell-fault";
 export const HINT_ID = "cell-hint";
@@ -71,7 +72,7 @@ function renderCell(props: LineProps, column: TableColumn, index: number): VNode
   const Tag = index === 0 && row ? "th" : "td";
   return <Tag key={index} {...describeCell(index, isActive)} class={column.class}
     scope={Tag === "th" ? "row" : undefined} data-entry={entry && (isSent ? "sent" : "open")}
-    aria-readonly={!isOpen} aria-invalid={fault ? true : undefined}
+    style={limitWidth(index)} aria-readonly={!isOpen} aria-invalid={fault ? true : undefined}
     aria-selected={isActive || (index >= left && index <= right)}
     aria-describedby={isActive ? `${FAULT_ID} ${HINT_ID}` : undefined}>
     {entry && !isEdited ? <Entry member={member!} draft={entry.draft}/>

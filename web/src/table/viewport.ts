@@ -58,10 +58,3 @@ export function reveal(scroller: HTMLElement, {line, column}: Position, count: n
   }
   scroller.scrollTo(left, top);
 }
-
-/** A column grows for a longer value, but does not shrink when that value scrolls away. */
-export function keepWidths(scroller: HTMLElement): void {
-  const heads = [...scroller.querySelectorAll<HTMLElement>("thead th")];
-  const widths = heads.map((head) => head.getBoundingClientRect().width);
-  heads.forEach(({style}, index) => style.minWidth = `${widths[index]}px`);
-}

@@ -23,6 +23,8 @@ export class Worksheet {
   readonly cursor = new Cursor();
   readonly edits: Edits;
   readonly ticked = signal(new Set<string>());
+  /** The pixels that the user has given to columns, by their titles. */
+  readonly widths = signal(new Map<string, number>());
   readonly lines = computed(() => {
     const {edits, rows} = this;
     const unplaced = [...edits.sent.value.filter(({row}) => !row), ...edits.open.value];
