@@ -148,7 +148,7 @@ def check_filters() -> None:
     expect_rows("C1")
     page.see("Valid until ≤ 30 Jun 2022 Fee ≥ 100.01", ".chips")
     page.check_accessibility("register_filtered")
-    shown = "id,instrument,day,valid_until,fee,readings,state,owner,revision"
+    shown = "id,instrument,day,valid_until,fee,readings,state,revision,owner"
     for button, name, options in [("Export", "expected.csv", []),
                                   ("Export for Excel", "expected.xlsx", ["--labels", "--totals", "fee"])]:
         expected = FOLDER / name
