@@ -17,12 +17,16 @@ import {openDialog} from "../widgets/sheet";
 import {Toast, Warnings} from "./changes";
 import {PhoneTabs, Sidebar, isMenuOpen} from "./navigation";
 import {PAGES} from "./pages";
+import {loadPageStyles} from "./styles";
 
 /** A record of an unexpected shape can break one page, but not the application. */
 function Content({name, args}: {name: string; args: string[]}) {
   const [error] = useErrorBoundary(console.error);
   const found = PAGES.get(name) ?? template.value.pages.get(name);
-  const page = useQuery([], async () => await found?.load(args) ?? NotFound, [!!found]);
+  const page = useQuery([], async () => {
+    const [loaded] = await Promise.all([found?.load(args), name !== "home" && loadPageStyles()]);
+    return loaded ?? NotFound;
+  }, [!!found]);
   if (error) return <Note kind="bad" title={describeError(error)}/>;
   return <Loaded query={page}>{(Page) => <Page args={args}/>}</Loaded>;
 }

@@ -3,8 +3,8 @@ import type {GridTexts} from "./en_grid";
 
 const texts: GridTexts = {
   grid: {
-    newRow: "Neuer Datensatz",
-    newRowHint: "Tippen Sie hier, um einen Datensatz anzulegen.",
+    newRow: "Neuer Eintrag",
+    newRowHint: "Tippen Sie hier, um einen Eintrag anzulegen.",
     saveRow: "Zeile speichern",
     discard: "Verwerfen",
     show: "Zeigen",
@@ -14,19 +14,19 @@ const texts: GridTexts = {
       (value ? `in „${value}“ geändert. ` : "geändert oder geleert. ") +
       "Bearbeiten Sie die Zelle erneut, um das zu ersetzen, oder behalten Sie es mit Escape.",
     readOnly: {
-      signIn: "Melden Sie sich an, um Datensätze zu ändern.",
-      roles: "Mit Ihren Rollen dürfen Sie diese Datensätze nicht ändern.",
-      byActions: "Nur eine Aktion ändert dies. Die Leertaste öffnet den Datensatz.",
-      key: "Der Schlüssel eines Datensatzes bleibt fest. Enter öffnet den Datensatz.",
+      signIn: "Melden Sie sich an, um Einträge zu ändern.",
+      roles: "Mit Ihren Rollen dürfen Sie diese Einträge nicht ändern.",
+      byActions: "Nur eine Aktion ändert dies. Die Leertaste öffnet den Eintrag.",
+      key: "Der Schlüssel eines Eintrags bleibt fest. Enter öffnet den Eintrag.",
       number: "Diese laufende Nummer wird beim Speichern vergeben.",
       computed: (formula) => `Dies wird berechnet als ${formula}.`,
-      signOff: "Abgezeichnet wird auf der Seite des Datensatzes. Die Leertaste öffnet sie.",
+      signOff: "Abgezeichnet wird auf der Seite des Eintrags. Die Leertaste öffnet sie.",
       needsForm: "Dafür brauchen Sie das Formular. Enter öffnet es.",
       hidden: "Sie können diesen Wert nicht lesen, daher ersetzt ihn nur das Formular.",
-      isSent: "Dieser Datensatz wird gerade gespeichert.",
+      isSent: "Dieser Eintrag wird gerade gespeichert.",
     },
     outdated: (count, shown) =>
-      `${shown} ${count === 1 ? "Datensatz hat" : "Datensätze haben"} Werte einer früheren Formel.`,
+      `${shown} ${count === 1 ? "Eintrag hat" : "Einträge haben"} Werte einer früheren Formel.`,
     recompute: "Neu berechnen",
 
     selectedCells: (rows, columns) =>
@@ -38,7 +38,7 @@ const texts: GridTexts = {
     moreActions: "Weitere Aktionen",
     onlyFirst: (max) => `Nur die ersten ${max} werden gezeigt. Filtern Sie die Liste.`,
     notChanged: (count) =>
-      `${count} ${count === 1 ? "Datensatz wurde" : "Datensätze wurden"} nicht geändert.`,
+      `${count} ${count === 1 ? "Eintrag wurde" : "Einträge wurden"} nicht geändert.`,
 
     undo: "Rückgängig",
     redo: "Wiederholen",

@@ -289,7 +289,7 @@ const texts: PageTexts = {
         "Speichern Sie."],
       cells: ["In der Tabelle arbeiten",
         "Gehen Sie zu einer Zelle, und tippen Sie. Beim Verlassen der Zeile wird sie gespeichert.",
-        "Die letzte Zeile legt einen Datensatz an. Die Leertaste öffnet einen Datensatz.",
+        "Die letzte Zeile legt einen Eintrag an. Die Leertaste öffnet einen Eintrag.",
         "Strg+Z macht eine Änderung rückgängig. Der Verlauf zeigt beides."],
       filter: ["Datensätze finden", "Öffnen Sie die Liste oder eine Ansicht darunter im Menü.",
         "Wählen Sie Filter, Spalte und Bedingung. Ein Klick auf eine Überschrift sortiert.",
