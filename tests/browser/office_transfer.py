@@ -236,8 +236,8 @@ def test_print_and_export_have_groups_and_totals() -> None:
     if SCREENSHOTS:
         page.screenshot(f"{SCREENSHOTS}/printed_groups.png")
     page.call("Emulation.setEmulatedMedia", media="")
-    assert (f"No. Day Fee March 2027 · 2 records {keys[0]} 1 Mar 2027 1.250 {keys[2]} 9 Mar 2027 0.500 Sum 1.750 "
-            f"April 2027 · 1 record {keys[1]} 1 Apr 2027 2.000 Sum 2.000 Sum 3.750") in printed, printed
+    assert (f"Search: gas No. Day Fee March 2027 · 2 records {keys[0]} 1 Mar 2027 1.250 {keys[2]} 9 Mar 2027 0.500 "
+            f"Sum 1.750 April 2027 · 1 record {keys[1]} 1 Apr 2027 2.000 Sum 2.000 All groups Sum 3.750") in printed
     rows, totals = (list(sheet.values) for sheet in openpyxl.load_workbook(page.download("Export for Excel")))
     assert rows[0] == ("No.", "Day", "Fee", "revision") and [row[2] for row in rows[1:]] == [1.25, 0.5, 2], rows
     assert any(3.75 in row for row in totals), totals
@@ -251,6 +251,7 @@ def test_bulk_action_takes_all_matches() -> None:
     page.go_to(keys[0], "Course")
     page.press("Shift+ ")
     page.click("Select all 120")
+    page.see("120", ".bulk [role=status]")
     page.click("Correct")
     page.see("Correct 120 records", "dialog")
     anna.submit_and_follow({"action": "close", "proof": keys[60]})

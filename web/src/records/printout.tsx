@@ -4,7 +4,7 @@ import type {ListOptions, Row} from "jotchain/types";
 import type {ComponentChildren as Children, VNode} from "preact";
 import {useLayoutEffect, useRef} from "preact/hooks";
 import {t} from "../texts";
-import "../texts/en_register";
+import "../texts/en_transfer";
 import type {Column} from "../ui/table";
 import {readMatches} from "./matches";
 
@@ -43,17 +43,19 @@ export function Printout<V>({rows, columns, caption, groups, totals}: Props<V>):
   }, [rows]);
   const showRows = (some: Row<V>[]): VNode[] =>
     some.map((row) => <Line columns={columns} cells={columns.map(({cell}) => cell(row))}/>);
+  const showHeading = (label: Children): VNode =>
+    <tr class="heading"><th scope="rowgroup" colSpan={columns.length}>{label}</th></tr>;
   const showTotals = (cells?: Children[]): Children =>
     cells?.some(Boolean) && <Line class="totals" columns={columns} cells={cells}/>;
   return <div class="printout" ref={element}>
     <p>{caption ?? t.register.records(rows.length)}</p>
     <table>
       <thead><tr>{columns.map((column) => <th class={column.class}>{column.title}</th>)}</tr></thead>
-      {groups?.map((group) => <tbody>
-        <tr class="heading"><th scope="rowgroup" colSpan={columns.length}>{group.label}</th></tr>
-        {showRows(group.rows)}{showTotals(group.totals)}
-      </tbody>)}
-      <tbody>{!groups && showRows(rows)}{showTotals(totals)}</tbody>
+      {groups?.map((group) =>
+        <tbody>{showHeading(group.label)}{showRows(group.rows)}{showTotals(group.totals)}</tbody>)}
+      <tbody>
+        {groups ? totals && showHeading(t.batches.allGroups) : showRows(rows)}{showTotals(totals)}
+      </tbody>
     </table>
   </div>;
 }

@@ -72,7 +72,8 @@ async function printList(whole: ShownList): Promise<void> {
   const counts = [groups?.flatMap((one) => one.rows).length, totals?.count];
   if (counts.some((count) => (count ?? rows.length) !== rows.length))
     throw new Error(t.batches.changedMeanwhile);
-  printout.value = <Printout rows={rows} columns={list.columns} groups={groups}
+  const caption = options.q && `${t.register.records(rows.length)} · ${t.common.search}: ${options.q}`;
+  printout.value = <Printout rows={rows} columns={list.columns} groups={groups} caption={caption}
     totals={totals && showTotals(list, totals.members)}/>;
 }
 

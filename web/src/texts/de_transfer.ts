@@ -69,6 +69,7 @@ const texts: TransferTexts = {
     progress: (done, all) => `${done} von ${all} Einträgen`,
     stopAdvice: "Lassen Sie diesen Tab offen. „Abbrechen“ hält an, und das Erledigte bleibt.",
     changedMeanwhile: "Jemand hat die Liste währenddessen geändert. Versuchen Sie es erneut.",
+    allGroups: "Alle Gruppen",
     stopped: "Sie haben vor diesem Eintrag abgebrochen.",
   },
 

@@ -70,6 +70,7 @@ const texts = {
     progress: (done: string, all: string): string => `${done} of ${all} records`,
     stopAdvice: "Keep this tab open. “Cancel” stops, and what is done stays.",
     changedMeanwhile: "Somebody has changed the list while it was read. Try again.",
+    allGroups: "All groups",
     stopped: "You have stopped before this record.",
   },
 
