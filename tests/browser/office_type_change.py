@@ -27,14 +27,15 @@ anna.submit_and_follow(*[
      "token": manager.registration_request(manager.name, node.network, organisation=name.lower(), post="first_manager")}
     for name, manager in [("Alpha", ANNA), ("Beta", INES)]])
 for person, piles in (ANNA, {"A1": "12,5", "A2": "viel"}), (INES, {"B1": "7", "B2": "?"}):
-    sign_in(node, person).submit_and_follow(
-        {"action": "staff.set_roles", "wallet": person.id, "give": ["clerk"], "take": []},
-        *[{"action": "create_pile", "record": {"id": key, "weight": weight}} for key, weight in piles.items()])
+    client = sign_in(node, person)
+    client.submit_and_follow({"action": "staff.set_roles", "wallet": person.id, "give": ["clerk"], "take": []})
+    client.submit_and_follow(*[{"action": "create_pile", "record": {"id": key, "weight": weight}}
+                               for key, weight in piles.items()])
 browser = Browser()
 
 
 def open_in_german(within: Browser) -> KeyboardPage:
-    page = KeyboardPage(within, node)
+    page = KeyboardPage(within, node, height=1600)
     page.sign_in(ANNA)
     page.go("#settings")
     page.click("Deutsch")
@@ -91,6 +92,7 @@ def convert_with_another_owner() -> None:
     admin.see("Alle 2 Werte passen.")
     admin.click("Ich habe das gelesen")
     admin.click("Typ ändern")
+    admin.wait_until("the own records", lambda: list_values("piles", "weight_2") == ["12.50", "3.25", None, None])
     admin.see("Einträge, die auf andere warten: 2. Sie gehören Beta.")
     admin.run("localStorage.removeItem('language')")
     other = Page(browser, node)

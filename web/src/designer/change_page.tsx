@@ -35,6 +35,9 @@ const rankEdit = ({verb}: Edit): number => Number(verb === "rename" || verb === 
 const isAboutProgram = (sentence: string): boolean =>
   /^The (program|limits or the texts) of the action \w+ changes?\.$/.test(sentence);
 
+/** The user thinks of columns and lists, so their sentences come first. */
+const rankSentence = (sentence: string): number => Number(sentence.startsWith("The action "));
+
 const toItem = (sentence: string): JSX.Element => <li><NodeText text={sentence}/></li>;
 
 function Differences({compiled}: {compiled?: Compiled}): JSX.Element {
@@ -44,7 +47,8 @@ function Differences({compiled}: {compiled?: Compiled}): JSX.Element {
     <h2>{t.designer.differences}</h2>
     <ul class="sentences" aria-live="polite">
       {compiled?.corrections?.map(toItem)}
-      {sentences.filter((one) => !isAboutProgram(one)).map(toItem)}
+      {sentences.filter((one) => !isAboutProgram(one))
+        .toSorted((a, b) => rankSentence(a) - rankSentence(b)).map(toItem)}
     </ul>
     {readers.length > 0 &&
       <Note kind="warn" title={t.contracts.warnings.contract_readers}>

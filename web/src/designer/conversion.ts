@@ -25,6 +25,8 @@ import type {Spellings} from "./requests";
 const IMPORTED_ROWS_MAX = 100_000;
 const FIRST_ROW = 2;
 
+export type CheckedTexts = Findings & {texts: Set<string>};
+
 export class Conversion {
   /** The user's texts, and why the contract has refused a record, both by its key. */
   readonly corrections = signal(new Map<string, string>());
@@ -58,7 +60,7 @@ export class Conversion {
   /** `next` is the schema of the new member. */
   async check(
     cells: Cell[], next: Schema, isRequired: boolean, stop: AbortSignal,
-  ): Promise<Findings> {
+  ): Promise<CheckedTexts> {
     const {name, label} = this.column;
     const schema = plainSchema(next);
     const old = plainSchema(propertyOf(describeCollection(this.collection).schema, name));
@@ -70,7 +72,7 @@ export class Conversion {
         texts: filled.slice(0, IMPORTED_ROWS_MAX), signal: stop});
     for (const text of texts.filter((one) => isRequired && !one.trim()))
       findings.remarks.set(text, {text: t.designer.conversion.needsValue, isFault: true});
-    return findings;
+    return {...findings, texts: new Set(texts)};
   }
 
   /** Converts and erases what the user can.  Returns what is left. */
@@ -120,7 +122,6 @@ export class Conversion {
     for (const part of key) fields.set(`record.${part}`, ({value}) => memberOf(value, part));
     if (!isPrivate && propertiesOf(propertyOf(update.params, "record")).has(name))
       fields.set(`record.${name}`, () => "");
-    if (findReason(update)) fields.set(REASON, () => t.designer.conversion.reason);
     const paths = [...fields.keys()];
     const rows = [paths.map((_, index) => `column ${index + 1}`),
       ...cells.map((cell) => [...fields.values()].map((read) => String(read(cell))))];
@@ -132,7 +133,8 @@ export class Conversion {
   /** Returns the keys of the records that are saved. */
   async #import(cells: Cell[], keys?: Map<string, string>): Promise<string[]> {
     if (cells.length === 0) return [];
-    const job = new Job(this.#makeSource(findAction(this.collection, "update")!, cells, keys));
+    const source = this.#makeSource(findAction(this.collection, "update")!, cells, keys);
+    const job = new Job(source, `${t.designer.conversion.title}: ${this.column.label}`);
     const reach = async (...phases: string[]): Promise<void> => {
       await waitUntil(() => phases.includes(job.phase.value) || job.error.value);
       if (job.error.value) throw job.error.value;
@@ -143,6 +145,7 @@ export class Conversion {
       await reach("checked");
       if (!job.canSend) throw new Error(t.import.answerFirst);
       if (job.rows.value.some(isChange)) {
+        if (job.reason.draft) job.reason.draft.text.value = t.designer.conversion.reason;
         job.send();
         await reach("saved", "final");
       }

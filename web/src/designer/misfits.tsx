@@ -9,8 +9,7 @@ import type {Asked} from "../import/source";
 import {t} from "../texts";
 import {formatNumber} from "../texts/format";
 import {Note} from "../ui/basics";
-import type {Findings} from "./cell_findings";
-import type {Conversion} from "./conversion";
+import type {CheckedTexts, Conversion} from "./conversion";
 import type {Cell, Survey} from "./conversion_survey";
 import {RecordLink} from "./record_link";
 import {type Answer, useAnswer} from "./requests";
@@ -18,7 +17,7 @@ import {type Answer, useAnswer} from "./requests";
 const LINES_MAX = 50;
 const LINKS_MAX = 3;
 
-export type Check = Answer<Findings | undefined> & {
+export type Check = Answer<CheckedTexts | undefined> & {
   /** The findings are those of the present texts, and leave nothing to correct or to answer. */
   isReady: boolean;
 };
@@ -35,7 +34,7 @@ export function useCheck(
     ![...findings.remarks.values()].some(({isFault}) => isFault)};
 }
 
-type Props = {conversion: Conversion; cells: Cell[]; findings: Findings};
+type Props = {conversion: Conversion; cells: Cell[]; findings: CheckedTexts};
 
 /** The node no longer asks what is answered, but the user may change an answer. */
 function Questions({conversion, findings}: Props): JSX.Element {
@@ -74,6 +73,7 @@ function Line({conversion, cells, findings, list}: Props & {list: string}): JSX.
     </td>
     <td id={id} class="result">
       {remark ? <p class={remark.isFault ? "error" : "hint warning"}>{remark.text}</p>
+        : !findings.texts.has(text) ? <p class="hint">{t.import.checksAgain}</p>
         : <span class="pill" data-kind="good">{text.trim() ? words.fits : words.staysEmpty}</span>}
     </td>
   </tr>;
@@ -102,6 +102,7 @@ function Table(props: Props): JSX.Element {
   const corrected = lines.filter(([, [{key}]]) => conversion.corrections.value.has(key)).length;
   const shown = lines.slice(0, LINES_MAX + corrected);
   const misfits = cells.filter((cell) => conversion.refusals.value.has(cell.key) ||
+    !findings.texts.has(conversion.textOf(cell)) ||
     findings.remarks.get(conversion.textOf(cell))?.isFault).length;
   return <>
     <Questions {...props}/>
