@@ -114,7 +114,7 @@ export const ViewNameFields = ({edit, change}: EditProps): JSX.Element => <>
 function ViewFields(props: FieldsProps): JSX.Element {
   const {edit, change, columns} = props;
   const words = t.designer.view;
-  const none: Option = ["", t.designer.noValue];
+  const none: Option = ["", words.none];
   const orders = columns.filter(({kind}) => kind).flatMap(({name, label}): Option[] =>
     [[name, label], [`-${name}`, words.descending(label)]]);
   const groups = columns.flatMap(({name, label, kind}): Option[] => ["date", "time"].includes(kind)

@@ -203,6 +203,7 @@ const texts: DesignerTexts = {
       attention: "Ihre Einträge brauchen Aufmerksamkeit",
       attentionAdvice: "Sie erscheinen auf der Startseite und in der täglichen E-Mail.",
       sort: "Reihenfolge",
+      none: "keine",
       group: "Gruppen",
       descending: (label) => `${label}, absteigend`,
       month: (label) => `${label}, nach Monat`,
@@ -239,7 +240,7 @@ const texts: DesignerTexts = {
     },
     conversion: {
       title: "Typ ändern",
-      steps: ["Neuer Typ", "Einträge umwandeln", "Alte Spalte entfernen"],
+      steps: ["Neuer Typ", "Umwandeln", "Abschluss"],
       isFixed: "Der Typ dieser Spalte lässt sich nicht ändern.",
       newType: "Neuer Typ",
       onlyPrivate: (type) => `${type}, aber privat`,

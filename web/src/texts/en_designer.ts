@@ -203,6 +203,7 @@ const texts = {
       attention: "Its records need attention",
       attentionAdvice: "They appear on Home, and in the daily mail.",
       sort: "Order",
+      none: "none",
       group: "Groups",
       descending: (label: string): string => `${label}, descending`,
       month: (label: string): string => `${label}, by month`,
@@ -237,7 +238,7 @@ const texts = {
     },
     conversion: {
       title: "Change the type",
-      steps: ["New type", "Convert the records", "Remove the old column"],
+      steps: ["New type", "Conversion", "Last step"],
       isFixed: "The type of this column cannot change.",
       newType: "New type",
       onlyPrivate: (type: string): string => `${type}, but private`,
