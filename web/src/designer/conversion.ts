@@ -28,8 +28,9 @@ const FIRST_ROW = 2;
 export type CheckedTexts = Findings & {texts: Set<string>};
 
 export class Conversion {
-  /** The user's texts, and why the contract has refused a record, both by its key. */
+  /** The user's texts, by the keys of their records. */
   readonly corrections = signal(new Map<string, string>());
+  /** Why the contract has refused a record.  It is empty once the user has corrected it. */
   readonly refusals = signal(new Map<string, string>());
   readonly spellings = signal<Spellings>({});
   readonly job = signal<Job | undefined>(undefined);
@@ -51,6 +52,8 @@ export class Conversion {
   correct(cells: Cell[], text: string): void {
     this.corrections.value =
       new Map([...this.corrections.value, ...cells.map(({key}) => [key, text] as const)]);
+    const refusals = this.refusals.value;
+    if (refusals.get(cells[0].key)) this.refusals.value = new Map(refusals).set(cells[0].key, "");
   }
 
   survey(stop = this.#controller.signal): Promise<Survey> {

@@ -101,7 +101,7 @@ function Table(props: Props): JSX.Element {
   const lines = [...groupCells(props)];
   const corrected = lines.filter(([, [{key}]]) => conversion.corrections.value.has(key)).length;
   const shown = lines.slice(0, LINES_MAX + corrected);
-  const misfits = cells.filter((cell) => conversion.refusals.value.has(cell.key) ||
+  const misfits = cells.filter((cell) => conversion.refusals.value.get(cell.key) ||
     !findings.texts.has(conversion.textOf(cell)) ||
     findings.remarks.get(conversion.textOf(cell))?.isFault).length;
   return <>
