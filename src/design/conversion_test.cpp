@@ -107,6 +107,8 @@ TEST(Conversion, has_two_versions_that_the_stored_records_suit) {
         EXPECT_THAT(list_tool_hazards(begun, finished), IsEmpty());
         EXPECT_THAT(finished, HasSubstr(declared));
         EXPECT_THAT(finished, Not(HasSubstr("replaced")));
+        EXPECT_THAT(apply_edit(finished, {Edit::Verb::remove, "tools", {member + "_2"}}),
+                    Not(HasSubstr("check exists")));
         EXPECT_THAT(find_conversion_refusal(R"("member":"kind","type":"string")", begun),
                     HasSubstr("conversion_open"));
     }

@@ -141,6 +141,12 @@ void remove_member(EditedCollection& edited, const std::string& name) {
         text.add_after(items.back(), fmt::format("removed {};", fmt::join(names, ", ")));
     text.remove(edited.find_member(name));
     for (const auto& [entry, language] : edited.list_labels(name)) text.remove(entry);
+    // This check stands for `required` after a change of type.
+    for (const auto item : items)
+        if (text.is(item.first, "check") &&
+            text.spell({item.first + 1, item.first + 4}) == "exists(" + name + ')' &&
+            (text.is(item.first + 5, ",") || item.first + 5 == item.last))
+            text.remove(item);
     edited.replace_in_title(name, {});
     remove_from_view_columns(edited, name);
 }

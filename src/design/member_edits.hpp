@@ -10,7 +10,8 @@ namespace design {
 
 void rename_member(EditedCollection& edited, const Edit& edit);
 void add_member(EditedCollection& edited, const Edit& edit);
-/// The member also leaves the title, the labels and the columns of views.
+/// It also leaves the title and the columns of views, and takes its labels and `check exists`
+/// along.
 void remove_member(EditedCollection& edited, const std::string& name);
 void add_choices(EditedCollection& edited, const Member& member);
 /// It compiles the source, which tells the types of computed members.

@@ -40,6 +40,14 @@ TEST(OdsReader, reads_text_without_comments_and_pronunciation) {
               "1:a  b c\nd\t山");
 }
 
+TEST(OdsReader, keeps_the_first_formulas_of_a_column) {
+    const auto rows = repeat(row(cell("1") + cell("2", "table:formula='of:=[.A1]*2'")), 20);
+    const auto formulas = read_sheet(make_ods(table(rows))).value().formulas;
+    ASSERT_EQ(formulas.size(), 1U);
+    ASSERT_EQ(formulas.at(1).size(), kColumnFormulasMax);
+    EXPECT_THAT(formulas.at(1)[1], testing::FieldsAre(2, "of:=[.A1]*2"));
+}
+
 TEST(OdsReader, reads_what_a_cell_shows_and_its_value) {
     const std::vector<std::array<const char*, 3>> cases{
         {"000123", "o:value-type='float' o:value='123'", "000123<number 123>"},

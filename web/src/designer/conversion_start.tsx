@@ -108,7 +108,7 @@ export function ConversionStart({contract, conversion, survey, onSent}: Props): 
         onChange={(to) => change({public: to})}/>
     </section>
     <section>
-      <h2>{words.values}</h2>
+      {check.last && survey.texts.length > 0 && <h2>{words.values}</h2>}
       <Misfits conversion={conversion} cells={survey.cells} check={check}/>
       {survey.others.length > 0 &&
         <p class="under after">{words.othersLater(formatNumber(survey.others.length))}</p>}

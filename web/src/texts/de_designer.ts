@@ -226,8 +226,8 @@ const texts: DesignerTexts = {
       no_update: "In diesem Register lässt sich nicht jeder Eintrag korrigieren, also auch nicht " +
         "umwandeln. Der Typ lässt sich nur im Quelltext ändern.",
       member_used: "Der Typ lässt sich nicht ändern, solange diese Teile des Registers die " +
-        "Spalte verwenden. Ansichten und Prüfungen entfernen Sie unter „Register ändern“, " +
-        "alles andere nur im Quelltext.",
+        "Spalte verwenden. Ansichten, Prüfungen und berechnete Spalten entfernen Sie unter " +
+        "„Register ändern“, alles andere nur im Quelltext.",
     },
     recompute: {
       title: "Neu berechnen",

@@ -224,7 +224,8 @@ const texts = {
       no_update: "This register does not let users correct every record, so they could not all " +
         "be converted. A developer can change the type in the source.",
       member_used: "The type cannot change while these parts of the register use the column. You " +
-        "can remove a view or a check under “Change the register”. The rest needs a developer.",
+        "can remove a view, a check or a computed column under “Change the register”. The rest " +
+        "needs a developer.",
     },
     recompute: {
       title: "Compute again",
