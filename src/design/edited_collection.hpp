@@ -33,8 +33,8 @@ class EditedCollection {
 
     [[nodiscard]] TokenRange find_member(const std::string& name) const;
     [[nodiscard]] const lang::MemberRules& find_rules(const std::string& name) const;
-    /// Returns the type of a member, also of `owner` or a sign-off.  `file` stands for all that are
-    /// no single value.
+    /// Returns the type of a member, also of `owner` or a sign-off.  A list or a record has the
+    /// kind `file`.
     [[nodiscard]] Member describe(const std::string& name) const;
     /// Returns the word before the label of a member, or 0.
     [[nodiscard]] std::size_t find_label(TokenRange member) const;

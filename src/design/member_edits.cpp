@@ -141,7 +141,7 @@ void remove_member(EditedCollection& edited, const std::string& name) {
         text.add_after(items.back(), fmt::format("removed {};", fmt::join(names, ", ")));
     text.remove(edited.find_member(name));
     for (const auto& [entry, language] : edited.list_labels(name)) text.remove(entry);
-    // This check stands for `required` after a change of type.
+    // After a change of type, this check keeps the member required.
     for (const auto item : items)
         if (text.is(item.first, "check") &&
             text.spell({item.first + 1, item.first + 4}) == "exists(" + name + ')' &&
