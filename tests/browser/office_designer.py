@@ -59,7 +59,7 @@ def make_register() -> None:
     assert steps <= STEPS_MAX
     admin.check_accessibility("designer_ready")
     admin.go("#records/instruments")
-    admin.see("Brauerei Voss", "table.records")
+    admin.see("Brauerei Voss", "[role=grid]")
     assert admin.run("typeof window.hacked") == "undefined"
 
 
@@ -73,12 +73,12 @@ def correct(collection: str, key: str, label: str, text: str) -> None:
 
 def filter_and_correct() -> None:
     clerk.click("Calibrations")
-    clerk.see("1–6 of 6", ".pages")
+    clerk.see("1–6 of 6", "main")
     clerk.click("Filter")
     clerk.fill("Column", "Valid until")
     clerk.fill("To", "2027-12-31")
     clerk.click("Apply")
-    clerk.see("1–3 of 3", ".pages")
+    clerk.see("1–3 of 3", "main")
     correct("calibrations", "C2", "Result", "passed")
     clerk.go("#design")
     clerk.see("Only an admin can make or change a register")
@@ -90,7 +90,7 @@ def filter_and_correct() -> None:
     beta_manager.submit_and_follow(*[{"action": "staff.set_roles", "wallet": wallet.id, "give": ["reads_instruments"],
                                       "take": []} for wallet in (INES, OFFICES[0])])
     clerk.go("#records/instruments")
-    clerk.see("Brauerei Voss", "table.records")
+    clerk.see("Brauerei Voss", "[role=grid]")
 
 
 def approve(*texts: str) -> None:
