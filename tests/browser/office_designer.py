@@ -108,7 +108,7 @@ def change_register() -> None:
     admin.fill("Name: Maker", "Customer")
     admin.see("Another column is called Customer.")
     admin.fill("Name: Maker", "Manufacturer")
-    admin.click("Add a column", "Instruments")
+    admin.click("Add a column: Instruments")
     admin.fill("Name of the column", "Location")
     admin.click("Public", "New column")
     admin.fill("Value in old records", "Unknown room")

@@ -19,7 +19,8 @@ YARD = """contract yard version 1;
 collection piles owned { key id: string(1..9); weight?: string(1..20); create, update by clerk with reason; }
 """
 
-node = create_office("Works", *IVO.registration("miner"), template="none", closed=True).start("--alone", "--api-rate", 0)
+node = create_office("Works", *IVO.registration("miner"), template="none", closed=True)
+node.start("--alone", "--api-rate", 0)
 register_contract(node, YARD)
 anna = sign_in(node, ANNA)
 anna.submit_and_follow(*[

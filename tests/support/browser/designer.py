@@ -33,9 +33,11 @@ def design_register(page: Page, workbook: pathlib.Path, public: Mapping[str, Seq
     """Chooses the file, and makes these columns of each sheet public."""
     page.click(say(page, "New register"))
     page.choose_file(workbook)
+    page.see(next(iter(public), ""), ".sentences")
+    has_several = page.run("document.querySelectorAll('.designer header.row').length > 1")
     for sheet, columns in public.items():
         for column in columns:
-            page.click(f"{say(page, 'Public')}: {column}", None if len(public) == 1 else sheet)
+            page.click(f"{say(page, 'Public')}: {column}" + (f" ({sheet})" if has_several else ""))
             page.see(column, ".sentences")
 
 

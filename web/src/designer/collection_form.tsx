@@ -117,7 +117,7 @@ export function CollectionForm(props: Props): JSX.Element {
     .filter((one) => !one.isOwner && !isSignOff(one) && !collection.replaced.has(one.name));
   const inputs = listFormulaInputs(columns);
   const offer = (title: string, edit: Omit<Edit, "collection">): JSX.Element =>
-    <Button icon="plus" onClick={() =>
+    <Button icon="plus" label={`${title}: ${labelOf(collection.name)}`} onClick={() =>
       onChange(withEdit(edits, String(++addedEdits), {...edit, collection: collection.name}))}>
       {title}
     </Button>;

@@ -92,10 +92,11 @@ function ColumnRow({sheet, sheets, chosen, onChange, index}: Props & {index: num
     chosen.columns.some((one) => one.key) ? chosen : sheet.columns.reduce((all, one, at) =>
       one.key ? changeColumn(all, {index: at, key: true}) : all, chosen),
     {index, key: key || undefined}));
+  const place = sheets.length > 1 ? ` (${sheet.label})` : "";
   const tick = (title: string, isTicked: boolean, onTick: (to: boolean) => void, isFixed = false) =>
     <td data-name={title}>
-      <input type="checkbox" aria-label={`${title}: ${name}`} checked={isTicked} disabled={isFixed}
-        onChange={({currentTarget}) => onTick(currentTarget.checked)}/>
+      <input type="checkbox" aria-label={`${title}: ${name}${place}`} checked={isTicked}
+        disabled={isFixed} onChange={({currentTarget}) => onTick(currentTarget.checked)}/>
     </td>;
   const isOut = column.left_out;
   const isTaken = sheet.columns.some((one, at) =>
