@@ -82,7 +82,7 @@ page.click(named("Create and import"))
 page.see("The register is ready. Tools: 3 rows are saved.")
 
 page.click(named("Tools"))
-page.see("Zoë Ünal", "table.records")
+page.see("Zoë Ünal", "[role=grid]")
 page.see("no second copy.")
 page.click(named("Close"))
 take_picture("first_list", 1200, 380)
