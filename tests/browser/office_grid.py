@@ -261,6 +261,7 @@ def test_last_row_adds_a_record() -> None:
     page.go_to("131", "No")
     page.press("Shift+ ")
     page.click("Delete")
+    page.see("Delete 131?", "dialog")
     close_dialog("Delete")
     expect_stored("131", no=None)
     page.go_to(NEW_ROW, "Fee")

@@ -148,11 +148,11 @@ def check_filters() -> None:
     expect_rows("C1")
     page.see("Valid until ≤ 30 Jun 2022 Fee ≥ 100.01", ".chips")
     page.check_accessibility("register_filtered")
-    shown = "id,instrument,day,valid_until,fee,readings,state,revision,owner"
-    for button, name, options in [("Export", "expected.csv", []),
-                                  ("Export for Excel", "expected.xlsx", ["--labels", "--totals", "fee"])]:
+    shown = "id,instrument,day,valid_until,fee,readings,state"
+    for button, name, options in [("Export", "expected.csv", [f"{shown},revision,owner"]),
+                                  ("Export for Excel", "expected.xlsx", [f"{shown},owner", "--labels", "--totals", "fee"])]:
         expected = FOLDER / name
-        node.cli("export", "calibrations", "--where", "id=C1", "--columns", shown, "-o", expected, *options)
+        node.cli("export", "calibrations", "--where", "id=C1", "-o", expected, "--columns", *options)
         exported = page.download(button).read_bytes()
         assert exported == expected.read_bytes(), (exported[:300], expected.read_bytes()[:300])
     add_filter("State", {}, "draft", "withdrawn")
