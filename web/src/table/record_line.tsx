@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // The line of a record, or of a new one, with the user's entries in its cells.
-import type {VNode} from "preact";
+import type {ComponentChildren as Children, VNode} from "preact";
 import {useLayoutEffect, useRef} from "preact/hooks";
 import {CellInput, isSimple} from "../forms/cells";
 import type {Draft} from "../forms/draft";
-import type {TableColumn} from "../records/columns";
+import type {TableColumn, TitledRow} from "../records/columns";
 import {MemberValue} from "../records/member_value";
 import type {Member} from "../registers/members";
 import {makeTitle, readTitles} from "../registers/titles";
@@ -37,6 +37,18 @@ export const describeLine = ({number, line}: Pick<LineProps, "number" | "line">)
 export const describeCell = (column: number, isActive: boolean): object =>
   ({"data-column": column, tabIndex: isActive ? 0 : -1});
 
+const flag = (isSet: unknown): string | undefined => isSet ? "" : undefined;
+
+/** Preact skips a node that it has rendered before, so only rows that were loaded take time. */
+const values = new WeakMap<TitledRow, Map<string, Children>>();
+
+function renderValue({member, cell}: TableColumn, row: TitledRow): Children {
+  if (!member) return cell(row);
+  const known = values.get(row) ?? new Map<string, Children>();
+  if (!known.has(member.name)) values.set(row, known.set(member.name, cell(row)));
+  return known.get(member.name);
+}
+
 function Entry({member, draft}: {member: Member; draft: Draft}): VNode {
   const {value} = draft;
   const titles = useQuery([], (signal) =>
@@ -60,7 +72,7 @@ function Editor({draft, isSelected}: {draft: Draft; isSelected: boolean}): VNode
 }
 
 function renderCell(props: LineProps, column: TableColumn, index: number): VNode {
-  const {member, cell} = column;
+  const {member} = column;
   const {editing, line: {id, row}, columns, active, left = 0, right = -1} = props;
   const [entry, isSent] = (member && editing.sheet.edits.findCell(id, member.name)) ?? [];
   const isActive = index === active;
@@ -73,10 +85,12 @@ function renderCell(props: LineProps, column: TableColumn, index: number): VNode
   return <Tag key={index} {...describeCell(index, isActive)} class={column.class}
     scope={Tag === "th" ? "row" : undefined} data-entry={entry && (isSent ? "sent" : "open")}
     style={limitWidth(index)} aria-readonly={!isOpen} aria-invalid={fault ? true : undefined}
+    data-raised={flag(isEdited || message)}
     aria-selected={isActive || (index >= left && index <= right)}
     aria-describedby={isActive ? `${FAULT_ID} ${HINT_ID}` : undefined}>
     {entry && !isEdited ? <Entry member={member!} draft={entry.draft}/>
-      : row && (member || index === 0 ? cell(row) : <div class="cell">{cell(row)}</div>)}
+      : row && (member || index === 0 ? renderValue(column, row)
+        : <div class="cell">{column.cell(row)}</div>)}
     {isEdited && <Editor draft={entry.draft} isSelected={editing.editor.value!.isSelected}/>}
     {message && <p id={FAULT_ID} class={fault ? "bubble bad" : "bubble"} role="alert">{message}</p>}
   </Tag>;
@@ -85,7 +99,8 @@ function renderCell(props: LineProps, column: TableColumn, index: number): VNode
 export function RecordLine(props: LineProps & {isTicked: boolean}): VNode {
   const {editing: {sheet}, line: {id, row}, columns, active, isTicked} = props;
   const isFaulty = !!sheet.edits.findOpen(id)?.fault;
-  return <tr {...describeLine(props)} data-faulty={isFaulty ? "" : undefined}>
+  return <tr {...describeLine(props)} data-faulty={flag(isFaulty)} data-ticked={flag(isTicked)}
+    data-active={flag(active !== undefined)}>
     <td class="tick" {...describeCell(TICKS, active === TICKS)}>
       {row ? <input type="checkbox" checked={isTicked} onChange={() => sheet.toggleTicks([row.key])}
         aria-label={t.table.select(makeTitle(sheet.collection, row.key, row.value, row.titles))}/>
