@@ -59,9 +59,15 @@ void OutdatedWriter::set_since(std::int64_t collection, std::int64_t since) {
 
 void OutdatedWriter::check_records(std::int64_t first, std::int64_t end, std::int64_t since) {
     database_.run("DELETE FROM outdated WHERE record >= ? AND record < ?", {first, end});
-    database_.run("INSERT INTO outdated SELECT latest.record FROM latest CROSS JOIN versions ON "
-                  "versions.id = version WHERE latest.record >= ? AND latest.record < ? AND "
-                  "latest.value IS NOT NULL AND position < ?",
+    // If another action has such a name, its record is only recomputed without need.
+    database_.run(R"(
+INSERT INTO outdated SELECT record FROM latest
+WHERE record >= ? AND record < ? AND value IS NOT NULL AND NOT EXISTS (
+    SELECT 1 FROM versions WHERE versions.record = latest.record AND position >= ? AND (
+        actions IS NULL OR EXISTS (
+            SELECT 1 FROM json_each(actions) AS action
+            WHERE action.value ->> 'name' NOT GLOB 'erase_*'
+              AND action.value ->> 'name' NOT GLOB 'unsign_*'))))",
                   {first, end, since});
 }
 

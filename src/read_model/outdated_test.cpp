@@ -75,6 +75,22 @@ TEST_F(Outdated, are_the_records_that_are_older_than_a_new_or_changed_formula) {
     EXPECT_EQ(list(), "");
 }
 
+TEST_F(Outdated, stay_so_after_an_erasure_or_a_withdrawn_sign_off) {
+    const auto write = [this](const std::string& key, const char* actions) {
+        change(key);
+        database.run("UPDATE versions SET actions = ? WHERE position = ?", {actions, position});
+    };
+    add_contract(describe({}));
+    for (const char* key : {"a", "b", "c", "d"}) change(key);
+    add_contract(describe({{"net", "x"}}));
+    write("a", R"([{"name":"erase_fee"}])");
+    write("b", R"([{"name":"unsign_fee_seen","reason":"update_fee"}])");
+    write("c", R"([{"name":"erase_fee"},{"name":"update_fee"}])");
+    write("d", R"([{"name":"recompute_fee"}])");
+    write("d", R"([{"name":"erase_fee"}])");
+    EXPECT_EQ(list(), "ab");
+}
+
 TEST_F(Outdated, follow_a_file_that_is_behind_a_restart_and_an_undone_write) {
     const auto first = describe({});
     const auto second = describe({{"net", "x"}});

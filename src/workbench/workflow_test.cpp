@@ -181,7 +181,7 @@ test "t" {
                     .is_null());
 }
 
-TEST(Formulas, are_covered_by_sign_offs_and_computed_by_signing_and_erasing) {
+TEST(Formulas, are_covered_by_sign_offs_and_stop_no_erasure_or_withdrawal) {
     run_contract_source(R"(
 collection lots {
     key id: int; n: int(0..9); twice = n * 2; note: private string; state: int initial 0;
@@ -200,11 +200,13 @@ test "t" {
     given lots[1] = old with { seen: { at: AT, by: wallet("h"), meaning: "Seen" } };
     recompute_lot(1) by "a" as clerk
         fails "this lot is locked until its sign-off seen is withdrawn";
-    unsign_lot_seen(1, 1, "New formula") by "h" as head;
-    expect lots[1].twice == 4;
-    given lots[1] = old;
+    let large = old with { n: 9_000_000_000_000_000 };
+    given lots[1] = large with { seen: { at: AT, by: wallet("h"), meaning: "Seen" } };
     erase_lot(1, ["note"]) by "a";
-    expect lots[1].twice == 4;
+    expect lots[1].note == none && lots[1].twice == 5;
+    given lots[1] = old with { seen: { at: AT, by: wallet("h"), meaning: "Seen" } };
+    unsign_lot_seen(1, 1, "New formula") by "h" as head;
+    expect lots[1].twice == 5;
 })");
 }
 

@@ -54,7 +54,7 @@ def list_values(collection: str, member: str) -> list[object]:
 
 
 def make_register() -> None:
-    designer.design_register(admin, WORKBOOK, {"Nachweise": ["Datum"]})
+    designer.design_register(admin, WORKBOOK, ["Datum"])
     admin.see("=EDATE(B2,12) wird bei jeder Änderung berechnet.")
     admin.see("Nachweise: Nr., Datum, Gültig bis", ".sentences")
     admin.check_accessibility("designer_formula")

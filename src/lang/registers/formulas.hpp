@@ -3,6 +3,7 @@
 //
 // The result of a formula follows from its text and from the record alone.  So a record is up to
 // date if it was written after that text was registered, which is all that the read model checks.
+// Only `erase` and `unsign` compute nothing, because a formula without a result must not stop them.
 #pragma once
 #include <optional>
 #include <string>

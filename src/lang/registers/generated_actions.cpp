@@ -321,23 +321,12 @@ class ActionWriter {
             out_.close();
         }
         out_.close();
-        refresh_stored();
-        out_.add("_stored.revision = _stored.revision + 1;");
-        out_.add(collection_.name + "[_key] = _stored;");
-    }
-
-    /// For a write that bypasses the collection's writer: computes the members of `_stored`, and
-    /// removes the sign-offs that no longer cover it.
-    void refresh_stored() {
-        if (has_formulas(collection_)) out_.add("_stored = " + write_computed_stored() + ';');
         for (const auto& sign_off : collection_.declared->sign_offs)
             out_.add(fmt::format(
                 "if (exists(_stored.{0}) && {1}({2}[_key], _stored)) {{ delete _stored.{0}; }}",
                 sign_off.name, name_generated("__changes_", collection_, file_), collection_.name));
-    }
-
-    [[nodiscard]] std::string write_computed_stored() const {
-        return name_computer(collection_, file_) + "(_key, _stored)";
+        out_.add("_stored.revision = _stored.revision + 1;");
+        out_.add(collection_.name + "[_key] = _stored;");
     }
 
     /// Writes `sign` or `unsign`.  The checks of the collection apply to both.
@@ -354,7 +343,6 @@ class ActionWriter {
             out_.add(fmt::format(R"(require(exists(_stored.{0}), "this {1} has no sign-off {0}");)",
                                  name, noun_));
             out_.add(fmt::format("delete _stored.{};", name));
-            if (has_formulas(collection_)) refresh_stored();
         }
         out_.add(name_generated("__store_", collection_, file_) + "(_key, _stored);");
         emit(signs ? "Signed" : "Withdrew a sign-off of");
@@ -363,8 +351,9 @@ class ActionWriter {
     void add_sign_off(const SignOff& sign_off) {
         if (has_formulas(collection_))
             out_.add(fmt::format(
-                R"(require(!{}(_stored, {}), "this {} must be recomputed before it is signed");)",
-                name_generated("__changes_", collection_, file_), write_computed_stored(), noun_));
+                R"(require(!{}(_stored, {}(_key, _stored)), "this {} must be recomputed before it is signed");)",
+                name_generated("__changes_", collection_, file_), name_computer(collection_, file_),
+                noun_));
         out_.add(fmt::format(
             R"(require(!exists(_stored.{0}), "this {1} has the sign-off {0} already");)",
             sign_off.name, noun_));

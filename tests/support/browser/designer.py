@@ -29,16 +29,13 @@ def say(page: Page, text: str) -> str:
     return GERMAN[text] if page.run("document.documentElement.lang") == "de" else text
 
 
-def design_register(page: Page, workbook: pathlib.Path, public: Mapping[str, Sequence[str]]) -> None:
-    """Chooses the file, and makes these columns of each sheet public."""
+def design_register(page: Page, workbook: pathlib.Path, public: Sequence[str]) -> None:
+    """Chooses the file, and makes these columns public."""
     page.click(say(page, "New register"))
     page.choose_file(workbook)
-    page.see(next(iter(public), ""), ".sentences")
-    has_several = page.run("document.querySelectorAll('.designer header.row').length > 1")
-    for sheet, columns in public.items():
-        for column in columns:
-            page.click(f"{say(page, 'Public')}: {column}" + (f" ({sheet})" if has_several else ""))
-            page.see(column, ".sentences")
+    for column in public:
+        page.click(f"{say(page, 'Public')}: {column}")
+        page.see(column, ".sentences")
 
 
 def create_register(page: Page) -> None:
