@@ -1,4 +1,4 @@
-"""A register that an admin has accepted as it was proposed, so with nearly all columns private, lasts through a week of
+"""A register with the proposed columns, which are nearly all private, and a key of two of them, lasts through a week of
 ordinary work in German: corrections, a deletion, a newer workbook, an export, and the import of that export."""
 import datetime
 
@@ -47,6 +47,8 @@ def check_file(label: str, count: int, file: object) -> None:
 def make_register() -> None:
     page.click("Neues Register")
     page.choose_file(write_xlsx(FOLDER / "Schulungen.xlsx", {"Personal": STAFF, "Nachweise": LICENCES}))
+    page.click("Jedem Eintrag eine laufende Nummer geben", within="Nachweise")
+    page.see("Nachweise: Personal-Nr., Kurs")
     page.click("Diese Spalten dürfen dauerhaft öffentlich sein")
     page.check_accessibility("week_proposal")
     page.click("Anlegen und importieren")
@@ -95,7 +97,7 @@ def import_newer_workbook() -> None:
 
 def export_and_import() -> None:
     file = page.download("Für Excel exportieren")
-    node.cli("export", "nachweise", "--language", "de", "-o", FOLDER / "expected.xlsx")
+    node.cli("export", "nachweise", "--language", "de", "--totals", "gebuhr", "-o", FOLDER / "expected.xlsx")
     assert file.read_bytes() == (FOLDER / "expected.xlsx").read_bytes()
     book = openpyxl.load_workbook(file)
     assert list(book.active.values)[:3] == [

@@ -73,7 +73,8 @@ def test_copied_texts_are_no_formulas_or_markup() -> None:
 def test_file_names_mention_whole_values() -> None:
     texts = ["P-7", "P-71", "Berg", "Anna Berg", "Jörg Müller", "12", "scan.pdf"]
     cases = {"p7.pdf": ["P-7"], "Proof_P-071 final.PDF": ["P-71"], "anna_berg.pdf": ["Anna Berg"],
-             "Joerg Mueller.pdf": ["Jörg Müller"], "Jo\u0308rg Mu\u0308ller.pdf": ["Jörg Müller"], "0012.png": ["12"],
+             "Joerg Mueller.pdf": ["Jörg Müller"], "Jo\u0308rg Mu\u0308ller.pdf": ["Jörg Müller"],
+             "0012.png": ["12"],
              "scan.pdf": ["scan.pdf"], "Berg 12.pdf": ["Berg", "12"], "Bergmann 120.pdf": [], ".": []}
     assert call("find", *([texts, name] for name in cases)) == list(cases.values())
 

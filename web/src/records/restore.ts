@@ -93,7 +93,8 @@ function makeAction({called, earlier, present}: Task, edits: Map<string, unknown
     ...findDigests(present.stored).length === 0 && readers};
   const schema = propertyOf(called.params, "record");
   const record = [...propertiesOf(schema).keys()].map((name) => [name, edits.get(name) ??
-    (schema.required?.includes(name) ? withoutPrivate(memberOf(earlier.stored, name)) : undefined)]);
+    (schema.required?.includes(name) ? withoutPrivate(memberOf(earlier.stored, name))
+      : undefined)]);
   return {action: called.name, ...readers,
     record: Object.fromEntries(record.filter(([, value]) => value !== undefined))};
 }

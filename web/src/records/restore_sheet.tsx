@@ -49,8 +49,9 @@ function RestoreSheet({record, plan}: {record: TitledRecord; plan: Restoration})
     if (obstacle) throw new Error(obstacle);
     const description = {title: t.restore.done(title), link: linkToRecord(collection, key),
       records: [{collection, key}]};
-    return call.reason.validate() && save({...action, ...call.sharedArguments}, description, [called])
-      .catch((error: unknown) => Promise.reject(new Error(describeFailure(error))));
+    return call.reason.validate() &&
+      save({...action, ...call.sharedArguments}, description, [called])
+        .catch((error: unknown) => Promise.reject(new Error(describeFailure(error))));
   }
   const hasChanges = plan.differences.length > 0;
   return <Sheet title={t.restore.title(title)} action={hasChanges ? t.restore.restore : undefined}

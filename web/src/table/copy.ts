@@ -62,7 +62,8 @@ export function copyCell(member: Member, record: unknown): CopiedCell {
 function writeFlavours(range: GridRange, rows: Row<unknown>[]): Record<string, string> {
   const columns = range.list.columns.slice(range.column, range.column + range.columnCount);
   const cells = rows.map(({key, value}) => columns.map(({member}, index): CopiedCell =>
-    member ? copyCell(member, value) : {text: range.column + index === 0 ? key : "", kind: "text"}));
+    member ? copyCell(member, value)
+      : {text: range.column + index === 0 ? key : "", kind: "text"}));
   const mark = findSign(t.locale, "decimal") === "," ? "comma" : "point";
   return {"text/plain": writeRange(cells), "text/html": writeHtmlRange(cells, mark)};
 }

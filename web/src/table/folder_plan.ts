@@ -77,9 +77,12 @@ async function hashFile(file: File): Promise<string> {
   return hashes.get(file)!;
 }
 
-async function compare(file: File, records: TitledRecord[], {called, member}: Target): Promise<Match> {
+async function compare(
+  file: File, records: TitledRecord[], {called, member}: Target,
+): Promise<Match> {
   if (records.length !== 1)
-    return {file, kind: "missed", note: records.length ? t.folder.severalRecords : t.folder.noRecord};
+    return {file, kind: "missed",
+      note: records.length ? t.folder.severalRecords : t.folder.noRecord};
   const [record] = records;
   const schema = propertyOf(propertyOf(called.params, "record"), member.name);
   const misfit = findMisfit(file, fileLimits(schema.items ?? schema)!);
@@ -124,7 +127,8 @@ async function upload(matches: Match[], task: Upload): Promise<Action> {
   const update = (value: unknown): Action =>
     makeUpdate(called, stored, new Map([[member.name, value]]), {shown});
   const readers = textsOf(update(memberOf(shown, member.name))[READERS]);
-  const files = listFiles(shown, member).filter((one) => !matches.some(({replaced}) => replaced === one));
+  const files = listFiles(shown, member)
+    .filter((one) => !matches.some(({replaced}) => replaced === one));
   for (const {file} of matches) {
     // oxlint-disable-next-line no-await-in-loop -- a browser has only six connections to a node
     files.push(await uploadFile(client, file,
@@ -147,7 +151,8 @@ export async function attachFiles(matches: Match[], task: Upload): Promise<Map<F
   const saving: Promise<void>[] = [];
   async function saveBatch(): Promise<void> {
     const outcomes = await saveEach(collection, batch, (count) =>
-      ({title: t.folder.saved(t.register.records(count)), link: linkToList(collection)}), [task.called]);
+      ({title: t.folder.saved(t.register.records(count)), link: linkToList(collection)}),
+    [task.called]);
     saving.push(awaitRefusals(outcomes)
       .then((refusals) => outcomes.forEach((_, key) => note(key, refusals.get(key)))));
     batch.clear();
@@ -159,7 +164,8 @@ export async function attachFiles(matches: Match[], task: Upload): Promise<Map<F
       (error: unknown) => task.signal.aborted || note(key, describeUploadFailure(error)));
     const sizes = [...batch.keys()].flatMap((one) => open.get(one)!.map(({file}) => file.size));
     // oxlint-disable-next-line no-await-in-loop -- the transactions have an order
-    if (sizes.length >= BATCH_FILES || sizes.reduce((a, b) => a + b, 0) >= BATCH_BYTES) await saveBatch();
+    if (sizes.length >= BATCH_FILES || sizes.reduce((a, b) => a + b, 0) >= BATCH_BYTES)
+      await saveBatch();
   }
   await saveBatch();
   await Promise.all(saving);

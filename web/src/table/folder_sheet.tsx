@@ -32,7 +32,9 @@ const KINDS = ["new", "replaces", "missed", "attached"] as const;
 type Folder = {records: TitledRecord[]; matchings: Matching[]};
 type Props = {list: ShownList; called: LedgerFunction; dropped?: Promise<File[]>};
 
-async function readFolder({collection, options, members}: ShownList, files: File[]): Promise<Folder> {
+async function readFolder(
+  {collection, options, members}: ShownList, files: File[],
+): Promise<Folder> {
   const records = await readTitledRecords(collection, options);
   if (records.length === 0) throw new Error(t.table.nothingFound);
   const titles = await readTitles(members, records.map(({shown}) => shown));
@@ -99,11 +101,13 @@ function Matches({matches, matching, first}: MatchesProps): VNode {
   </>;
 }
 
-type SelectProps = {label: string; options: string[]; index: number; onChange: (index: number) => void};
+type SelectProps =
+  {label: string; options: string[]; index: number; onChange: (index: number) => void};
 
 const Select = ({label, options, index, onChange}: SelectProps): VNode =>
   <Field label={label}>{(control) =>
-    <select {...control} value={index} onChange={(event) => onChange(event.currentTarget.selectedIndex)}>
+    <select {...control} value={index}
+      onChange={(event) => onChange(event.currentTarget.selectedIndex)}>
       {options.map((option, at) => <option value={at}>{option}</option>)}
     </select>}
   </Field>;
@@ -128,8 +132,10 @@ function MatchSheet({list, called, folder}: Props & {folder: Folder}): VNode {
     if (plan.isLoading || run || result || chosen.length === 0 || !reason.validate()) return false;
     const started = {controller: new AbortController(), done: 0, all: chosen.length};
     setRun(started);
-    const results = await staySignedIn(attachFiles(chosen, {called, member, addReason: reason.read(),
-      signal: started.controller.signal, onUploaded: () => setRun({...started, done: ++started.done})}));
+    const results = await staySignedIn(attachFiles(chosen, {
+      called, member, addReason: reason.read(), signal: started.controller.signal,
+      onUploaded: () => setRun({...started, done: ++started.done}),
+    }));
     setRun(undefined);
     setResult({count: [...results.values()].filter((refusal) => !refusal).length,
       matches: matches.map((one) => !results.has(one.file) ? one : {...one,
@@ -144,7 +150,8 @@ function MatchSheet({list, called, folder}: Props & {folder: Folder}): VNode {
     action={!result && chosen.length > 0 ? t.folder.start(chosen.length) : undefined}>
     <div class="folder roomy" aria-busy={plan.isLoading}>
       <div role="status">{result &&
-        <Note kind={result.count < chosen.length ? "warn" : "good"} title={t.folder.done(result.count)}/>}
+        <Note kind={result.count < chosen.length ? "warn" : "good"}
+          title={t.folder.done(result.count)}/>}
       </div>
       {run && <Progress {...run} describe={t.folder.progress}>
         <p class="hint">{t.folder.keepOpen}</p>

@@ -42,9 +42,10 @@ async function exportList(list: ShownList, format: ExportFormat): Promise<void> 
   return exportRecords(collection, options, format, {hidden});
 }
 
-const showTotals = ({columns, totals}: ShownList, found: Record<string, MemberTotals>): Children[] =>
-  columns.map(({member}) => member && totals.has(member.name) &&
-    <Total member={member} kind={totals.get(member.name)!} totals={found[member.name]}/>);
+const showTotals = (
+  {columns, totals}: ShownList, found: Record<string, MemberTotals>,
+): Children[] => columns.map(({member}) => member && totals.has(member.name) &&
+  <Total member={member} kind={totals.get(member.name)!} totals={found[member.name]}/>);
 
 /** The node says which rows a group has, so paper and screen agree. */
 async function groupRows(list: ShownList, rows: Row<unknown>[]): Promise<PrintedGroup<unknown>[]> {
@@ -72,7 +73,8 @@ async function printList(whole: ShownList): Promise<void> {
   const counts = [groups?.flatMap((one) => one.rows).length, totals?.count];
   if (counts.some((count) => (count ?? rows.length) !== rows.length))
     throw new Error(t.batches.changedMeanwhile);
-  const caption = options.q && `${t.register.records(rows.length)} · ${t.common.search}: ${options.q}`;
+  const caption =
+    options.q && `${t.register.records(rows.length)} · ${t.common.search}: ${options.q}`;
   printout.value = <Printout rows={rows} columns={list.columns} groups={groups} caption={caption}
     totals={totals && showTotals(list, totals.members)}/>;
 }

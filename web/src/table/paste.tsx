@@ -79,7 +79,8 @@ async function remember(job: Job, {list}: GridRange, before: Records, saved: Row
     .map(({finding}) => keyOf(finding.record));
   // Only the receipts have the running numbers.
   const transactions = await Promise.all(
-    [...new Set(saved.filter(({status}) => status === "new").map((row) => row.receipt!.transaction))]
+    [...new Set(saved.filter(({status}) => status === "new")
+      .map((row) => row.receipt!.transaction))]
       .map((id) => findTransaction(id)));
   stepsOf(list.collection).add(job.title, [
     ...corrected.map((key) => ({key, before: before.get(key)!.value})),
@@ -122,7 +123,8 @@ async function paste(
     if (walletId.value !== wallet) return;
     const isClean = !job.error.value && !isDoubtful(job, plan) && notes().length === 0;
     if (isClean && job.rows.value.some(isChange)) await send();
-    if (isClean && !job.error.value && job.rows.value.every(({status}) => status !== "faulty")) return;
+    if (isClean && !job.error.value && job.rows.value.every(({status}) => status !== "faulty"))
+      return;
     let sending: Promise<void> | undefined;
     await showPreview(<PastePreview job={job} listNotes={notes} onSend={() => sending = send()}/>);
     await sending;

@@ -81,7 +81,8 @@ export class PastePlan {
     // The preview gets a cell for each value that a new row lacks.
     const required = this.called === create ? propertyOf(create.params, "record").required : [];
     this.fields = listFields(this.called).filter(({steps: [argument, name]}) =>
-      argument === "record" && (key.includes(name) || this.#isPasted(name) || required?.includes(name)));
+      argument === "record" &&
+      (key.includes(name) || this.#isPasted(name) || required?.includes(name)));
   }
 
   /** Whether the table has all these values already. */
@@ -113,7 +114,8 @@ export class PastePlan {
       const line = this.#lines[number - FIRST_ROW];
       const changed = changes.map(({member}) => member);
       if (line.isDisplaced) notes.add(t.clipboard.otherKeys(this.#label(this.#key)));
-      else if (!line.below && status !== "new" && status !== "faulty") notes.add(t.clipboard.exists);
+      else if (!line.below && status !== "new" && status !== "faulty")
+        notes.add(t.clipboard.exists);
       if (!line.below || status === "faulty") continue;
       for (const [name, text] of line.texts)
         if (!text.trim() && ![...changed, ...this.#computed].includes(name)) stays.add(name);
@@ -142,7 +144,8 @@ export class PastePlan {
       const shown = copyCell(member, below?.value).text;
       return text !== shown && text !== escapeFormulas(shown) && (text.trim() || !isKey(member));
     });
-    if (!below || !changed.some(([member]) => isKey(member))) return {below, texts: toTexts(changed)};
+    if (!below || !changed.some(([member]) => isKey(member)))
+      return {below, texts: toTexts(changed)};
     const key = this.#members.filter(isKey)
       .map((member): Cell => [member, escapeFormulas(copyCell(member, below.value).text)]);
     return {isDisplaced: true, texts: toTexts([...key, ...cells.filter(([, text]) => text)])};

@@ -60,7 +60,8 @@ export function PastePreview(props: Props): VNode {
     rows.every((row) => row.status !== "faulty" || row.isLeftOut || !isChange(row.finding));
   useLayoutEffect(() => void (isComplete && closeDialog()), [isComplete]);
   // The first field has the key, which is rarely the fault.
-  useLayoutEffect(() => document.querySelector<HTMLElement>("dialog [aria-invalid=true]")?.focus(), []);
+  useLayoutEffect(() =>
+    document.querySelector<HTMLElement>("dialog [aria-invalid=true]")?.focus(), []);
   async function submit(): Promise<false> {
     // Enter in a cell must not save what the user has not seen checked.
     if (job.canSend) await onSend();

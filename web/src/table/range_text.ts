@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // A range of cells as the clipboard has it: text with tabs, and a table in HTML.
 //
-// Spreadsheet programs do not write CSV there.  Excel puts quotes only around a cell with a tab or a
-// line break, so other quotes belong to the text.  LibreOffice writes no quotes at all, and turns
-// the line breaks of a range into spaces.  Only its HTML still has them.
+// Spreadsheet programs do not write CSV there.  Excel puts quotes only around a cell with a tab or
+// a line break, so other quotes belong to the text.  LibreOffice writes no quotes at all, and
+// turns the line breaks of a range into spaces.  Only its HTML still has them.
 import {escapeFormulas} from "../ui/download";
 
 /** `text` is for people.  A number or a date also has its `value` in the spelling of programs. */
 export type CopiedCell = {text: string; kind: "text" | "number" | "date"; value?: string};
 
-const ENTITIES: Partial<Record<string, string>> =
-  {amp: "&", lt: "<", gt: ">", quot: '"', nbsp: "\u00a0"};
+const ENTITIES = new Map(Object.entries({amp: "&", lt: "<", gt: ">", quot: '"', nbsp: "\u00a0"}));
 const DAY_ZERO_MS = Date.UTC(1899, 11, 30), DAY_MS = 86_400_000;
 
 /** Returns the end of the quoted cell that begins at `start`, or nothing if it is none. */
@@ -45,10 +44,11 @@ function splitUnquoted(text: string, html: string): string[][] {
   if (cells.length === 1) return [[text]];
   const withBreaks = new Map(cells.filter((cell) => cell.includes("<br>")).map((cell) => {
     const lines = `<${cell.split("</td>")[0]}`.replaceAll("<br>", "\n").replace(/<[^<>]*>/g, "")
-      .replace(/&(\w+);/g, (all, name: string) => Object.hasOwn(ENTITIES, name) ? ENTITIES[name]! : all);
+      .replace(/&(\w+);/g, (all, name: string) => ENTITIES.get(name) ?? all);
     return [lines.replaceAll("\n", " "), lines];
   }));
-  return text.split("\n").map((line) => line.split("\t").map((cell) => withBreaks.get(cell) ?? cell));
+  return text.split("\n")
+    .map((line) => line.split("\t").map((cell) => withBreaks.get(cell) ?? cell));
 }
 
 /** Returns at least one cell.  The rows can have different lengths. */

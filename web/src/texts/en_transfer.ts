@@ -15,7 +15,8 @@ const texts = {
     preview: "Check what you paste",
     tooLarge: (rows: string, characters: string): string => `A range can have ${rows} rows and ` +
       `${characters} characters. For more, use the import or the export.`,
-    notCopied: "Nothing was copied, because reading the rows took too long. Try again, or export them.",
+    notCopied:
+      "Nothing was copied, because reading the rows took too long. Try again, or export them.",
     notAllowed: "You cannot paste here. Your roles or the register do not allow such changes.",
     inTerminal: "To paste, sign in with your wallet file.",
     noColumns: "None of these columns takes pasted values.",
@@ -112,7 +113,8 @@ const texts = {
     paste: ["Paste from a spreadsheet", "Copy the cells in Excel or LibreOffice.",
       "Go to the first cell, or to the empty last row for new records, and press Ctrl+V.",
       "If anything is doubtful, you see it first. Ctrl+Z undoes the whole paste."],
-    restore: ["Restore a record", "Open the record. You find a deleted one under More, Deleted records.",
+    restore: ["Restore a record",
+      "Open the record. You find a deleted one under More, Deleted records.",
       "Choose Restore, or Restore at an earlier version in its history.",
       "Read what cannot come back, and confirm."],
     folder: ["Attach a folder of files", "Name each file after its record, such as its ID.",
