@@ -138,7 +138,7 @@ def test_doubtful_paste_is_shown_first() -> None:
     expect(second, course="Forklift C")
     page.go_to(first, "Valid until")
     paste_range(page, "2030-01-01")
-    page.see("Valid until is computed", "dialog")
+    page.see("Valid until is calculated", "dialog")
     close_dialog(page)
     paste_range(page, *["basic"] * 5001)
     page.see("A range can have 5,000 rows", "dialog")

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Pastes a range through the importer.  It shows the preview only if anything is doubtful.
 import {signal} from "@preact/signals";
+import {findFormatMismatch} from "jotchain/formats";
 import {listCreatedKeys} from "jotchain/outcome";
 import {TaskQueue} from "jotchain/time";
-import type {Row as StoredRow} from "jotchain/types";
 import type {VNode} from "preact";
 import {findObstacle} from "../forms/readers";
 import {warnOfFormerReaders} from "../forms/revisions";
@@ -23,12 +23,10 @@ import "../texts/en_transfer";
 import {formatNumber} from "../texts/format";
 import {openDialog, showDialog} from "../widgets/sheet";
 import {checkSize} from "./copy";
-import {PastePlan, fillSelection} from "./paste_plan";
+import {PastePlan, type Records, fillSelection} from "./paste_plan";
 import {PastePreview} from "./paste_preview";
 import {findDecimalMark, readRange} from "./range_text";
 import type {GridRange} from "./shown_list";
-
-type Records = Map<string, StoredRow<unknown>>;
 
 const pastes = new TaskQueue();
 const openPastes = signal(0);
@@ -39,10 +37,10 @@ const isSettled = (job: Job): boolean =>
   !!job.error.value || ["saved", "final"].includes(job.phase.value);
 
 /** The table may not show the user's last edits yet. */
-async function readBelow(range: GridRange, rows: StoredRow<unknown>[]): Promise<Records> {
+async function readBelow(collection: string, keys: string[]): Promise<Records> {
   await waitUntil(() => changes.value.every(({state}) => state.value !== "waiting"));
-  const records = await readRecords(range.list.collection, rows.map(({key}) => key));
-  if (records.size < rows.length) throw new Error(t.forms.deletedMeanwhile);
+  const records = await readRecords(collection, keys);
+  if (records.size < keys.length) throw new Error(t.forms.deletedMeanwhile);
   return records;
 }
 
@@ -96,11 +94,16 @@ async function showPreview(preview: VNode): Promise<void> {
 }
 
 async function paste(
-  range: GridRange, cells: string[][], rows: StoredRow<unknown>[], decimalMark?: string,
+  range: GridRange, cells: string[][], keys: string[], decimalMark?: string,
 ): Promise<void> {
   const {collection, title} = range.list;
-  const before = await readBelow(range, rows);
-  const plan = new PastePlan(range, cells, rows.map(({key}) => before.get(key)!));
+  const before = await readBelow(collection, keys);
+  async function readOthers(all: string[]): Promise<void> {
+    const others = all.filter((key) => !before.has(key) && !findFormatMismatch("key", key));
+    for (const [key, row] of await readRecords(collection, others)) before.set(key, row);
+  }
+  await readOthers(new PastePlan(range, cells, keys, before).ownKeys);
+  const plan = new PastePlan(range, cells, keys, before);
   if (plan.isEmpty) return;
   const wallet = walletId.value;
   const job = runningJob.value = makeJob(plan, t.clipboard.pasted(title), decimalMark);
@@ -108,9 +111,9 @@ async function paste(
   const collectSaved = (): unknown => saved.push(...job.rows.value
     .filter((row) => isChange(row) && row.receipt?.height).map((row) => ({...row})));
   async function send(): Promise<void> {
-    const named = job.rows.value.filter(({status}) => status === "corrected")
-      .map(({finding}) => keyOf(finding.record)).filter((key) => !before.has(key));
-    for (const [key, row] of await readRecords(collection, named)) before.set(key, row);
+    // The user can change a key in the preview.
+    await readOthers(job.rows.value.filter(({status}) => status === "corrected")
+      .map(({finding}) => keyOf(finding.record)));
     job.send();
     if (job.phase.value !== "sending") return;
     await waitUntil(() => isSettled(job));
@@ -146,8 +149,8 @@ export function pasteRange(range: GridRange, data: DataTransfer): void {
     checkSize(Math.max(pasted.length, pasted.length === 1 ? range.rowCount : 0));
     const cells = fillSelection(pasted, range);
     checkSize(cells.length, cells.flat().reduce((sum, cell) => sum + cell.length, 0));
-    const rows = await range.readRows(cells.length);
-    await pastes.run(() => paste(range, cells, rows, findDecimalMark(html)));
+    const keys = (await range.readRows(cells.length)).map(({key}) => key);
+    await pastes.run(() => paste(range, cells, keys, findDecimalMark(html)));
   }
   if (!plain) return;
   ++openPastes.value;

@@ -12,17 +12,19 @@ import {describeCollection} from "../state/descriptions";
 import {t} from "../texts";
 import "../texts/en_transfer";
 import {fold, formatList} from "../texts/format";
+import {cleanText} from "../texts/unicode";
 import {escapeFormulas, quoteCell} from "../ui/download";
 import {copyCell} from "./copy";
 import type {GridRange} from "./shown_list";
 
 /**
- * A pasted row.  `texts` has only the cells that differ from those of the record below it.  A row
- * is displaced if it has another key than that record, and then it counts as a new one.
+ * A pasted row.  `texts` has only the cells that differ from those of its record.  That is the one
+ * below it, unless the row has a key of its own.
  */
-type Line = {below?: Row<unknown>; texts: Map<string, string>; isDisplaced?: boolean};
+type Line = {record?: Row<unknown>; texts: Map<string, string>; ownKey?: string};
 
 type Cell = [Member, string];
+export type Records = Map<string, Row<unknown>>;
 
 /** The header is row 1 of the file. */
 const FIRST_ROW = 2;
@@ -33,6 +35,13 @@ export function fillSelection(cells: string[][], {rowCount, columnCount}: GridRa
     ? Array.from({length: size}, (_, index) => items[index % items.length]) : items;
   const fits = rowCount % cells.length === 0 && columnCount % cells[0].length === 0;
   return fits ? repeat(cells, rowCount).map((row) => repeat(row, columnCount)) : cells;
+}
+
+/** It misses a key in a local spelling.  The importer still finds that record. */
+function writeKey(cells: Cell[]): string {
+  const parts = cells.map(([{schema}, text]) =>
+    schema.type === "integer" && /^\d{1,15}$/.test(text) ? Number(text) : cleanText(text));
+  return parts.length === 1 ? String(parts[0]) : JSON.stringify(parts);
 }
 
 const pathOf = (name: string): string => `record.${name}`;
@@ -49,8 +58,8 @@ export class PastePlan {
   #key: string[];
   #collection: string;
 
-  /** `rows` are the records below the first pasted rows.  The other pasted rows are new. */
-  constructor({list, column}: GridRange, cells: string[][], rows: Row<unknown>[]) {
+  /** `keys` are those of the records below the first pasted rows, which `known` must have. */
+  constructor({list, column}: GridRange, cells: string[][], keys: string[], known: Records) {
     const {key, replaced, computed} = describeCollection(list.collection);
     const [create, update] = [findCreate(list.collection), findUpdate(list.collection)];
     if (!create && !update) throw new Error(t.clipboard.notAllowed);
@@ -63,8 +72,9 @@ export class PastePlan {
     if (columns.every((one, at) => fold(one.title) === fold(cells[0][at]?.trim() ?? "")))
       this.#notes.add(t.clipboard.hasHeader);
     const members = columns.flatMap(({member}) => member ?? []);
-    this.#lines = cells.map((row, index) => this.#readLine(rows[index], columns.flatMap(
-      ({member}, at): Cell[] => member && at < row.length ? [[member, row[at]]] : [])));
+    this.#lines = cells.map((row, index) => this.#readLine(
+      columns.flatMap(({member}, at): Cell[] => member && at < row.length ? [[member, row[at]]] : []),
+      known.get(keys[index]), known));
 
     const paths = new Set(listFields((create ?? update)!).map(({path}) => path));
     this.#computed = [...computed.keys()].filter((name) => this.#isPasted(name));
@@ -76,13 +86,18 @@ export class PastePlan {
     if (fixed.length > 0)
       this.#notes.add(t.clipboard.readOnly(this.#label(fixed.map(({name}) => name))));
 
-    const mayAdd = this.#lines.some(({texts, below}) => texts.size > 0 && !below);
+    const mayAdd = this.#lines.some(({texts, record}) => texts.size > 0 && !record);
     this.called = (mayAdd ? create ?? update : update ?? create)!;
     // The preview gets a cell for each value that a new row lacks.
     const required = this.called === create ? propertyOf(create.params, "record").required : [];
     this.fields = listFields(this.called).filter(({steps: [argument, name]}) =>
       argument === "record" &&
       (key.includes(name) || this.#isPasted(name) || required?.includes(name)));
+  }
+
+  /** The keys that rows name themselves.  A plan that knows their records is more complete. */
+  get ownKeys(): string[] {
+    return this.#lines.flatMap(({ownKey}) => ownKey ?? []);
   }
 
   /** Whether the table has all these values already. */
@@ -113,16 +128,15 @@ export class PastePlan {
     for (const {number, status, changes = []} of findings) {
       const line = this.#lines[number - FIRST_ROW];
       const changed = changes.map(({member}) => member);
-      if (line.isDisplaced) notes.add(t.clipboard.otherKeys(this.#label(this.#key)));
-      else if (!line.below && status !== "new" && status !== "faulty")
+      if (line.ownKey !== undefined && status !== "new" && status !== "faulty")
         notes.add(t.clipboard.exists);
-      if (!line.below || status === "faulty") continue;
+      if (!line.record || status === "faulty") continue;
       for (const [name, text] of line.texts)
         if (!text.trim() && ![...changed, ...this.#computed].includes(name)) stays.add(name);
       for (const name of changed)
         if (!line.texts.has(name) && this.fields.some(({steps}) => steps[1] === name))
           others.add(name);
-      if (isChange({status}) && listGivenSignOffs(this.#collection, line.below.value).length > 0)
+      if (isChange({status}) && listGivenSignOffs(this.#collection, line.record.value).length > 0)
         notes.add(t.signs.someAreSigned);
     }
     if (stays.size > 0) notes.add(t.clipboard.stays(this.#label([...stays])));
@@ -136,19 +150,24 @@ export class PastePlan {
       !this.fields[column - 1] || this.#isPasted(this.fields[column - 1].steps[1]));
   }
 
-  #readLine(below: Row<unknown> | undefined, cells: Cell[]): Line {
-    const isKey = ({name}: Member): boolean => this.#key.includes(name);
+  #readLine(cells: Cell[], below: Row<unknown> | undefined, known: Records): Line {
+    const isKey = ([{name}]: Cell): boolean => this.#key.includes(name);
+    const select = (record?: Row<unknown>): Cell[] => cells.filter(([member, text]) => {
+      const shown = copyCell(member, record?.value).text;
+      return text !== shown && text !== escapeFormulas(shown);
+    });
     const toTexts = (some: Cell[]): Map<string, string> =>
       new Map(some.map(([{name}, text]) => [name, text]));
-    const changed = cells.filter(([member, text]) => {
-      const shown = copyCell(member, below?.value).text;
-      return text !== shown && text !== escapeFormulas(shown) && (text.trim() || !isKey(member));
-    });
-    if (!below || !changed.some(([member]) => isKey(member)))
-      return {below, texts: toTexts(changed)};
-    const key = this.#members.filter(isKey)
-      .map((member): Cell => [member, escapeFormulas(copyCell(member, below.value).text)]);
-    return {isDisplaced: true, texts: toTexts([...key, ...cells.filter(([, text]) => text)])};
+    const pastedKey = toTexts(select(below).filter((cell) => isKey(cell) && cell[1].trim()));
+    const selectValues = (record?: Row<unknown>): Cell[] => select(record).filter((one) => !isKey(one));
+    if (pastedKey.size === 0) return {record: below, texts: toTexts(selectValues(below))};
+    if (below) this.#notes.add(t.clipboard.otherKeys(this.#label(this.#key)));
+    const key = this.#key.flatMap((name) => this.#members.filter((one) => one.name === name))
+      .map((member): Cell => [member,
+        pastedKey.get(member.name) ?? escapeFormulas(copyCell(member, below?.value).text)]);
+    const ownKey = writeKey(key);
+    const record = known.get(ownKey);
+    return {record, ownKey, texts: toTexts([...key, ...selectValues(record)])};
   }
 
   #isPasted(name: string): boolean {
@@ -160,11 +179,11 @@ export class PastePlan {
       this.#members.find((member) => member.name === name)?.label ?? name));
   }
 
-  #writeCell({below, texts}: Line, field: Field): string {
+  #writeCell({record, texts}: Line, field: Field): string {
     const [, name, ...inner] = field.steps;
     if (texts.has(name)) return texts.get(name)!;
     const member = this.#members.find((one) => one.name === name);
-    return escapeFormulas(member && inner.length === 0 ? copyCell(member, below?.value).text
-      : asText(field.getFrom({record: below?.value})));
+    return escapeFormulas(member && inner.length === 0 ? copyCell(member, record?.value).text
+      : asText(field.getFrom({record: record?.value})));
   }
 }

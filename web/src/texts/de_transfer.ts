@@ -26,7 +26,7 @@ const texts: TransferTexts = {
       `Diese Spalten nehmen keine eingefügten Werte an und werden ausgelassen: ${labels}.`,
     otherKeys: (labels) => `${labels} lässt sich nicht ändern. Jede Zeile gilt für den Eintrag, ` +
       "den sie nennt, und nicht für die Zeile, auf der Sie sie eingefügt haben.",
-    exists: "Einige der neuen Zeilen nennen einen Eintrag, den es schon gibt.",
+    exists: "Einige Zeilen haben den Schlüssel eines vorhandenen Eintrags und gelten für diesen.",
     stays: (labels) => `Eine leere Zelle entfernt den Wert von ${labels} nicht.`,
     alsoChanges: (labels) => `Das ändert auch ${labels}.`,
   },

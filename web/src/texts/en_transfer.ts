@@ -28,7 +28,7 @@ const texts = {
       `These columns take no pasted values, and are left out: ${labels}.`,
     otherKeys: (labels: string): string => `${labels} cannot change. Each row goes to the record ` +
       "that it names, and not to the row on which you have pasted it.",
-    exists: "Some of the new rows name a record that exists.",
+    exists: "Some rows have the key of a record that exists, and apply to that record.",
     stays: (labels: string): string => `An empty cell does not remove the value of ${labels}.`,
     alsoChanges: (labels: string): string => `This also changes ${labels}.`,
   },
