@@ -39,14 +39,18 @@ export const describeCell = (column: number, isActive: boolean): object =>
 
 const flag = (isSet: unknown): string | undefined => isSet ? "" : undefined;
 
-/** Preact skips a node that it has rendered before, so only rows that were loaded take time. */
-const values = new WeakMap<TitledRow, Map<string, Children>>();
+const made = new WeakMap<TitledRow, Map<string, unknown>>();
 
-function renderValue({member, cell}: TableColumn, row: TitledRow): Children {
-  if (!member) return cell(row);
-  const known = values.get(row) ?? new Map<string, Children>();
-  if (!known.has(member.name)) values.set(row, known.set(member.name, cell(row)));
-  return known.get(member.name);
+/** Preact skips a node that it has rendered before, so only newly loaded rows take time. */
+function makeOnce<T>(row: TitledRow, name: string, make: () => T): T {
+  const known = made.get(row) ?? new Map<string, unknown>();
+  if (!known.has(name)) made.set(row, known.set(name, make()));
+  return known.get(name) as T;
+}
+
+function renderValue({member, cell}: TableColumn, index: number, row: TitledRow): Children {
+  if (member) return makeOnce(row, `member ${member.name}`, () => cell(row));
+  return index === 0 ? cell(row) : <div class="cell">{cell(row)}</div>;
 }
 
 function Entry({member, draft}: {member: Member; draft: Draft}): VNode {
@@ -89,8 +93,7 @@ function renderCell(props: LineProps, column: TableColumn, index: number): VNode
     aria-selected={isActive || (index >= left && index <= right)}
     aria-describedby={isActive ? `${FAULT_ID} ${HINT_ID}` : undefined}>
     {entry && !isEdited ? <Entry member={member!} draft={entry.draft}/>
-      : row && (member || index === 0 ? renderValue(column, row)
-        : <div class="cell">{column.cell(row)}</div>)}
+      : row && renderValue(column, index, row)}
     {isEdited && <Editor draft={entry.draft} isSelected={editing.editor.value!.isSelected}/>}
     {message && <p id={FAULT_ID} class={fault ? "bubble bad" : "bubble"} role="alert">{message}</p>}
   </Tag>;
@@ -103,7 +106,8 @@ export function RecordLine(props: LineProps & {isTicked: boolean}): VNode {
     data-active={flag(active !== undefined)}>
     <td class="tick" {...describeCell(TICKS, active === TICKS)}>
       {row ? <input type="checkbox" checked={isTicked} onChange={() => sheet.toggleTicks([row.key])}
-        aria-label={t.table.select(makeTitle(sheet.collection, row.key, row.value, row.titles))}/>
+        aria-label={t.table.select(makeOnce(row, "title",
+          () => makeTitle(sheet.collection, row.key, row.value, row.titles)))}/>
         : <span role="img" aria-label={t.grid.newRow}><Icon name="plus"/></span>}
     </td>
     {columns.all.map((column, index) => renderCell(props, column, index))}

@@ -6,19 +6,28 @@ export const looksLikeDate = (text: string): boolean => STORED_DATE.test(text);
 export const isExistingDay = (date: string): boolean =>
   looksLikeDate(date) && date >= "0001" && !!new Date(date).toJSON()?.startsWith(date);
 
+/** Making a format takes far longer than using it, and a table has hundreds of cells. */
+function keepByKey<T>(make: (key: string) => T): (key: string) => T {
+  const kept = new Map<string, T>();
+  return (key) => kept.get(key) ?? kept.set(key, make(key)).get(key)!;
+}
+
+const dayFormat =
+  keepByKey((locale) => new Intl.DateTimeFormat(locale, {dateStyle: "medium", timeZone: "UTC"}));
+const numberFormat = keepByKey((locale) => new Intl.NumberFormat(locale));
+
 /** A year before 1000 keeps its zeros, so that `parseDate` can read every result. */
 export const formatDateIn = (locale: string, date: string): string =>
-  !isExistingDay(date) || date < "1000" ? date
-    : new Date(date).toLocaleDateString(locale, {dateStyle: "medium", timeZone: "UTC"});
+  !isExistingDay(date) || date < "1000" ? date : dayFormat(locale).format(new Date(date));
 
 export const findSign = (locale: string, type: "decimal" | "group"): string =>
-  new Intl.NumberFormat(locale).formatToParts(12_345.6).find((part) => part.type === type)!.value;
+  numberFormat(locale).formatToParts(12_345.6).find((part) => part.type === type)!.value;
 
 /** Keeps all digits, which a floating-point number would not. */
 export function formatDecimalIn(locale: string, decimal: string, useGrouping = true): string {
   const [, sign, whole, fraction] = /^(-?)(\d+)\.(\d+)$/.exec(decimal) ?? [];
   return whole === undefined ? decimal
-    : sign + BigInt(whole).toLocaleString(locale, {useGrouping}) +
+    : sign + (useGrouping ? numberFormat(locale).format(BigInt(whole)) : BigInt(whole)) +
       findSign(locale, "decimal") + fraction;
 }
 
