@@ -350,10 +350,10 @@ class ActionWriter {
 
     void add_sign_off(const SignOff& sign_off) {
         if (has_formulas(collection_))
-            out_.add(fmt::format(
-                R"(require(!{}(_stored, {}(_key, _stored)), "this {} must be recomputed before it is signed");)",
-                name_generated("__changes_", collection_, file_), name_computer(collection_, file_),
-                noun_));
+            out_.add(fmt::format("require(!{}(_stored, {}(_key, _stored)), "
+                                 R"("this {} must be recomputed before it is signed");)",
+                                 name_generated("__changes_", collection_, file_),
+                                 name_computer(collection_, file_), noun_));
         out_.add(fmt::format(
             R"(require(!exists(_stored.{0}), "this {1} has the sign-off {0} already");)",
             sign_off.name, noun_));
