@@ -104,16 +104,16 @@ KeyFaults find_key_faults(const SheetSurvey& sheet, std::span<const std::size_t>
 }
 
 std::optional<std::size_t> find_missed_key(const SheetSurvey& sheet, const SheetChoices& choices,
-                                           std::span<const std::size_t> key) {
+                                           bool has_other_key) {
     const auto named = std::ranges::find_if(sheet.columns, has_identifiers);
     const bool is_named = named != sheet.columns.end();
-    if (!is_named && (!key.empty() || sheet.columns.empty())) return std::nullopt;
+    if (!is_named && (has_other_key || sheet.columns.empty())) return std::nullopt;
     const std::size_t index =
         is_named ? static_cast<std::size_t>(named - sheet.columns.begin()) : 0;
     if (sheet.columns[index].filled == 0) return std::nullopt;
     const auto faults = find_key_faults(sheet, {&index, 1}).count;
     // A column with many repeated values was not meant as the key.
-    const bool is_meant = key.empty() || faults == 1 || faults * 4 <= sheet.rows;
+    const bool is_meant = !has_other_key || faults == 1 || faults * 4 <= sheet.rows;
     if (faults == 0 || !is_meant || !allows_key(choices.of(index))) return std::nullopt;
     return index;
 }

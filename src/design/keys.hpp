@@ -29,7 +29,7 @@ bool is_meant_as_key(const SheetSurvey& sheet, std::span<const std::size_t> key)
 KeyFaults find_key_faults(const SheetSurvey& sheet, std::span<const std::size_t> key);
 /// Returns the column that a user would expect as the key, if faulty rows have ruled it out.
 std::optional<std::size_t> find_missed_key(const SheetSurvey& sheet, const SheetChoices& choices,
-                                           std::span<const std::size_t> key);
+                                           bool has_other_key);
 
 /// Counts the cells whose value is among `keys`, which are sorted hashes.
 std::size_t count_references(const ColumnSurvey& column, std::span<const std::size_t> keys);

@@ -108,11 +108,14 @@ class Proposer {
                 key.push_back(column);
         if (key.empty()) {
             key = find_key(survey, choices_of(index));
-            const auto missed = find_missed_key(survey, choices_of(index), key);
+            const bool has_number =
+                choices_.has_protocol_3 &&
+                choices_of(index).has_number.value_or(!is_meant_as_key(survey, key));
+            const auto missed =
+                find_missed_key(survey, choices_of(index), has_number || !key.empty());
             if (missed) sheets_[index].key_faults = find_key_faults(survey, {&*missed, 1});
             sheets_[index].missed_key = missed;
-            if (choices_.has_protocol_3 &&
-                choices_of(index).has_number.value_or(!is_meant_as_key(survey, key))) {
+            if (has_number) {
                 key.clear();
                 sheets_[index].number = {.kind = Kind::number, .is_key = true};
             }

@@ -427,6 +427,7 @@ TEST(Proposal, gives_a_running_number_unless_one_column_is_meant_as_the_key) {
                              "Day,Fee\n2027-03-01,1.5\n2027-03-02,2.5\n"}) {
         const auto proposal = propose_for(file, choices);
         EXPECT_THAT(proposal.source, HasSubstr("{\n    key no: number label \"No.\";")) << file;
+        EXPECT_EQ(proposal.sheets[0].key_faults.count, 0U);
         std::size_t saved = 0;
         EXPECT_EQ(import_own_rows(file, proposal, saved), "");
         EXPECT_GE(saved, 2U);
