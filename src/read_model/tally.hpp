@@ -24,7 +24,7 @@ int count_mean_decimals(const registers::MemberType& type);
 /// Collects records and their values, in any order.  All functions throw api::TotalsRefusal.
 class Tally {
   public:
-    /// nullopt stands for a private value that cannot be read.
+    /// nullopt means that a private value cannot be read.
     using SortKey = std::optional<std::string_view>;
 
     /// The query must outlive it.  Its member `records` is not used.

@@ -73,7 +73,7 @@ function ReaderNote({called, further, draft}: CallProps & {further: string[]; dr
   </Note>;
 }
 
-function FurtherReaders({chosen}: {chosen: Signal<string[]>}) {
+function FurtherReaders({chosen, named}: {chosen: Signal<string[]>; named: string[]}) {
   const others = [...organisations.value.values()].filter(({id, suspended}) =>
     id !== me.value?.organisation && (!suspended || chosen.value.includes(id)));
   const isFull = chosen.value.length >= FURTHER_READERS_MAX;
@@ -83,8 +83,9 @@ function FurtherReaders({chosen}: {chosen: Signal<string[]>}) {
     <legend>{t.readers.title}</legend>
     <p class="hint">{t.readers.also} {isFull && t.readers.limit(FURTHER_READERS_MAX)}</p>
     {others.map(({id}) => <label class="tickbox" key={id}>
-      <input type="checkbox" checked={chosen.value.includes(id)}
-        disabled={isFull && !chosen.value.includes(id)} onChange={() => toggle(id)}/>
+      <input type="checkbox" checked={named.includes(id) || chosen.value.includes(id)}
+        disabled={named.includes(id) || isFull && !chosen.value.includes(id)}
+        onChange={() => toggle(id)}/>
       <span><bdi>{showOrganisation(id)}</bdi> <small>{id}</small></span>
     </label>)}
   </fieldset>;
@@ -111,7 +112,7 @@ export const ReaderFields = (
   {called, chosen, draft}: CallProps & {chosen?: Signal<string[]>; draft?: Draft},
 ) => <>
   {chosen && me.value?.organisation && isRestricted(called.params) &&
-    <FurtherReaders chosen={chosen}/>}
+    <FurtherReaders chosen={chosen} named={listNamedReaders(called, draft?.value)}/>}
   <div role="status">
     <ChangeNote called={called}/>
     <ReaderNote called={called} further={chosen?.value ?? []} draft={draft}/>
