@@ -52,6 +52,7 @@ function Layout() {
     scrollTo(0, 0);
     focusContent();
   }, [address]);
+  if (openDialog.value) void loadPageStyles();  // Home can open a form.
   const hasNavigation = !PAGES.get(name)?.isBare;
   return <div data-page={name} data-menu={isMenuOpen.value || undefined}>
     <Title page={name}/>
