@@ -53,7 +53,7 @@ def measure_key(page: GridPage, key: str) -> float:
     """Returns the processor time of the page's thread for a key and its frame, in milliseconds."""
     def read_clock() -> float:
         metrics = page.call("Performance.getMetrics")["metrics"]
-        return next(one["value"] for one in metrics if one["name"] == "TaskDuration")
+        return next(float(one["value"]) for one in metrics if one["name"] == "TaskDuration")
     page.wait("the rows", "!document.querySelector('tr.loading')")
     page.run("afterFrame()")
     begin = read_clock()

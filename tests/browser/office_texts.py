@@ -18,11 +18,14 @@ FIND_OVERFLOWS = """(() => {
   const found = [], walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT), range = new Range();
   while (walker.nextNode()) {
     const node = walker.currentNode, parent = node.parentElement;
-    if (!parent.checkVisibility() || parent.closest(".visually-hidden, .toast, option")) continue;
+    if (!parent.checkVisibility() || parent.closest(".visually-hidden, .compact, .toast, option")) continue;
     range.selectNodeContents(node);
-    const text = range.getBoundingClientRect();
+    // On a screen, the grid scrolls sideways, and cuts a long text off within its cell.
+    const isInGrid = !matchMedia("print").matches && parent.closest("[role=grid]");
+    const text = ((isInGrid && parent.closest(".cell")) || range).getBoundingClientRect();
     const box = (parent.closest("td, th, .paper, dialog, nav, main") ?? document.body).getBoundingClientRect();
-    if (text.width && (text.left < box.left - 1 || text.right > Math.min(box.right, innerWidth) + 1))
+    const right = isInGrid ? box.right : Math.min(box.right, innerWidth);
+    if (text.width && (text.left < box.left - 1 || text.right > right + 1))
       found.push(`${parent.tagName}.${parent.className}: ${node.data.slice(0, 20)}`);
   }
   return found;

@@ -1,9 +1,11 @@
 """A closed network with a contract whose records have owners, for the tests of the libraries and the web application.
 
 Its first node has the wallet of the founder, who is the only admin, and also the manager of the organisation beta."""
+from typing import Any
+
 from browser.office import ANNA, create_office
-from harness import FOLDER, wait_for
-from wallets import client_of
+from harness import FOLDER, Node, wait_for
+from wallets import Wallet, client_of
 
 CONTRACT = """contract lab version 1;
 
@@ -29,13 +31,13 @@ action query_instrument(id: string(1..32)) by clerk {
 ROLES = ["clerk", "reads_instruments"]
 
 
-def sign_in(node, wallet):
+def sign_in(node: Node, wallet: Wallet) -> Any:
     client = client_of(node)
     client.sign_in(wallet)
     return client
 
 
-def register_contract(node, source):
+def register_contract(node: Node, source: str) -> None:
     (FOLDER / "lab.jot").write_text(source)
     node.cli("contract", "register", FOLDER / "lab.jot")
 

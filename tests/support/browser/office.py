@@ -57,6 +57,7 @@ FIND = """((selector, label, within) => {
 })"""
 # Returns the button of a closed menu that has a button with this name.
 FIND_MENU = """((label) => {
+  if (document.querySelector(".workplace div.loading")) return;  // A heading of the grid may have this name.
   const items = [...document.querySelectorAll("body:not(:has(dialog[open])) .dropdown > :is(a, button)")];
   const item = items.find((e) => e.textContent === label) ?? items.find((e) => e.textContent.startsWith(label));
   return item?.closest(":popover-open") ? undefined : item?.parentElement.previousElementSibling;
