@@ -138,6 +138,7 @@ Response get_jwks(const ChainRequest& request) {
 
 Outcome get_page(const NodeRequest&) { return PageFile{"index.html"}; }
 Outcome get_style_sheet(const NodeRequest&) { return PageFile{"main.css"}; }
+Outcome get_further_styles(const NodeRequest&) { return PageFile{"pages.css"}; }
 Outcome get_script(const NodeRequest& request) { return PageFile{request.path.at("script")}; }
 Outcome get_docs_index(const NodeRequest&) { return PageFile{"docs"}; }
 Outcome get_docs_style(const NodeRequest&) { return PageFile{"docs/style.css"}; }
@@ -333,6 +334,8 @@ constexpr std::array kEndpoints{
     Endpoint{"GET", "/", get_page, outsiders, "Returns the web page."},
     Endpoint{"GET", "/app/main.css", get_style_sheet, outsiders,
              "Returns the style sheet of the web page."},
+    Endpoint{"GET", "/app/pages.css", get_further_styles, outsiders,
+             "Returns the styles that the web page loads after its first screen."},
     Endpoint{"GET", "/app/{script}", get_script, outsiders, "Returns a script of the web page."},
     Endpoint{"GET", "/docs", get_docs_index, outsiders, "Lists the documents of this program."},
     Endpoint{"GET", "/docs/style.css", get_docs_style, outsiders,

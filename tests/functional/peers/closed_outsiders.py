@@ -13,9 +13,10 @@ from previews import request_preview
 from signin import Wallet, call
 
 MARKER = "Marker of a public member"
-OPEN = {"/", "/app/main.css", "/app/{script}", "/docs", "/docs/style.css", "/docs/{document}", "/healthz", "/readyz",
-        "/v1/openapi.json", "/v1/errors/{code}", "/announce", "/v1/welcome", "/v1/login/challenge", "/v1/login",
-        "/v1/login/jwks.json", "/v1/browser/enter", "/v1/files/{file}", "/v1/torrents", "/v1/torrents/{file}"}
+OPEN = {"/", "/app/main.css", "/app/pages.css", "/app/{script}", "/docs", "/docs/style.css", "/docs/{document}",
+        "/healthz", "/readyz", "/v1/openapi.json", "/v1/errors/{code}", "/announce", "/v1/welcome",
+        "/v1/login/challenge", "/v1/login", "/v1/login/jwks.json", "/v1/browser/enter", "/v1/files/{file}",
+        "/v1/torrents", "/v1/torrents/{file}"}
 
 alice, bob, carol = Wallet("alice"), Wallet("bob"), Wallet("carol")
 founder, = create_network("closed", 1, *alice.registration("registrar"), *bob.registration("registrar"), closed=True)
