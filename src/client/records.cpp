@@ -191,6 +191,15 @@ Json request_collection_entry(const std::string& url, const std::string& name) {
     return registers::find_collection_entry(contract.value_or(Json{}), name);
 }
 
+std::string describe_outdated(const std::string& url, const std::string& collection) {
+    if (!request_collection_entry(url, collection).find("computed")) return "";
+    const auto page = get(url, "/v1/records/" + base::percent_encode(collection) + "?limit=0");
+    const auto count = page.find("outdated") ? number_of(page, "outdated") : 0;
+    if (count == 0) return "";
+    return "Records that lack the result of a newer formula: " + std::to_string(count) +
+           ". Run `jotchain recompute " + collection + "`.";
+}
+
 ListedView request_view(const std::string& url, const std::string& collection,
                         const std::string& name) {
     const auto answer = get(url, "/v1/contracts");

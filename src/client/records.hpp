@@ -68,6 +68,8 @@ std::vector<RecordSelection::Condition> parse_where_options(
 /// Returns what the contract of a collection says about it, for registers::CollectionDescription,
 /// or null.
 base::Json request_collection_entry(const std::string& url, const std::string& name);
+/// Returns a warning if some records were last written before a formula, or else "".
+std::string describe_outdated(const std::string& url, const std::string& collection);
 struct ListedView {
     std::string sort;
     bool needs_caller = false;

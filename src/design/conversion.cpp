@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/loose_json.hpp"
 #include "client/argument_fields.hpp"
 #include "client/errors.hpp"
 #include "design/corrections.hpp"
@@ -177,10 +178,15 @@ CheckedCells check_cells(const std::string& name, const Json& schema,
                                 .today = tables::write_today()}};
     for (const auto& cell : cells) reader.survey({cell, cell});
     if (auto question = reader.finish_survey()) return {{std::move(*question)}, {}};
+    const bool is_number = field.has_format(contract::Format::Kind::decimal) ||
+                           base::loose::member_or_null(schema, "type") == Json{"integer"};
     CheckedCells checked;
     for (std::size_t index = 0; index < cells.size(); ++index) {
         std::vector<tables::Remark> warnings;
         const auto value = reader.read({cells[index], cells[index]}, warnings);
+        // A file keeps its 007 after an import, but here the text goes.
+        if (is_number && tables::has_leading_zero(cells[index]))
+            warnings.push_back(tables::describe_doubt(tables::Doubt::shown_code, name, 0));
         if (!value)
             checked.remarks.push_back({index, value.error(), true});
         else if (!field.parse(text::clean(*value)))

@@ -154,6 +154,8 @@ TEST(Conversion, reads_cells_as_an_import_does) {
                 ElementsAre("soon: not_a_date", "2027-03-01 13:45? time_of_day"));
     EXPECT_THAT(list_remarks(R"({"type":"string","format":"decimal:2"})", {"12,5", "0,125", "7"}),
                 ElementsAre("0,125: invalid"));
+    EXPECT_THAT(list_remarks(R"({"type":"integer"})", {"007", "7", "0"}),
+                ElementsAre("007? shown_code"));
     EXPECT_THAT(list_remarks(R"({"type":"string","enum":["saw"]})", {" saw", "Axe"}),
                 ElementsAre("Axe: invalid"));
     EXPECT_THROW(list_remarks(R"({"type":"saw"})", {}), client::RefusedError);

@@ -158,6 +158,12 @@ std::vector<Question::Choice> NumberColumn::list_choices() const {
     return choices;
 }
 
+bool has_leading_zero(std::string_view cell) {
+    const auto first = cell.find_first_of(kNumberDigits);
+    return first != cell.npos && cell[first] == '0' &&
+           cell.find_first_of(kNumberDigits, first + 1) == first + 1;
+}
+
 std::optional<std::string> NumberColumn::read(std::string_view cell) const {
     auto with_point = read_local_number(cell, DecimalMark::point);
     auto with_comma = read_local_number(cell, DecimalMark::comma);
@@ -171,10 +177,7 @@ std::optional<Doubt> NumberColumn::find_doubt(const sheets::Cell& cell,
     const auto unit = is_text ? "" : find_unit(clean);
     if (unit.contains('%')) return Doubt::percent;
     if (!unit.empty() && unit != unit_) return Doubt::other_unit;
-    if (const auto first = clean.find_first_of(kNumberDigits);
-        cell.type == sheets::CellType::number && first != clean.npos && clean[first] == '0' &&
-        clean.find_first_of(kNumberDigits, first + 1) == first + 1)
-        return Doubt::shown_code;
+    if (cell.type == sheets::CellType::number && has_leading_zero(clean)) return Doubt::shown_code;
     if (is_text && has_three_digits_ && !has_thousands_ && clean.size() > 3 &&
         has_full_groups(clean))
         return Doubt::list;

@@ -18,6 +18,9 @@ namespace tables {
 enum class DecimalMark : std::uint8_t { point, comma };
 inline constexpr std::array<std::string_view, 2> kDecimalMarkNames{"point", "comma"};
 
+/// True for 007, and false for 0.7.
+bool has_leading_zero(std::string_view cell);
+
 /// The numbers of one column.  `add` must see all its texts before the other functions are called.
 /// A number such as 1.200 is read with the decimal mark that the other numbers show.
 class NumberColumn {

@@ -105,7 +105,7 @@ def test_id_of_another_student():
 def test_old_file():
     ANNA.submit(node, *({"action": "erase_student", "student": id} for id in ("S1", "S2")))
     page.check("register_student", STUDENT_HEADER, *students[:2], "S2;;;History")
-    for text in "would undo a correction", "would bring back an erased value", "1 unchanged", "nothing to save":
+    for text in "would undo a correction", "value was erased or emptied", "1 unchanged", "nothing to save":
         page.see(text)
     page.click("Also save rows that undo a correction")
     page.save(1)

@@ -149,8 +149,9 @@ def check_filters() -> None:
     page.see("Valid until ≤ 30 Jun 2022 Fee ≥ 100.01", ".chips")
     page.check_accessibility("register_filtered")
     shown = "id,instrument,day,valid_until,fee,readings,state"
-    for button, name, options in [("Export", "expected.csv", [f"{shown},revision,owner"]),
-                                  ("Export for Excel", "expected.xlsx", [f"{shown},owner", "--labels", "--totals", "fee"])]:
+    for button, name, options in [
+            ("Export", "expected.csv", [f"{shown},revision,owner"]),
+            ("Export for Excel", "expected.xlsx", [f"{shown},owner", "--labels", "--totals", "fee"])]:
         expected = FOLDER / name
         node.cli("export", "calibrations", "--where", "id=C1", "-o", expected, "--columns", *options)
         exported = page.download(button).read_bytes()

@@ -2,7 +2,7 @@
 One change waits for another owner.  The other one waits twice for a second admin, and continues in another browser."""
 import datetime
 
-from browser import designer
+from browser import designer, transfer
 from browser.devtools import Browser
 from browser.keyboard import KeyboardPage
 from browser.office import ANNA, INES, IVO, Page, create_office
@@ -112,6 +112,9 @@ def convert_with_another_owner() -> None:
 
 
 def convert_with_approvals() -> None:
+    anna.submit_and_follow({"action": "create_nachweise", "record": {
+        "person": "Eva", "datum": "2027-06-01", "ort": "Werkstatt"}})
+    anna.submit_and_follow({"action": "delete_nachweise", "nr": 5, "reason": "twice"})
     anna.submit_and_follow({"action": "set_roles", "wallet": IVO.id, "give": ["admin"], "take": []})
     admin.go("#design/schulung")
     designer.choose_type(admin, "Ort", "Auswahl", ["Halle", "Werkstatt"])
@@ -139,6 +142,21 @@ def convert_with_approvals() -> None:
     assert list_values("nachweise", "ort_2") == ["Halle", "Werkstatt", "Halle", "Halle"]
     later.click("Einträge anzeigen")
     later.see("Person Datum Gültig bis Ort Erinnerung", "thead")
+    restore_across_the_change(later)
+
+
+def restore_across_the_change(page: KeyboardPage) -> None:
+    page.go("#records/nachweise/5")
+    page.click("Wiederherstellen")
+    page.see("Ort gehört nicht mehr zum Register. Der Wert war „Werkstatt“.", "dialog")
+    page.fill("Ort", "Werkstatt")
+    page.check_accessibility("restore_after_type_change")
+    transfer.confirm_dialog(page)
+    wait_for("the record", lambda: list_values("nachweise", "ort_2")[4:] == ["Werkstatt"])
+    page.go("#records/nachweise/2")
+    page.click("Version 1 wiederherstellen")
+    page.see("Ort behält den jetzigen Wert.", "dialog")
+    page.see("Es gibt nichts wiederherzustellen.", "dialog")
 
 
 admin = open_in_german(browser)

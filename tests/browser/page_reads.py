@@ -8,7 +8,8 @@ from harness import create_network, student, wait_until_idle
 
 # The contrast of each visible text with its background (WCAG 2, 1.4.3).
 CONTRAST = """(() => {
-  const parse = (text) => text.match(/[\\d.]+/g).map(Number);
+  const parse = (text) => text.match(/[\\d.]+/g)
+    .map((part, index) => Number(part) * (index < 3 && text.startsWith('color(srgb ') ? 255 : 1));
   const light = ([r, g, b]) => [r, g, b].map((c) => (c /= 255) <= 0.04045 ? c / 12.92
     : ((c + 0.055) / 1.055) ** 2.4).reduce((sum, c, i) => sum + c * [0.2126, 0.7152, 0.0722][i], 0);
   const behind = (node) => {

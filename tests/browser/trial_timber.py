@@ -17,7 +17,8 @@ sign_in(first, ANNA).submit_and_follow(*[
      "token": person.registration_request(person.name, first.network, organisation=id, post="first_manager")}
     for id, (name, person) in PARTIES.items()])
 for id, (_, person) in PARTIES.items():
-    sign_in(first, person).submit_and_follow({"action": "staff.set_roles", "wallet": person.id, "give": ROLES, "take": []})
+    sign_in(first, person).submit_and_follow(
+        {"action": "staff.set_roles", "wallet": person.id, "give": ROLES, "take": []})
     if nodes[id] is not first:
         nodes[id].start("--member", "--api-rate", 0, link=first.magnet, mine=False)
 wait_for_peers(*nodes.values())

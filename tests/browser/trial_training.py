@@ -92,6 +92,7 @@ def undo_deletion() -> None:
     page.go_to("3", "Ort")
     page.press("Shift+ ")
     page.click("Löschen")
+    page.see("Löschen", "dialog")
     page.click("Löschen")
     wait_for("the deletion", lambda: 3 not in read_proofs())
     page.go_to("4", "Ort")

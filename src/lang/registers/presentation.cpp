@@ -76,8 +76,9 @@ OrDiagnostic<Json> describe_comparison(const View::Filter& filter, Type type, co
     if (auto variable = describe_variable(value, type, file)) return *variable;
     return make_error(
         value.position, subject + " cannot compare " + quoted(member.text) + " with this value",
-        value.text == "none" ? "write " + quoted("!exists(" + member.text + ')')
-                             : "use a literal, `today + 30 days`, `caller` or `organisation`");
+        value.text == "none"
+            ? "write " + quoted("!exists(" + member.text + ')')
+            : "use a literal, `caller` or `organisation`, or for a `date` also `today + 30 days`");
 }
 
 OrDiagnostic<std::string> describe_group(const View& view, const Type& record) {

@@ -39,6 +39,8 @@ LOGINS = {person: Wallet(person.file.stem) for person in (ANNA, INES, IVO)}
 server = MailServer()
 founder = create_office(NETWORK, template="none").start("--alone", "--api-rate", 0)
 register_contract(founder, SOURCE)
+# Without a second reader, `status` would soon fail because the private value has no copy.
+ANNA.submit(founder, {"action": "set_roles", "wallet": ANNA.id, "give": ["reads_tasks"], "take": []})
 ANNA.submit(founder, {"action": "organisation.create", "id": "mill", "name": "Mill", "roles": ROLES, "token":
                       IVO.registration_request(IVO.name, founder.network, organisation="mill", post="first_manager")})
 IVO.submit(founder, {"action": "staff.set_roles", "wallet": IVO.id, "give": ROLES, "take": []},

@@ -35,13 +35,16 @@ FEES = [("F1", "M1", "open", "10.00", "2027-03-01", {"gift": "1.50", "band": "lo
         ("F4", "M2", "open", "5.00", "2026-12-31", {})]
 
 
-def register(version: int, formula: str = "") -> str:
-    """Returns the notes of the command."""
-    (FOLDER / "club.jot").write_text(SOURCE % (version, formula))
-    result = subprocess.run([JOTCHAIN, "contract", "register", FOLDER / "club.jot", "--home", node.home], env=node.env,
+def read_notes(*arguments: object) -> str:
+    result = subprocess.run([JOTCHAIN, *arguments, "--home", node.home], env=node.env,
                             capture_output=True, text=True, check=False)
     assert result.returncode == 0, result.stderr
     return result.stderr
+
+
+def register(version: int, formula: str = "") -> str:
+    (FOLDER / "club.jot").write_text(SOURCE % (version, formula))
+    return read_notes("contract", "register", FOLDER / "club.jot")
 
 
 def create(singular: str, records: list[dict[str, object]]) -> None:
@@ -159,6 +162,8 @@ def test_new_formula_is_applied_by_recompute() -> None:
     node.cli("submit", "update_trip", "id=T1", "hours=6")
     page = client.list("trips", outdated=True, where={"hours": {"gt": 0}})
     assert (page["outdated"], [row["key"] for row in page["records"]]) == (4, ["T2", "T3", "T4"]), page
+    for command in "totals", "export":
+        assert "newer formula: 4. Run `jotchain recompute trips`" in read_notes(command, "trips")
     planned = json.loads(node.cli("recompute", "trips", "--dry-run", "--json", code=1))
     assert (planned["recomputed"], planned["of_others"]) == (2, 1), planned
     assert [one["key"] for one in planned["refused"]] == ["T0"], planned

@@ -9,12 +9,12 @@ import {
   findCreate, findUpdate, makeUpdate, revisionOf, warnOfFormerReaders,
 } from "../forms/revisions";
 import {
-  type Member, isRevision, isSignOff, listMembers, toCurrentForm,
+  type Member, isRevision, isSignOff, listMembers, renameMembers, toCurrentForm,
 } from "../registers/members";
 import {propertiesOf, propertyOf} from "../registers/properties";
 import {isEmptyList} from "../registers/schema";
 import {type Titles, readTitles, showValue} from "../registers/titles";
-import {describeCollection, memberOf} from "../state/descriptions";
+import {describeCollection, entriesOf, memberOf} from "../state/descriptions";
 import {me} from "../state/network";
 import {readRecord} from "../state/records";
 import {t} from "../texts";
@@ -31,6 +31,8 @@ export type Restoration = {
   action: Action;
   /** A sentence for each value that does not come back. */
   lost: string[];
+  /** The members for which the user can give a deleted record a value that it never had. */
+  asked: string[];
   /** Says who keeps the private values although the record no longer names them, or is "". */
   warning: string;
   differences: Difference[]; titles: Titles;
@@ -39,7 +41,11 @@ export type Restoration = {
 
 /** A record in its current form: as the user reads it, and with digests. */
 type Values = {shown: unknown; stored: unknown};
-type Earlier = Values & {time: number; erased: Set<string>; removed: string[]};
+type Earlier = Values & {
+  time: number; erased: Set<string>;
+  /** The values of members that were removed since, or are being replaced. */
+  retired: Map<string, unknown>;
+};
 type Task = {called: LedgerFunction; earlier: Earlier; present?: Values; titles: Titles};
 
 async function readEarlier(collection: string, key: string, revision?: number): Promise<Earlier> {
@@ -48,12 +54,13 @@ async function readEarlier(collection: string, key: string, revision?: number): 
     (await readVersions(collection, key, Infinity, {...options, isLast})).find(isLast);
   const [shown, stored] = await Promise.all([find({}), find({private: false})]);
   if (!shown || !stored) throw new Error(t.restore.notFound);
+  const {removed, replaced} = describeCollection(collection);
   return {
     shown: toCurrentForm(collection, shown.value), stored: toCurrentForm(collection, stored.value),
     time: stored.iat, erased: findDigests(stored.value).length === 0 ? new Set()
       : await findErased(collection, key, revisionOf(stored.value)),
-    removed: describeCollection(collection).removed
-      .filter((name) => memberOf(stored.value, name) !== undefined),
+    retired: new Map(entriesOf(renameMembers(collection, shown.value))
+      .filter(([name]) => removed.includes(name) || replaced.has(name))),
   };
 }
 
@@ -70,6 +77,16 @@ function valueIn(record: unknown, {name, isPrivate, isList}: Member): unknown {
   return isPrivate && !isList && isEmptyList(value) ? undefined : value;
 }
 
+/** A change of type moves a value into a new member, which the earlier version then lacks. */
+const mayBeSuccessor = (name: string, {retired, stored}: Earlier): boolean =>
+  retired.size > 0 && memberOf(stored, name) === undefined;
+
+/** The user may want to enter the value of a removed member elsewhere. */
+function describeRemoved(name: string, value: unknown): string {
+  const isSimple = typeof value !== "object" && findDigests(value).length === 0;
+  return t.restore.isRemoved(inWords(name), isSimple ? String(value) : "");
+}
+
 /** Returns why the earlier value of a member cannot come back, or "". */
 function findLoss(member: Member, {called, earlier, present, titles}: Task): string {
   const {name, label, isOwner, scope} = member;
@@ -77,7 +94,8 @@ function findLoss(member: Member, {called, earlier, present, titles}: Task): str
   const value = valueIn(earlier.shown, member);
   const isTaken = propertiesOf(propertyOf(called.params, "record")).has(name);
   const isRequired = required.includes(name) && !member.isPrivate;
-  if (present && (!isTaken || replaced.has(name) || (value === undefined && isRequired)))
+  if (present && (!isTaken || replaced.has(name) || (value === undefined && isRequired) ||
+    mayBeSuccessor(name, earlier)))
     return t.restore.stays(label);
   if (!isTaken) return isSame(value, isOwner ? me.value?.organisation : defaults.get(name)) ? ""
     : t.restore.isReset(label, showValue(member, value, titles));
@@ -108,7 +126,7 @@ export async function planRestore(
   if (present && revision === undefined) throw new Error(t.restore.exists);
   const called = present ? findUpdate(collection) : findCreate(collection);
   if (!called) throw new Error(t.restore.notAllowed);
-  const {computed} = describeCollection(collection);
+  const {computed, removed} = describeCollection(collection);
   const members = listMembers(collection).filter((one) =>
     !isRevision(one) && !isSignOff(one) && !computed.has(one.name) &&
     !isSame(valueIn(earlier.shown, one), valueIn(present?.shown, one)));
@@ -122,10 +140,12 @@ export async function planRestore(
     listGivenSignOffs(collection, present?.stored).includes(one) ? differences.length > 0
       : listGivenSignOffs(collection, earlier.stored).includes(one));
   const lost = [...members.map((one) => findLoss(one, task)).filter(Boolean),
-    ...earlier.removed.map((name) => t.restore.isRemoved(inWords(name))),
+    ...[...earlier.retired].filter(([name]) => removed.includes(name))
+      .map(([name, value]) => describeRemoved(name, earlier.erased.has(name) ? [] : value)),
     ...signOffs.map(({meaning}) => t.restore.signOff(meaning))];
   const edits = new Map(differences.map(({name, after}) => [name, after]));
   return {called, action: makeAction(task, edits), lost, differences, titles,
+    asked: present ? [] : [...taken.keys()].filter((name) => mayBeSuccessor(name, earlier)),
     warning: warnOfFormerReaders(collection, present?.stored, edits),
     revision: revisionOf(earlier.stored), time: earlier.time};
 }

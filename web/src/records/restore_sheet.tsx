@@ -3,6 +3,7 @@ import {READERS} from "jotchain/schema";
 import type {VNode} from "preact";
 import {useState} from "preact/hooks";
 import {Call} from "../forms/call";
+import {Part} from "../forms/fields";
 import {ReaderFields, findObstacle} from "../forms/readers";
 import {ReasonField} from "../forms/reason";
 import {describeFailure} from "../forms/refusals";
@@ -44,13 +45,18 @@ function RestoreSheet({record, plan}: {record: TitledRecord; plan: Restoration})
     if (made.reason.draft) made.reason.draft.text.value = t.restore.reason(revision);
     return made;
   });
+  const fields = plan.asked.flatMap((name) => call.draft.find(["record", name]) ?? [])
+    .filter((field) => field.isAsked && !field.attachment && field.kind !== "array");
   function submit(): unknown {
     const obstacle = findObstacle(called, call.readers.value);
     if (obstacle) throw new Error(obstacle);
     const description = {title: t.restore.done(title), link: linkToRecord(collection, key),
       records: [{collection, key}]};
-    return call.reason.validate() &&
-      save({...action, ...call.sharedArguments}, description, [called])
+    const entered = fields.filter(({value}) => value !== undefined)
+      .map(({name, value}) => [name, value]);
+    const values = {...action.record as object, ...Object.fromEntries(entered)};
+    return fields.every((field) => field.validate()) && call.reason.validate() &&
+      save({...action, record: values, ...call.sharedArguments}, description, [called])
         .catch((error: unknown) => Promise.reject(new Error(describeFailure(error))));
   }
   const hasChanges = plan.differences.length > 0;
@@ -62,6 +68,9 @@ function RestoreSheet({record, plan}: {record: TitledRecord; plan: Restoration})
     <p>{hasChanges ? t.restore.effect(revision, formatTime(plan.time)) : t.restore.nothing}</p>
     {hasChanges && <>
       <Changes plan={plan}/>
+      {fields.length > 0 && <div class="fields after">
+        {fields.map((field) => <Part key={field.id} draft={field} label={field.label}/>)}
+      </div>}
       <ReasonField reason={call.reason}/>
       <ReaderFields called={called} chosen={call.readers} draft={call.draft}/>
       {warning && <Note kind="warn" title={warning}/>}

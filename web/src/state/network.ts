@@ -155,7 +155,9 @@ async function loadMembers() {
 }
 
 async function loadFunctions(loadTemplate: TemplateLoader) {
-  const [all, listed] = await Promise.all([client.functions(), client.contracts()]);
+  // A page that sees a new version of a contract must also have its functions, so it asks in turn.
+  const renewed = isLoaded.peek() ? await client.contracts() : undefined;
+  const [all, listed] = await Promise.all([client.functions(), renewed ?? client.contracts()]);
   // If the script of a template does not arrive, the pages for any register show its records.
   const found = await loadTemplate(all, listed).catch(() => template.peek());
   batch(() => {

@@ -42,7 +42,8 @@ function goTo({editing, onMove}: Props, edit: RowEdit): void {
 export function StatusBar(props: Props): VNode {
   const {editing} = props;
   const own = editing.rowEdit;
-  const others = editing.sheet.edits.open.value.filter((edit) => edit !== own);
+  // Beside the fault of another row, the buttons of this one would seem to mean that row.
+  const others = own ? [] : editing.sheet.edits.open.value;
   function discard(): void {
     editing.close();
     editing.cancel();

@@ -136,7 +136,8 @@ const texts: PageTexts = {
         `Die Tabellenkalkulation hat „${label}“ gekürzt. Geben Sie den Wert als Text neu ein.`,
       same_values: ({row}) => `Dieselben Werte stehen auch in Zeile ${row}.`,
       same_record: ({key, row}) => `${key} steht auch in Zeile ${row}.`,
-      restores_erased: () => "Das würde einen gelöschten Wert wiederherstellen.",
+      restores_erased: () =>
+        "Dieser private Wert wurde gelöscht oder geleert. Die Zeile kann ihn wiederherstellen.",
       reverts: () => "Das würde eine Korrektur rückgängig machen.",
       may_revert: () =>
         "Das macht vielleicht eine Korrektur rückgängig. Der frühere Wert ist nicht vergleichbar.",

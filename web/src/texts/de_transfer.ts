@@ -49,7 +49,8 @@ const texts: TransferTexts = {
     stays: (label) => `${label} behält den jetzigen Wert.`,
     isReset: (label, value) =>
       `${label} beginnt wie in einem neuen Eintrag.${value && ` Der Wert war „${value}“.`}`,
-    isRemoved: (label) => `${label} gehört nicht mehr zum Register.`,
+    isRemoved: (label, value) =>
+      `${label} gehört nicht mehr zum Register.${value && ` Der Wert war „${value}“.`}`,
     signOff: (meaning) => `Die Abzeichnung „${meaning}“ muss erneut gegeben werden.`,
     notAllowed: "Ihre Rollen erlauben es nicht, diesen Eintrag wiederherzustellen.",
     exists: "Diesen Eintrag gibt es wieder.",

@@ -125,7 +125,7 @@ const texts = {
         `The spreadsheet has shortened “${label}”. Format the column as text, and enter it again.`,
       same_values: ({row}: Values) => `The same values are also in row ${row}.`,
       same_record: ({key, row}: Values) => `${key} is also in row ${row}.`,
-      restores_erased: () => "This would bring back an erased value.",
+      restores_erased: () => "This private value was erased or emptied. The row may bring it back.",
       reverts: () => "This would undo a correction.",
       may_revert: () => "This may undo a correction. The earlier value cannot be compared.",
       lost_letter: ({label}: Values) => `${label} may have lost a letter.`,

@@ -183,6 +183,9 @@ void export_records(const TableExportOptions& options) {
                         ? "note: The export has no rows, because no records were found."
                         : "note: The export has no rows. Check the spelling and the "
                           "capitalisation in --where.");
+    if (const auto outdated = records.at ? "" : describe_outdated(url, records.collection);
+        !outdated.empty())
+        print_error("warning: " + outdated);
     const auto [bytes, is_private] = write_export(options, format, table, height);
     if (options.out.empty() && as_of.time)
         print_error("note: These are the records as of " + as_of.describe() + '.');

@@ -32,7 +32,8 @@ std::string show_changed_file(const Json& file) {
     const auto show = [&details](const char* name) {
         return base::write_json(loose::member_or_null(details, name));
     };
-    return "file " + show("name") + " with the SHA-256 " + show("sha256");
+    return "file " + show("name") + " with the SHA-256 " + show("sha256") + ", " + show("type") +
+           ", " + base::write_json(loose::member_or_null(file, "size")) + " bytes";
 }
 
 /// Returns nothing unless the value has exactly the members of a sign-off.

@@ -117,6 +117,8 @@ void show_totals(const TotalsOptions& options) {
     else
         print_totals(answer, group, members);
     if (answer.find("warning")) print_error("warning: " + text_of(answer, "warning"));
+    if (const auto outdated = describe_outdated(url, options.collection); !outdated.empty())
+        print_error("warning: " + outdated);
     if (!reader.note().empty()) print_error("note: " + reader.note());
 }
 
