@@ -14,7 +14,8 @@ from browser.office import ANNA, create_office
 from harness import FOLDER, jotchain, wait_until_idle
 from laboratories import register_contract, sign_in
 
-ROUNDS = 30
+ROUNDS = 20
+PAUSE_SECONDS = 1.5  # A lone write finds the node idle.
 SOURCE = """contract bench version 1;
 collection entries {
     key id: string(1..16);
@@ -88,7 +89,7 @@ def main(rows: int) -> None:
     edits = []
     for number in range(ROUNDS):
         page.type(f"Edit {number}")
-        time.sleep(0.5)  # A lone write finds the node idle.
+        time.sleep(PAUSE_SECONDS)
         page.press("Enter")
         edits.append(page.run("nextSave"))
         page.wait_until_saved()
@@ -96,13 +97,13 @@ def main(rows: int) -> None:
     page.go("#guide")
     client, writes = sign_in(node, ANNA), []
     for number in range(ROUNDS):
-        time.sleep(0.5)
+        time.sleep(PAUSE_SECONDS)
         begin = time.monotonic()
         client.submit_and_follow({"action": "create_entry", "record": {
             "id": f"N{number}", "name": "New", "kind": "first", "day": "2026-01-01", "fee": "1.00",
             "seats": 1, "room": "R"}})
         writes.append(1000 * (time.monotonic() - begin))
-    print(f"  ratio: {shown / report('lone write with the library for Python', writes):.2f}; the target is at most 2")
+    print(f"  ratio: {shown / report('lone write with Python, until final', writes):.2f}; the target is at most 2")
 
 
 main(int(sys.argv[2]) if len(sys.argv) > 2 else 100_000)

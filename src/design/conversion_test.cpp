@@ -142,6 +142,7 @@ TEST(Conversion, reads_cells_as_an_import_does) {
                                  const Spellings& spellings = {}) {
         const auto checked = check_cells("m", base::parse_json(schema).value(), cells, spellings);
         std::vector<std::string> found;
+        found.reserve(checked.questions.size() + checked.remarks.size());
         for (const auto& question : checked.questions) found.push_back(question.option);
         for (const auto& [index, remark, is_fault] : checked.remarks)
             found.push_back(cells[index] + (is_fault ? ": " : "? ") + remark.code);

@@ -39,7 +39,7 @@ class FormulaProposer {
             return tables::Remark{code, fmt::format("The formula ={} becomes values, because {}.",
                                                     formula.text, why)};
         };
-        const auto too_hard = keep_values("formula_hard", "a register cannot compute it");
+        auto too_hard = keep_values("formula_hard", "a register cannot compute it");
         if (!formula.simple) return too_hard;
         std::vector<std::string> hidden;
         for (const auto input : list_inputs(*formula.simple)) {

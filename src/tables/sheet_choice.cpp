@@ -56,7 +56,7 @@ bool find_fitting_sheet(std::string_view bytes, const client::ArgumentFields& fi
 /// Whether it is the first sheet of an export, whose only other sheet has its totals.
 bool is_report(const sheets::Sheet& sheet) {
     return sheet.sheets.size() == 2 && sheet.sheets[0].name == sheet.name &&
-           is_totals_sheet(sheet.sheets[1].name) && sheet.rows.size() > 0 &&
+           is_totals_sheet(sheet.sheets[1].name) && !sheet.rows.empty() &&
            std::ranges::count(sheet.rows[0].to_texts(), registers::kRevisionArgument) > 0;
 }
 

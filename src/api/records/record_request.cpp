@@ -71,7 +71,7 @@ std::optional<std::string> complete_query(RecordRequest& request,
 
 Outcome query_collection(
     const NodeRequest& request, ListParameters& parameters, bool is_private,
-    std::function<Response(Queries&, const engine::View&, PrivateReader*)> read) {
+    const std::function<Response(Queries&, const engine::View&, PrivateReader*)>& read) {
     const auto& name = request.path.at("collection");
     if (auto refusal = refuse_unlisted(name, request.view.tip->state)) return std::move(*refusal);
     // Rights are checked against the view of the answer, which can be newer than that of the

@@ -39,7 +39,7 @@ std::optional<std::string> complete_query(RecordRequest& request,
 /// Makes a query about the collection in the path.  `read` gets a PrivateReader if `is_private`.
 Outcome query_collection(
     const NodeRequest& request, ListParameters& parameters, bool is_private,
-    std::function<Response(Queries&, const engine::View&, PrivateReader*)> read);
+    const std::function<Response(Queries&, const engine::View&, PrivateReader*)>& read);
 
 /// Sets the member `warning` of an answer, unless `member` is empty.
 void warn_of_unknown_member(base::Json& answer, const std::string& member);

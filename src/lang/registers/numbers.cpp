@@ -78,11 +78,12 @@ std::string write_pattern_terms(std::string_view part) {
 
 class NumberWriter {
   public:
-    NumberWriter(const Collection& collection, const File& file, SourceWriter& out)
+    NumberWriter(const Collection& collection, const MemberRules& member, const File& file,
+                 SourceWriter& out)
         : collection_{collection},
           file_{file},
           out_{out},
-          member_{*find_number(collection)},
+          member_{member},
           pattern_{NumberPattern::parse(*member_.number_pattern).value_or(NumberPattern{})},
           index_{name_index(file)},
           speller_{name_generated("__spell_", collection, file)},
@@ -236,7 +237,9 @@ std::string name_number_check(const Collection& collection, const File& file) {
 }
 
 void write_number_functions(Collection& collection, const File& file, SourceWriter& out) {
-    NumberWriter{collection, file, out}.run();
+    const auto* member = find_number(collection);
+    if (member == nullptr) return;
+    NumberWriter{collection, *member, file, out}.run();
     collection.numberer = name_numberer(collection, file);
 }
 

@@ -27,7 +27,7 @@ std::string name_numberer(const Collection& collection, const File& file);
 /// The function that gets the key of a new record, and refuses it or counts it.
 std::string name_number_check(const Collection& collection, const File& file);
 
-/// Writes both functions, and sets the collection's `numberer`.
+/// Writes both functions, and sets `numberer`, if the collection has a running number.
 void write_number_functions(Collection& collection, const File& file, SourceWriter& out);
 /// Writes `__parse_digits`, if the file needs it.
 void write_digit_parser(const File& file, SourceWriter& out);

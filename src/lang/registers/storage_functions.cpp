@@ -127,7 +127,7 @@ class StorageWriter {
         const bool needs_old =
             collection_.declared || is_counted() || has_part(collection_.type, is_party);
         if (!needs_old && !has_part(collection_.type, has_limits)) return;
-        if (find_number(collection_) != nullptr) write_number_functions(collection_, file_, out_);
+        write_number_functions(collection_, file_, out_);
         const bool is_signed = collection_.declared && !collection_.declared->sign_offs.empty();
         collection_.writer =
             open(is_signed ? "__store_" : "__write_", "(key: string, record: __" + suffix_ + ')');

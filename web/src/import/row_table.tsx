@@ -96,7 +96,7 @@ export function RowTable({job, rows, ...abilities}: {job: Job; rows: Row[]} & Ab
   const end = Math.min(first + PAGE_ROWS, rows.length);
   const wraps = listLabels(job).filter(Boolean).length > COLUMNS_IN_LINE_MAX;
   return <>
-    <table class={wraps ? "stack rows wrapped" : "stack rows"}>
+    <table class={`stack rows ${wraps ? "wrapped" : ""} ${abilities.isEditable ? "editable" : ""}`}>
       <thead><tr>
         <th>{t.import.row}</th>
         {listLabels(job).map((label) => label && <th>{label}</th>)}
