@@ -66,7 +66,8 @@ class MailServer:
         envelope.rcpt_tos.append(address)
         return await self.answer(address)
 
-    async def handle_DATA(self, _server, _session, envelope) -> str:
+    async def handle_DATA(self, _server, session, envelope) -> str:
+        session.has_mail = True
         mail = email.message_from_bytes(envelope.content, policy=email.policy.SMTP.clone(raise_on_defect=True))
         assert (envelope.mail_from, envelope.rcpt_tos) == (mail["From"], [mail["To"]])
         answer = await self.answer("DATA")
@@ -74,8 +75,9 @@ class MailServer:
             self.mails.append(mail)
         return answer
 
-    async def handle_QUIT(self, *_) -> str:
-        return await self.answer("QUIT", "221 Bye")
+    async def handle_QUIT(self, _server, session, _envelope) -> str:
+        """A node that only tries its login always gets an answer."""
+        return await self.answer("QUIT", "221 Bye") if hasattr(session, "has_mail") else "221 Bye"
 
     def take(self, address: str) -> EmailMessage:
         """Waits for the next mail to this address, and removes it."""

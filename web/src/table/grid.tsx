@@ -61,14 +61,19 @@ function makeMouseHandlers(editing: Editing): object {
   };
 }
 
+/** Takes the links and buttons in cells out of the order of the Tab key. */
+function skipControls(grid: HTMLElement): void {
+  for (const control of grid.querySelectorAll<HTMLElement>(`:is(${CONTROLS}):not([tabindex])`))
+    if (!control.closest("[popover], .editor")) control.tabIndex = -1;
+}
+
 /** Keeps the focus on the active cell while lines come and go, and saves a row when it leaves. */
 function useFocus(editing: Editing, scroller: Scroller): object {
   const {sheet} = editing;
   const hasDialog = !!openDialog.value;
   useLayoutEffect(() => {
     const table = scroller.current!.querySelector("table")!;
-    for (const control of table.querySelectorAll<HTMLElement>(`:is(${CONTROLS}):not([tabindex])`))
-      if (!control.closest("[popover], .editor")) control.tabIndex = -1;
+    skipControls(table);
     const cell = table.querySelector<HTMLElement>("[data-column][tabindex='0']");
     const focused = document.activeElement!;
     if (sheet.place.hasFocus && !hasDialog && !cell?.contains(focused) &&
@@ -188,9 +193,14 @@ export function Grid({sheet, list, sorting, totals, onTotal, ...props}: GridProp
   useLeaveWarning(edits.open.value.length > 0 && t.grid.leaveUnsaved);
 
   function onKeyDown(event: KeyboardEvent): void {
-    if (!handleKey(editing, event, viewport.count)) return;
-    event.preventDefault();
-    if (event.key !== "a") queueMicrotask(show);
+    if (handleKey(editing, event, viewport.count)) {
+      event.preventDefault();
+      if (event.key !== "a") queueMicrotask(show);
+    } else if (event.key === "Tab") {
+      // The focus leaves.  Cells that have just loaded must neither catch it nor take it back.
+      skipControls(event.currentTarget as HTMLElement);
+      sheet.place.hasFocus = false;
+    }
   }
   const describe = (number: number): LineProps => ({editing, columns, number,
     line: lines.at(number), active: number === at.line ? at.column : undefined,
