@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "tables/cell_checks.hpp"
+#include "text/normal_form.hpp"
 #include "text/spellings.hpp"
 
 namespace tables {
