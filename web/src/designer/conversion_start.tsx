@@ -82,9 +82,14 @@ export function ConversionStart({contract, conversion, survey, onSent}: Props): 
   const consequences = listConsequences(collection, column, edit, survey, successor);
   const isConfirmed = confirmed === consequences.join();
   async function submit(version: Compiled): Promise<void> {
-    const id = await register(version, listGrants(roles, ticks), titleChange(contract.name));
+    // The page can see the new version before it learns that its change is saved.
     conversion.accepted = new Set(check.data?.remarks.keys());
-    onSent(id, roles);
+    try {
+      onSent(await register(version, listGrants(roles, ticks), titleChange(contract.name)), roles);
+    } catch (error) {
+      conversion.accepted = undefined;
+      throw error;
+    }
   }
   const change = (part: Partial<Edit>): void => setEdit({...edit, ...part});
   const words = t.designer.conversion;
