@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The conditions of a new check or view.  They stand in the source, so they name public columns.
+// The conditions of a new check or view.  They are in the source, so they name public columns.
 import type {JSX} from "preact";
 import {labelChoice} from "../registers/scope";
 import {textsOf} from "../state/descriptions";

@@ -20,8 +20,8 @@ export class NameIndex<T> {
   }
 
   /**
-   * Returns the items whose text stands in the name, unless it is only a part of a longer text
-   * that stands there too.  So `Anna Berg.pdf` is not for `Berg`, but `Berg, Lind.pdf` is for two.
+   * Returns the items whose text is in the name, unless it is only a part of a longer text
+   * that is in it too.  So `Anna Berg.pdf` is not for `Berg`, but `Berg, Lind.pdf` is for two.
    */
   find(name: string): T[] {
     const whole = this.#items.get(listWords(name).join(" "));

@@ -154,7 +154,7 @@ function renderBody(
 
 type GridProps = TotalsProps & {
   sheet: Worksheet; list: ShownList; sorting: Sorting; isTall?: boolean;
-  /** Stands below the last line, and below the grid. */
+  /** These are shown below the last line, and below the grid. */
   empty: Children; children: Children;
 };
 

@@ -3,8 +3,8 @@
 //
 // A step has what its records were before, and so which revisions it has made.  Its undo names
 // these revisions, so the contract refuses it after any other write.  The user's own undo of a
-// later step is such a write too.  But it leaves the record as it was, so its revision stands in
-// for the earlier one.
+// later step is such a write too.  But it leaves the record as it was, so its revision counts
+// as the earlier one.
 import {findDigests} from "jotchain/disclosures";
 import {findUpdate, makeUpdate, revisionOf} from "../forms/revisions";
 import {findDifferences} from "../records/differences";
