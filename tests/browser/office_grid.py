@@ -133,6 +133,7 @@ def test_keys_move_through_rows_that_load_meanwhile() -> None:
 
 def test_mouse_selects_edits_and_widens() -> None:
     def drag(start: str, end: str, clicks: int = 1) -> None:
+        page.wait("both cells", f"!!{start} && !!{end} && !document.querySelector('tr.loading')")
         points = [page.run(f"(({{x, y, width, height}}) => ({{x: x + width - 3, y: y + height / 2}}))"
                            f"({element}.getBoundingClientRect())") for element in (start, end)]
         for kind, point in zip(["mousePressed", "mouseMoved", "mouseReleased"], [*points, points[1]], strict=True):
@@ -244,6 +245,26 @@ def test_lost_answer_applies_an_edit_once() -> None:
     page.see("Waiting", "tbody")
     page.run("isCut = false")
     expect_stored("5", room="Once", fee="55.00", revision=3)
+
+
+def test_closed_tab_loses_no_saved_edit_and_repeats_none() -> None:
+    tab = GridPage(page.browser, node)
+    tab.sign_in(ANNA)
+    tab.visit("#records/proofs?sort=key")
+    tab.enter_grid()
+    tab.edit("14", {"Room": "Saved"})
+    tab.wait_until_saved()
+    tab.run(CUT)
+    tab.edit("15", {"Room": "Unanswered"})
+    wait_for("the edit", lambda: stored("15")["room"] == "Unanswered")
+    page.browser.call("Target.closeTarget", targetId=tab.target)
+    page.front()
+    open_list()
+    page.edit("15", {"Fee": "15"})
+    expect_stored("15", room="Unanswered", fee="15.00", revision=3)
+    expect_stored("14", room="Saved", revision=2)
+    page.edit("15", {"Fee": "15.10"})
+    expect_stored("15", fee="15.10")
 
 
 def test_last_row_adds_a_record() -> None:
