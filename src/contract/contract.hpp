@@ -110,6 +110,7 @@ struct Call {
     std::int64_t gas = 0;                       // limit
     std::int64_t record_bytes_max = 16 * 1024;  // of the text of a record that the program writes
     std::string_view organisation = {};         // of the caller; empty if it has none
+    bool is_key_held = false;                   // a node has signed for the caller
 };
 
 struct CallResult {

@@ -178,6 +178,7 @@ PortAnswer PortHandler::run_port(const PortRow& row, Word v, std::int64_t& gas) 
         case Port::ARGS:
         case Port::CALLER:
         case Port::ORGANISATION:
+        case Port::HELD:
         case Port::HEIGHT:
         case Port::TIME: return trap("this port does not exist");  // `in` and `out` handle these
     }

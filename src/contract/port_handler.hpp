@@ -56,6 +56,10 @@ class PortHandler {
                 if (organisation_ == 0) return read(port, value, gas);  // the list lacks the port
                 value = organisation_;
                 return oisc::PortAnswer::ok;
+            case Port::HELD:
+                if (function_.ports->find(Port::HELD) == nullptr) return read(port, value, gas);
+                value = call_.is_key_held ? 1 : 0;
+                return oisc::PortAnswer::ok;
             case Port::HEIGHT: return read_block(call_.height.value, value);
             case Port::TIME: return read_block(call_.time.seconds, value);
             default: return read(port, value, gas);

@@ -173,6 +173,9 @@ constexpr PortRow describe(Port port) {
             return from_list_3(
                 {port, "HASORG", write, gas(1000),
                  "R = 1 if v is the id of an organisation that is not suspended, otherwise 0"});
+        case HELD:
+            return from_list_3(
+                {port, "HELD", read, gas(0), "1 if a node holds the caller's key, otherwise 0"});
     }
     return {};
 }

@@ -69,6 +69,7 @@ enum class Port : std::int64_t {
     INSTANT = -62,
     MKINSTANT = -63,
     HASORG = -64,
+    HELD = -65,
 };
 
 /// How a program can use a port: it reads operand A and writes operand B.

@@ -78,7 +78,8 @@ TEST(PortList, matches_the_table_in_the_specification) {
 }
 
 TEST(PortList, finds_each_port_by_address_and_by_name) {
-    const std::set free{R, X, Y, PTR, MEM, STK, JMP, ARGS, CALLER, HEIGHT, TIME, ORGANISATION};
+    const std::set free{R,    X,      Y,      PTR,  MEM,          STK, JMP,
+                        ARGS, CALLER, HEIGHT, TIME, ORGANISATION, HELD};
     const auto& list = latest_port_list();
     for (const auto& row : list.rows()) {
         EXPECT_LT(static_cast<std::int64_t>(row.port), -1);  // a branch to -1 ends the program

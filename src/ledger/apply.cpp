@@ -128,11 +128,11 @@ base::RuleResult<void> execute_actions(const Transaction& tx, const Wallet& send
         }
         const auto& function = *actions[i].function;
         const auto gas = std::min(context.params.tx_gas_max - receipt.gas, function.gas_max);
-        auto result =
-            contract::call(function,
-                           {&tx.actions[i], sender.id, sender.roles, context.height, context.time,
-                            gas, context.params.record_bytes_max, sender.organisation()},
-                           changes);
+        auto result = contract::call(function,
+                                     {&tx.actions[i], sender.id, sender.roles, context.height,
+                                      context.time, gas, context.params.record_bytes_max,
+                                      sender.organisation(), sender.is_held()},
+                                     changes);
         receipt.gas += result.gas;
         receipt.has_read_block |= result.has_read_block;
         if (result.status != Status::applied) {

@@ -57,8 +57,8 @@ base::RuleResult<void> refuse_staff(const Wallet& wallet) {
 }  // namespace
 
 base::RuleResult<Registration> check_wallet_token(const Json& token, const std::string& subject,
-                                                  const TxContext& context,
-                                                  ValidationCache& cache) {
+                                                  const TxContext& context, ValidationCache& cache,
+                                                  const std::string& other_subject) {
     const auto* text = token.string();
     if (text == nullptr) return Refusal{Fault::bad_arguments, "/token"};
     const auto jws = jose::parse_jws(*text, jose::Typ::wallet);
@@ -93,8 +93,10 @@ base::RuleResult<Registration> check_wallet_token(const Json& token, const std::
                        "the token does not name a network. Its owner can make another one with "
                        "`jotchain wallet token --network ID`"};
     if (aud != nullptr && *aud != Json{context.network.hex()}) return Fault::registration_network;
-    if (const auto valid = check_purpose(payload->find("sub"), subject); !valid)
-        return valid.error();
+    const Json* sub = payload->find("sub");
+    if (!other_subject.empty() && sub != nullptr && *sub == Json{other_subject})
+        return Registration{*key, *name, true};
+    if (const auto valid = check_purpose(sub, subject); !valid) return valid.error();
     return Registration{*key, *name};
 }
 
@@ -271,6 +273,7 @@ base::RuleResult<void> set_key(const Json& arguments, const TxContext& context, 
                 Json::object({{"jwk", jose::to_jwk(wallet->key)}, {"wallet", id}}));
     changes.put({"keys", key}, Json::object({{"wallet", id}}));
     set_wallet_member(wallet->id, "jwk", jose::to_jwk(registration->key), changes);
+    if (wallet->is_held()) set_wallet_member(wallet->id, "held", {}, changes);
     return {};
 }
 

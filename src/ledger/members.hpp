@@ -24,11 +24,14 @@ base::RuleResult<void> add_wallet(Overlay& changes, const jose::PublicKey& key, 
 struct Registration {
     jose::PublicKey key;
     std::string name;
+    bool has_other_subject = false;
 };
-/// `subject` is the member `sub` that the token must have, or empty if it must have none.
+/// `subject` is the member `sub` that the token must have, or empty if it must have none.  It can
+/// have `other_subject` instead, unless that is empty.
 base::RuleResult<Registration> check_wallet_token(const base::Json& token,
                                                   const std::string& subject,
-                                                  const TxContext& context, ValidationCache& cache);
+                                                  const TxContext& context, ValidationCache& cache,
+                                                  const std::string& other_subject = {});
 /// Refuses with `bad_role`.
 base::RuleResult<std::vector<std::string>> parse_roles(const base::Json& value,
                                                        std::size_t count_max = kRolesMax);

@@ -137,6 +137,8 @@ struct Staff {
     std::vector<std::int64_t> appointments = {};
     /// For each of them that no manager has confirmed: the wallets of the nodes that accept it.
     std::vector<std::vector<base::WalletId>> unconfirmed = {};
+    /// A node of the organisation holds the key, and signs for the person.
+    bool is_held = false;
 };
 
 /// A registered wallet.  For staff, `roles` has only those that count, and `revoked` is also set
@@ -153,6 +155,7 @@ struct Wallet {
     [[nodiscard]] std::string_view organisation() const {
         return staff ? std::string_view{staff->organisation} : std::string_view{};
     }
+    [[nodiscard]] bool is_held() const { return staff && staff->is_held; }
     /// The roles in its record.
     [[nodiscard]] const std::vector<std::string>& listed_roles() const {
         return staff ? staff->roles : roles;

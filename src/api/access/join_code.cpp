@@ -60,6 +60,8 @@ std::optional<Applicant> read_applicant(std::string_view token) {
             applicant.organisation = id;
             applicant.post = post;
         }
+    applicant.is_held = contract::is_name(id) && subject == ledger::held_subject(id);
+    if (applicant.is_held) applicant.organisation = id;
     return applicant;
 }
 

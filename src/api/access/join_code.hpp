@@ -23,6 +23,7 @@ struct Applicant {
     base::Time exp;
     std::string organisation = {};  // whose staff it wants to be; may be empty
     ledger::Post post = ledger::Post::staff;
+    bool is_held = false;  // a node holds the key
 };
 
 /// Returns `staff`, `first_manager` or `manager`.

@@ -55,6 +55,10 @@ std::string resume_subject(std::string_view organisation, std::int64_t left_at) 
     return "resume." + std::string{organisation} + '.' + std::to_string(left_at);
 }
 
+std::string held_subject(std::string_view organisation) {
+    return "held." + std::string{organisation};
+}
+
 std::string staff_subject(std::string_view organisation, Post post) {
     const std::string id{organisation};
     if (post == Post::staff) return "organisation." + id;
@@ -129,6 +133,7 @@ void read_staff(const contract::RecordView& state, const Json& record, Wallet& w
                 organisation.appointments.at(static_cast<std::size_t>(*number.integer() - 1));
             if (!appointment.is_confirmed) staff.unconfirmed.push_back(appointment.nodes);
         }
+    staff.is_held = record.find("held") != nullptr;
     std::erase_if(wallet.roles, [&](const std::string& role) {
         return !is_network_role(role) && !std::ranges::binary_search(organisation.roles, role);
     });

@@ -93,6 +93,9 @@ enum class Post : std::uint8_t {
 };
 /// Returns the member `sub` of such a token.
 std::string staff_subject(std::string_view organisation, Post post = Post::staff);
+/// Returns the `sub` with which a node asks that a key which it holds becomes staff.  The token has
+/// this mark, and not the action, so that a manager can neither add it nor leave it out.
+std::string held_subject(std::string_view organisation);
 /// Returns the `sub` with which a manager agrees that the organisation comes back.  It names the
 /// block in which the organisation left, so the token is void after the next departure.
 std::string resume_subject(std::string_view organisation, std::int64_t left_at);

@@ -32,8 +32,10 @@ bool has_safeguards(const TxContext& context) {
 base::RuleResult<Wallet> register_applicant(const Json& token, const Organisation& organisation,
                                             Post post, const TxContext& context, Overlay& changes,
                                             ValidationCache& cache) {
+    const bool may_be_held = post == Post::staff && has_safeguards(context);
     const auto registration =
-        check_wallet_token(token, staff_subject(organisation.id, post), context, cache);
+        check_wallet_token(token, staff_subject(organisation.id, post), context, cache,
+                           may_be_held ? held_subject(organisation.id) : "");
     if (!registration) return registration.error();
     const auto& key = registration->key;
     if (!changes.get({"keys", base::text(key.id())}))
@@ -46,6 +48,7 @@ base::RuleResult<Wallet> register_applicant(const Json& token, const Organisatio
     if (wallet->revoked)
         return Refusal{Fault::no_such_wallet,
                        "revoked in block " + std::to_string(*wallet->revoked)};
+    if (registration->has_other_subject) set_wallet_member(wallet->id, "held", true, changes);
     return std::move(*wallet);
 }
 

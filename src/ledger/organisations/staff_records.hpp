@@ -14,7 +14,7 @@ namespace ledger {
 bool has_safeguards(const TxContext& context);
 
 /// Returns the signer of a wallet token for this post, and registers it if its key is new.  It has
-/// no organisation, or is staff of this one.
+/// no organisation, or is staff of this one.  A token with `held_subject` marks its record.
 base::RuleResult<Wallet> register_applicant(const base::Json& token,
                                             const Organisation& organisation, Post post,
                                             const TxContext& context, Overlay& changes,
