@@ -14,12 +14,14 @@ const CODE_ALPHABET = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 export async function readJoinRequest(token) {
   const {kid, payload: {name, sub}} = await readSelfSignedToken(token, "wallet+jwt");
   verify(typeof name === "string", "The request to join has no name.");
-  const [, kind, organisation] = /^(organisation|first_manager|manager)\.(.+)$/s.exec(sub) ?? [];
-  const post = /** @type {Invitation["post"]} */ (kind === "organisation" ? "staff" : kind);
+  const [, kind = "", organisation] =
+    /^(organisation|held|first_manager|manager)\.(.+)$/s.exec(sub) ?? [];
+  const post = /** @type {Invitation["post"]} */ (kind.endsWith("manager") ? kind : "staff");
   const hash = await sha256(kid, ".", organisation ? `${name}\n${sub}` : name);
   const characters = Array.from(hash, (byte) => CODE_ALPHABET[byte % 32]);
   const code = [0, 4, 8, 12].map((start) => characters.slice(start, start + 4).join("")).join("-");
-  return {code, name, token, wallet: kid, ...organisation && {organisation, post}};
+  return {code, name, token, wallet: kid, ...organisation && {organisation, post},
+    ...kind === "held" && {held: true}};
 }
 
 /**

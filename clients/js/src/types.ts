@@ -280,6 +280,8 @@ export interface Member {
   lost: string[]; revoked?: number;
   /** Only staff have these.  `reads` lists the collections whose values the wallet may read. */
   organisation?: string; manager?: boolean; confirmed?: boolean; reads?: string[];
+  /** A node of the organisation holds the key, and signs for the person. */
+  held?: true;
 }
 
 // ---- contracts and organisations ----
@@ -308,13 +310,14 @@ export interface Organisation {
 export interface Invitation { organisation: string; post: "staff" | "first_manager" | "manager" }
 export interface Staff {
   id: string; name: string; roles: string[]; manager: boolean; confirmed: boolean; revoked?: number;
+  held?: true;
 }
 
 // ---- what needs attention ----
 
 export interface Person { wallet: string; name: string }
 export interface JoinRequest extends Person, Partial<Invitation> {
-  code: string; token: string;
+  code: string; token: string; held?: true;
   /** The node states that the key is that of this member. */
   registered?: {id: string; name: string; roles: string[]};
 }

@@ -113,6 +113,7 @@ Json JoinRequests::Entry::describe() const {
         item.set("organisation", applicant.organisation);
         item.set("post", name_of(applicant.post));
     }
+    if (applicant.is_held) item.set("held", true);
     return item;
 }
 

@@ -44,7 +44,7 @@ Json describe_staff(std::string_view id, const Json& record,
         {{"confirmed", numbers == nullptr || std::ranges::all_of(*numbers->array(), is_confirmed)},
          {"id", id},
          {"manager", std::ranges::binary_search(organisation.managers, wallet)}});
-    for (const char* name : {"name", "revoked", "roles"})
+    for (const char* name : {"held", "name", "revoked", "roles"})
         if (const Json* value = record.find(name)) item.set(name, *value);
     return item;
 }

@@ -216,6 +216,7 @@ Json wallet_document(const engine::View& view, const ledger::Wallet& wallet) {
         document.set("confirmed", staff->unconfirmed.empty());
         document.set("reads", Json::Array(reads.begin(), reads.end()));
     }
+    if (wallet.is_held()) document.set("held", true);
     if (wallet.revoked) document.set("revoked", *wallet.revoked);
     document.set("lost", lost_ids(view, wallet.id));
     return document;
