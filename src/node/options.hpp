@@ -25,6 +25,9 @@ class Signer;
 namespace mail {
 struct Settings;
 }
+namespace oidc {
+struct Settings;
+}
 
 namespace node {
 
@@ -85,6 +88,7 @@ struct Options {
     std::function<ViewObserver(const logging::Logger&)> make_view_observer;
     std::shared_ptr<const VoucherSettings> vouchers;  // null: the node asks no outsider
     std::shared_ptr<const mail::Settings> mail;       // null: the node sends no mail
+    std::shared_ptr<const oidc::Settings> sign_on;    // null: the node offers no single sign-on
     std::string mirror;  // a folder with encrypted files of a closed network; may be empty
     /// Returns the wallet token with which a node asks to join a closed network.  May be null.
     std::function<std::string(jose::Signer&, const base::NetworkId&)> sign_join_request;

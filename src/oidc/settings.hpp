@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+
+namespace oidc {
+
+/// The file of the data directory that has the client secret.
+inline constexpr const char* kSecretFile = "sign_on.secret";
+
+/// What the operator has set for single sign-on.  launch/sign_on_settings.cpp checks it.
+struct Settings {
+    std::string issuer;
+    std::string client_id;
+    /// The path of kSecretFile.  It is read for each request, so a new secret needs no restart.
+    std::string secret_file;
+    std::string label;  // the name of the provider on the button
+    std::string scope;  // empty: `openid`, and what else the provider offers and the node uses
+
+    // The name of a claim can be a path, such as realm_access.roles.
+    std::string id_claim;
+    std::string name_claim = "name";
+    std::string groups_claim = "groups";
+    std::map<std::string, std::set<std::string>> roles_by_group;
+    std::set<std::string> default_roles;
+    /// An account needs one of the values of each of these claims.
+    std::map<std::string, std::set<std::string>> required_claims;
+
+    bool confirm = false;           // the node has no manager's key, so a person confirms changes
+    std::int64_t hours = 10;        // how long a sign-in lasts if the provider cannot be asked again
+    std::int64_t unused_days = 90;  // after which the node revokes a wallet; 0: never
+};
+
+}  // namespace oidc
