@@ -38,6 +38,7 @@ jot_module(miner          HOT USES base                              LINKS Threa
 jot_module(wallet             USES base jose text                    TESTS_USE ledger LINKS OpenSSL::Crypto)
 jot_module(log                USES base)
 jot_module(worker                                                    LINKS Threads::Threads)
+jot_module(installation)
 jot_module(http               USES base jose api store log           LINKS OpenSSL::SSL Threads::Threads PkgConfig::libcurl)
 jot_module(attachments        USES base jose contract ledger chain wire private_data engine api read_model store swarm wallet
                               log worker http
