@@ -76,6 +76,14 @@ class HttpRequestReader {
     [[nodiscard]] bool is_head() const { return parser_.get().method() == http::verb::head; }
     [[nodiscard]] bool wants_keep_alive() const { return parser_.get().keep_alive(); }
 
+    /// Returns the last header X-Forwarded-For, or an empty string.
+    [[nodiscard]] std::string forwarded_for() const {
+        std::string last;
+        for (auto [at, end] = parser_.get().equal_range("X-Forwarded-For"); at != end; ++at)
+            last = to_std_string(at->value());
+        return last;
+    }
+
     /// Requires: `read_body` has returned kComplete.
     std::string take_body() { return std::move(parser_.get().body()); }
 

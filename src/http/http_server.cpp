@@ -13,6 +13,7 @@
 
 #include <array>
 #include <chrono>
+#include <future>
 #include <limits>
 #include <map>
 #include <mutex>
@@ -84,6 +85,13 @@ asio::ip::address without_mapping(const asio::ip::address& address) {
     return asio::ip::make_address_v4(asio::ip::v4_mapped, address.to_v6());
 }
 
+/// Reads X-Forwarded-For.  The proxy appends what it has seen, and a client can write all the rest.
+std::optional<std::string> read_last_address(const std::string& list) {
+    error_code error;
+    const auto address = asio::ip::make_address(list.substr(list.find_last_of(", ") + 1), error);
+    return error ? std::nullopt : std::optional{without_mapping(address).to_string()};
+}
+
 }  // namespace
 
 struct HttpServer::Impl {
@@ -94,6 +102,9 @@ struct HttpServer::Impl {
     tcp::acceptor local_acceptor{io};  // open only if loopback does not reach `acceptor`
     tcp::endpoint local;
     std::vector<std::thread> threads;
+    std::once_flag closing;
+    std::promise<void> closed;  // the acceptors
+    std::shared_future<void> is_closed = closed.get_future();
     std::mutex mutex;  // guards the members below
     bool stopping = false;
     std::set<std::shared_ptr<TimedSocket>> connections;
@@ -137,12 +148,19 @@ struct HttpServer::Impl {
                 });
             for (const auto& pending : unanswered) pending->set(closing_response());
         }
-        asio::post(io, [this] {
-            error_code ignored;
-            acceptor.close(ignored);
-            local_acceptor.close(ignored);
-        });
+        stop_listening();
         for (auto& thread : threads) thread.join();
+    }
+
+    void stop_listening() {
+        std::call_once(closing, [this] {
+            asio::post(io, [this] {
+                error_code ignored;
+                acceptor.close(ignored);
+                local_acceptor.close(ignored);
+                closed.set_value();
+            });
+        });
     }
 
     /// Returns the endpoint for programs on this machine.
@@ -175,11 +193,12 @@ struct HttpServer::Impl {
     }
 
     /// Returns false if there are too many connections.
-    bool add_connection(const std::shared_ptr<TimedSocket>& stream, const std::string& client) {
+    bool add_connection(const std::shared_ptr<TimedSocket>& stream, const std::string& client,
+                        bool is_proxy) {
         const std::scoped_lock lock{mutex};
         if (stopping || connections.size() >= api::kHttpConnectionsMax) return false;
         auto& count = per_address[client];
-        if (count >= api::kHttpConnectionsPerAddressMax) return false;
+        if (!is_proxy && count >= api::kHttpConnectionsPerAddressMax) return false;
         ++count;
         connections.insert(stream);
         return true;
@@ -189,6 +208,23 @@ struct HttpServer::Impl {
         connections.erase(stream);
         if (--per_address[client] == 0) per_address.erase(client);
     }
+
+    /// A connection of the proxy counts for a client while it carries a request of that client.
+    struct ForwardedRequest {
+        ForwardedRequest(Impl& s, std::string address) : server{s}, client{std::move(address)} {
+            const std::scoped_lock lock{server.mutex};
+            is_surplus = ++server.per_address[client] > api::kHttpConnectionsPerAddressMax;
+        }
+        ForwardedRequest(const ForwardedRequest&) = delete;
+        ~ForwardedRequest() {
+            const std::scoped_lock lock{server.mutex};
+            if (--server.per_address[client] == 0) server.per_address.erase(client);
+        }
+
+        Impl& server;
+        std::string client;
+        bool is_surplus = false;
+    };
 
     /// Returns false if the server is stopping.
     bool add_unanswered(const std::shared_ptr<PendingReply>& pending) {
@@ -218,7 +254,8 @@ struct HttpServer::Impl {
             socket.set_option(tcp::no_delay(true), error);
             const auto stream = std::make_shared<TimedSocket>(std::move(socket));
             const std::string client = remote.to_string();
-            if (!add_connection(stream, client)) continue;
+            if (!add_connection(stream, client, options.is_behind_proxy && remote.is_loopback()))
+                continue;
             asio::co_spawn(strand, run(stream, client, remote.is_loopback()), asio::detached);
         }
     }
@@ -335,8 +372,13 @@ struct HttpServer::Impl {
         int status = co_await reader.read_header(options);
         api::Request request;
         UploadDecision upload;
+        std::optional<ForwardedRequest> forwarded;
+        if (status == HttpRequestReader::kComplete && options.is_behind_proxy && loopback) {
+            if (const auto address = read_last_address(reader.forwarded_for()))
+                if (forwarded.emplace(*this, *address).is_surplus) status = 429;
+        }
         if (status == HttpRequestReader::kComplete) {
-            request = reader.describe_request(client, loopback);
+            request = reader.describe_request(forwarded ? forwarded->client : client, loopback);
             upload = decide_on_upload(request, reader.announced_bytes());
             if (upload && upload->write_part)
                 status = co_await reader.stream_body(upload->write_part, options.body_seconds);
@@ -403,6 +445,10 @@ struct HttpServer::Impl {
 HttpServer::HttpServer(HttpOptions options, Handler handler)
     : impl_{std::make_unique<Impl>(std::move(options), std::move(handler))} {}
 HttpServer::~HttpServer() = default;
+void HttpServer::stop_listening() {
+    impl_->stop_listening();
+    impl_->is_closed.wait();
+}
 std::string HttpServer::local_url() const {
     return "http://" + addresses_of(impl_->local.address().to_string()).front() + ':' +
            std::to_string(local_port());

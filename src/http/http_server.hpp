@@ -46,6 +46,8 @@ struct HttpOptions {
     /// gets its header, before the server reads the body.  Without it, uploads get 413.
     std::function<UploadDecision(const api::Request&, std::uint64_t bytes)> accept_upload = {};
     int upload_seconds = 120;  // to receive its body
+    /// A reverse proxy on this machine names each client as the last address of X-Forwarded-For.
+    bool is_behind_proxy = false;
 };
 
 /// A body that is too large for the memory.
@@ -113,6 +115,10 @@ class HttpServer {
     ~HttpServer();
     HttpServer(const HttpServer&) = delete;
     HttpServer& operator=(const HttpServer&) = delete;
+
+    /// Frees the port, and goes on serving the open connections.  Afterwards `port` must not be
+    /// called.  A handler must not call this.  Requires: the server has one thread.
+    void stop_listening();
 
     [[nodiscard]] int port() const;
     /// The port on loopback.  It differs from `port` only if another program has that port there.

@@ -204,6 +204,14 @@ void add_node_options(cli::Command& command, NodeOptions& options) {
                   "repeated (default: the addresses on which the API listens)")
         .if_wrong("The node refuses logins.");
     command
+        .add_flag("--api-proxy", node.is_behind_proxy,
+                  "a reverse proxy on this machine names the address of each client in the header "
+                  "X-Forwarded-For")
+        .if_off("All clients of a proxy share the limits of one address, and the log names the "
+                "proxy.")
+        .if_on("If the proxy passes on the header of a client unchanged, clients choose their "
+               "address and evade the limits.");
+    command
         .add_number(
             "--api-rate NUMBER", node.api_rate, {0, 1'000'000},
             "maximum number of API requests per second from one address or wallet; a submitted "

@@ -54,6 +54,7 @@ struct Options {
     std::vector<std::string> trackers;
     /// The origins for which the node accepts logins; empty: its own addresses.
     std::vector<std::string> api_origins;
+    bool is_behind_proxy = false;  // see http::HttpOptions
     /// Limit for incoming connections of peers that have not proved a wallet.
     std::size_t connections_per_address = 16;
     bool dht = false;                 // publish the info-hash in the DHT (BEP 5)
@@ -95,6 +96,8 @@ struct Options {
     bool full = false;       // validate all blocks first, and do not start from a snapshot
     bool only_join = false;  // stop after the genesis file has been downloaded and validated
     std::string log_file;    // log to this file after the node is ready; empty: to the terminal
+    /// Called on the loop thread, each time before the API takes its port.
+    std::function<void()> before_listening = [] {};
     std::function<void()> when_ready = [] {
     };  // called once on the loop thread: the API is ready, or the node waits for its admission
     logging::Logger::Style log = logging::Logger::Style::text;

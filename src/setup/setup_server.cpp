@@ -1,10 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "setup/setup_server.hpp"
 
+#include <chrono>
+#include <limits>
+#include <utility>
+
 #include "api/access/credentials.hpp"
 #include "api/access/same_origin.hpp"
 #include "api/json_response.hpp"
 #include "base/base64url.hpp"
+#include "client/clock.hpp"
 #include "node/serving/page.hpp"
 #include "wallet/random.hpp"
 
@@ -36,24 +41,38 @@ std::string random_loopback_address() {
 
 }  // namespace
 
+std::string make_link_secret() { return base::base64url(wallet::random_bytes(32)); }
+
 SetupServer::SetupServer(base::Json choices)
     : choices_{std::move(choices)},
-      secret_{base::base64url(wallet::random_bytes(32))},
-      server_{{.address = random_loopback_address(), .port = 0},
+      secret_{make_link_secret()},
+      link_{base::sha256(secret_), {std::numeric_limits<std::int64_t>::max()}, ""},
+      server_{{.address = random_loopback_address(), .port = 0, .threads = 1},
               std::bind_front(&SetupServer::handle, this)} {}
 
-std::string SetupServer::link() const { return server_.local_url() + "/#welcome/setup/" + secret_; }
+SetupServer::SetupServer(base::Json choices, SetupLink link, int port)
+    : choices_{std::move(choices)},
+      link_{std::move(link)},
+      server_{{.address = "127.0.0.1", .port = port, .threads = 1, .is_behind_proxy = true},
+              std::bind_front(&SetupServer::handle, this)} {}
+
+std::string SetupServer::link() const { return write_setup_link(server_.local_url(), secret_); }
 
 SetupServer::SetupRequest SetupServer::wait_for_request() {
+    manager_.set_ready();
+    manager_.set_status("Waiting for the setup in a browser");
     std::unique_lock lock{mutex_};
-    has_request_.wait(lock, [this] { return request_.has_value(); });
+    const auto has_request = [this] { return request_.has_value(); };
+    while (!has_request_.wait_for(lock, std::chrono::seconds{1}, has_request))
+        manager_.keep_alive();
     return *std::exchange(request_, std::nullopt);
 }
 
 void SetupServer::handle(const api::Request& request, const http::Respond& respond) {
-    if (auto refusal = api::refuse_foreign_page(request, {})) return respond(std::move(*refusal));
+    if (auto refusal = api::refuse_foreign_page(request, {link_.host}))
+        return respond(std::move(*refusal));
     if (request.path != "/setup") return respond(find_setup_file(request));
-    if (!api::is_same_secret(api::find_bearer(request).value_or(""), secret_))
+    if (!link_.accepts(api::find_bearer(request).value_or(""), client::now()))
         return respond(api::unauthorized("Open the link that `jotchain setup` has printed."));
     if (request.method != "POST") return respond(api::json_response(choices_));
     const std::scoped_lock lock{mutex_};

@@ -8,6 +8,9 @@
 // requests.
 // - The command closes the server after it has created one network, so the secret works once.
 // - The page loads nothing from the node.  It gets a link to it only when the node has its port.
+//
+// In the service of `setup --domain`, it has the port of the node instead, and anyone can reach it
+// through the proxy.  Another process has printed that link, and the link expires.
 #pragma once
 #include <condition_variable>
 #include <mutex>
@@ -16,6 +19,8 @@
 
 #include "base/json.hpp"
 #include "http/http_server.hpp"
+#include "node/service_manager.hpp"
+#include "setup/setup_link.hpp"
 
 namespace setup {
 
@@ -31,17 +36,26 @@ class SetupServer {
     /// Starts to listen.  Throws std::system_error.
     /// `choices` tells the page what it can offer.
     explicit SetupServer(base::Json choices = base::Json::object());
+    /// Listens on this port of 127.0.0.1, behind a proxy with the host name of `link`.
+    SetupServer(base::Json choices, SetupLink link, int port);
 
+    /// Requires: the first constructor has made this server.
     [[nodiscard]] std::string link() const;
 
     /// Waits for the next request.  While one is queued, further ones get the status 409.
+    /// Meanwhile it tells systemd, if that has started the process, that the service runs.
     SetupRequest wait_for_request();
+
+    /// Frees the port for the node.  Open connections are still served.
+    void stop_listening() { server_.stop_listening(); }
 
   private:
     void handle(const api::Request& request, const http::Respond& respond);
 
     const base::Json choices_;
-    const std::string secret_;
+    const std::string secret_;  // empty behind a proxy
+    const SetupLink link_;
+    node::ServiceManager manager_;
     std::mutex mutex_;
     std::condition_variable has_request_;
     std::optional<SetupRequest> request_;  // guarded by mutex_

@@ -34,12 +34,13 @@ void ApiServer::open_for_status() {
 
 void ApiServer::listen(int swarm_port, bool only_status) {
     http_.reset();
+    options_.before_listening();
     http_ = std::make_unique<HttpApi>(
         HttpApiOptions{options_.api_address, port_, swarm_port, options_.api_rate,
                        options_.api_names, options_.home, key_.text(), options_.api_origins,
                        certificate_.identity(), services_ ? services_->lists() : nullptr,
                        only_status, services_ ? services_->files() : nullptr,
-                       services_ ? services_->mail() : nullptr},
+                       services_ ? services_->mail() : nullptr, options_.is_behind_proxy},
         queue_, view_, info_, metrics_, log_, heartbeat_);
     port_ = http_->port();
     if (std::exchange(url_, http_->local_url()) != http_->local_url())

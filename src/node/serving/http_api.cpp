@@ -96,7 +96,8 @@ struct HttpApi::Impl {
                   // BitTorrent clients refuse a tracker with a self-signed certificate.
                   .plain_path = "/announce",
                   .on_response = std::bind_front(&Metrics::record_request, &metrics),
-                  .accept_upload = std::bind_front(&Impl::accept_upload, this)},
+                  .accept_upload = std::bind_front(&Impl::accept_upload, this),
+                  .is_behind_proxy = options.is_behind_proxy},
                  [this](const api::Request& request, const http::Respond& respond) {
                      if (auto error = api::catch_unreadable(
                              [&] { handle(request, files.with_copies(request, respond)); }))

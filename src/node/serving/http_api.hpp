@@ -43,6 +43,7 @@ struct HttpApiOptions {
     bool only_status = false;                                   // the node rebuilds its state
     attachments::FileKeeper* files = nullptr;                   // null only with `only_status`
     mail::MailService* mail = nullptr;                          // null: the node sends no mail
+    bool is_behind_proxy = false;
 };
 
 /// Serves the HTTP API, the web page and the BitTorrent tracker.  Reads the latest view of the
