@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The transactions that were signed for an idempotency key, as docs/SPEC.md describes them.
 /** @import {Client} from "./client.js" */
-/** @import {Wallet} from "./wallet.js" */
-/** @import {Accepted, Action, AttemptStore, SubmitOptions} from "./types.js" */
+/** @import {Accepted, Action, AttemptStore, SubmitOptions, TokenSigner} from "./types.js" */
 import {canonicalJson, hashText, parseJson, toBytes} from "./encoding.js";
 import {InputError, UnconfirmedError, verify} from "./errors.js";
 import {findKnown, findRival} from "./rivals.js";
@@ -27,7 +26,7 @@ export class AttemptLog {
   excluded = new Set();
 
   /**
-   * @param {Client} client @param {Wallet} wallet
+   * @param {Client} client @param {TokenSigner} wallet
    * @param {{store: AttemptStore, name: string, actions: string}} files
    */
   constructor(client, wallet, files) {
@@ -37,7 +36,7 @@ export class AttemptLog {
   }
 
   /**
-   * @param {Client} client @param {Wallet} wallet @param {Action[]} actions
+   * @param {Client} client @param {TokenSigner} wallet @param {Action[]} actions
    * @param {SubmitOptions} options
    */
   static async open(client, wallet, actions, options) {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What an office does with certificates (docs/CERTIFICATES.md, contracts/certificates.jot).
 /** @import {Client} from "./client.js" */
-/** @import {Wallet} from "./wallet.js" */
 /** @import * as T from "./types.js" */
 import {
   ISSUER_ROLES, isText, isTranscript, readLedgerFacts, verifyCredential, writeCredential,
@@ -83,7 +82,7 @@ export const readCertificateSite = (client) => client.record("certificate_site",
 /**
  * Prepares a credential for the key of the user who is signed in.  Throws NotFinalError if a record
  * has just changed.  `prover` only signs the proof inside, so it can be any key.
- * @param {Client} client @param {Wallet} prover @param {T.CertificateRequest} request
+ * @param {Client} client @param {T.TokenSigner} prover @param {T.CertificateRequest} request
  * @returns {Promise<T.CertificateDraft>}
  */
 export async function draftCertificate(client, prover, request) {
@@ -154,7 +153,7 @@ export async function completeCertificate({facts, input, replaces}, signature) {
 
 /**
  * Signs a certificate with the wallet that is signed in.  The caller submits its `transactions`.
- * @param {Client} client @param {Wallet} wallet @param {T.CertificateRequest} request
+ * @param {Client} client @param {T.TokenSigner} wallet @param {T.CertificateRequest} request
  */
 export async function createCertificate(client, wallet, request) {
   const draft = await draftCertificate(client, wallet, request);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /** @import {Client} from "./client.js" */
-/** @import {Wallet} from "./wallet.js" */
-/** @import {Proof, ProofOptions} from "./types.js" */
+/** @import {Proof, ProofOptions, TokenSigner} from "./types.js" */
 import {digestOf, findDigests, joinSdJwt} from "./disclosures.js";
 import {InputError, verify} from "./errors.js";
 import {nowSeconds} from "./time.js";
@@ -27,7 +26,7 @@ async function fetchDisclosures(client, {history, final, start, records = []}, m
 /**
  * Returns a proof of final records, or of the receipt of a transaction.  The wallet need not be
  * registered, because the signature only says who made the proof.
- * @param {Client} client @param {Wallet} wallet @param {ProofOptions} options
+ * @param {Client} client @param {TokenSigner} wallet @param {ProofOptions} options
  */
 export async function createProof(client, wallet, {records, transaction, disclose, at, start}) {
   const path = transaction ? apiPath("proofs", transaction) : "/v1/proofs";

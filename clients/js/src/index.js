@@ -26,6 +26,7 @@ export {createRecordCertificate} from "./record_certificates.js";
 export {verifyRecordCredential} from "./record_credential.js";
 export {unwrapToken} from "./saved_text.js";
 export {Sealer, privateSchema} from "./schema.js";
+export * from "./sign_on.js";
 export {TerminalSigner} from "./terminal_signer.js";
 export {readSelfSignedToken, readToken} from "./tokens.js";
 export {verifyProof} from "./verify_proof.js";

@@ -3,8 +3,7 @@
 // wait until that is final, and prove the batch.
 /** @import {Client} from "./client.js" */
 /** @import {SaltedFile} from "./notary_proof.js" */
-/** @import {Action} from "./types.js" */
-/** @import {Wallet} from "./wallet.js" */
+/** @import {Action, TokenSigner} from "./types.js" */
 import {createProof} from "./create_proof.js";
 import {canonicalJson, randomBytes, toHex} from "./encoding.js";
 import {InputError, hasStatus} from "./errors.js";
@@ -29,7 +28,8 @@ export const recordBatch = ({root}) => ({action: "record_batch", root});
 
 /**
  * Returns the text of the proof.  Any wallet can sign it.
- * @param {Client} client @param {Wallet} signer @param {Batch} batch @returns {Promise<string>}
+ * @param {Client} client @param {TokenSigner} signer @param {Batch} batch
+ * @returns {Promise<string>}
  */
 export async function proveBatch(client, signer, {wallet, root, files}) {
   const key = notarisationKey(root, wallet);

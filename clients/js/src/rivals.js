@@ -2,8 +2,7 @@
 // Finds out which transaction has used a number of a wallet.
 /** @import {Attempt} from "./attempts.js" */
 /** @import {Client} from "./client.js" */
-/** @import {Wallet} from "./wallet.js" */
-/** @import {Transaction} from "./types.js" */
+/** @import {TokenSigner, Transaction} from "./types.js" */
 import {hashText} from "./encoding.js";
 import {isAbsent} from "./errors.js";
 import {isSignedBy, readToken} from "./tokens.js";
@@ -20,7 +19,7 @@ export const findKnown = (client, name) =>
 
 /**
  * Returns another transaction that this key has signed with the number of the attempt.
- * @param {Client} client @param {Wallet} wallet @param {Attempt} attempt
+ * @param {Client} client @param {TokenSigner} wallet @param {Attempt} attempt
  */
 export async function findRival(client, wallet, {id, seq}) {
   const found = await findKnown(client, `${(await client.member(wallet.keyId)).id}@${seq}`);

@@ -53,7 +53,8 @@ export class Session {
     } catch (error) {
       if (!hasStatus(error, 401)) throw error;
       await this.#renewal;  // A renewal can replace the token while a request uses it.
-      if (this.login === login || isRepeated) this.end(error);
+      if (isRepeated || (this.login === login && !this.signer.logOut)) this.end(error);
+      if (this.login === login) this.#issuedMs = 0;  // Its session can outlast the token.
       return this.request(path, options, true);
     }
   }
@@ -61,6 +62,7 @@ export class Session {
   /** Ends the session at once, and then revokes its token. */
   async logOut() {
     this.end();
+    if (this.signer.logOut) return this.signer.logOut(this.#client);
     await this.#renewal?.catch(() => {});
     if (!this.login) return;
     await this.#client.transport.request("/v1/logout", {body: {}, token: this.login.access_token})

@@ -2,7 +2,8 @@
 // Signs and sends actions so that they apply once.  docs/API.md, "Exactly once", has the rules.
 /** @import {Client} from "./client.js" */
 /** @import {Wallet} from "./wallet.js" */
-/** @import {Accepted, Action, SubmitOptions} from "./types.js" */
+/** @import {Accepted, Action, SubmitOptions, TokenSigner} from "./types.js" */
+/** @import {SignedTransaction, UnsignedTransaction} from "./types.js" */
 import {isProtocolAction, proposeChange} from "./actions.js";
 import {AttemptLog} from "./attempts.js";
 import {joinSdJwt} from "./disclosures.js";
@@ -91,12 +92,12 @@ export async function sealActions(client, sender, actions, options) {
 }
 
 /**
- * @param {Client} client @param {string} token @param {string[]} disclosures
+ * @param {Client} client @param {SignedTransaction} signed @param {string[]} disclosures
  * @param {boolean} [force] @returns {Promise<Accepted>}
  */
-export async function sendTransaction(client, token, disclosures, force) {
-  const id = await hashText(token);
-  const resend = () => sendTransaction(client, token, disclosures, force);
+export async function sendTransaction(client, signed, disclosures, force, isRepeated = false) {
+  const {id, token} = signed;
+  const resend = () => sendTransaction(client, signed, disclosures, force, true);
   try {
     const answer = await client.request("/v1/tokens",
       {body: joinSdJwt(token, disclosures), query: force ? {force} : {}});
@@ -107,9 +108,10 @@ export async function sendTransaction(client, token, disclosures, force) {
     const status = problem?.status ?? 0;
     const isUncertain = error instanceof NetworkError || error instanceof VerificationError ||
       status === 408 || (status >= 500 && status !== 503);
-    // The first copy of a repeated request may have used the number, and a node that stops answers
-    // 503 at any point.
-    const mayHaveArrived = problem?.name === "seq_used" || (status === 503 && !problem?.rule);
+    // The first copy of a repeated request may have used the number before the token expired, and a
+    // node that stops answers 503 at any point.
+    const mayHaveArrived = problem?.name === "seq_used" || (status === 503 && !problem?.rule) ||
+      (isRepeated && problem?.name === "token_expired");
     if (!isUncertain && !mayHaveArrived) throw error;
     const found = await client.requestShared(apiPath("transactions", id)).catch((cause) => {
       if (!isAbsent(cause)) throw new UnconfirmedError(id, error, resend);
@@ -122,19 +124,20 @@ export async function sendTransaction(client, token, disclosures, force) {
 /**
  * Returns another token each time.  The payload has no member for a nonce, so random whitespace
  * follows it.
- * @param {Client} client @param {Wallet} wallet @param {Action[]} actions sealed ones
- * @param {number} seq
+ * @param {Client} client @param {Wallet} wallet @param {UnsignedTransaction} transaction
+ * @returns {Promise<SignedTransaction>}
  */
-export async function signTransaction(client, wallet, actions, seq) {
+export async function signTransaction(client, wallet, {actions, seq}) {
   const iat = nowSeconds() - CLOCK_TOLERANCE_SECONDS, exp = iat + LIFETIME_SECONDS;
   const payload = {aud: await client.networkId(), seq, iat, exp, actions};
   const nonce = Array.from(randomBytes(NONCE_CHARACTERS), (byte) => " \t\n\r"[byte & 3]).join("");
   const input = signingInput("transaction+jwt", wallet.keyId, payload, nonce);
-  return {token: `${input}.${await wallet.signText(input)}`, exp};
+  const token = `${input}.${await wallet.signText(input)}`;
+  return {id: await hashText(token), exp, token};
 }
 
 /**
- * @param {Client} client @param {Wallet} wallet @param {Action[]} actions
+ * @param {Client} client @param {TokenSigner} wallet @param {Action[]} actions
  * @param {SubmitOptions} options @returns {Promise<Accepted>}
  */
 export async function signAndSubmit(client, wallet, actions, options) {
@@ -142,6 +145,9 @@ export async function signAndSubmit(client, wallet, actions, options) {
   const deadline = Date.now() + SUBMISSION_MS;
   const log = idempotencyKey === undefined ? undefined
     : await AttemptLog.open(client, wallet, actions, options);
+  /** @param {unknown} error */
+  const mayTakeNextNumber = (error) =>
+    Object(error).code === "seq_used" && options.seq === undefined && Date.now() <= deadline;
 
   /**
    * Returns nothing if another program was faster.
@@ -149,17 +155,19 @@ export async function signAndSubmit(client, wallet, actions, options) {
    * @returns {Promise<Accepted | undefined>}
    */
   const send = async (actions, disclosures, seq, proposed = false) => {
-    const {token, exp} = await signTransaction(client, wallet, actions, seq);
+    // A node that holds the key does not sign for a number that is used.
+    const [signed] = await wallet.signTransactions(client, [{actions, seq}])
+      .catch((error) => mayTakeNextNumber(error) ? [] : Promise.reject(error));
+    if (!signed) return;
     signal?.throwIfAborted();  // A transaction that was sent cannot be cancelled.
-    const attempt = {id: await hashText(token), seq, exp, proposed};
+    const attempt = {id: signed.id, seq, exp: signed.exp, proposed};
     if (await log?.add(attempt) === false) return;
     await onSigned?.(attempt.id);
     try {
-      const accepted = await sendTransaction(client, token, disclosures, options.force);
+      const accepted = await sendTransaction(client, signed, disclosures, options.force);
       return {...accepted, ...proposed && {proposed}};
     } catch (error) {
-      const {code} = Object(error instanceof UnconfirmedError ? error.cause : error);
-      if (code !== "seq_used" || options.seq !== undefined || Date.now() > deadline ||
+      if (!mayTakeNextNumber(error instanceof UnconfirmedError ? error.cause : error) ||
         !await findRival(client, wallet, attempt).catch(() => {})) throw error;
       log?.excluded.add(attempt.id);
     }

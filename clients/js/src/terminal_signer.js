@@ -16,6 +16,7 @@ export class TerminalSigner {
   #code;
   #token;
   hasKey = false;
+  asksUser = true;
 
   /**
    * `code` is the end of the link ORIGIN/#login/CODE.  A page that is loaded again continues its

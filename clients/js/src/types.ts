@@ -46,9 +46,13 @@ export interface Failure {
 export interface Problem {
   status: number; title?: string; type?: string; detail?: string; code?: string; rule?: string;
   name?: string; failure?: Failure;
+  /** Only the problems of single sign-on have this. */
+  reason?: string;
 }
 
-export interface Welcome { network: string; name: string; closed: boolean }
+export interface Welcome {
+  network: string; name: string; closed: boolean; sign_on?: {label: string};
+}
 
 // ---- signing ----
 
@@ -56,14 +60,36 @@ export interface Login {
   access_token: string; expires_in: number; jti: string; name: string; scope: string;
   wallet: string;
 }
-/** Acts for a user.  `Wallet` has the key itself, and `TerminalSigner` asks a command. */
+/** Acts for a user.  `Wallet` has the key itself, and the other signers ask a command or a node. */
 export interface Signer {
-  /** Is false if the signer can only submit actions of contracts. */
+  /** Is false if the signer cannot submit actions of the protocol. */
   readonly hasKey: boolean;
+  /** Is true if the user must confirm each transaction.  All other signers are `TokenSigner`s. */
+  readonly asksUser?: boolean;
   /** Returns a new access token at each call. */
   logIn(client: Client): Promise<Login>;
+  /** Ends the signer's own session at the node.  Until then, a refused token is renewed once. */
+  logOut?(client: Client): Promise<void>;
   submit(client: Client, actions: Action[], options?: SubmitOptions): Promise<Accepted>;
   signToken(typ: string, payload: object): Promise<string>;
+}
+/** The actions are sealed. */
+export interface UnsignedTransaction { actions: Action[]; seq: number }
+/** If a node holds the key, `token` is a ticket that only this node can open. */
+export interface SignedTransaction { id: string; exp: number; token: string }
+/** Signs without asking its user: a `Wallet`, or a `SignOnSigner` that is signed in. */
+export interface TokenSigner {
+  readonly keyId: string; readonly jwk: PublicKey;
+  signText(input: string): Promise<string>;
+  signToken(typ: string, payload: object): Promise<string>;
+  signTransactions(client: Client, all: UnsignedTransaction[]): Promise<SignedTransaction[]>;
+}
+export interface SignOnAttempt { url: string; state: string; secret: string }
+/** `query` is that of the address to which the provider has returned. */
+export interface SignOnReturn { attempt: SignOnAttempt; query: string }
+/** It has either `wallet` or `waiting`.  A manager compares the code. */
+export interface SignOnSession {
+  session: string; wallet?: string; waiting?: "block" | "manager"; code?: string;
 }
 export interface SubmitOptions extends Abortable {
   /** Proposes the actions as a change if more than one admin must approve them. */
@@ -74,11 +100,11 @@ export interface SubmitOptions extends Abortable {
   acceptNewReaders?: boolean;
   /** Only for a `Wallet`: prevents the error `stops_network`. */
   force?: boolean;
-  /** Only for a `Wallet`: the number of the transaction.  By default, the client asks the node. */
+  /** Not for a terminal: the number of the transaction.  By default, the client asks the node. */
   seq?: number;
-  /** Only for a `Wallet`: gets each id.  The transaction is sent when this has succeeded. */
+  /** Not for a terminal: gets each id.  The transaction is sent when this has succeeded. */
   onSigned?: (id: string) => unknown;
-  /** Only for a `Wallet`: if a call with this key was accepted, returns its transaction. */
+  /** Not for a terminal: if a call with this key was accepted, returns its transaction. */
   idempotencyKey?: string;
   /** Remembers what was signed for a key.  In Node.js, the default is a directory. */
   attemptStore?: AttemptStore;
@@ -90,7 +116,7 @@ export interface AttemptStore {
 }
 export interface Accepted {
   id: string; warning?: string; private?: "saved" | "only_here"; proposed?: true;
-  /** Sends the same token again, which is always safe.  Only a `Wallet` offers this. */
+  /** Sends the same token again, which is always safe.  A terminal does not offer this. */
   resend?: () => Promise<Accepted>;
 }
 

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 /** @import {Client} from "./client.js" */
 /** @import {Action, Invitation, Login, PublicKey, Signer, SubmitOptions} from "./types.js" */
+/** @import {TokenSigner, UnsignedTransaction} from "./types.js" */
 import {toBase64url, toBytes} from "./encoding.js";
 import {InputError} from "./errors.js";
-import {signAndSubmit} from "./submit.js";
+import {signAndSubmit, signTransaction} from "./submit.js";
 import {CLOCK_TOLERANCE_SECONDS, nowSeconds} from "./time.js";
 import {RS256, signingInput} from "./tokens.js";
 
@@ -12,7 +13,7 @@ const REGISTRATION_SECONDS = 2_592_000;  // 30 days
 
 /**
  * A key that can sign, but that no script can read.  `openWallet` and `createWallet` return one.
- * @implements {Signer}
+ * @implements {Signer} @implements {TokenSigner}
  */
 export class Wallet {
   #key;
@@ -35,6 +36,11 @@ export class Wallet {
   async signToken(typ, payload) {
     const input = signingInput(typ, this.keyId, payload);
     return `${input}.${await this.signText(input)}`;
+  }
+
+  /** @param {Client} client @param {UnsignedTransaction[]} transactions */
+  signTransactions(client, transactions) {
+    return Promise.all(transactions.map((one) => signTransaction(client, this, one)));
   }
 
   /**

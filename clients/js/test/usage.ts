@@ -1,10 +1,11 @@
 // The compiler accepts correct uses of the declarations, and refuses wrong ones.
 import {Client, TerminalSigner, openWallet, setRoles, verifyProof, watchEvents} from "jotchain";
-import {downloadFile, uploadFile} from "jotchain";
+import {SignOnSigner, downloadFile, uploadFile} from "jotchain";
 import type {PrivateFile, Signer} from "jotchain/types";
 
 const client = new Client("https://ledger.example.org");
-const signers: Signer[] = [await openWallet("", ""), new TerminalSigner({code: ""})];
+const signers: Signer[] = [await openWallet("", ""), new TerminalSigner({code: ""}),
+  new SignOnSigner("")];
 const {wallet} = await client.signIn(signers[0]);
 const {id} = await client.submit(setRoles(wallet, {give: ["teacher"]}), {orPropose: true});
 // @ts-expect-error

@@ -30,10 +30,12 @@ export const Input = ({label, hint, error, ...rest}: InputProps) =>
 type FormProps = {
   action: string; onSubmit: (data: FormData) => Promise<unknown>;
   children: (error?: FieldError) => Children;
+  /** The page has another main button. */
+  isMinor?: boolean;
 };
 
 /** Shows a `FieldError` of `onSubmit` at its field, and other errors at the top. */
-export function CardForm({action, onSubmit, children}: FormProps) {
+export function CardForm({action, onSubmit, children, isMinor}: FormProps) {
   const [state, setState] = useState<{isBusy?: true; error?: FieldError; failure?: string}>({});
   async function submit(event: SubmitEvent) {
     event.preventDefault();
@@ -52,6 +54,8 @@ export function CardForm({action, onSubmit, children}: FormProps) {
   return <form noValidate method="post" onSubmit={submit}>
     {state.failure && <Note kind="bad" title={state.failure}/>}
     {children(state.error)}
-    <button class="main" aria-disabled={state.isBusy}>{action}{state.isBusy && "…"}</button>
+    <button class={isMinor ? "minor" : "main"} aria-disabled={state.isBusy}>
+      {action}{state.isBusy && "…"}
+    </button>
   </form>;
 }

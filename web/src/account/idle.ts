@@ -16,7 +16,7 @@ export function staySignedIn<T>(task: Promise<T>) {
 }
 
 /** Calls `onIdle` repeatedly while nobody has used the page for the chosen time. */
-export function watchIdleTime(onIdle: () => void) {
+export function watchIdleTime(onIdle: () => void, onUse?: () => void) {
   let lastUse = readClocks();
   function check() {
     const limitMs = 60_000 * Number(idleMinutes.value);
@@ -25,6 +25,7 @@ export function watchIdleTime(onIdle: () => void) {
   function noteUse() {
     check();  // The key that wakes the computer can arrive before the next timer.
     lastUse = readClocks();
+    onUse?.();
   }
   setInterval(() => runningTasks > 0 ? noteUse() : check(), CHECK_MS);
   document.addEventListener("visibilitychange", check);

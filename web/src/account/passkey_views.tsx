@@ -62,7 +62,6 @@ export function PasskeyButtons({onOpen}: {onOpen: (wallet: Wallet) => Promise<un
       <Button class="main" icon="lock" aria-disabled={state.isBusy} onClick={() => open(kept)}>
         {t.account.continueAs(kept.name)}
       </Button>)}
-    <p class="under">{t.account.orFile}</p>
   </>;
 }
 

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Begins and ends sessions.  A key is only in the memory of this tab, so a reload forgets it.
+// sign_on_session.tsx has the sessions for which the node holds the key.
 import {signal} from "@preact/signals";
 import {ApiError} from "jotchain/errors";
 import {unwrapToken} from "jotchain/saved_text";
 import type {Wallet} from "jotchain/wallet";
 import type {Signer} from "jotchain/types";
 import {linkTo, route} from "../state/router";
-import {client, terminalToken, walletId} from "../state/session";
+import {client, isInTerminal, nodeAddress, terminalToken, walletId} from "../state/session";
 import {watchIdleTime} from "./idle";
 
 /** Why the sign-in page is shown. */
@@ -16,7 +17,10 @@ export const applicant = signal<Wallet | undefined>(undefined);
 
 const TERMINAL_CHECK_MS = 5000;
 
-let returnAddress = "#home";
+/** The name under which the browser keeps a session of single sign-on. */
+export const SIGN_ON_KEY = `sign-on ${nodeAddress}`;
+/** The page that follows a sign-in. */
+export const returnAddress = signal("#home");
 /** The link of an organisation that the user has opened.  A sign-in leads back to it. */
 let invitationAddress: string | undefined;
 
@@ -26,7 +30,7 @@ export async function signIn(signer: Signer) {
   await client.signIn(signer);
   const wasApplicant = signer === applicant.value;
   notice.value = applicant.value = undefined;
-  location.replace(wasApplicant ? returnAddress : invitationAddress ?? returnAddress);
+  location.replace((!wasApplicant && invitationAddress) || returnAddress.peek());
 }
 
 /** Returns false if the wallet is not admitted, or is revoked.  A closed network says no more. */
@@ -53,7 +57,7 @@ async function signInWithCode(code: string) {
 
 function followAddress([page, ...args]: string[]) {
   if (page === "login") signInWithCode(unwrapToken(args[0] ?? ""));
-  else if (page !== "sign-in" && page !== "welcome") returnAddress = linkTo(page, ...args);
+  else if (page !== "sign-in" && page !== "welcome") returnAddress.value = linkTo(page, ...args);
   const isInvitation = page === "welcome" && args[0] === "join" && !!args[1];
   if (page !== "sign-in") invitationAddress = isInvitation ? linkTo(page, ...args) : undefined;
 }
@@ -71,7 +75,7 @@ function showSignInAfterSessions() {
 
 /** No event says that the command has ended, but the next request ends the session. */
 function checkTerminal() {
-  if (walletId.value && !client.signer?.hasKey) client.request("/v1/sessions").catch(() => {});
+  if (walletId.value && isInTerminal()) client.request("/v1/sessions").catch(() => {});
 }
 
 /** Call this once, before the first request. */
@@ -79,11 +83,14 @@ export async function startSessions() {
   const token = terminalToken.read();
   if (token)
     await makeTerminalSigner({token}).then((signer) => client.signIn(signer)).catch(() => {});
+  else if (localStorage[SIGN_ON_KEY] || location.search.includes("state="))
+    await import("./sign_on_session").then(({startSignOn}) => startSignOn(), () => {});
   showSignInAfterSessions();
   setInterval(checkTerminal, TERMINAL_CHECK_MS);
   watchIdleTime(() => {
     applicant.value = undefined;
-    if (walletId.value) signOut("idle");
+    // A session that all tabs share has its own clock.
+    if (walletId.value && !client.signer?.logOut) signOut("idle");
   });
 }
 

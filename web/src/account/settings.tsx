@@ -9,6 +9,7 @@ import {DailyMail} from "./daily_mail";
 import {KeptWallets} from "./passkey_views";
 import {forgetFile, idleMinutes, rememberedFile, rememberedName, theme} from "./preferences";
 import {signOut} from "./session";
+import {SignOnPart} from "./sign_on_parts";
 
 type ChoiceProps = {
   title: string; value: string; options: string[][]; onChoose: (value: string) => unknown;
@@ -49,6 +50,7 @@ export const SettingsPage = () => <>
   <Heading title={t.navigation.settings}/>
   <div class="settings">
     <section><h2>{t.account.yourWallet}</h2><div><OwnWallet/></div></section>
+    {me.value && <SignOnPart name="KeySettings"/>}
     {rememberedFile.value && <RememberedFile/>}
     <KeptWallets/>
     {me.value && <DailyMail/>}

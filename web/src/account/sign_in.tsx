@@ -2,7 +2,7 @@
 import {InputError, type Wallet, WrongPassphraseError, openWallet, unwrapToken} from "jotchain";
 import {WALLET_BYTES_MAX} from "jotchain/wallet_file";
 import {findOwner} from "../members/common";
-import {isOutside, nameOf} from "../state/network";
+import {isOutside, nameOf, welcome} from "../state/network";
 import {navigate} from "../state/router";
 import {client, walletId} from "../state/session";
 import {t} from "../texts";
@@ -15,8 +15,10 @@ import {Card, CardForm, Input} from "./card";
 import {FieldError, readBlockTime} from "./failures";
 import {noteWalletFile} from "./new_wallet";
 import {PasskeyButtons, PasskeyChoice, offerPasskey} from "./passkey_views";
+import {keptWallets} from "./passkeys";
 import {forgetFile, rememberFile, rememberedFile, rememberedName} from "./preferences";
 import {applicant, linkToJoin, notice, signIn, signOut, trySignIn} from "./session";
+import {SignOnPart} from "./sign_on_parts";
 
 function refuseFile(error: unknown): never {
   if (error instanceof WrongPassphraseError)
@@ -77,10 +79,13 @@ export function SignInPage() {
     <Button icon="lock" onClick={() => signOut()}>{t.account.signOut}</Button>
   </Card>;
   const isRemembered = !!rememberedFile.value;
-  return <Card title={t.account.openWallet}>
+  const hasSignOn = !!welcome.value?.sign_on;
+  return <Card title={hasSignOn ? t.common.signIn : t.account.openWallet}>
     {warning || (isOutside.value && <p>{t.closed.onlyMembers}</p>)}
+    <SignOnPart name="SignOnButton"/>
     <PasskeyButtons onOpen={signInOrApply}/>
-    <CardForm action={t.common.signIn} onSubmit={submit}>{(error) => <>
+    {(hasSignOn || keptWallets.value.length > 0) && <p class="under">{t.account.orFile}</p>}
+    <CardForm action={t.common.signIn} isMinor={hasSignOn} onSubmit={submit}>{(error) => <>
       {isRemembered ? <RememberedWallet/>
         : <Input name="file" type="file" label={t.account.file} error={error}/>}
       <Input name="passphrase" type="password" autocomplete="current-password"

@@ -117,7 +117,7 @@ function Join({invitation}: {invitation?: Invitation}) {
 /** A member has opened the link of an organisation.  Its own staff can ask to be appointed. */
 function Adopt({invitation}: {invitation: Invitation}) {
   const [request, setRequest] = useState<JoinRequest>();
-  const {name, organisation: own} = me.value!;
+  const {name, held, organisation: own} = me.value!;
   const {signer} = client;
   const toOffice = <Button href="#home">{t.account.toOffice}</Button>;
   const mayBeAppointed =
@@ -131,7 +131,8 @@ function Adopt({invitation}: {invitation: Invitation}) {
     {signer instanceof Wallet ? <CardForm action={t.closed.askToJoin}
       onSubmit={() => requestToJoin(client, signer, name, invitation).then(setRequest)}>
       {() => null}
-    </CardForm> : <Note kind="lock" title={t.organisations.needsFile}/>}
+    </CardForm>
+      : <Note kind="lock" title={held ? t.members.needsOwnKey : t.organisations.needsFile}/>}
     {toOffice}
   </Card>;
 }

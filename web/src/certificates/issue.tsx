@@ -4,7 +4,7 @@ import type {ComponentChildren as Children, VNode} from "preact";
 import {useState} from "preact/hooks";
 import {describeError} from "../state/errors";
 import {navigate, route} from "../state/router";
-import {client} from "../state/session";
+import {isInTerminal} from "../state/session";
 import {t} from "../texts";
 import {Heading} from "../ui/basics";
 import {linkWithin} from "./kind";
@@ -15,7 +15,7 @@ export type Accepted = {id: string; saved?: Promise<unknown>};
 type ButtonProps =
   {place: SitePlace; issue: () => Promise<Accepted>; disabled?: boolean; replaces?: boolean};
 
-export const describeSigning = (): string => client.signer?.hasKey ? "" : t.changes.inTerminal;
+export const describeSigning = (): string => isInTerminal() ? t.changes.inTerminal : "";
 
 export function IssueButton({place, issue, disabled, replaces}: ButtonProps): VNode {
   const {texts} = place;

@@ -2,7 +2,7 @@
 // A short guide for clerks.  A template can add its own tasks.
 import {listCollections} from "../state/collections";
 import {listDescriptions, savedViews} from "../state/descriptions";
-import {hasRole, status} from "../state/network";
+import {hasRole, me, status, welcome} from "../state/network";
 import {linkTo} from "../state/router";
 import {type GuideTask, template} from "../state/template";
 import {t} from "../texts";
@@ -20,8 +20,9 @@ function listTasks(): GuideTask[] {
   const table = lists.find(({to}) => to[0] === "records");
   const link = linkTo(...(table ?? lists.at(0))?.to ?? ["home"]);
   const signed = listDescriptions().find(({signs}) => signs.length > 0);
+  const usesSignOn = me.value ? me.value.held : welcome.value?.sign_on;
   return [
-    {icon: "lock", link: "#sign-in", texts: tasks.signIn},
+    {icon: "lock", link: "#sign-in", texts: usesSignOn ? tasks.signOn : tasks.signIn},
     ...savedViews.value.some(({attention}) => attention) ? [{icon: "home", link: "#home",
       texts: [...t.mail.guide, ..."mail" in status.value ? [t.mail.guideStep] : []]}] : [],
     {icon: "plus", link, texts: tasks.add},

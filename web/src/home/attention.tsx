@@ -3,7 +3,8 @@
 import {useEffect} from "preact/hooks";
 import {notify} from "../state/events";
 import {
-  admins, attention, hasRole, isForMe, listUnanswered, listWaiting, me, organisations,
+  admins, attention, hasRole, isForMe, isManager, listUnanswered, listWaiting, me, organisations,
+  status,
 } from "../state/network";
 import {describeWriteObstacle} from "../state/obstacle";
 import {linkTo} from "../state/router";
@@ -27,6 +28,8 @@ function* listNetworkTasks(): Generator<Task> {
   for (const id of organisations.value.keys())
     if (listWaiting(id).some(({manager}) => manager === me.value?.id))
       yield {icon: "members", link: linkTo("organisations", id), title: t.staff.appointee(id)};
+  if (status.value.sign_on?.waiting && isManager(status.value.organisation)) yield {icon: "members",
+    link: "#sign-on", title: t.navigation["sign-on"], action: t.home.answer};
   const proposers = changes.filter((one) => one.can_approve).map(({proposer}) => proposer.name);
   if (refused.length > 0) yield {icon: "warn", link: "#changes",
     title: t.home.refused(refused.length), text: asSentence(refused[0].reason)};

@@ -6,8 +6,8 @@
 // journal never says that a row was saved.  The next import asks the node about that.
 //
 // Anyone with the browser's files could test guesses against plain hashes of rows.  So the journal
-// has only HMACs.  Their key is a signature of the wallet, which is neither stored nor sent.  RS256
-// is deterministic, so the wallet can make the same key again.
+// has only HMACs.  Their key is a signature of the wallet, which is not stored.  RS256 is
+// deterministic, so the wallet, or the node that holds its key, can make the same key again.
 import {canonicalJson, toBase64url, toBytes} from "jotchain/encoding";
 import {decideOutcome} from "jotchain/outcome";
 import {client} from "../state/session";

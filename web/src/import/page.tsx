@@ -5,7 +5,7 @@ import {useLayoutEffect, useState} from "preact/hooks";
 import {describeAction} from "../state/descriptions";
 import {findFunction, functions, mayCall, me} from "../state/network";
 import type {PageProps} from "../state/router";
-import {client} from "../state/session";
+import {isInTerminal} from "../state/session";
 import {template} from "../state/template";
 import {t} from "../texts";
 import "../texts/en_pages";
@@ -75,6 +75,6 @@ export function ImportPage({args: [name]}: PageProps) {
   const usual = [...suggested.map(([one]) => one), ...names].find(mayCall) ?? names[0];
   const target = findFunction(name || usual);
   if (name && !names.includes(name)) return <NotFound/>;
-  if (target && mayCall(target.name) && client.signer?.hasKey) return <Import first={target}/>;
+  if (target && mayCall(target.name) && !isInTerminal()) return <Import first={target}/>;
   return <><Heading title={t.navigation.import}/><Obstacle target={target}/></>;
 }

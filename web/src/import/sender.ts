@@ -16,12 +16,13 @@ import {notify} from "../state/events";
 import {network} from "../state/network";
 import {acceptsReaders} from "../state/readers";
 import {client} from "../state/session";
+import {requireTokenSigner} from "../state/signer";
 import {t} from "../texts";
 import {asSentence} from "../texts/format";
 import type {Journal} from "./journal";
 import type {Row} from "./row";
 import {
-  APPLIED_IDS_MAX, BatchSender, type Signed, findApplied, findTransaction, requireWallet, sign,
+  APPLIED_IDS_MAX, BatchSender, type Signed, findApplied, findTransaction, sign,
 } from "./transactions";
 
 /** The node executes them in about a tenth of a second, in which its other clients wait. */
@@ -148,7 +149,7 @@ export class Sender {
     // A correction has another function than a new row.
     if (actions.some(({action}) => !functions.some(({name}) => name === action)))
       throw new Error(t.import.registerChanged);
-    const sealed = await sealEach(client, requireWallet().keyId, actions,
+    const sealed = await sealEach(client, requireTokenSigner().keyId, actions,
       {functions, acceptNewReaders: acceptsReaders(actions, functions)});
     rows.forEach((row, index) => this.#sealed.set(row, sealed[index]));
   }
@@ -171,8 +172,8 @@ export class Sender {
     while (groups.length < missing && rest.length > 0)
       groups.push(rest.splice(0, this.#pack(rest.slice(0, ACTIONS_MAX)).length));
     const seq = this.settings.seq + this.#signed.length;
-    const signed = await Promise.all(groups.map(async (rows, index) =>
-      ({...await sign(rows.map((row) => this.#sealed.get(row)!), seq + index), rows})));
+    const sealed = groups.map((rows) => rows.map((row) => this.#sealed.get(row)!));
+    const signed = (await sign(sealed, seq)).map((one, index) => ({...one, rows: groups[index]}));
     await this.settings.journal.add(signed);
     for (const row of this.queue.splice(0, groups.flat().length)) this.#sealed.delete(row);
     this.#signed.push(...signed);
@@ -187,7 +188,14 @@ export class Sender {
 
   /** Returns false if the node has forgotten pending transactions, which must be sent first. */
   async #submitBatch() {
-    await this.#signUntil(this.#batchSize);
+    const sendPendingFirst = () => this.#pending.length > 0 ? false : undefined;
+    try {
+      await this.#signUntil(this.#batchSize);
+    } catch (error) {
+      // A node that holds the key does not sign far ahead.
+      if (hasCode(error, "seq_gap")) return sendPendingFirst();
+      throw error;
+    }
     this.settings.signal.throwIfAborted();  // A transaction that was sent cannot be cancelled.
     // If signing fails, the next call tries again, and reports it.
     const [sending] = await Promise.allSettled([
@@ -198,7 +206,7 @@ export class Sender {
       for (const accepted of sending.value) this.#addPending(accepted);
       this.#batchSize = Math.min(2 * this.#batchSize, BATCH_SIZE);
     } else if (hasCode(sending.reason, "seq_gap")) {
-      return this.#pending.length > 0 ? false : undefined;
+      return sendPendingFirst();
     } else if (sending.reason instanceof RefusedError) {
       const {rows} = this.#signed[0];
       this.#takeBackSigned();

@@ -1,33 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 // Signs, sends and finds the many transactions of an import with few requests.
-import {type Wallet, UnconfirmedError} from "jotchain";
+import {UnconfirmedError} from "jotchain";
 import {joinSdJwt} from "jotchain/disclosures";
-import {hashText} from "jotchain/encoding";
-import {SignedOutError, hasStatus} from "jotchain/errors";
-import {type SealedAction, sendTransaction, signTransaction} from "jotchain/submit";
-import type {Accepted, Transaction} from "jotchain/types";
+import {hasStatus} from "jotchain/errors";
+import {type SealedAction, sendTransaction} from "jotchain/submit";
+import type {Accepted, SignedTransaction, Transaction} from "jotchain/types";
 import {client} from "../state/session";
+import {requireTokenSigner} from "../state/signer";
 
 const BATCH_BYTES_MAX = 524_288;
 export const APPLIED_IDS_MAX = 64;
 
-export type Signed = {id: string; token: string; disclosures: string[]};
+export type Signed = SignedTransaction & {disclosures: string[]};
 export type Applied = {id: string; height: number; shared: boolean; final: boolean};
 
-/** Only a wallet can open the journal of an import, so the signer is one. */
-export function requireWallet(): Wallet {
-  if (!client.signer) throw new SignedOutError("Nobody is signed in.");
-  return client.signer as Wallet;
+/** Signs a transaction for each group.  The first one gets the number `seq`. */
+export async function sign(groups: SealedAction[][], seq: number): Promise<Signed[]> {
+  const signed = await requireTokenSigner().signTransactions(client,
+    groups.map((group, index) => ({actions: group.map((one) => one.sealed), seq: seq + index})));
+  return signed.map((transaction, index) =>
+    Object.assign(transaction, {disclosures: groups[index].flatMap((one) => one.disclosures)}));
 }
 
-export async function sign(actions: SealedAction[], seq: number): Promise<Signed> {
-  const sealed = actions.map((action) => action.sealed);
-  const {token} = await signTransaction(client, requireWallet(), sealed, seq);
-  return {id: await hashText(token), token, disclosures: actions.flatMap((one) => one.disclosures)};
-}
-
-const resend = ({token, disclosures}: Signed): Promise<Accepted> =>
-  sendTransaction(client, token, disclosures);
+const resend = (signed: Signed): Promise<Accepted> =>
+  sendTransaction(client, signed, signed.disclosures);
 
 export class BatchSender {
   /** These go alone, because the answer to their batch was lost or does not accept them. */

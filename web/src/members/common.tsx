@@ -18,13 +18,14 @@ export const sortedMembers = computed(() => [...members.value.values()]
   .sort((a, b) => Number(!!a.revoked) - Number(!!b.revoked) ||
     compareTexts(a.name, b.name)));
 
-/** `jotchain login --browser` does not sign actions of the protocol. */
+/** Neither a terminal nor a node that holds the key signs actions of the protocol. */
 export const mayAdminister = () => hasRole("admin") && !!client.signer?.hasKey;
 export const mayManage = (organisation?: string) =>
   isManager(organisation) && !!client.signer?.hasKey;
 
 export function TerminalNote() {
   if (client.signer?.hasKey) return null;
+  if (me.value?.held) return <Note kind="lock" title={t.members.needsOwnKey}/>;
   if (hasRole("admin")) return <Note kind="lock" title={t.members.needsFile}/>;
   return isManager(me.value?.organisation)
     ? <Note kind="lock" title={t.organisations.needsFile}/> : null;

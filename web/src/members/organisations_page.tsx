@@ -113,6 +113,8 @@ function Buttons({organisation}: OrganisationProps) {
       {!isManager(id) && offer(t.organisations.appoint, InviteManagerSheet)}
       {offer(t.organisations.suspend, SuspendSheet, "danger")}
     </>)}
+    {isManager(id) && status.value.sign_on && status.value.organisation === id &&
+      <Button href="#sign-on">{t.navigation["sign-on"]}</Button>}
     {mayManage(id) && offer(t.organisations.leave, LeaveSheet, "danger")}
     {isManager(id) && <Button class="main" icon="plus" onClick={() => showStaffInvitation(id)}>
       {t.members.invite}

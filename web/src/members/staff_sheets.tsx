@@ -83,18 +83,23 @@ const showRevoke = (member: Member) => showDialog(member.roles.some(isImportant)
   ? <BlockedSheet title={t.members.titles.revoke(nameMember(member.id))} staff={[member]}/>
   : <RevokeSheet member={member}/>);
 
+/** The node would no longer sign for a manager or an admin.  Such a right can still be taken. */
+const needsOwnKey = ({id, held, organisation, roles}: Member) =>
+  held && !isManager(organisation, id) && !roles.some(isImportant);
+
 export const StaffSheet = ({member}: MemberProps) =>
   <Sheet title={nameMember(member.id)} action={t.common.save}
     onSubmit={(form) => saveStaff(member, form)}>
     <Admission id={member.id}/>
     <StaffRoleFields organisation={member.organisation} chosen={member.listedRoles}
-      hasNetworkRoles={mayAdminister()}/>
+      hasNetworkRoles={mayAdminister() && !needsOwnKey(member)}/>
     {mayManage(member.organisation) ? <>
-      <ManagerField member={member}/>
+      {needsOwnKey(member) ? <Note kind="lock" title={t.members.isHeld}/>
+        : <ManagerField member={member}/>}
       <div class="buttons">
         <Button class="danger" onClick={() => showRevoke(member)}>{t.members.revoke}…</Button>
       </div>
-      <p class="under after">{t.organisations.lostKey}</p>
+      {!member.held && <p class="under after">{t.organisations.lostKey}</p>}
     </> : <p class="under">{t.organisations.ownRoles(showOrganisation(member.organisation!))}</p>}
   </Sheet>;
 

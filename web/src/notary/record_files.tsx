@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // The browser keeps the salts from before the transaction until the proof is saved.
-import {Wallet, createWallet} from "jotchain";
+import {createWallet} from "jotchain";
 import {type Batch, makeBatch, proveBatch, recordBatch} from "jotchain/notarise";
+import type {TokenSigner} from "jotchain/types";
 import type {JSX} from "preact";
 import {useState} from "preact/hooks";
 import {save, waitUntil} from "../state/changes";
 import {describeError} from "../state/errors";
 import {network} from "../state/network";
 import {client, walletId} from "../state/session";
+import {findTokenSigner} from "../state/signer";
 import {t} from "../texts";
 import {formatNumber} from "../texts/format";
 import {Button, Copyable, Note, downloadFile} from "../ui/basics";
@@ -20,8 +22,8 @@ const storageKey = (): string => `notary ${network.value.id} ${walletId.value}`;
 const loadBatch = (): Batch | null => JSON.parse(localStorage.getItem(storageKey()) ?? "null");
 
 /** A terminal signs no proofs.  Any key will do, because the ledger says who has notarised. */
-const findSigner = async (): Promise<Wallet> => client.signer instanceof Wallet ? client.signer
-  : (await createWallet(crypto.randomUUID())).wallet;
+const findSigner = async (): Promise<TokenSigner> =>
+  findTokenSigner() ?? (await createWallet(crypto.randomUUID())).wallet;
 
 async function recordAndProve(batch: Batch): Promise<string> {
   const change = await save(recordBatch(batch), {title: t.notary.change});

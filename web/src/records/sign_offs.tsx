@@ -15,7 +15,7 @@ import {save} from "../state/changes";
 import {type SignOff, describeCollection, memberOf, textOf} from "../state/descriptions";
 import {me, nameOf} from "../state/network";
 import {linkToRecord} from "../state/router";
-import {client, reopeners} from "../state/session";
+import {client, isInTerminal, reopeners} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_register";
 import {formatList, labelOf, showDirections} from "../texts/format";
@@ -34,10 +34,12 @@ type Shown = {record: TitledRecord; members: Member[]; value: unknown; titles?: 
 const nameSigner = ({name, wallet = ""}: Version<unknown>): string =>
   showDirections(name ?? nameOf(wallet));
 
-/** Throws unless the user has just opened the wallet again.  A terminal asks by itself. */
+/** Throws unless the user has just proved again who they are.  A terminal asks by itself. */
 async function confirmSigner(passphrase: string): Promise<void> {
-  if (!client.signer?.hasKey) return;
-  await reopeners.get(client.signer)!.open(passphrase).catch((error: unknown) => {
+  if (isInTerminal()) return;
+  const {open, Prompt} = reopeners.get(client.signer!)!;
+  await open(passphrase).catch((error: unknown) => {
+    if (Prompt) throw error;
     throw new Error(error instanceof WrongPassphraseError ? t.signs.wrongPassphrase
       : t.signs.notConfirmed);
   });
@@ -45,6 +47,7 @@ async function confirmSigner(passphrase: string): Promise<void> {
 
 function Confirmation(): VNode {
   const reopener = client.signer && reopeners.get(client.signer);
+  if (reopener?.Prompt) return <reopener.Prompt/>;
   if (!reopener?.needsPassphrase)
     return <p class="after">{reopener ? t.signs.withPasskey : t.signs.inTerminal}</p>;
   return <div class="after">

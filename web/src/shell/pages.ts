@@ -21,6 +21,7 @@ export const PAGES = new Map<string, Page>([
   ["members", {load: async () => (await import("../members/members")).MembersPage}],
   ["organisations", {load: async () =>
     (await import("../members/organisations_page")).OrganisationsPage}],
+  ["sign-on", {load: async () => (await import("../sign_on/page")).SignOnPage}],
   ["approvals", {load: async () => (await import("../members/approvals")).ApprovalsPage}],
   ["changes", {load: async () => (await import("./changes_page")).ChangesPage}],
   ["network", {load: async () => (await import("../network/page")).NetworkPage}],

@@ -16,7 +16,7 @@ import {describeError} from "./errors";
 import {keepRunning, markOffline, notify, offlineSince} from "./events";
 import {functions} from "./network";
 import {acceptsReaders} from "./readers";
-import {client, walletId} from "./session";
+import {client, isInTerminal, walletId} from "./session";
 
 /** A clerk reads "Saved" for `final`, and "Saved, not final yet" for `saved`. */
 export type ChangeState = "waiting" | "saved" | "alone" | "final" | "refused";
@@ -115,14 +115,14 @@ export class Change {
     while (!this.accepted.value) {
       if (offlineSince.value) this.note.value = t.changes.kept;
       await waitUntil(() => !offlineSince.value && walletId.value === this.wallet);
-      const hasKey = client.signer?.hasKey;
-      this.note.value = hasKey ? "" : t.changes.inTerminal;
+      const asksUser = isInTerminal();
+      this.note.value = asksUser ? t.changes.inTerminal : "";
       try {
         await this.#restoreEarlier();
         this.accepted.value = await attempt();
       } catch (error) {
         if (error instanceof UnconfirmedError && error.resend) attempt = error.resend;
-        else if (!hasKey || !mayPassLater(error))
+        else if (asksUser || !mayPassLater(error))
           return this.#refuse(describeError(this.error = error));
         markOffline();
       }

@@ -15,6 +15,8 @@ export type Member = {
   /** Staff also count as revoked while their organisation is suspended. */
   revoked?: number;
   organisation?: string; appointments?: number[];
+  /** The node of the organisation holds the key. */
+  held?: true;
 };
 type Network = {
   id: string; name: string; magnet: string; params: Record<string, number>;
@@ -30,6 +32,7 @@ type Status = {
   };
   cannot_save?: {cause: "no_miner" | "disk" | "clock"; miners: string[]};
   attachments?: {only_here: number};
+  sign_on?: {waiting: number};
 };
 
 export type Backup = {time: number; values_since: number};

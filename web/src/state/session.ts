@@ -2,6 +2,7 @@
 import {signal} from "@preact/signals";
 import {Client} from "jotchain/client";
 import type {Login, Signer} from "jotchain/types";
+import type {ComponentType} from "preact";
 
 /**
  * The id of the wallet that is signed in.  When it changes, all components are made again.  A module
@@ -15,16 +16,23 @@ export const walletId = signal<string | undefined>(undefined);
  */
 export const terminalToken = {
   read: () => sessionStorage.getItem("token"),
-  write: (token?: string) =>
+  write: (token?: string | false) =>
     token ? sessionStorage.setItem("token", token) : sessionStorage.removeItem("token"),
 };
 
-/** How the user can open a wallet again, to confirm a sign-off.  Only the locked file is kept. */
-export const reopeners =
-  new WeakMap<Signer, {needsPassphrase: boolean; open: (passphrase: string) => Promise<Signer>}>();
+type Reopener = {
+  needsPassphrase: boolean; open: (passphrase: string) => Promise<unknown>;
+  /** Says what will happen.  With it, the errors of `open` are written for the user. */
+  Prompt?: ComponentType;
+};
+
+/** How the user confirms a sign-off.  Of a wallet, only the locked file is kept for this. */
+export const reopeners = new WeakMap<Signer, Reopener>();
+
+export const isInTerminal = () => client.signer?.asksUser;
 
 function onLogin(login: Login | null) {
-  terminalToken.write(client.signer?.hasKey ? undefined : login?.access_token);
+  terminalToken.write(isInTerminal() && login?.access_token);
   walletId.value = login?.wallet;
 }
 

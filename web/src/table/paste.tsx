@@ -16,7 +16,7 @@ import {stepsOf} from "../records/steps";
 import {changes, waitUntil} from "../state/changes";
 import {readRecords} from "../state/records";
 import {useLeaveWarning} from "../state/router";
-import {client, walletId} from "../state/session";
+import {isInTerminal, walletId} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_pages";
 import "../texts/en_transfer";
@@ -142,7 +142,7 @@ async function paste(
 export function pasteRange(range: GridRange, data: DataTransfer): void {
   const [plain, html] = ["text/plain", "text/html"].map((type) => data.getData(type));
   async function start(): Promise<void> {
-    if (!client.signer?.hasKey)
+    if (!walletId.value || isInTerminal())
       throw new Error(walletId.value ? t.clipboard.inTerminal : t.errors.signedOut);
     checkSize(0, plain.length);
     const pasted = readRange(plain, html);

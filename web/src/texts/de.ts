@@ -12,6 +12,7 @@ import organisationTexts from "./de_organisations";
 import pageTexts from "./de_pages";
 import registerTexts from "./de_register";
 import nodeSentences from "./de_sentences";
+import signOnTexts from "./de_sign_on";
 import statementTexts from "./de_statement";
 import transferTexts from "./de_transfer";
 
@@ -27,6 +28,7 @@ const texts: Texts = {
   ...organisationTexts,
   ...pageTexts,
   ...registerTexts,
+  ...signOnTexts,
   ...statementTexts,
   ...transferTexts,
   nodeSentences,
@@ -93,6 +95,7 @@ const texts: Texts = {
     guide: "Anleitung",
     documentation: "Dokumentation (Englisch)",
     settings: "Einstellungen",
+    "sign-on": "Single Sign-on",
   },
 
   errors: {

@@ -20,6 +20,11 @@ const texts: MemberTexts = {
       "Senden Sie diesen Link oder zeigen Sie den Code. Über die Aufnahme entscheidet ein Admin.",
     localLink: "Diese Adresse funktioniert nur auf diesem Computer. Öffnen Sie diese Seite für " +
       "andere unter der Adresse, unter der sie den Knoten erreichen.",
+    needsOwnKey: "Um Mitglieder und Register zu verwalten, brauchen Sie einen eigenen Schlüssel. " +
+      "Ihren verwahrt der Knoten Ihrer Organisation.",
+    isHeld: "Diese Person meldet sich über den Anmeldedienst an, dessen Gruppen ihre Rollen " +
+      "bestimmen. Um Leitung oder Admin zu werden, muss sie ihr Wallet erst unter Einstellungen " +
+      "übernehmen.",
     needsFile:
       "Für Admin-Aufgaben melden Sie sich mit einer Wallet-Datei an oder nutzen die " +
       "Kommandozeile.",

@@ -281,6 +281,9 @@ const texts: PageTexts = {
   guide: {
     introduction: "Alle Büros teilen diese Daten. Jede Änderung zeigt, von wem sie stammt.",
     tasks: {
+      signOn: ["Anmelden", "Wählen Sie den ersten Knopf, und nutzen Sie Ihr gewohntes Konto.",
+        "Sie bleiben nach dem Neuladen und in allen Tabs angemeldet.",
+        "Melden Sie sich unter Einstellungen ab. Den Browser zu schließen genügt nicht."],
       signIn: ["Anmelden", "Wählen Sie Ihre Wallet-Datei und geben Sie die Passphrase ein.",
         "Geben Sie beides nie weiter. Damit wird in Ihrem Namen signiert.",
         "Mit einem Passkey genügt auf diesem Computer eine Berührung. Behalten Sie die Datei.",
@@ -305,7 +308,7 @@ const texts: PageTexts = {
         "Öffnen Sie den Datensatz und wählen Sie Korrigieren.",
         "Speichern Sie. Der Verlauf zeigt Ihre Änderung."],
       signOff: ["Einen Eintrag abzeichnen", "Öffnen Sie den Eintrag, und wählen Sie „Abzeichnen“.",
-        "Prüfen Sie die Werte, und bestätigen Sie mit Passphrase oder Passkey.",
+        "Prüfen Sie die Werte, und bestätigen Sie mit Passphrase, Passkey oder Konto.",
         "Wählen Sie nach einem Irrtum „Abzeichnung zurücknehmen“, und nennen Sie den Grund."],
       import: ["Liste importieren", "Wählen Sie Ihre Datei: .xlsx, .ods oder CSV.",
         "Ordnen Sie die Spalten zu und korrigieren Sie die markierten Zeilen.",

@@ -64,6 +64,7 @@ const texts = {
     guide: "Guide",
     documentation: "Documentation",
     settings: "Settings",
+    "sign-on": "Single sign-on",
   },
 
   errors: {

@@ -20,6 +20,10 @@ const texts = {
     invitation: "Send this link, or let them scan the code. Nobody gets in before an admin agrees.",
     localLink: "This address works only on this computer. For others, open this page under the " +
       "address at which they reach the node.",
+    needsOwnKey: "Managing members and registers needs an own key, and your organisation’s node " +
+      "holds yours.",
+    isHeld: "This person signs in through the provider, whose groups decide the roles. To become " +
+      "a manager or an admin, they must first take over their wallet under Settings.",
     needsFile: "For the work of an admin, sign in with a wallet file, or use the command line.",
     onlyAdmins: (admins: string) => `Only admins can approve: ${admins}.`,
     asksToJoin: (name: string) => `“${name}” asks to join.`,

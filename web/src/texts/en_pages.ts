@@ -259,6 +259,9 @@ const texts = {
     introduction: "All offices share these records. Each change names its author.",
     /** Each task has a title and steps. */
     tasks: {
+      signOn: ["Sign in", "Choose the first button, and sign in with your usual account.",
+        "You stay signed in after a reload, and in all tabs.",
+        "Sign out under Settings when you leave. Closing the browser is not enough."],
       signIn: ["Sign in", "Choose your wallet file and type its passphrase.",
         "Give neither to anyone. Together they sign in your name.",
         "With “Use a passkey next time”, one touch is enough on this computer. Keep the file.",
@@ -280,7 +283,7 @@ const texts = {
       correct: ["Correct a record", "Press / and type a name or an ID.",
         "Open the record and choose Correct.", "Save. The history shows your change."],
       signOff: ["Sign a record", "Open the record, and choose Sign under Sign-offs.",
-        "Check the values, and confirm with your passphrase or passkey.",
+        "Check the values, and confirm with your passphrase, passkey or account.",
         "After a mistake, choose Withdraw sign-off, and give the reason."],
       import: ["Import a list", "Drop your .xlsx, .ods or CSV file on Import.",
         "Match the columns, and correct the marked rows.",

@@ -14,12 +14,14 @@ import type {MemberTexts} from "./en_members";
 import type {OrganisationTexts} from "./en_organisations";
 import type {PageTexts} from "./en_pages";
 import type {RegisterTexts} from "./en_register";
+import type {SignOnTexts} from "./en_sign_on";
 import type {StatementTexts} from "./en_statement";
 import type {TransferTexts} from "./en_transfer";
 import type {NodeSentences} from "./node_text";
 
 type CommonTexts =
-  typeof english & AccountTexts & FileTexts & FormTexts & RegisterTexts & TransferTexts;
+  typeof english & AccountTexts & FileTexts & FormTexts & RegisterTexts & SignOnTexts &
+  TransferTexts;
 export type Texts = CommonTexts & DesignerTexts & MemberTexts & OrganisationTexts & PageTexts &
   AuditTexts & GridTexts & MailTexts & StatementTexts & {nodeSentences?: NodeSentences};
 /** A template declares its own texts as members of this. */

@@ -4,7 +4,7 @@ import type {ComponentChildren as Children, VNode} from "preact";
 import {useLayoutEffect, useRef, useState} from "preact/hooks";
 import {describeError} from "../state/errors";
 import {route} from "../state/router";
-import {client, walletId} from "../state/session";
+import {isInTerminal, walletId} from "../state/session";
 import {t} from "../texts";
 import {Button, Note} from "../ui/basics";
 
@@ -48,10 +48,10 @@ export function Sheet({title, children, action, isDangerous, onSubmit}: SheetPro
   const [isBusy, setBusy] = useState(false);
   const [entries, setEntries] = useState<"none" | "unsaved" | "warned">("none");
   const body = useRef<HTMLDivElement>(null);
-  const isInTerminal = isBusy && client.signer?.hasKey === false;
+  const isAsking = isBusy && isInTerminal();
   useLayoutEffect(() => {
-    if (refusal || isInTerminal) body.current!.scrollTo(0, 0);
-  }, [refusal, isInTerminal]);
+    if (refusal || isAsking) body.current!.scrollTo(0, 0);
+  }, [refusal, isAsking]);
   function warnOnEscape(event: KeyboardEvent) {
     if (event.key !== "Escape" || event.defaultPrevented || entries !== "unsaved") return;
     event.preventDefault();
@@ -79,7 +79,7 @@ export function Sheet({title, children, action, isDangerous, onSubmit}: SheetPro
         <Button class="quiet" icon="close" label={t.common.close} onClick={closeDialog}/>
       </header>
       <div class="body" ref={body}>
-        <div role="status">{isInTerminal && <Note kind="lock" title={t.changes.inTerminal}/>}</div>
+        <div role="status">{isAsking && <Note kind="lock" title={t.changes.inTerminal}/>}</div>
         {refusal && <Note kind="bad" title={refusal}>{t.common.nothingChanged}</Note>}
         {children}
       </div>

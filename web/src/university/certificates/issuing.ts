@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// Signs certificates, with the wallet in the page or with `jotchain login --browser`.
+// Signs certificates, with the page's signer or with `jotchain login --browser`.
 import {NotFinalError, TerminalSigner} from "jotchain";
 import {createCertificate} from "jotchain/certificates";
 import type {CertificateRequest} from "jotchain/types";
-import type {Wallet} from "jotchain/wallet";
 import {numberOf} from "../../certificates/rows";
 import {type Change, findChange, save} from "../../state/changes";
 import {finalHeight} from "../../state/network";
@@ -11,6 +10,7 @@ import {useQuery} from "../../state/query";
 import {listAllRecords, readRecord, readRecords} from "../../state/records";
 import {linkTo} from "../../state/router";
 import {client} from "../../state/session";
+import {requireTokenSigner} from "../../state/signer";
 import {t} from "../../texts";
 import "../texts/en_pages";
 import {SITE, readSite} from "./status";
@@ -69,7 +69,7 @@ export async function issue(request: CertificateRequest) {
     return {id: accepted.certificate, saved: client.follow(accepted.id, {until: "block"})};
   }
   const {id, transactions} =
-    await createCertificate(client, signer as Wallet, request).catch(explainDelay);
+    await createCertificate(client, requireTokenSigner(), request).catch(explainDelay);
   const description = {title: `${t.certificates.certificate} ${numberOf(id)}`,
     link: linkTo("certificates", id), records: [{collection: "certificates", key: id}]};
   const changes = [];
