@@ -39,7 +39,8 @@ jot_module(wallet             USES base jose text                    TESTS_USE l
 jot_module(log                USES base)
 jot_module(worker                                                    LINKS Threads::Threads)
 jot_module(installation)
-jot_module(http               USES base jose api store log           LINKS OpenSSL::SSL Threads::Threads PkgConfig::libcurl)
+jot_module(http               USES base jose api store log installation
+                         LINKS OpenSSL::SSL Threads::Threads PkgConfig::libcurl)
 jot_module(attachments        USES base jose contract ledger chain wire private_data engine api read_model store swarm wallet
                               log worker http
                          TESTS_USE testnet LINKS Threads::Threads)
@@ -68,9 +69,9 @@ jot_module(setup              USES base jose templates ledger chain chain_store 
 jot_module(notary             USES base jose text chain api wallet log client LINKS Threads::Threads)
 jot_module(cli                USES base wire text store client LINKS PkgConfig::toml)
 jot_module(launch             USES base wire text ledger chain api store wallet log http mail client node backup setup notary
-                              cli LINKS Threads::Threads)
+                              cli installation LINKS Threads::Threads)
 jot_module(devnet             USES base jose text templates contract ledger chain lang workbench store wallet log http
-                              client tables setup cli launch)
+                              client tables setup cli launch installation)
 
 # The mining kernels need unrolled loops and variables in registers, so every build type optimises them.
 set_source_files_properties(miner/kernels.cpp PROPERTIES COMPILE_OPTIONS "-O3;-fno-sanitize=all" SKIP_PRECOMPILE_HEADERS ON)

@@ -6,6 +6,7 @@
 
 #include "cli/command_line.hpp"
 #include "client/errors.hpp"
+#include "installation/authorities.hpp"
 #include "log/notes.hpp"
 #include "programs/jotchain/cli/exit_code.hpp"
 #include "programs/jotchain/cli/io.hpp"
@@ -121,6 +122,7 @@ int main(int argc, char** argv) {
     if (::getpid() == 1)
         for (const int number : {SIGINT, SIGTERM, SIGHUP})
             std::signal(number, [](int received) { std::_Exit(128 + received); });
+    installation::trust_system_authorities();
     logging::set_note_handler(programs::print_error);
     return programs::run_command_line(argc, argv);
 }

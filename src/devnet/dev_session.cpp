@@ -22,6 +22,7 @@
 #include "client/wallets/wallet_files.hpp"
 #include "devnet/network.hpp"
 #include "devnet/sample.hpp"
+#include "devnet/shell_word.hpp"
 #include "http/http_client.hpp"
 #include "jose/jws.hpp"
 #include "lang/compiler.hpp"
@@ -51,13 +52,6 @@ struct WatchedFile {
     std::string text;                      // when it was last read
     std::optional<std::string> processed;  // the last text that was compiled
 };
-
-/// Quotes a text as one word of a shell command.
-std::string quote(std::string text) {
-    for (auto at = text.find('\''); at != std::string::npos; at = text.find('\'', at + 4))
-        text.replace(at, 1, "'\\''");
-    return '\'' + text + '\'';
-}
 
 /// Registers the contracts in the files, and prints what happens.
 class DevSession {

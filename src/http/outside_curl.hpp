@@ -9,6 +9,7 @@
 #include <string>
 
 #include "http/http_client.hpp"
+#include "installation/authorities.hpp"
 
 namespace http {
 
@@ -25,14 +26,15 @@ inline std::string url_part(const std::string& url, CURLUPart which) {
 
 /// Returns null unless the variable has a value.
 inline const char* read_trust_variable(const char* name) {
-    const char* value = std::getenv(name);  // NOLINT(concurrency-mt-unsafe): nothing sets it
+    const char* value = std::getenv(name);  // NOLINT(concurrency-mt-unsafe): only main sets it
     return value != nullptr && *value != '\0' ? value : nullptr;
 }
 
 inline std::string describe_outside_error(CURLcode result) {
     auto text = curl_easy_strerror(result) + std::string{"."};
     if (result != CURLE_PEER_FAILED_VERIFICATION && result != CURLE_SSL_CACERT_BADFILE) return text;
-    return text + (read_trust_variable("SSL_CERT_FILE") != nullptr
+    const char* file = read_trust_variable("SSL_CERT_FILE");
+    return text + (file != nullptr && installation::find_system_authorities() != file
                        ? " Check the certificates in SSL_CERT_FILE."
                        : " To trust an authority of your own, set SSL_CERT_FILE or SSL_CERT_DIR.");
 }

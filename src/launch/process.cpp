@@ -15,6 +15,8 @@
 #include <system_error>
 #include <thread>
 
+#include "installation/own_program.hpp"
+
 namespace launch {
 
 namespace {
@@ -35,6 +37,9 @@ Child spawn(const std::vector<std::string>& arguments, bool ends_with_parent) {
     argv.push_back(self.data());
     for (const auto& argument : arguments) argv.push_back(const_cast<char*>(argument.c_str()));
     argv.push_back(nullptr);
+    // /proc/self/exe also works after root has become a user who cannot reach the program's path.
+    const std::string program =
+        installation::archive_folder() ? installation::own_program().string() : "/proc/self/exe";
     const pid_t parent = ::getpid();
     const pid_t pid = ::fork();
     if (pid < 0) throw std::system_error{errno, std::generic_category(), "fork"};
@@ -44,7 +49,7 @@ Child spawn(const std::vector<std::string>& arguments, bool ends_with_parent) {
         ::dup2(ends[1], STDOUT_FILENO);
         ::dup2(ends[1], STDERR_FILENO);
         ::setpgid(0, 0);  // Control-C reaches only this process, which then stops its children
-        ::execv("/proc/self/exe", argv.data());
+        ::execv(program.c_str(), argv.data());
         ::_exit(3);
     }
     ::close(ends[1]);

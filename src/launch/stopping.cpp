@@ -8,6 +8,7 @@ extern "C" {  // glibc 2.36 does not declare these functions as C
 }
 
 #include <cerrno>
+#include <chrono>
 #include <csignal>
 #include <cstdlib>
 #include <ctime>
@@ -27,19 +28,32 @@ namespace {
                             "cannot stop process " + std::to_string(process)};
 }
 
+constexpr std::chrono::milliseconds kStopTimeout{60'000};
+
+/// Does the work of `terminate` on Linux before 5.3, which has no descriptors for processes.
+bool terminate_by_id(int process, const std::string& home) {
+    if (::kill(process, SIGTERM) != 0 && errno != ESRCH) throw_stop_error(process);
+    const auto until = std::chrono::steady_clock::now() + kStopTimeout;
+    while (store::find_lock_owner(home) == process) {
+        if (std::chrono::steady_clock::now() > until) return false;
+        std::this_thread::sleep_for(std::chrono::milliseconds{20});
+    }
+    return true;
+}
+
 /// Ends a process and waits until it has ended.  Returns false after 60 seconds.  A descriptor
 /// refers to the process, because its id may already belong to another one.
 bool terminate(int process, const std::string& home) {
-    constexpr int kTimeoutMs = 60'000;
     const int descriptor = ::pidfd_open(process, 0);
     if (descriptor < 0 && errno == ESRCH) return true;
+    if (descriptor < 0 && errno == ENOSYS) return terminate_by_id(process, home);
     if (descriptor < 0) throw_stop_error(process);
     // If the node still holds the lock, the descriptor refers to the node.
     if (store::find_lock_owner(home) == process &&
         ::pidfd_send_signal(descriptor, SIGTERM, nullptr, 0) != 0 && errno != ESRCH)
         throw_stop_error(process);
     pollfd ended{.fd = descriptor, .events = POLLIN, .revents = 0};
-    const int count = ::poll(&ended, 1, kTimeoutMs);
+    const int count = ::poll(&ended, 1, static_cast<int>(kStopTimeout.count()));
     ::close(descriptor);
     return count > 0;
 }

@@ -22,6 +22,7 @@
 #include "client/user_files.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "http/http_client.hpp"
+#include "installation/own_program.hpp"
 #include "ledger/tx.hpp"
 
 #include "devnet/demo/actions.hpp"
@@ -29,6 +30,7 @@
 #include "devnet/demo/peer.hpp"
 #include "devnet/demo/tamper.hpp"
 #include "devnet/sample.hpp"
+#include "devnet/shell_word.hpp"
 #include "store/data_dir.hpp"
 
 namespace devnet {
@@ -494,8 +496,8 @@ class Demo {
             processes += fmt::format(" {}", peer.process->pid());
             peer.process->release();
         }
-        const auto& home = peers_[1].home;
-        const auto program = std::filesystem::read_symlink("/proc/self/exe").string();
+        const auto home = quote(peers_[1].home);
+        const auto program = quote(installation::own_program().string());
         line("   Commands to try:");
         line("     " + program + " state students --home " + home);
         line("     " + program + " submit --home " + home + " --passphrase-file " + home +
