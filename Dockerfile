@@ -6,7 +6,7 @@ COPY scripts/setup scripts/
 RUN scripts/setup --image
 COPY . .
 ARG JOT_COMMIT
-RUN scripts/package && packaging/container/make_root build/jotchain_*.deb /image && chown 65532:65532 /image/data
+RUN scripts/package --deb && packaging/container/make_root build/jotchain_*.deb /image && chown 65532:65532 /image/data
 
 FROM scratch
 COPY --from=build /image /

@@ -6,4 +6,3 @@ install(DIRECTORY scripts/migrate_tool clients/python/jotchain DESTINATION ${mig
 file(MAKE_DIRECTORY ${CMAKE_BINARY_DIR}/installed)
 file(CREATE_LINK ../${migrate_folder}/migrate ${CMAKE_BINARY_DIR}/installed/jotchain-migrate SYMBOLIC)
 install(FILES ${CMAKE_BINARY_DIR}/installed/jotchain-migrate DESTINATION bin)
-set(CPACK_DEBIAN_PACKAGE_SUGGESTS "python3, python3-cryptography")

@@ -117,8 +117,9 @@ foreach(label functional foreign browser network released package long)
     endforeach()
 endforeach()
 
-# The package and the image contain the program of build/release, which scripts/test has built for all tests.
-add_test(NAME package_built COMMAND ${root}/scripts/image)
+# The package, the archive and the image contain the program of build/release, which scripts/test has built for all tests.
+add_test(NAME package_built COMMAND bash -c [[built=$(scripts/package) && scripts/image "$(tail -n 1 <<<"$built")"]]
+    WORKING_DIRECTORY ${root})
 set_tests_properties(package_built PROPERTIES LABELS package FIXTURES_SETUP package COST 2000 TIMEOUT 3600)
 set_tests_properties(readme_commands PROPERTIES FIXTURES_REQUIRED package)  # scripts/demo uses that directory too
 
@@ -131,7 +132,8 @@ set_tests_properties(sim_attacks sim_scenarios sim_scenarios_version_1 simulated
     office_organisations office_members office_certificates office_tabs office_register office_designer
     second_client_random second_client_files libraries_install record_certificates bad_days_short docs_verify
     secrets_never_leak node_killed second_copy swarm_reconnects metrics_alerts storage_restart finality_recover
-    status_problems readme_commands package_mixed package_upgrades package_installs source_installs PROPERTIES COST 1000)
+    status_problems readme_commands package_mixed package_upgrades package_installs source_installs
+    archive_other_releases PROPERTIES COST 1000)
 set_tests_properties(pentest_brief second_client_simulated lint_catches PROPERTIES COST 100)
 # Each of these tests uses up to four of the eleven default ports.  Without a network namespace for each, they run one
 # after the other.

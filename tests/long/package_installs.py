@@ -6,7 +6,6 @@ is skipped (exit code 77).  It keeps the minimal system as build/package/RELEASE
 import json
 import os
 import pathlib
-import platform
 import shutil
 import signal
 import subprocess
@@ -14,11 +13,9 @@ import sys
 import time
 
 from releases.packages import ROOT, find_new_package
+from releases.systems import RELEASE, WORK, list_package_sources, require_debootstrap, unpack_minimal_system
 
-WORK = ROOT / "build/package"
-RELEASE = platform.freedesktop_os_release().get("VERSION_CODENAME")
-MINIMAL, CHROOT = WORK / f"{RELEASE}.tar", WORK / "root"
-SUITES = (RELEASE, f"{RELEASE}-updates", f"{RELEASE}-security")
+CHROOT = WORK / "root"
 # The test has its own mounts and processes.  The kernel removes them when it ends.
 OWN_NAMESPACES = ["unshare", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc"]
 STUDENT = '{"action":"register_student","student":{"id":"S001","name":"Zoë","department":"CS"}}'
@@ -45,14 +42,6 @@ def wait_for(condition, log):
     return value
 
 
-def sources():
-    """Returns (address, suite) for each archive of this release in the package sources of this machine."""
-    targets = run("apt-get", "indextargets", "--format", "$(SITE) $(RELEASE) $(COMPONENT)",
-                  "Created-By: Packages")
-    lines = [line.split() for line in targets.splitlines()]
-    return [(site, suite) for site, suite, part in lines if suite in SUITES and part == "main"]
-
-
 def inside(*command):
     environment = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "HOME": "/root", "LC_ALL": "C.UTF-8",
                    "DEBIAN_FRONTEND": "noninteractive", "JOTCHAIN_PASSPHRASE": "a passphrase for tests"}
@@ -68,17 +57,7 @@ def jotchain(*arguments, code=0):
 def create_minimal_system(archives):
     if CHROOT.exists():  # from a run that was killed
         shutil.rmtree(CHROOT)
-    WORK.mkdir(parents=True, exist_ok=True)
-    if not MINIMAL.exists():
-        site = next(site for site, suite in archives if suite == RELEASE)
-        trust = ["--include=ca-certificates"] if site.startswith("https") else []
-        run("debootstrap", "--variant=minbase", *trust, RELEASE, CHROOT, site)
-        unfinished = MINIMAL.with_suffix(".unfinished")
-        run("tar", "-C", CHROOT, "--exclude=./var/cache/apt/archives/*.deb", "-cf", unfinished, ".")
-        unfinished.rename(MINIMAL)
-        shutil.rmtree(CHROOT)
-    CHROOT.mkdir()
-    run("tar", "-C", CHROOT, "-xpf", MINIMAL)
+    unpack_minimal_system(RELEASE, CHROOT)
     (CHROOT / "etc/apt/sources.list").write_text(
         "".join(f"deb {site} {suite} main\n" for site, suite in archives))
     for name in ("resolv.conf", "hosts"):
@@ -172,18 +151,14 @@ def main(deb):
     assert (CHROOT / "root/.jotchain/wallet.jwe").exists(), "apt must not delete the wallet"
 
 
-if os.geteuid() != 0 or not shutil.which("debootstrap"):
-    skip("root and debootstrap are needed")
+require_debootstrap()
 if "--in-namespaces" not in sys.argv:
     if subprocess.run([*OWN_NAMESPACES, "true"]).returncode:
         skip("this machine does not allow new namespaces")
     os.execvp("unshare", [*OWN_NAMESPACES, "/usr/bin/python3", __file__, "--in-namespaces"])
-archives = sources()
-if RELEASE not in [suite for _, suite in archives]:
-    skip("the package sources of this machine do not contain its release of Debian")
 package = find_new_package()
 try:
-    create_minimal_system(archives)
+    create_minimal_system(list_package_sources())
     main(package)
     check_web_build()
 finally:

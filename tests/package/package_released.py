@@ -1,5 +1,7 @@
-"""scripts/release signs the package with a temporary key.  The commands in docs/INSTALLING.md accept the result, and
-notice a changed file and another key.  The licences name each library whose headers or code are in the program."""
+"""scripts/release signs the package and the archive with a temporary key.  The commands in docs/INSTALLING.md accept
+the result, and notice a changed file and another key.
+
+The licences name each library whose headers or code are in the program."""
 import json
 import os
 import pathlib
@@ -9,7 +11,7 @@ import shutil
 import subprocess
 import tempfile
 
-from releases.packages import ROOT, find_new_package
+from releases.packages import ROOT, find_new_archive, find_new_package
 
 # How packaging/copyright names the libraries of FOREIGN in scripts/tidy.py.
 LIBRARIES = {"CLI/": "CLI11", "boost/": "Boost", "p11-kit/": "pkcs11.h", "toml++/": "toml++", "libtorrent/": "libtorrent",
@@ -28,8 +30,8 @@ def create_key(user):
     run("gpg", "--batch", "--passphrase", "", "--quick-generate-key", user, "ed25519", "sign")
 
 
-def release(key, output, code=0):
-    return run(ROOT / "scripts/release", "--key", key, "--package", package, "--output", output, code=code)
+def release(key, output, *options, code=0):
+    return run(ROOT / "scripts/release", "--key", key, "--package", package, "--output", output, *options, code=code)
 
 
 def verify(folder, code=0):
@@ -56,14 +58,20 @@ def check_release(folder):
     assert "no secret key" in release("nobody@example.org", good, code=2)
     assert "several keys" in release("example.org", good, code=2)
     assert "no e-mail address" in release("Anonymous", good, code=2)
-    assert release("maintainer@example.org", good).splitlines()[-1] == str(good)
+    assert "is not an archive of jotchain" in release("maintainer@example.org", good, "--archive", package, code=2)
+    archive = find_new_archive()
+    assert release("maintainer@example.org", good, "--archive", archive).splitlines()[-1] == str(good)
     assert "already exists" in release("maintainer@example.org", good, code=2)
 
     deb, = good.glob("*.deb")
     assert deb.read_bytes() == package.read_bytes()
     output = verify(good)
     assert 'Good signature from "Maintainer' in output and f"{deb.name}: OK" in output, output
-    run("gpgv", "--keyring", good / "release-key.gpg", f"{deb}.asc", deb)
+    assert f"{archive.name}: OK" in output and "Name: libc6" in (good / "BUNDLED.txt").read_text(), output
+    for signed in deb, good / archive.name:
+        run("gpgv", "--keyring", good / "release-key.gpg", f"{signed}.asc", signed)
+    (good / archive.name).unlink()  # people download only what they need
+    verify(good)
     check_licences((good / "LICENSES.txt").read_text())
     assert "## Reporting a vulnerability" in (good / "SECURITY.md").read_text()
     assert "maintainer@example.org" in run("gpg", "--show-keys", good / "release-key.gpg")

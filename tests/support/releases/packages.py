@@ -32,6 +32,16 @@ def find_new_package():
     return pathlib.Path(os.environ.get("JOT_NEW_PACKAGE") or next(built, None) or build_package(ROOT))
 
 
+def find_new_archive():
+    """Returns the portable archive of that package, or the one that $JOT_NEW_ARCHIVE names."""
+    if named := os.environ.get("JOT_NEW_ARCHIVE"):
+        return pathlib.Path(named)
+    version = run("dpkg-deb", "--field", find_new_package(), "Version").strip()
+    archive = ROOT / f"build/jotchain-{version}-linux-{platform.machine()}.tar.gz"
+    assert archive.exists(), f"{archive} is missing. scripts/package makes it, or says why it cannot."
+    return archive
+
+
 def extract_old_sources(release, folder, *paths):
     if subprocess.run(["git", "-C", ROOT, "cat-file", "-e", release], capture_output=True, check=False).returncode:
         skip(f"the history does not contain the commit {release}")
