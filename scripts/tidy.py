@@ -26,8 +26,8 @@ LOCKS = {"atomic", "mutex"}
 FOREIGN = {"libtorrent/": "swarm", "boost/": "http", "jemalloc/": "node/storage/store_tasks",
            "sqlite3.h": "read_model/sqlite read_model/page_checksums",
            "openssl/": "base jose wallet http/http_tls swarm/tls swarm/encrypted/file_cipher"
-                       " vouchers/signed_note vouchers/time_stamp webhooks/signature",
-           "CLI/": "cli/command_line", "p11-kit/": "wallet/pkcs11",
+                       " vouchers/signed_note vouchers/time_stamp webhooks/signature oidc/signature",
+           "CLI/": "cli/command_line", "nlohmann/": "oidc/provider_text", "p11-kit/": "wallet/pkcs11",
            "toml++/": "cli/config_file", "prometheus/": "node/serving/metrics_text",
            "unicode/": "text", "libpq-fe.h": "postgres/connection", "curl/": "http/outside_curl http/http_client",
            "zip.h": "sheets/zip_file", "expat.h": "sheets/xml_reader", "zlib.h": "archive/deflate"}

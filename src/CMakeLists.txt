@@ -48,7 +48,7 @@ jot_module(webhooks           USES base jose chain api store wallet log worker h
                          LINKS OpenSSL::Crypto Threads::Threads)
 jot_module(mail               USES base text contract ledger chain registers api store read_model wallet log worker http
                          LINKS Threads::Threads)
-jot_module(oidc               USES base)
+jot_module(oidc               USES base jose text store http         LINKS OpenSSL::Crypto nlohmann_json::nlohmann_json)
 jot_module(client             USES base jose oisc wire text templates contract ledger chain vouchers lang registers
                               workbench api store wallet log http
                          TESTS_USE testnet)
@@ -68,8 +68,8 @@ jot_module(setup              USES base jose templates ledger chain chain_store 
                               node)
 jot_module(notary             USES base jose text chain api wallet log client LINKS Threads::Threads)
 jot_module(cli                USES base wire text store client LINKS PkgConfig::toml)
-jot_module(launch             USES base wire text ledger chain api store wallet log http mail client node backup setup notary
-                              cli installation LINKS Threads::Threads)
+jot_module(launch             USES base wire text ledger chain api store wallet log http mail oidc client node backup setup
+                              notary cli installation LINKS Threads::Threads)
 jot_module(devnet             USES base jose text templates contract ledger chain lang workbench store wallet log http
                               client tables setup cli launch installation)
 

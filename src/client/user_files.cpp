@@ -110,8 +110,8 @@ base::Json parse_user_json(std::string_view bytes, const std::string& name) {
                     base::code_points(line) + 1, explain_json_mistake(decoded, before.size()))}};
 }
 
-std::optional<std::string> read_answer() {
-    return read_limited_line(std::cin, "The line on stdin", text::kAnswerLimit);
+std::optional<std::string> read_answer(const text::InputLimit& limit) {
+    return read_limited_line(std::cin, "The line on stdin", limit);
 }
 
 std::string read_first_line(const std::string& path) {

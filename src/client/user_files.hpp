@@ -52,7 +52,7 @@ base::Json read_json(const std::string& path, const text::InputLimit& limit);
 base::Json parse_user_json(std::string_view bytes, const std::string& name);
 
 /// Reads a line of stdin, and returns it without blanks at its ends, or nullopt if stdin has ended.
-std::optional<std::string> read_answer();
+std::optional<std::string> read_answer(const text::InputLimit& limit = text::kAnswerLimit);
 
 /// Returns the first line of a file in the data directory, or an empty text if it cannot be read.
 std::string read_first_line(const std::string& path);

@@ -11,19 +11,19 @@ namespace http {
 
 namespace {
 
-constexpr std::size_t kOutsideReplyBytesMax = std::size_t{64} * 1024;
 /// A longer answer is dropped, but it counts only if it ends.
 constexpr std::size_t kOutsideReadBytesMax = std::size_t{16} << 20;
 
 struct ReceivedReply {
-    std::string body;  // its capacity is reserved, so nothing is thrown through libcurl
+    std::size_t bytes_max;
+    std::string body = {};  // its capacity is reserved, so nothing is thrown through libcurl
     std::size_t bytes = 0;
 };
 
 std::size_t append_outside_reply(const char* bytes, std::size_t, std::size_t size, void* reply) {
     auto& received = *static_cast<ReceivedReply*>(reply);
     received.bytes += size;
-    if (received.bytes <= kOutsideReplyBytesMax) received.body.append(bytes, size);
+    if (received.bytes <= received.bytes_max) received.body.append(bytes, size);
     return received.bytes <= kOutsideReadBytesMax ? size : 0;
 }
 
@@ -40,26 +40,41 @@ bool is_readable_on_the_way(const std::string& url) {
            !is_loopback_host(url_part(url, CURLUPART_HOST));
 }
 
-OutsideConnection::OutsideConnection(std::string url)
-    : url_{std::move(url)}, curl_{curl_easy_init(), curl_easy_cleanup} {}
+OutsideConnection::OutsideConnection(std::string url, OutsideLimits limits)
+    : url_{std::move(url)}, limits_{limits}, curl_{curl_easy_init(), curl_easy_cleanup} {}
 
 OutsideConnection::Reply OutsideConnection::post(const HttpBody& body,
                                                  std::vector<std::string> headers,
                                                  const std::stop_token& stop) {
     headers.push_back("Content-Type: " + std::string{body.type});
+    return send(&body, headers, stop);
+}
+
+OutsideConnection::Reply OutsideConnection::get(const std::vector<std::string>& headers,
+                                                const std::stop_token& stop) {
+    return send(nullptr, headers, stop);
+}
+
+OutsideConnection::Reply OutsideConnection::send(const HttpBody* body,
+                                                 const std::vector<std::string>& headers,
+                                                 const std::stop_token& stop) {
     std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)> lines{nullptr, curl_slist_free_all};
     for (const auto& line : headers) lines.reset(curl_slist_append(lines.release(), line.c_str()));
     const OutsideOptions set{curl_.get(), stop};
-    ReceivedReply received;
-    received.body.reserve(kOutsideReplyBytesMax);
+    ReceivedReply received{limits_.reply_bytes};
+    received.body.reserve(limits_.reply_bytes);
     set(CURLOPT_URL, url_.c_str());
     set(CURLOPT_PROTOCOLS_STR, "http,https");
     if (is_loopback_host(url_part(url_, CURLUPART_HOST))) set(CURLOPT_PROXY, "");
-    set(CURLOPT_TIMEOUT, long{kOutsideTimeoutSeconds});
+    set(CURLOPT_TIMEOUT, long{limits_.seconds});
     set(CURLOPT_USERAGENT, "jotchain");  // some firewalls refuse a request without one
     set(CURLOPT_HTTPHEADER, lines.get());
-    set(CURLOPT_POSTFIELDSIZE, std::ssize(body.bytes));
-    set(CURLOPT_POSTFIELDS, body.bytes.data());
+    if (body == nullptr) {
+        set(CURLOPT_HTTPGET, 1L);
+    } else {
+        set(CURLOPT_POSTFIELDSIZE, std::ssize(body->bytes));
+        set(CURLOPT_POSTFIELDS, body->bytes.data());
+    }
     set(CURLOPT_WRITEFUNCTION, &append_outside_reply);
     set(CURLOPT_WRITEDATA, &received);
     const auto result = curl_easy_perform(curl_.get());
@@ -68,7 +83,7 @@ OutsideConnection::Reply OutsideConnection::post(const HttpBody& body,
     if (result != CURLE_OK) throw ConnectionError{describe_outside_error(result)};
     Reply reply;
     reply.body = std::move(received.body);
-    reply.is_cut = received.bytes > kOutsideReplyBytesMax;
+    reply.is_cut = received.bytes > limits_.reply_bytes;
     long status = 0;
     curl_easy_getinfo(curl_.get(), CURLINFO_RESPONSE_CODE, &status);
     reply.status = static_cast<int>(status);

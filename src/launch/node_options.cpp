@@ -270,6 +270,7 @@ void add_node_options(cli::Command& command, NodeOptions& options) {
 
     add_outsider_settings(command, options.outsiders);
     add_mail_settings(command, options.mail);
+    add_sign_on_settings(command, options.sign_on);
 
     command.begin_settings("Log");
     command
@@ -311,6 +312,8 @@ void check_node_options(NodeOptions& options) {
     options.node.vouchers = check_outsider_settings(options.outsiders, options.configuration);
     options.node.mail =
         check_mail_settings(options.mail, options.node.read_model, options.configuration);
+    options.node.sign_on =
+        check_sign_on_settings(options.sign_on, options.common.home, options.configuration);
     if (options.lsd) (*options.lsd ? options.node.lsd : options.node.no_lsd) = true;
 }
 

@@ -9,6 +9,7 @@
 #include "client/wallets/passphrases.hpp"
 #include "launch/mail_settings.hpp"
 #include "launch/outsider_settings.hpp"
+#include "launch/sign_on_settings.hpp"
 #include "ledger/organisations/organisation.hpp"
 #include "node/node.hpp"
 
@@ -28,6 +29,7 @@ struct NodeOptions {
     ledger::Post post = ledger::Post::staff;
     OutsiderSettings outsiders;  // sets `node.vouchers`
     MailOptions mail;            // sets `node.mail`
+    SignOnOptions sign_on;       // sets `node.sign_on`
     cli::SettingSources sources;
     cli::Configuration configuration;  // where the values above come from
 };

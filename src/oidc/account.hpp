@@ -3,8 +3,10 @@
 #pragma once
 #include <cstddef>
 #include <cstdint>
+#include <expected>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "base/json.hpp"
@@ -43,9 +45,14 @@ struct Failure {
     /// A refresh can fail after the provider has replaced its token.  Unless this is empty, the
     /// next attempt needs it in place of the old one.
     std::string refresh_token = {};
+    base::Json claims = {};  // as in Account, if the provider has stated valid ones
 };
 
 template <class Value>
 using Result = base::Result<Value, Failure>;
+
+inline std::unexpected<Failure> fail(Failure::Kind kind, std::string reason) {
+    return std::unexpected{Failure{kind, std::move(reason)}};
+}
 
 }  // namespace oidc

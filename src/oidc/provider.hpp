@@ -12,6 +12,8 @@
 
 namespace oidc {
 
+class Endpoints;
+
 /// One attempt to log in.  Its beginning and its end need the same values.  The caller makes
 /// `state`, `nonce` and `verifier` unguessable, and compares the state that comes back.
 struct Login {
@@ -51,9 +53,8 @@ class Provider {
                             const std::stop_token& stop = {});
 
   private:
-    struct Cache;
     std::shared_ptr<const Settings> settings_;
-    std::unique_ptr<Cache> cache_;
+    std::unique_ptr<Endpoints> endpoints_;
 };
 
 }  // namespace oidc

@@ -28,8 +28,8 @@ struct Settings {
     /// An account needs one of the values of each of these claims.
     std::map<std::string, std::set<std::string>> required_claims;
 
-    bool confirm = false;           // the node has no manager's key, so a person confirms changes
-    std::int64_t hours = 10;        // how long a sign-in lasts if the provider cannot be asked again
+    bool confirm = false;           // the node has no manager's key; a person confirms changes
+    std::int64_t hours = 10;        // of a session in which the provider cannot be asked again
     std::int64_t unused_days = 90;  // after which the node revokes a wallet; 0: never
 };
 
