@@ -48,7 +48,7 @@ jot_module(webhooks           USES base jose chain api store wallet log worker h
                          LINKS OpenSSL::Crypto Threads::Threads)
 jot_module(mail               USES base text contract ledger chain registers api store read_model wallet log worker http
                          LINKS Threads::Threads)
-jot_module(oidc               USES base jose text store http         LINKS OpenSSL::Crypto nlohmann_json::nlohmann_json)
+jot_module(oidc               USES base jose text store http         TESTS_USE api LINKS OpenSSL::Crypto nlohmann_json::nlohmann_json)
 jot_module(client             USES base jose oisc wire text templates contract ledger chain vouchers lang registers
                               workbench api store wallet log http
                          TESTS_USE testnet)

@@ -11,7 +11,7 @@ import urllib.error
 import urllib.parse
 import urllib.request
 import uuid
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from typing import Any
 
 from foreign import npm
@@ -29,7 +29,7 @@ USUAL_SCRIPT: dict[str, Any] = {
     "refreshes_id_token": True,
     "only_in_userinfo": [],  # names of claims
     "ignores_fresh": False,  # it keeps its session despite max_age, and states a login of an hour ago
-    "key": 0,  # another number is another signing key, and the old one is gone
+    "key": 0,  # another number replaces the signing key; so do "ES256", "PS256", …, "exponent 3" and "1024 bits"
     "secret_expired": False,
     "down": [],  # these ENDPOINTS answer with 503
     "silent": [],  # these ENDPOINTS hold their answers back until they leave this list
@@ -50,6 +50,20 @@ class StayAtProvider(urllib.request.HTTPRedirectHandler):
 
 def read_query(url: str) -> dict[str, str]:
     return dict(urllib.parse.parse_qsl(urllib.parse.urlsplit(url).query))
+
+
+def run_sign_on_test(node: Node, visit: Callable[[str], str], *options: object) -> dict[str, Any]:
+    """Runs `jotchain sign-on test`, and pastes what `visit` makes of its address.  Returns the members of all lines of
+    its output, its exit `status`, and its `errors`."""
+    command = [JOTCHAIN, "sign-on", "test", "--json", "--home", str(node.home), *map(str, options)]
+    with subprocess.Popen(command, env=node.env, text=True, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                          stderr=subprocess.PIPE) as process:
+        assert process.stdout
+        result: dict[str, Any] = json.loads(process.stdout.readline() or "{}")
+        output, errors = process.communicate(visit(result["url"]) + "\n" if "url" in result else "", timeout=120)
+    for line in output.splitlines():
+        result |= json.loads(line)
+    return result | {"status": process.returncode, "errors": errors}
 
 
 class OidcProvider:

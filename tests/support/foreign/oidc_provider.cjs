@@ -10,12 +10,16 @@ const PROFILE = ['name', 'preferred_username', 'employee_id', 'oid', 'hd', 'role
 const requests = {};
 let script = {};
 
-function makeKey() {
-  const pair = crypto.generateKeyPairSync('rsa', { modulusLength: 2048 });
-  return { ...pair, kid: crypto.randomUUID() };
+const CURVES = { ES256: 'P-256', ES384: 'P-384', ES512: 'P-521' };
+const UNUSUAL_RSA = { 'exponent 3': { publicExponent: 3 }, '1024 bits': { modulusLength: 1024 } };
+
+function makeKey(name) {
+  const pair = name in CURVES ? crypto.generateKeyPairSync('ec', { namedCurve: CURVES[name] })
+    : crypto.generateKeyPairSync('rsa', { modulusLength: 2048, ...UNUSUAL_RSA[name] });
+  return { ...pair, kid: crypto.randomUUID(), alg: /^[EPR]S\d+$/.test(name) ? name : 'RS256' };
 }
-const keys = { 0: makeKey() };
-const findKey = (name) => (keys[name] ??= makeKey());
+const keys = { 0: makeKey(0) };
+const findKey = (name) => (keys[name] ??= makeKey(name));
 const writeJwk = (key, half) => ({ ...key[half].export({ format: 'jwk' }), kid: key.kid, use: 'sig' });
 const encode = (bytes) => Buffer.from(bytes).toString('base64url');
 const has = (habits) => script.habits === habits;
@@ -52,13 +56,15 @@ function signAgain(token) {
   const payload = JSON.stringify(imitate(JSON.parse(original))).replace(/}$/, `${script.raw_claims}}`);
   if (payload === original && script.key === 0 && !script.forgery) return token;
   const key = findKey(script.key);
-  const alg = ['none', 'HS256'].includes(script.forgery) ? script.forgery : 'RS256';
+  const alg = ['none', 'HS256'].includes(script.forgery) ? script.forgery : key.alg;
   const kid = script.forgery === 'unknown kid' ? crypto.randomUUID() : key.kid;
   const input = `${encode(JSON.stringify({ alg, kid, typ: 'JWT' }))}.${encode(payload)}`;
   if (alg === 'none') return `${input}.`;
   if (alg === 'HS256') return `${input}.${encode(crypto.createHmac('sha256', clientSecret).update(input).digest())}`;
   const signer = script.forgery === 'foreign key' ? findKey('foreign') : key;
-  return `${input}.${encode(crypto.sign('sha256', Buffer.from(input), signer.privateKey))}`;
+  const padding = alg.startsWith('PS') ? crypto.constants.RSA_PKCS1_PSS_PADDING : undefined;
+  const options = { key: signer.privateKey, padding, saltLength: alg.slice(2) / 8, dsaEncoding: 'ieee-p1363' };
+  return `${input}.${encode(crypto.sign(`sha${alg.slice(2)}`, Buffer.from(input), options))}`;
 }
 
 const editors = {
@@ -163,7 +169,9 @@ async function answer(provider, ctx, next) {
     ctx.body = { error: 'invalid_client', error_description: 'AADSTS7000222: The client secret is expired.\r\nTrace ID: 1' };
   } else {
     await next();
-    if (typeof ctx.body === 'object') editors[endpoint](ctx);
+    if (typeof ctx.body !== 'object') return;
+    ctx.body = { ...ctx.body };  // the library keeps some of its answers
+    editors[endpoint](ctx);
   }
 }
 

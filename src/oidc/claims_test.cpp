@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "oidc/claims.hpp"
+
+#include "oidc/oidc_fixture.hpp"
+
+namespace oidc {
+namespace {
+
+using enum Failure::Kind;
+using testing::ElementsAre;
+using testing::IsEmpty;
+
+struct Claims : testing::Test {
+    Settings settings = make_settings();
+
+    [[nodiscard]] Result<Account> read(std::string_view changes) const {
+        return read_account(make_claims(changes), settings);
+    }
+    [[nodiscard]] std::vector<std::string> roles(std::string_view changes) const {
+        return read(changes).value().roles;
+    }
+};
+
+TEST_F(Claims, groups_add_their_roles_to_the_default_ones) {
+    EXPECT_THAT(roles(R"({"groups":["other","Clerks"]})"), IsEmpty());
+    EXPECT_THAT(roles(R"({"groups":null})"), IsEmpty());
+    settings.default_roles = {"member"};
+    EXPECT_THAT(roles(R"({"groups":["audit","clerks",null]})"),
+                ElementsAre("clerk", "member", "reader"));
+    EXPECT_THAT(roles(R"({"groups":"audit"})"), ElementsAre("member", "reader"));
+    EXPECT_THAT(roles(R"({"groups":{"audit":{}}})"), ElementsAre("member", "reader"));
+    for (int number = 0; number < 14; ++number)
+        settings.default_roles.insert("r" + std::to_string(number));
+    EXPECT_THAT(read("{}"), FailsWith(refused, "17 roles"));
+}
+
+TEST_F(Claims, a_path_can_have_names_with_dots) {
+    settings.groups_claim = "resource_access.ledger.example.org.roles";
+    const auto claims =
+        make_claims(R"({"resource_access":{"ledger":1,"ledger.example.org":{"roles":["audit"]}}})");
+    EXPECT_THAT(read_account(keep_used_claims(claims, settings), settings).value().roles,
+                ElementsAre("reader"));
+    EXPECT_EQ(keep_used_claims(claims, settings).members()->size(), 3U);
+    settings.groups_claim = "https://example.org/roles";
+    EXPECT_THAT(roles(R"({"https://example.org/roles":["audit"]})"), ElementsAre("reader"));
+}
+
+TEST_F(Claims, groups_that_were_left_out_are_never_taken_for_none) {
+    settings.default_roles = {"member"};
+    const auto* overage = R"({"groups":null,"_claim_names":{"groups":"src1"},"roles":["audit"]})";
+    EXPECT_THAT(read(overage), FailsWith(refused, "more than 200"));
+    EXPECT_THAT(read(R"({"groups":null,"hasgroups":true})"), FailsWith(refused, "more than 200"));
+    settings.groups_claim = "roles";
+    EXPECT_THAT(roles(overage), ElementsAre("member", "reader"));
+}
+
+TEST_F(Claims, each_required_claim_needs_one_of_its_values) {
+    settings.required_claims = {{"hd", {"a.org", "b.org"}}, {"email_verified", {"true"}}};
+    EXPECT_TRUE(read(R"({"hd":"b.org","email_verified":true})"));
+    EXPECT_THAT(read(R"({"hd":"c.org","email_verified":true})"), FailsWith(refused, "\"hd\""));
+    EXPECT_THAT(read(R"({"email_verified":true})"), FailsWith(refused, "\"hd\""));
+    EXPECT_THAT(read(R"({"hd":"a.org","email_verified":false})"), FailsWith(refused, "verified"));
+}
+
+TEST_F(Claims, an_id_keeps_each_digit_and_is_never_repaired) {
+    settings.id_claim = "uid";
+    EXPECT_EQ(read(R"({"uid":108123456789012345678})").value().id, "108123456789012345678");
+    EXPECT_EQ(read(R"({"uid":[42]})").value().id, "42");
+    for (const auto& value : std::vector<std::string>{"null", "true", R"("a\nb")", "[1,2]", "{}",
+                                                      '"' + std::string(256, 'a') + '"'})
+        EXPECT_THAT(read(R"({"uid":)" + value + '}'), FailsWith(refused, "account's id")) << value;
+}
+
+TEST_F(Claims, any_text_becomes_a_valid_name_and_no_other_claim_replaces_it) {
+    const auto name = [&](const std::string& value) {
+        return read(R"({"name":")" + value + "\"}").value().name;
+    };
+    EXPECT_EQ(name(R"( Jürgen\u0000\n \u202eMüller\u00a0)"), "Jürgen Müller");
+    EXPECT_EQ(name(std::string(63, 'a') + "😀b"), std::string(63, 'a') + "😀");
+    EXPECT_EQ(name(std::string(63, 'a') + " b"), std::string(63, 'a'));
+    EXPECT_THAT(read(R"({"name":"\u200b\t"})"), FailsWith(refused, "names its wallet"));
+    settings.name_claim = "employee_id";
+    EXPECT_EQ(read(R"({"employee_id":4711})").value().name, "4711");
+    EXPECT_THAT(read("{}"), FailsWith(refused, "\"employee_id\""));
+}
+
+}  // namespace
+}  // namespace oidc
