@@ -112,7 +112,7 @@ std::vector<Case> small_cases() {
     for (const Port port : {ADD, SUB, MUL, DIV, MOD, LT, EQ, AND, OR, XOR, SHL, SHR})
         add(port, {{7, X}, {5, Y}}, always({{Y, port}}));
     for (const Port port : {X, Y, PTR}) add(port, {}, always({{R, port}}));
-    for (const Port port : {R, ARGS, CALLER, ORGANISATION, HEIGHT, TIME, NEW, LIST})
+    for (const Port port : {R, ARGS, CALLER, ORGANISATION, HELD, HEIGHT, TIME, NEW, LIST})
         add(port, {}, always({{port, Y}}));
     add(MEM, {{2, PTR}}, always({{MEM, X}}));
     add(STK, {}, always({{R, STK}, {STK, X}}));

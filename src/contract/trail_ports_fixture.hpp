@@ -30,6 +30,7 @@ inline PortCases trail_port_cases() {
         {"a suspended organisation", Moves{{"beta", HASORG}} + kEmitNumber, "0"},
         {"an unknown organisation", Moves{{"gamma", HASORG}} + kEmitNumber, "0"},
         {"an organisation without an id", Moves{{"", HASORG}} + kEmitNumber, "0"},
+        {"a key that no node holds", Moves{{HELD, MKINT}} + kEmitResult, "0"},
     };
     for (const auto& [text, seconds] :
          {std::pair<const char*, std::int64_t>{"1970-01-01T00:00:00Z", 0},
@@ -58,6 +59,7 @@ inline PortCases trail_port_traps() {
         {"erasing 257 members", erase_at("notes", erasure_of(257, 1)), "1 to 256"},
         {"erasing a name of 65 bytes", erase_at("notes", erasure_of(1, 65)), "64 bytes"},
         {"a number as an organisation", {{Json{5}, HASORG}}, "not a string"},
+        {"writing HELD", {{1, HELD}}, "cannot be written"},
         {"the seconds of a number", {{Json{5}, INSTANT}}, "not a string"},
         {"a second before the year 1", {{std::int64_t{-62'135'596'801}, MKINSTANT}}, "1 to 9999"},
         {"a second after the year 9999", {{std::int64_t{253'402'300'800}, MKINSTANT}}, "1 to 9999"},

@@ -273,7 +273,10 @@ base::RuleResult<void> set_key(const Json& arguments, const TxContext& context, 
                 Json::object({{"jwk", jose::to_jwk(wallet->key)}, {"wallet", id}}));
     changes.put({"keys", key}, Json::object({{"wallet", id}}));
     set_wallet_member(wallet->id, "jwk", jose::to_jwk(registration->key), changes);
-    if (wallet->is_held()) set_wallet_member(wallet->id, "held", {}, changes);
+    if (wallet->is_held()) {
+        set_wallet_member(wallet->id, "held", {}, changes);
+        set_wallet_member(wallet->id, "held_until", context.height.value, changes);
+    }
     return {};
 }
 

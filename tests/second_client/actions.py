@@ -75,14 +75,20 @@ def update_role_records(context, wallet_id, roles):
         context.now.set("roles", role, {"wallets": after})
 
 
-def open_registration(context, text, subject):
-    """Checks a wallet token. Returns the name and the key."""
+def read_registration(context, text):
+    """Checks a wallet token, except its `sub`. Returns the payload and the key."""
     require(isinstance(text, str), "5.03", "/token")
     token, key = open_wallet_token(text, context.params["key_bits_max"])
     payload = token.payload
     require(payload["iat"] <= context.iat <= payload["exp"]
             and payload["exp"] - payload["iat"] <= REGISTRATION_SECONDS_MAX, "5.07")
     require(payload["aud"] == context.network if "aud" in payload else context.height == 2, "5.08")
+    return payload, key
+
+
+def open_registration(context, text, subject):
+    """Checks a wallet token. Returns the name and the key."""
+    payload, key = read_registration(context, text)
     require(payload.get("sub") == subject if subject else "sub" not in payload, "5.23")
     return payload["name"], key
 
@@ -146,7 +152,10 @@ def set_key(context, action):
     old = key_of_modulus(wallet["jwk"]["n"])
     context.now.set("keys", old.kid, {"jwk": old.jwk, "wallet": action["wallet"]})
     context.now.set("keys", key.kid, {"wallet": action["wallet"]})
-    context.now.set("wallets", action["wallet"], {**wallet, "jwk": key.jwk})
+    wallet = {**wallet, "jwk": key.jwk}
+    if wallet.pop("held", False):
+        wallet["held_until"] = context.height
+    context.now.set("wallets", action["wallet"], wallet)
 
 
 def open_signed_token(context, text, typ):

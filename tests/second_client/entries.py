@@ -39,7 +39,7 @@ def apply_transaction(token, context):
     before, events = context.now.copy(), []
     caller = {"caller": sender, "roles": wallet["roles"], "height": context.height,
               "time": context.iat, "record_bytes_max": context.params["record_bytes_max"],
-              "organisation": wallet.get("organisation", "")}
+              "organisation": wallet.get("organisation", ""), "held": "held" in wallet}
     context.begin_transaction(token, sender)
     for index, (action, function) in enumerate(zip(actions, functions)):
         before_action = context.now.copy()

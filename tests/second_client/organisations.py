@@ -1,6 +1,6 @@
 """SPEC section 5, Organisations."""
 from actions import (ROLES_MAX, Action, Context, add_wallet, check_arguments, find_wallet,
-                     open_registration, update_role_records)
+                     open_registration, read_registration, update_role_records)
 from authority import NETWORK_ROLES, Record, find_organisation, is_manager, is_staff, read_wallet
 from encoding import is_integer, require
 from finality import sort_ids
@@ -42,15 +42,21 @@ class Organisation:
 
     def find_signer(self, text: object, post: str) -> str:
         """Steps 1 to 3 of enlisting."""
-        label, key = open_registration(self.context, text, f"{post}.{self.name}")
-        if not self.state.has("keys", key.kid):
-            add_wallet(self.context, label, key, [])
+        payload, key = read_registration(self.context, text)
+        is_held = post == "organisation" and self.context.version >= 3 and payload.get("sub") == f"held.{self.name}"
+        require(is_held or payload.get("sub") == f"{post}.{self.name}", "5.23")
+        is_new = not self.state.has("keys", key.kid)
+        if is_new:
+            add_wallet(self.context, payload["name"], key, [])
         owner = self.state.get("keys", key.kid)
         require("jwk" not in owner, "5.06")
         wallet_id: str = owner["wallet"]
         wallet = read_wallet(self.state, wallet_id)
         require(wallet.get("organisation", self.name) == self.name, "5.29")
         require("revoked" not in wallet, "5.14")
+        if is_held:
+            require(is_new, "5.06")
+            update_wallet(self.context, wallet_id, held=True)
         return wallet_id
 
     def join(self, wallet_id: str, kept_roles: list[str]) -> bool:

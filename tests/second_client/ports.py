@@ -74,7 +74,8 @@ class Call:
                 self.ports[address] = (None, self.trigger(effect))
         if image.ports >= 3:
             self.ports |= {-61: (None, self.erase), -62: (None, self.trigger(self.instant)),
-                           -63: (None, self.trigger(self.mkinstant)), -64: (None, self.trigger(self.hasorg))}
+                           -63: (None, self.trigger(self.mkinstant)), -64: (None, self.trigger(self.hasorg)),
+                           -65: (lambda: int(context["held"]), None)}
 
     # handles
 

@@ -97,7 +97,7 @@ def check_call(vector, folder):
     require(mismatch(function["params"], arguments) is None, "5.03")
     context = {"caller": vector["caller"], "roles": roles, "height": vector["height"],
                "time": vector["time"], "record_bytes_max": RECORD_BYTES_MAX,
-               "organisation": vector.get("organisation", "")}
+               "organisation": vector.get("organisation", ""), "held": False}
     result = call(function, image_of_text(function["image"]), vector["action"], context, records,
                    min(function["gas_max"], vector["gas"]), find_access(records, function))
     if result.status:

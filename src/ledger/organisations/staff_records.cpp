@@ -38,7 +38,8 @@ base::RuleResult<Wallet> register_applicant(const Json& token, const Organisatio
                            may_be_held ? held_subject(organisation.id) : "");
     if (!registration) return registration.error();
     const auto& key = registration->key;
-    if (!changes.get({"keys", base::text(key.id())}))
+    const bool is_new = !changes.get({"keys", base::text(key.id())});
+    if (is_new)
         if (const auto added = add_wallet(changes, key, registration->name, {}); !added)
             return added.error();
     auto wallet = find_wallet_by_key(changes, key.id());
@@ -48,7 +49,11 @@ base::RuleResult<Wallet> register_applicant(const Json& token, const Organisatio
     if (wallet->revoked)
         return Refusal{Fault::no_such_wallet,
                        "revoked in block " + std::to_string(*wallet->revoked)};
-    if (registration->has_other_subject) set_wallet_member(wallet->id, "held", true, changes);
+    if (registration->has_other_subject) {
+        // Otherwise its owner could disown what the wallet has signed before.
+        if (!is_new) return Refusal{Fault::key_used, "only a new key can be held"};
+        set_wallet_member(wallet->id, "held", true, changes);
+    }
     return std::move(*wallet);
 }
 

@@ -104,6 +104,7 @@ void add_list_ports(VectorFiles& out) {
                 {{1, X}, {1, Y}, {1, row.port}}, "trap");
     add("handle n + 3", 3, {{"t", X}, {4, EMIT}}, "\"alpha\"");
     add("makes dates endlessly", 2, {{7, MKDATE}, {0, JMP}}, "trap");
+    add("reads HELD", 2, {{HELD, X}}, "trap");
     add("writes ORGANISATION", 2, {{1, ORGANISATION}}, "trap");
 }
 

@@ -114,7 +114,8 @@ int write_or_check(const std::vector<std::string>& arguments) {
                       add_staff_actions,
                       add_version_differences,
                       add_trails,
-                      add_safeguards})
+                      add_safeguards,
+                      add_held_keys})
         add(out);
     check_rules(out);
     for (const auto& error : out.errors()) std::cerr << error << '\n';

@@ -103,6 +103,7 @@ void add_staff_actions(VectorFiles& out);
 void add_version_differences(VectorFiles& out);
 void add_trails(VectorFiles& out);
 void add_safeguards(VectorFiles& out);
+void add_held_keys(VectorFiles& out);
 void add_forks(VectorFiles& out);
 void add_proofs(VectorFiles& out);
 void add_disclosures(VectorFiles& out);
