@@ -110,9 +110,11 @@ bool are_adjacent(const Token& first, const Token& second);
 /// Returns the tokens as source text on one line.
 std::string spell(std::span<const Token> tokens);
 
-// In parser.cpp.  These parse `by ROLE, …` and `for any owner`, which can be absent.
+// In parser.cpp.  These parse `by ROLE, …`, `for any owner` and `with own key`, which can be
+// absent.
 std::vector<std::string> parse_roles(Cursor& cursor);
 bool parse_any_owner(Cursor& cursor);
+bool parse_own_key(Cursor& cursor);
 
 // In parse_type.cpp:
 inline constexpr const char* kPrivateHint =

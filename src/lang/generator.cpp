@@ -61,6 +61,7 @@ class Generator {
         builder_.set_line(function.position.line);
         builder_.place(code_.entry(function));
         code_.begin_function(function);
+        if (function.needs_own_key) owners_.require_own_key();
         if (function.is_action) load_arguments(function);
         // The values of a caller without an organisation would not be restricted.
         if (function.is_action && function.takes_own_values()) owners_.require_staff();

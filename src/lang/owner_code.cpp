@@ -32,6 +32,14 @@ void OwnerCode::require_staff() {
     builder_.place(is_staff);
 }
 
+void OwnerCode::require_own_key() {
+    const auto is_own = builder_.new_label();
+    builder_.append(cell(result_), cell(result_));
+    builder_.append(Builder::port(Port::HELD), cell(result_), is_own);
+    fail(std::string{kOwnKeyNeeded.pattern});
+    builder_.place(is_own);
+}
+
 void OwnerCode::check_recipient(const Operand& organisation) {
     if (generation_ < 3) return;
     const auto is_unknown = builder_.new_label();

@@ -19,6 +19,8 @@ class OwnerCode {
 
     /// Refuses the call unless the caller belongs to an organisation.
     void require_staff();
+    /// Refuses the call if a node holds the key of the caller.
+    void require_own_key();
     /// From generation 3 on, refuses the call unless this organisation can get a record.
     void check_recipient(const Operand& organisation);
     /// Refuses the call if the record exists and the action may not change it for this caller.

@@ -57,6 +57,9 @@ void parse_call(Cursor& cursor, Step& step) {
         do step.roles.push_back(cursor.expect_name("a role").text);
         while (cursor.accept(","));
     }
+    step.is_key_held = cursor.accept("with");
+    if (step.is_key_held)
+        for (const char* word : {"held", "key"}) cursor.expect(word, "write `with held key`");
     if (cursor.accept("fails")) step.refusal = cursor.expect_string("the error message");
 }
 

@@ -155,6 +155,9 @@ class Parser {
         } else {
             function.for_any_owner = parse_any_owner(cursor_);
         }
+        function.needs_own_key = parse_own_key(cursor_);
+        if (function.needs_own_key && !(function.is_action && cursor_.is_contract()))
+            cursor_.fail(name.position, "only an action of a contract can demand an own key");
         if (cursor_.accept("gas")) function.gas = cursor_.expect_integer("the gas limit");
         function.body = parse_block();
         file_.functions.push_back(std::move(function));
@@ -303,6 +306,12 @@ std::vector<std::string> parse_roles(Cursor& cursor) {
 bool parse_any_owner(Cursor& cursor) {
     if (!cursor.accept("for")) return false;
     for (const char* word : {"any", "owner"}) cursor.expect(word, "write `for any owner`");
+    return true;
+}
+
+bool parse_own_key(Cursor& cursor) {
+    if (!cursor.peek_is("own", 1) || !cursor.accept("with")) return false;
+    for (const char* word : {"own", "key"}) cursor.expect(word, "write `with own key`");
     return true;
 }
 

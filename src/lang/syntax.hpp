@@ -208,6 +208,7 @@ struct Function {
     bool for_any_owner = false;       // the action may change the records of all organisations
     /// `for owner, buyer`: it changes the records that name the caller's organisation in these.
     std::vector<Token> parties = {};
+    bool needs_own_key = false;  // the action refuses a caller whose key a node holds
     std::vector<Statement> body;
     /// Of generated code: the collection for which it was made.
     std::string generated_for = {};
@@ -261,6 +262,7 @@ struct Right {
     std::optional<Condition> condition = {};
     bool needs_reason = false;
     std::string sign_off = {};  // its name, for `sign` and `unsign`
+    bool needs_own_key = false;
 };
 
 /// `sign NAME "MEANING" by ROLE, not author, locks;`.  It also declares two rights and a member.
@@ -356,7 +358,7 @@ struct Constant {
 struct Step {
     enum class Kind {
         given,   // given parts[0] = parts[1];
-        call,    // parts[0] by "caller" of "organisation" as roles fails "refusal";
+        call,    // parts[0] by "caller" of "organisation" as roles … fails "refusal";
         expect,  // expect parts[0];
         event,   // expect event parts[0] [, parts[1]];
         at,      // at parts[0];
@@ -372,6 +374,7 @@ struct Step {
     std::optional<std::string> refusal;  // the message with which the call must fail
     std::string name = {};
     std::vector<Step> body = {};
+    bool is_key_held = false;  // of the caller
 };
 
 struct Test {

@@ -48,6 +48,11 @@ std::vector<std::string> ActionDescription::singulars() const {
     return std::move(record.labels);
 }
 
+bool ActionDescription::needs_own_key() const {
+    return loose::part_or_null(*contract_, {"description", "actions", action_, "own_key"}) ==
+           Json{true};
+}
+
 void ActionDescription::add_labels(const std::string& subject, FieldDescription& field) const {
     const auto prefix = subject + '=';
     for (auto& label : list_labels(*contract_, subject)) {

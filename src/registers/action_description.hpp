@@ -47,6 +47,8 @@ class ActionDescription {
     [[nodiscard]] std::vector<std::string> singulars() const;
     /// Returns true if the action creates or updates the record in kRecordArgument.
     [[nodiscard]] bool takes_record() const { return verb_ == "create" || verb_ == "update"; }
+    /// Returns true if it refuses a caller whose key a node holds.
+    [[nodiscard]] bool needs_own_key() const;
 
     [[nodiscard]] FieldDescription describe_field(const std::string& path) const;
     /// Returns what the contract says about `collection()`, for CollectionDescription, or null.

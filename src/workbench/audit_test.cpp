@@ -324,7 +324,8 @@ TEST(AuditDeclarations, name_the_switch_in_an_older_network) {
           "collection l { key id: int; n = id + 1; create; }", "collection l { at: time; }",
           "collection l { by: wallet; }", "collection l { a?: int replaced by b; b?: int; }",
           R"(action b() { emit("t", now); })", R"(action b() { emit("t", today + 1 month); })",
-          R"(collection l { n: int; } view "V" attention = l;)",
+          R"(collection l { n: int; } view "V" attention = l;)", "action b() with own key {}",
+          "collection l { key id: int; create with own key; }",
           R"(collection l { n: int; } view "V" = l group n;)",
           R"(collection l { n: int; } view "V" = l show n;)"}) {
         EXPECT_EQ(find_audit_error(source), "none");

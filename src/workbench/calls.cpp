@@ -115,6 +115,7 @@ CallReport call(const contract::Function& function, const Json& action, const Ca
     contract::Call context{&action,      caller.id,  caller.roles,
                            block.height, block.time, function.gas_max};
     context.organisation = caller.organisation;
+    context.is_key_held = caller.is_key_held;
     report.result = interpreter ? contract::call(function, context, before, interpreter)
                                 : contract::call(function, context, before);
     switch (report.result.status) {

@@ -41,6 +41,7 @@ struct Caller {
     base::WalletId id;
     std::vector<std::string> roles;  // sorted
     std::string organisation = {};
+    bool is_key_held = false;
 };
 
 /// Returns the id of the wallet with this name in tests: the SHA-256 hash of the name.

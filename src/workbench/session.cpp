@@ -55,7 +55,7 @@ Functions make_functions(const lang::Contract& contract) {
 
 MadeCall Session::call(const Invocation& invocation) {
     const Caller caller{test_wallet_id(invocation.wallet), invocation.roles,
-                        invocation.organisation};
+                        invocation.organisation, invocation.is_key_held};
     MadeCall made{{}, caller, block, records, {}};
     std::ranges::sort(made.caller.roles);
     auto action = invocation.arguments;

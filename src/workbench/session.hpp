@@ -30,6 +30,7 @@ struct Invocation {
     std::string wallet;    // its name
     std::string organisation;
     std::vector<std::string> roles;
+    bool is_key_held = false;
 };
 
 /// A call that was made, with all that is needed to repeat it.

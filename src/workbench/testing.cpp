@@ -138,8 +138,8 @@ class Run {
                 arguments.emplace_back(name, evaluator_.evaluate(part));
         }
         const auto json = Value::of_parts(Value::Kind::record, std::move(arguments)).to_json(type);
-        const auto made =
-            session_.call({action.name, json, step.caller, step.organisation, step.roles});
+        const auto made = session_.call(
+            {action.name, json, step.caller, step.organisation, step.roles, step.is_key_held});
         if (!made.action.is_null()) result_.calls.push_back(made);
         events_ = made.report.result.events;
         check_refusal(step, action, made.report);

@@ -207,6 +207,7 @@ void check_generation(const File& file, std::vector<Diagnostic>& diagnostics) {
         for (const auto& parameter : function.parameters)
             if (parameter.optional) refuse(parameter.position, parameter.name + '?');
         for (const Token& party : function.parties) refuse(party.position, "for " + party.text);
+        if (function.needs_own_key) refuse(function.position, "with own key");
     }
     for (const auto& view : file.views) {
         if (view.needs_attention) refuse(view.position, "attention");
@@ -222,9 +223,11 @@ void check_generation(const File& file, std::vector<Diagnostic>& diagnostics) {
             if (member.number_pattern) refuse(member.position, "number");
             if (!member.successor.empty()) refuse(member.position, "replaced by");
         }
-        for (const auto& right : declared.rights)
+        for (const auto& right : declared.rights) {
             if (right.needs_reason)
                 refuse(right.position, right.sign_off.empty() ? "with reason" : "sign");
+            if (right.needs_own_key) refuse(right.position, "with own key");
+        }
     }
 }
 

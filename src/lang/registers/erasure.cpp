@@ -114,6 +114,7 @@ std::optional<Right> derive_erase_right(const Collection& collection, const File
     if (model == nullptr) return Right{rights.front().position, "erase"};
     Right erase{model->position, "erase", model->roles, model->for_any_owner};
     erase.needs_reason = model->needs_reason;
+    erase.needs_own_key = model->needs_own_key;
     if (file.generation >= 2 && model->condition)
         erase.condition = keep_terms_about_caller(*model->condition, file);
     return erase;

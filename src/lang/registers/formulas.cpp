@@ -296,6 +296,7 @@ std::optional<Right> derive_recompute_right(const Collection& collection, const 
     const Right* model = has_formulas(collection) ? find_recompute_model(collection) : nullptr;
     if (model == nullptr || model->verb == "recompute") return std::nullopt;
     Right right{model->position, "recompute", model->roles, model->for_any_owner};
+    right.needs_own_key = model->needs_own_key;
     if (model->condition) right.condition = keep_terms_about_caller(*model->condition, file);
     return right;
 }

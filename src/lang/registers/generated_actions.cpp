@@ -85,10 +85,11 @@ class ActionWriter {
             parameters += ", " + write_reason_parameter(right, collection_);
         auto head = fmt::format("action {}({})", name_action(right, collection_), parameters);
         if (!right.roles.empty()) head += fmt::format(" by {}", fmt::join(right.roles, ", "));
+        if (right.for_any_owner) head += " for any owner";
+        if (right.needs_own_key) head += " with own key";
         // No `check` may prevent an erasure, and it changes nothing that is counted.
-        out_.open_function(fmt::format("{}{} gas {}", head,
-                                       right.for_any_owner ? " for any owner" : "", kGeneratedGas),
-                           collection_.name, right.verb == "erase");
+        out_.open_function(fmt::format("{} gas {}", head, kGeneratedGas), collection_.name,
+                           right.verb == "erase");
         if (const auto* number = find_number(collection_); number && right.verb == "create")
             out_.add(fmt::format("if (!exists(record.{0})) {{ record.{0} = {1}(); }}", number->name,
                                  name_numberer(collection_, file_)));

@@ -200,6 +200,7 @@ class CollectionParser {
                 right.roles.push_back(cursor_.expect_name("a role").text);
             }
             if (parse_any_owner(cursor_)) right.for_any_owner = true;
+            if (parse_own_key(cursor_)) right.needs_own_key = true;
         } while (cursor_.accept(","));
         if (right.roles.empty()) cursor_.fail(sign_off.position, "a sign-off needs a role", kHint);
         sign_off.roles = right.roles;
@@ -283,8 +284,11 @@ class CollectionParser {
         } while (cursor_.accept(","));
         right.roles = parse_roles(cursor_);
         right.for_any_owner = parse_any_owner(cursor_);
+        right.needs_own_key = parse_own_key(cursor_);
         const bool needs_reason = cursor_.accept("with");
-        if (needs_reason) cursor_.expect("reason", "write `update by clerk with reason;`");
+        if (needs_reason)
+            cursor_.expect("reason", "write `update by clerk with reason;`, or `with own key`");
+        if (parse_own_key(cursor_)) right.needs_own_key = true;
         if (needs_reason && verbs == std::vector<std::string>{"create"})
             cursor_.fail(right.position, "`create` takes no reason", "remove `with reason`");
         if (cursor_.accept("if")) right.condition = parse_condition();

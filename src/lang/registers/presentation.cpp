@@ -232,6 +232,7 @@ Json describe_actions(const File& file, const TypeTable& types) {
             parameters.push_back({position, name, type, optional});
         auto entry = Json::object({{"order", list_member_paths(parameters, types)}});
         if (action.for_any_owner) entry.set("any_owner", true);
+        if (action.needs_own_key) entry.set("own_key", true);
         Json::Array parties;
         for (const Token& party : action.parties) parties.emplace_back(party.text);
         if (!parties.empty()) entry.set("for", std::move(parties));
@@ -245,6 +246,7 @@ Json describe_actions(const File& file, const TypeTable& types) {
             auto entry = Json::object({{"collection", collection.name}, {"verb", right.verb}});
             if (right.condition) entry.set("condition", spell(right.condition->tokens));
             if (right.for_any_owner) entry.set("any_owner", true);
+            if (right.needs_own_key) entry.set("own_key", true);
             if (!right.sign_off.empty()) entry.set("sign", right.sign_off);
             if (takes_reason(right, collection, file))
                 entry.set("reason", right.needs_reason ? "required" : "optional");

@@ -13,10 +13,11 @@ namespace {
 
 /// The first form that matches counts, so the more special ones come first.
 constexpr RefusalForm kRefusalForms[] = {
-    kRecordForeign,       kRecordChanged,     kRecordReferredTo, kReferenceMissing, kValueUsed,
-    kOrganisationUnknown, kWalletUnknown,     kReaderMissing,    kReadersChanged,   kMemberReplaced,
-    kRecordInvalid,       kRecordExists,      kRecordMissing,    kRecordLocked,     kSignerIsAuthor,
-    kNumberRefused,       kRecordNotAddressed};
+    kRecordForeign,      kRecordChanged,       kRecordReferredTo, kReferenceMissing,
+    kValueUsed,          kOrganisationUnknown, kWalletUnknown,    kReaderMissing,
+    kReadersChanged,     kMemberReplaced,      kRecordInvalid,    kRecordExists,
+    kRecordMissing,      kRecordLocked,        kSignerIsAuthor,   kNumberRefused,
+    kRecordNotAddressed, kOwnKeyNeeded};
 
 /// A key can contain any text, so the names around it must be well-formed.
 std::size_t find_longest_value(std::string_view placeholder, std::string_view text) {

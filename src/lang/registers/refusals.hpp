@@ -27,6 +27,9 @@ inline constexpr RefusalForm kRecordLocked{
     "record_locked", "this {noun} is locked until its sign-off {sign} is withdrawn"};
 inline constexpr RefusalForm kSignerIsAuthor{"signer_is_author",
                                              "an author of this {noun} cannot sign it"};
+inline constexpr RefusalForm kOwnKeyNeeded{
+    "own_key", "this needs your own key, but a node signs for you; take your wallet over, or ask "
+               "a colleague who has an own key"};
 inline constexpr RefusalForm kRecordChanged{"record_changed",
                                             "{record} has changed since revision {revision}"};
 inline constexpr RefusalForm kRecordReferredTo{

@@ -337,6 +337,9 @@ void describe_conditions(const std::string& action, const Json& before, const Js
     if (const bool needs_reason = loose::text_or_empty(after, "reason") == "required";
         needs_reason != (loose::text_or_empty(before, "reason") == "required"))
         say(needs_reason ? "needs a reason." : "no longer needs a reason.");
+    if (const bool needs_own_key = after.find("own_key") != nullptr;
+        needs_own_key != (before.find("own_key") != nullptr))
+        say(needs_own_key ? "needs an own key." : "no longer needs an own key.");
     if (const bool is_for_any = after.find("any_owner") != nullptr;
         is_for_any != (before.find("any_owner") != nullptr))
         say(is_for_any ? "can change the records of all organisations."

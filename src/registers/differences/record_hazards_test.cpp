@@ -337,6 +337,15 @@ TEST(RecordHazards, any_json_can_be_a_description) {
         }
 }
 
+TEST(ContractDifference, says_when_an_action_begins_or_ceases_to_need_an_own_key) {
+    Versions versions;
+    versions.add("collection items { key id: int; create with own key; delete; }");
+    EXPECT_THAT(versions.compare("collection items { key id: int; create; delete with own key; }")
+                    .sentences,
+                testing::IsSupersetOf({"The action create_item no longer needs an own key.",
+                                       "The action delete_item needs an own key."}));
+}
+
 TEST(ContractDifference, says_what_happens_to_history_reasons_and_sign_offs) {
     const auto write = [](const char* option, const char* items) {
         return fmt::format("collection items {} {{ key id: int; create; {} }}", option, items);

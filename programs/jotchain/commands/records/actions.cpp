@@ -27,9 +27,10 @@ struct ActionsOptions {
     std::string name;  // empty: all
 };
 
-std::string describe_action_roles(const Json& function) {
+std::string describe_callers(const Json& function, const ArgumentFields& fields) {
     const auto roles = texts_of(function, "roles");
-    return roles.empty() ? "any wallet" : fmt::format("{}", fmt::join(roles, " or "));
+    return (roles.empty() ? "any wallet" : fmt::format("{}", fmt::join(roles, " or "))) +
+           (fields.description().needs_own_key() ? " with an own key" : "");
 }
 
 void list_actions(const std::string& url, bool json) {
@@ -45,7 +46,7 @@ void list_actions(const std::string& url, bool json) {
         const auto name = text_of(function, "name");
         const auto fields = tables::require_only_key(
             {name, member_of(function, "params"), {contracts[owner], name}});
-        print(fields.action() + ", for " + describe_action_roles(function));
+        print(fields.action() + ", for " + describe_callers(function, fields));
         std::string line = " ";
         for (const auto& field : fields.fields())
             line += field.is_required ? ' ' + field.short_path() : " [" + field.short_path() + ']';
@@ -95,7 +96,7 @@ void show_action(const std::string& url, const ActionsOptions& options) {
     const auto function = get(url, "/v1/functions/" + options.name);
     if (options.common.json) return print_json(function);
     print(fmt::format("{}, version {}, for {}", options.name, number_of(function, "version"),
-                      describe_action_roles(function)));
+                      describe_callers(function, fields)));
     if (function.find("description")) print(text_of(function, "description"));
     print_action_fields(fields);
     if (contract::has_readers_argument(fields.schema().document()))
