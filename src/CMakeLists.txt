@@ -66,7 +66,7 @@ jot_module(certificates       USES base jose text archive contract registers lan
                          TESTS_USE chain testnet LINKS jot_built_in)
 jot_module(setup              USES base jose templates ledger chain chain_store lang api store miner wallet http client
                               node)
-jot_module(notary             USES base jose text chain api wallet log client LINKS Threads::Threads)
+jot_module(notary             USES base jose text ledger chain api wallet log client LINKS Threads::Threads)
 jot_module(cli                USES base wire text store client LINKS PkgConfig::toml)
 jot_module(launch             USES base wire text ledger chain api store wallet log http mail oidc client node backup setup
                               notary cli installation LINKS Threads::Threads)

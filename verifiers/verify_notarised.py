@@ -18,7 +18,9 @@ def verify_file(content: bytes, proof: Json, trusted: str) -> str:
     leaf = f"{batch['wallet']}:{proof['files'][0]['salt']}:{sha256(content).hex()}"
     check_item(leaf.encode(), proof["index"], proof["count"], proof["path"], batch["root"],
                "the file is not in this proof")
-    return f"recorded at {batch['time']} by {records['wallets', batch['wallet']]['name']}"
+    wallet = records["wallets", batch["wallet"]]
+    was_held = "held" in wallet or batch.get("block", 0) <= wallet.get("held_until", -1)
+    return f"recorded at {batch['time']} by {wallet['name']}" + " (signed by the organisation's node)" * was_held
 
 
 def main() -> None:

@@ -154,16 +154,18 @@ def current_form(record: Any, description: Json) -> Any:
     return typed(description, dict, "defaults") | kept
 
 
-def advance_sign_offs(signed: set[str], old: Any, body: Json, description: Json) -> set[str]:
+def advance_sign_offs(signed: Json, old: Any, body: Json, description: Json) -> Json:
+    """`signed` and the result have the body that has given each sign-off, by its name."""
     before, after = current_form(old, description), current_form(body["value"], description)
     if not isinstance(before, dict) or not isinstance(after, dict):
-        return set()
+        return {}
     signs = set(texts([typed(sign, dict).get("name") for sign in typed(description, list, "signs")]))
     changed = {name for name in before | after
                if name not in before or name not in after or canonical(before[name]) != canonical(after[name])}
     if changed - signs - {"revision", "owner", *texts(description, "initial")}:
-        return set()
-    return signed - changed | {name for name in changed & signs if typed(after, str, name, "by") == body["wallet"]}
+        return {}
+    return ({name: signed[name] for name in signed.keys() - changed} |
+            {name: body for name in changed & signs if typed(after, str, name, "by") == body["wallet"]})
 
 
 def add_up(member: str, schema: Any, records: list[Any]) -> Json | None:
@@ -195,6 +197,11 @@ class Replay:
         self.authors: set[str] = set()
         self.shown_files: set[tuple[str, int]] = set()
         self.listed_files: set[tuple[str, int]] = set()  # Those of the rows and of the changes.
+        self.wallets = {label["key"]: typed(body, dict, "value") for label, body, _ in read_entries(file, "wallets")}
+
+    def was_key_held(self, body: Json) -> bool:
+        record = self.wallets.get(body["wallet"], {})
+        return record.get("held") is True or bool(body["height"] <= record.get("held_until", -1))
 
     def is_other(self, owner: str, description: Json) -> bool:
         return description.get("owned") is True and owner not in ("", self.scope.get("owner", owner))
@@ -211,9 +218,9 @@ class Replay:
                 yield label, body, disclosed
 
     def report(self, name: str, description: Json) -> Json:
-        rows: dict[str, tuple[Any, Json, set[str]]] = {}  # The record, its disclosed values and its sign-offs.
-        no_row: tuple[Any, Json, set[str]] = None, {}, set()
-        changes = undisclosed = 0
+        rows: dict[str, tuple[Any, Json, Json]] = {}  # The record, its disclosed values and its sign-offs.
+        no_row: tuple[Any, Json, Json] = None, {}, {}
+        changes = held_changes = undisclosed = 0
         for label, body, disclosed in self.read_shown(name, description):
             old, known, signed = no_row if "erasure" in label else rows.pop(body["key"], no_row)
             value = reveal(body.get("value"), known | disclosed)
@@ -223,6 +230,7 @@ class Replay:
                 rows[body["key"]] = body["value"], kept, advance_sign_offs(signed, old, body, description)
             if "transaction" in body and self.scope["from"] <= label["iat"] <= self.scope["at"]:
                 changes += 1
+                held_changes += self.was_key_held(body)
                 undisclosed += count_undisclosed([value, reveal(body["actions"], disclosed)])
                 self.listed_files |= list_files([value, reveal(old, known | disclosed)])
         records = {key: reveal(current_form(rows[key][0], description), rows[key][1]) for key in sorted(rows)}
@@ -230,9 +238,12 @@ class Replay:
         totals = {member: total for member, schema in typed(description, dict, "schema", "properties").items()
                   if member not in ["revision", *texts(description, "key")]
                   and (total := add_up(member, schema, list(records.values())))}
+        held = {"changes": held_changes,
+                "sign_offs": sum(self.was_key_held(body) for _, _, signed in rows.values() for body in signed.values())}
+        marks = {"held": held} if any(held.values()) else {}
         return {"rows": records, "changes": changes, "totals": totals, "undisclosed_changes": undisclosed,
                 "signed": {key: sorted(signed) for key, (_, _, signed) in rows.items() if signed},
-                "undisclosed": count_undisclosed(list(records.values()))}
+                "undisclosed": count_undisclosed(list(records.values()))} | marks
 
     def check_wallets(self) -> None:
         is_shown = dict.fromkeys(self.authors, True)

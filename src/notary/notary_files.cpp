@@ -115,6 +115,7 @@ Json notarisation_document(const Notarisation& notarisation) {
                               {"root", notarisation.root},
                               {"time", notarisation.time.seconds},
                               {"wallet", notarisation.wallet}});
+    if (notarisation.was_key_held) json.set("held", true);
     if (!notarisation.organisation.empty())
         json.set("organisation", Json::object({{"id", notarisation.organisation},
                                                {"name", notarisation.organisation_name}}));

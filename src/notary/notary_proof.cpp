@@ -6,10 +6,12 @@
 
 #include <algorithm>
 
+#include "base/loose_json.hpp"
 #include "base/time_text.hpp"
 #include "chain/merkle.hpp"
 #include "client/errors.hpp"
 #include "client/proving/proven_records.hpp"
+#include "ledger/organisations/held_keys.hpp"
 #include "wallet/random.hpp"
 
 namespace notary {
@@ -206,6 +208,7 @@ Notarisation check_notarisation(const NotaryProof& proof, const chain::CheckedPr
 
     const auto member = read_record("wallets/" + result.wallet);
     result.name = reader.get(member, "name", &Json::string);
+    result.was_key_held = ledger::was_key_held(member, {base::loose::number_or(batch, "block", 0)});
     if (member.find("organisation") == nullptr) return result;
     result.organisation = reader.get(member, "organisation", &Json::string);
     const auto organisation = read_record("roles/organisation." + result.organisation);
@@ -218,6 +221,7 @@ std::string describe_notarisation(const Notarisation& notarisation) {
                 base::quote_json(notarisation.name);
     if (!notarisation.organisation.empty())
         text += " of " + base::quote_json(notarisation.organisation_name);
+    if (notarisation.was_key_held) text += " (signed by the organisation's node)";
     // Admins can replace the contract, so only the time of a block is certain.
     if (notarisation.proven_time != notarisation.time)
         text += ", as the ledger said on " + base::readable_time(notarisation.proven_time);

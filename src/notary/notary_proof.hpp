@@ -51,7 +51,8 @@ struct Notarisation {
     std::string organisation;  // id; empty if the wallet has none
     std::string organisation_name;
     base::Time time;
-    base::Time proven_time;  // of the block whose records the proof shows
+    base::Time proven_time;     // of the block whose records the proof shows
+    bool was_key_held = false;  // the organisation's node has signed for the wallet
 };
 
 /// Gives each different hash a salt.  The order is random, so an index says nothing about a file.

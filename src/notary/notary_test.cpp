@@ -92,6 +92,20 @@ TEST(Notary, the_time_of_a_record_is_compared_with_that_of_its_block) {
                 ThrowsMessage<RefusedError>(HasSubstr("lacks the record")));
 }
 
+TEST(Notary, a_batch_in_the_block_of_a_take_over_was_signed_by_the_node) {
+    const auto batch = make_batch(1);
+    const auto was_held = [&](std::int64_t block) {
+        auto proven = make_records(batch_root(batch.files, "ann"), "ann");
+        auto& records = std::get<std::vector<chain::RecordProof>>(proven.proof.facts);
+        records[0].text =
+            base::write_json(Json::object({{"block", block}, {"time", 60}, {"wallet", "ann"}}));
+        records[1].text = R"({"held_until":7,"name":"Ada","organisation":"alpha"})";
+        return check_notarisation(batch, proven).was_key_held;
+    };
+    EXPECT_TRUE(was_held(7));
+    EXPECT_FALSE(was_held(8));
+}
+
 TEST(Notary, a_damaged_proof_is_refused_with_its_cause) {
     const auto batch = make_batch(2);
     const auto single = to_json(extract_file(batch, "ann", batch.files[0].sha256).value());

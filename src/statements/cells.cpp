@@ -68,10 +68,11 @@ std::string write_file(const CellWriter& cells, const Record& record, const Json
 
 /// The signer's own entry must have set it, so the record's time is not shown.
 std::string write_sign_off(const CellWriter& cells, const Json& value, const SignOff& sign_off) {
-    return fmt::format("{} [{} {}; {}]", guard_phrase(loose::text_or_empty(value, "meaning")),
+    return fmt::format("{} [{} {}; {}]{}", guard_phrase(loose::text_or_empty(value, "meaning")),
                        cells.words.choose("signed by", "abgezeichnet von"),
                        cells.identify_person(sign_off.wallet, sign_off.height),
-                       cells.words.write_time(sign_off.time));
+                       cells.words.write_time(sign_off.time),
+                       cells.remark_on_key(sign_off.wallet, sign_off.height));
 }
 
 }  // namespace
@@ -103,6 +104,12 @@ std::string CellWriter::name_person(const std::string& id, std::int64_t height) 
 std::string CellWriter::identify_person(const std::string& id, std::int64_t height) const {
     const auto name = name_person(id, height);
     return name.empty() ? guard_phrase(id) : name + " [" + guard_phrase(id) + ']';
+}
+
+const char* CellWriter::remark_on_key(const std::string& id, std::int64_t height) const {
+    if (!people.was_key_held(id, height)) return "";
+    return words.choose(" [the organisation's node has signed for this person]",
+                        " [der Knoten der Organisation hat für diese Person signiert]");
 }
 
 Json CellWriter::write_cell(const std::string& key, const Record& record,

@@ -31,6 +31,8 @@ struct CellWriter {
     [[nodiscard]] std::string name_person(const std::string& id, std::int64_t height) const;
     /// Returns the same with the id, or only the id.
     [[nodiscard]] std::string identify_person(const std::string& id, std::int64_t height) const;
+    /// Returns a remark with a blank before it if a node has signed for the wallet in this block.
+    [[nodiscard]] const char* remark_on_key(const std::string& id, std::int64_t height) const;
 
     /// Returns the cell of one member.
     [[nodiscard]] base::Json write_cell(const std::string& key, const Record& record,

@@ -123,7 +123,10 @@ class Checker {
         for (const auto& [key, record] : rows) {
             record.visit_new_secrets(record.members, count_secrets(fates, key, found));
             note_shown_files(record);
-            for (const auto& one : record.sign_offs) ++found.signed_rows[one.first];
+            for (const auto& [name, sign_off] : record.sign_offs) {
+                ++found.signed_rows[name];
+                if (people_.was_key_held(sign_off.wallet, sign_off.height)) ++found.held_sign_offs;
+            }
         }
         found.rows = std::ssize(rows);
         found.totals = add_up(scope, rows);
@@ -148,6 +151,9 @@ class Checker {
         if (change.after != nullptr && !contents_.files.empty()) note_named_files(*change.after);
         if (!scope.is_change(change.entry)) return;
         ++found.changes;
+        if (people_.was_key_held(loose::text_or_empty(change.entry.body, "wallet"),
+                                 loose::number_or(change.entry.body, "height", 0)))
+            ++found.held_changes;
         found.undisclosed_changes += count_undisclosed(change);
         if (change.before) note_shown_files(*change.before);
         if (change.after != nullptr) note_shown_files(*change.after);

@@ -422,6 +422,20 @@ TEST_F(StatementTest, refuses_a_workbook_that_could_mislead) {
 }
 
 // Statements that users have kept must stay valid.  If this fails, restore the old bytes.
+TEST_F(StatementTest, says_up_to_the_block_of_a_take_over_that_a_node_has_signed) {
+    declare(R"({"schema":{"properties":{"seen":{}}},"signs":[{"name":"seen"}]})");
+    add("wallets", {"cy", R"({"held":true,"name":"Cy"})", 20});
+    add({"a", "{}", 30, "bob"});
+    add({"a", R"({"seen":{"by":"cy","meaning":"Seen"}})", 40, "cy"});
+    add("wallets", {"cy", R"({"held_until":50,"name":"Cy"})", 50, "cy"});
+    add({"b", "{}", 50, "cy"});
+    add({"b", R"({"seen":{"by":"cy","meaning":"Seen"}})", 51, "cy"});
+    const std::string held = "Cy [the organisation's node has signed for this person]";
+    EXPECT_THAT(read("tools changes", {4}), ElementsAre("Dr. bob", held, held, "Cy"));
+    EXPECT_THAT(read("tools", {1}), ElementsAre(HasSubstr("node has"), Not(HasSubstr("node has"))));
+    EXPECT_EQ(report("held"), R"({"changes":2,"sign_offs":1})");
+}
+
 TEST_F(StatementTest, writes_the_workbook_of_format_1) {
     draft.subject.zone = {120};
     draft.subject.owner = "alpha";

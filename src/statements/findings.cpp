@@ -77,6 +77,15 @@ void describe_collection(const CollectionFindings& found, const Subject& subject
         out.emplace_back(words.choose("  sign-off", "  Abzeichnung"),
                          say(words, "{}: {} of {} rows", "{}: {} von {} Zeilen", guard_phrase(name),
                              count, found.rows));
+    if (found.held_changes + found.held_sign_offs > 0)
+        out.emplace_back(
+            words.choose("  held keys", "  verwahrte Schlüssel"),
+            say(words,
+                "The organisation's node has signed for the person in {} of the changes, and in {} "
+                "of the sign-offs of the rows.",
+                "Bei {} der Änderungen und bei {} der Abzeichnungen der Zeilen hat der Knoten der "
+                "Organisation für die Person signiert.",
+                found.held_changes, found.held_sign_offs));
     if (found.disclosed == 0 && found.lacking.empty()) return;
     auto lacking = found.lacking;
     out.emplace_back(words.choose("  private values", "  private Werte"),
@@ -164,6 +173,9 @@ Json make_report(const Findings& findings,
         item.set("changes", found.changes);
         item.set("totals", std::move(totals));
         item.set("undisclosed_changes", found.undisclosed_changes);
+        if (found.held_changes + found.held_sign_offs > 0)
+            item.set("held", Json::object({{"changes", found.held_changes},
+                                           {"sign_offs", found.held_sign_offs}}));
         extend(found.name, item);
         collections.set(found.name, std::move(item));
     }

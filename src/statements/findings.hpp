@@ -46,6 +46,9 @@ struct CollectionFindings {
     std::int64_t erasures = 0;  // that are listed
     std::vector<Total> totals = {};
     std::map<std::string, std::int64_t> signed_rows = {};  // by the name of the sign-off
+    // Those of the changes, and of the sign-offs of the rows, that a node has signed for a person.
+    std::int64_t held_changes = 0;
+    std::int64_t held_sign_offs = 0;
 
     // These count each private value of the rows and the changes once.
     std::int64_t disclosed = 0;

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/loose_json.hpp"
+#include "ledger/organisations/held_keys.hpp"
 
 namespace statements {
 
@@ -19,6 +20,7 @@ People::People(const Trail& wallets) {
             wallets.refuse(entry.number, "is of a wallet whose entries are only partly shown.");
         if (entry.is_withheld()) return;
         const auto& value = loose::member_or_null(entry.body, "value");
+        held_until_[entry.label.key] = ledger::read_held_until(value);
         Person now{loose::text_or_empty(value, "name"), loose::text_or_empty(value, "organisation"),
                    loose::number_or(entry.body, "height", 0)};
         if (is_first || now.name != versions.back().name ||
@@ -34,6 +36,11 @@ const Person* People::find(const std::string& id, std::int64_t height) const {
     return &*std::prev(
         std::ranges::find_if(std::next(versions.begin()), versions.end(),
                              [height](const Person& version) { return version.since > height; }));
+}
+
+bool People::was_key_held(const std::string& id, std::int64_t height) const {
+    const auto found = held_until_.find(id);
+    return found != held_until_.end() && height <= found->second.value;
 }
 
 void People::check_authors(const Trail& trail, const Entry& entry) const {

@@ -54,13 +54,16 @@ const char* name_kind(const CellWriter& cells, const Change& change) {
 
 std::string write_authors(const CellWriter& cells, const Json& body) {
     const auto height = loose::number_or(body, "height", 0);
-    auto text = cells.name_person(loose::text_or_empty(body, "wallet"), height);
+    const auto sender = loose::text_or_empty(body, "wallet");
+    auto text = cells.name_person(sender, height) + cells.remark_on_key(sender, height);
+    const auto identify = [&](const std::string& id) {
+        return cells.identify_person(id, height) + cells.remark_on_key(id, height);
+    };
     if (body.find("proposer") != nullptr)
         text += cells.words.choose("\nProposed by ", "\nVorgeschlagen von ") +
-                cells.identify_person(loose::text_or_empty(body, "proposer"), height);
+                identify(loose::text_or_empty(body, "proposer"));
     for (const auto& id : loose::list_texts(body, "approvals"))
-        text += cells.words.choose("\nApproved by ", "\nGenehmigt von ") +
-                cells.identify_person(id, height);
+        text += cells.words.choose("\nApproved by ", "\nGenehmigt von ") + identify(id);
     return text;
 }
 

@@ -69,10 +69,10 @@ function readGrades(proven, student) {
 
 /** @param {T.Proven} proven */
 function readSigner(proven) {
-  const {name, jwk, roles, revoked} = onlyRecordOf(proven, "wallets").value;
+  const {name, jwk, roles, revoked, held} = onlyRecordOf(proven, "wallets").value;
   verify(isPublicKey(jwk) && revoked === undefined &&
     ISSUER_ROLES.some((role) => roles.includes(role)), "The signer may not issue certificates.");
-  return {name, jwk};
+  return {name, jwk, ...held && {held}};
 }
 
 /** @param {string} ledgerProof @param {T.CertificateTrust} trust */

@@ -3,6 +3,7 @@
 /** @import {Proven, Trust} from "./types.js" */
 import {canonicalJson, isObject, parseJson, sha256, toBytes, toHex} from "./encoding.js";
 import {InputError, verify} from "./errors.js";
+import {wasKeyHeld} from "./held_keys.js";
 import {listRoot} from "./merkle.js";
 import {unwrapToken} from "./saved_text.js";
 import {verifyProof} from "./verify_proof.js";
@@ -16,6 +17,7 @@ import {verifyProof} from "./verify_proof.js";
  * @property {string} wallet
  * @property {string} name
  * @property {string} [organisation] Its name.
+ * @property {true} [held] The organisation's node has signed for the wallet.
  * @property {Proven} proven
  * @property {NotaryProof} proof
  */
@@ -111,7 +113,7 @@ function findRecord({records = []}, collection, key) {
 export async function verifyNotaryProof(saved, trust) {
   const proof = readNotaryProof(saved);
   const proven = await verifyProof(proof.proof, trust);
-  const {key, value: {wallet, time}} = findRecord(proven, NOTARY_COLLECTION);
+  const {key, value: {wallet, time, block = 0}} = findRecord(proven, NOTARY_COLLECTION);
   verify(typeof wallet === "string" && Number.isInteger(time) && time >= 0 && time <= proven.time,
     "The proof is damaged: its record is impossible.");
   const {files, index = 0, count = 0, path} = proof;
@@ -119,9 +121,11 @@ export async function verifyNotaryProof(saved, trust) {
     : (await hashBatch(files, wallet)).root;
   verify(root && key === notarisationKey(root, wallet),
     "The proof is damaged: its files do not lead to the recorded root.");
-  const {name, organisation: id} = findRecord(proven, "wallets", wallet).value;
+  const member = findRecord(proven, "wallets", wallet).value;
+  const {name, organisation: id} = member;
   const organisation = id && findRecord(proven, "roles", `organisation.${id}`).value.name;
-  return {time, wallet, name, organisation, proven, proof};
+  return {time, wallet, name, organisation, proven, proof,
+    ...wasKeyHeld(member, block) && {held: true}};
 }
 
 /**

@@ -66,7 +66,7 @@ async function readSigner(records, kind, kid, owner) {
     wallet.revoked === undefined && employer?.suspended === undefined &&
     (!kind.isOwned || (isText(owner) && wallet.organisation === owner)),
   "The signer may not sign these certificates.");
-  return {signer: {name: wallet.name, jwk: wallet.jwk},
+  return {signer: {name: wallet.name, jwk: wallet.jwk, ...wallet.held && {held: wallet.held}},
     organisation: kind.isOwned ? {id: String(owner), name: employer.name} : undefined};
 }
 
@@ -106,10 +106,11 @@ export async function verifyRecordCredential(credential, trust) {
   verify(findDigests(values).length === 0 && await hashShownValues(values) === issued.shows,
     "The values are not those that were certified.");
   const {url, name} = records.get(kind.sites, kind.isOwned ? String(issued.owner) : "site");
+  const issuer = records.get("wallets", issued.issued_by);
   const facts = {
     id, kind, values, record: issued.record, members: issued.members, time: issued.issued_at,
     expires: issued.expires, height: proven.height, site: {url, name},
-    issuedBy: records.get("wallets", issued.issued_by).name,
+    issuedBy: issuer.name, ...issuer.held && {isIssuerHeld: true},
     ...await readSigner(records, kind, kid, issued.owner),
   };
   const input =

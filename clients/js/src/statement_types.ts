@@ -54,12 +54,18 @@ export interface Table {
   /** Whether a trusted authority, or the quorum of the policy, is among those who have seen it. */
   hasStamp: boolean; hasQuorum: boolean;
 }
-export interface Author { id: string; name: string; organisation?: string }
+export interface Author {
+  id: string; name: string; organisation?: string;
+  /** A node holds the key, or has held it up to this block. */
+  held?: true; held_until?: number;
+}
 
 export interface CollectionReport {
   rows: Record<string, Json>; changes: number; totals: Record<string, Total>;
   signed: Record<string, string[]>; undisclosed: number; undisclosed_changes: number;
   seen?: number; sealed?: number;
+  /** How many changes, and sign-offs of the rows, a node has signed for a person, if any. */
+  held?: {changes: number; sign_offs: number};
 }
 export interface StatementReport {
   /** A pin alone does not prove it. */
@@ -88,4 +94,6 @@ export interface Statement {
   authors: Author[];
   /** Returns a wallet as it was in a block.  Names are not unique. */
   findAuthor(wallet: string, height: number): Author | undefined;
+  /** Whether the organisation's node has signed the transactions of a wallet in a block. */
+  wasKeyHeld(wallet: string, height: number): boolean;
 }

@@ -160,7 +160,7 @@ export interface Transaction {
   id: string; token: string; status: "pending" | "in_block" | "lost"; final: boolean;
   block?: string; height?: number; shared?: boolean; receipt?: Receipt; failure?: Failure;
   reason?: string; sent_again?: string; private?: "saved" | "only_here";
-  files?: "saved" | "only_here";
+  files?: "saved" | "only_here"; held?: true;
 }
 export interface FollowOptions extends Abortable {
   /** The default is "final".  "block" waits for a block that is not only on this node. */
@@ -172,7 +172,7 @@ export interface FollowOptions extends Abortable {
 export interface TransactionSummary {
   id: string; height: number; iat: number; wallet: string; name: string; action: string;
   actions: number; refusal?: string; event?: string; changes: number; records: RecordName[];
-  organisation?: string;
+  organisation?: string; held?: true;
 }
 export interface Outcome {
   status: "applied" | "refused"; gas: number; message?: string;
@@ -260,9 +260,10 @@ export interface Row<T> { key: string; value: T; height: number }
 export interface Version<T> {
   height: number; iat: number; value?: T; transaction?: string; action?: string; wallet?: string;
   name?: string; organisation?: string; changed: string[]; from_snapshot?: boolean;
-  actions?: WritingAction[]; proposer?: Author; approvals?: Author[];
+  actions?: WritingAction[]; proposer?: Author; approvals?: Author[]; held?: true;
 }
-export interface Author { wallet: string; name: string; organisation?: string }
+/** With `held`, the organisation's node has signed for the person. */
+export interface Author { wallet: string; name: string; organisation?: string; held?: true }
 /** A private reason that the caller cannot read is sealed. */
 export interface WritingAction { name: string; reason?: Json }
 export interface ChangeLogOptions extends ReadOptions, PageOptions {
@@ -487,7 +488,7 @@ export interface CertificateFacts {
   /** All other members come from the final records after this block. */
   height: number;
   site: {url: string; name: string};
-  signer: {name: string; jwk: PublicKey};
+  signer: {name: string; jwk: PublicKey; held?: true};
   student: {id: string; name: string; department: string};
   grades: {course: string; name: string; grade: string}[];
 }
@@ -527,7 +528,9 @@ export interface RecordFacts {
   id: string; kind: CertificateKind; record: string; members: string[];
   values: Record<string, Json>; time: number; expires?: string; height: number;
   site: {url: string; name: string}; organisation?: {id: string; name: string};
-  issuedBy: string; signer: {name: string; jwk: PublicKey};
+  /** A node holds the key of the issuer in the block of the proof. */
+  isIssuerHeld?: boolean;
+  issuedBy: string; signer: {name: string; jwk: PublicKey; held?: true};
 }
 export interface CertificateTrust { network: string; pins: BlockName[] }
 /** The file `site.json` of a website, and access to its other files. */

@@ -6,6 +6,7 @@
 import {CollectionDescription} from "./collection_description.js";
 import {toHex} from "./encoding.js";
 import {InputError, VerificationError, verify} from "./errors.js";
+import {wasKeyHeld} from "./held_keys.js";
 import {countMissing} from "./private_value.js";
 import {Replay, visitFiles} from "./replay.js";
 import {Sha256} from "./sha256.js";
@@ -101,7 +102,7 @@ async function replayTrail(part, replay, authors, values) {
 
 /**
  * @param {ZipPart} part @param {Replay} replay @param {Set<string>} authors
- * @returns {Promise<Pick<S.Statement, "authors" | "findAuthor">>}
+ * @returns {Promise<Pick<S.Statement, "authors" | "findAuthor" | "wasKeyHeld">>}
  */
 async function replayWallets(part, replay, authors) {
   /** A withheld wallet has no versions. @type {Map<string, (S.Author & {height: number})[]>} */
@@ -112,8 +113,9 @@ async function replayWallets(part, replay, authors) {
     const mustBeShown = versions ? versions.length > 0 : authors.has(id) || !!body;
     verify(mustBeShown === !!body, `The statement withholds an entry of the wallet ${id}.`);
     if (!versions) wallets.set(id, []);
-    const {name, organisation} = body?.value ?? {};
-    if (body) wallets.get(id)?.push({id, name, organisation, height: body.height});
+    const {name, organisation, held, held_until} = body?.value ?? {};
+    if (body) wallets.get(id)?.push({id, name, organisation, height: body.height,
+      ...held && {held}, ...held_until && {held_until}});
     replay.add(entry);
   });
   return {
@@ -122,6 +124,7 @@ async function replayWallets(part, replay, authors) {
       const versions = wallets.get(id) ?? [];
       return versions.filter((one) => one.height <= height).at(-1) ?? versions[0];
     },
+    wasKeyHeld: (id, height) => wasKeyHeld(wallets.get(id)?.at(-1) ?? {}, height),
   };
 }
 
@@ -147,15 +150,23 @@ function findOutsiders(name, {lastReplayed, coveredCount}, present, vouched) {
   };
 }
 
-/** @param {S.Table} table @param {Replay} replay @returns {S.CollectionReport} */
-function reportTable({rows, changes, totals, seen, sealed}, replay) {
+/**
+ * @param {S.Table} table @param {Replay} replay @param {S.Statement["wasKeyHeld"]} wasHeld
+ * @returns {S.CollectionReport}
+ */
+function reportTable({rows, changes, totals, seen, sealed}, replay, wasHeld) {
   const signed = rows.filter(({signOffs}) => signOffs.length > 0);
+  /** @param {S.Change[]} list */
+  const countHeld = (list) => list.filter(({wallet, height}) => wasHeld(wallet, height)).length;
+  const held = {changes: countHeld(changes),
+    sign_offs: countHeld(signed.flatMap(({signOffs}) => signOffs.map(({change}) => change)))};
   return {
     rows: JSON.parse(JSON.stringify(Object.fromEntries(rows.map((row) => [row.key, row.record])))),
     changes: changes.length, totals,
     signed: Object.fromEntries(signed.map(({key, signOffs}) => [key, signOffs.map((s) => s.name)])),
     undisclosed: countMissing(rows.map(({record}) => record)),
     undisclosed_changes: replay.undisclosedInChanges,
+    ...held.changes + held.sign_offs > 0 && {held},
     ...seen && {seen: seen.time}, ...sealed && {sealed: sealed.time},
   };
 }
@@ -250,7 +261,8 @@ export async function verifyStatement(file, trust, options = {}) {
       block: {height: proven.height, iat: proven.time, id: blockId}, at, from,
       ...owner && {owner}, begins, complete: Math.min(at, proven.time - 1), files: files.size,
       missing_files: countMissingFiles(tables, files), ...workbook && {workbook: "unchecked"},
-      collections: Object.fromEntries(replayed.map((one) => [one[0].name, reportTable(...one)])),
+      collections: Object.fromEntries(replayed.map(([table, replay]) =>
+        [table.name, reportTable(table, replay, names.wasKeyHeld)])),
     },
     scope, proven, earlier: earlier?.proven, tables, files, ...names,
     contractChanges: epochs.changes, walletChanges: wallets.changes,

@@ -12,6 +12,7 @@
 #include "api/request.hpp"
 #include "chain/follow_up.hpp"
 #include "chain/genesis.hpp"
+#include "ledger/organisations/held_keys.hpp"
 #include "registers/role_guards.hpp"
 
 namespace api {
@@ -29,11 +30,14 @@ std::string decimal(base::uint128 number) {
     return {digits.rbegin(), digits.rend()};
 }
 
-/// Adds the organisation of the sender, if it has one.
-Json with_organisation(Json entry, const base::WalletId& sender, const ledger::State& state) {
+/// If the sender is staff, adds its organisation, and whether a node has signed for it.
+Json with_organisation(Json entry, const base::WalletId& sender, base::Height block,
+                       const ledger::State& state) {
     const auto text = state.get({"wallets", base::text(sender)}).value_or("");
-    if (text.contains(R"("organisation":)"))
-        entry.set("organisation", *base::parse_json(text)->find("organisation"));
+    if (!text.contains(R"("organisation":)")) return entry;
+    const auto record = *base::parse_json(text);
+    entry.set("organisation", *record.find("organisation"));
+    if (ledger::was_key_held(record, block)) entry.set("held", true);
     return entry;
 }
 
@@ -84,7 +88,7 @@ Json block_document(const chain::ExecutedBlock& block, const ledger::State& stat
                           {"payload", payload_of(block.content.entries[i]).value_or(Json{})},
                           {"receipt", ledger::to_json(block.receipts.at(i))},
                           {"token", block.content.entries[i]}}),
-            block.receipts.at(i).sender, state));
+            block.receipts.at(i).sender, header.height, state));
     auto document = Json::object({{"difficulty", header.difficulty},
                                   {"entries", std::move(entries)},
                                   {"follow_up", chain::is_follow_up(block)},
@@ -149,7 +153,7 @@ Json transaction_document(const engine::View& view, const base::EntryId& id,
                                   {"token", token}});
         if (auto failure = failure_document(*view.tip, token, receipt, place->height))
             json.set("failure", std::move(*failure));
-        return with_organisation(std::move(json), receipt.sender, view.tip->state);
+        return with_organisation(std::move(json), receipt.sender, place->height, view.tip->state);
     }
     if (const auto* waiting = view.pending.find(id.hash))
         return Json::object(

@@ -6,6 +6,7 @@
 
 #include "api/handler_checks.hpp"
 #include "api/records/lists.hpp"
+#include "ledger/organisations/held_keys.hpp"
 #include "registers/collection_description.hpp"
 
 namespace api {
@@ -31,12 +32,14 @@ Outcome make_query(ListParameters& parameters, decltype(Query::answer) answer) {
     return Query{std::move(answer), may_be_stale};
 }
 
-void set_sender(Json& item, const std::string& wallet, const ledger::State& state) {
+void set_sender(Json& item, const std::string& wallet, base::Height block,
+                const ledger::State& state) {
     item.set("wallet", wallet);
     const auto record = *base::parse_json(state.get({"wallets", wallet}).value_or("{}"));
     item.set("name", record.find("name") ? *record.find("name") : Json{""});
     if (const Json* organisation = record.find("organisation"))
         item.set("organisation", *organisation);
+    if (ledger::was_key_held(record, block)) item.set("held", true);
 }
 
 Json::Array changed_members(const RecordVersion* older, const RecordVersion& newer,
@@ -67,11 +70,11 @@ Json describe_authorship(const RecordVersion& version, const ledger::State& stat
     if (version.transaction.empty()) return item;
     item.set("actions", base::parse_json(version.actions).value_or(Json::Array{}));
     item.set("transaction", version.transaction);
-    set_sender(item, version.wallet, state);
+    set_sender(item, version.wallet, version.height, state);
     if (version.proposer.empty()) return item;
     const auto describe = [&](const std::string& wallet) {
         auto author = Json::object();
-        set_sender(author, wallet, state);
+        set_sender(author, wallet, version.height, state);
         return author;
     };
     auto approvals = base::parse_json(version.approvals).value_or(Json{});

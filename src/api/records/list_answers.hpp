@@ -21,8 +21,9 @@ Response list_response(base::Json list, base::Height height, const engine::View&
 /// Also says where the list begins, if the node has started from a snapshot.
 Response history_response(base::Json list, Queries& queries, const engine::View& view);
 
-/// Sets the members `wallet`, `name` and `organisation`.
-void set_sender(base::Json& item, const std::string& wallet, const ledger::State& state);
+/// Sets the members `wallet`, `name`, `organisation` and `held`, for a transaction in this block.
+void set_sender(base::Json& item, const std::string& wallet, base::Height block,
+                const ledger::State& state);
 /// Says when a version was written, by whom and why.
 base::Json describe_authorship(const RecordVersion& version, const ledger::State& state);
 /// Adds the private values of a version to the reader, and its private reasons.

@@ -174,7 +174,7 @@ Json transaction_row_document(const TransactionRow& row, const ledger::State& st
                               {"iat", row.time.seconds},
                               {"id", row.id},
                               {"records", records}});
-    set_sender(item, row.wallet, state);
+    set_sender(item, row.wallet, row.height, state);
     if (row.event) item.set("event", *row.event);
     if (row.refusal) item.set("refusal", *row.refusal);
     return item;

@@ -66,6 +66,13 @@ std::vector<std::string> organisation_advice(const engine::View& view, const Nod
             "Otherwise a manager should revoke the wallet.",
             base::quote_json(wallet.name), base::text(manager), organisation.id, number));
     }
+    if (std::ranges::all_of(organisation.managers, [&](const base::WalletId& manager) {
+            return ledger::find_wallet(state, manager).value().is_held();
+        }))
+        sentences.push_back(fmt::format(
+            "No manager of {0} has an own key, so no person can manage its staff. The admins "
+            "appoint one with `jotchain organisation appoint {0}`.",
+            organisation.id));
     if (const auto erased =
             view.private_values ? view.private_values->restricted.erased_by_others : 0;
         erased > 0)

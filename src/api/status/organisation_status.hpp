@@ -12,7 +12,8 @@ namespace api {
 
 /// Adds `organisation` and `organisation_copies`.
 void add_organisation(base::Json& status, const engine::View& view, const NodeInfo& info);
-/// Warns of values that exist once, and of appointments that wait or that this node ignores.
+/// Warns of values that exist once, of appointments that wait or that this node ignores, and if
+/// nodes hold the keys of all managers.
 std::vector<std::string> organisation_advice(const engine::View& view, const NodeInfo& info);
 
 }  // namespace api

@@ -141,9 +141,10 @@ const char* name_kind_of_change(const Json& change) {
 }
 
 std::string describe_author(const Json& author) {
-    return fmt::format("{} ({})",
+    return fmt::format("{} ({}{})",
                        author.find("name") != nullptr ? text_of(author, "name") : "a wallet",
-                       text_of(author, "wallet").substr(0, 8));
+                       text_of(author, "wallet").substr(0, 8),
+                       author.find("held") != nullptr ? ", signed by the organisation's node" : "");
 }
 
 std::vector<std::string> list_action_names(const Json& change) {

@@ -102,6 +102,21 @@ def test_only_the_signer_gives_a_sign_off() -> None:
     assert things(ledger)["signed"] == {"signed": ["checked"], "issued": ["checked"]}
 
 
+def test_a_key_counts_as_held_up_to_the_block_of_the_take_over() -> None:
+    ledger = InventedLedger(SIGNED)
+    assert "held" not in things(ledger)
+    ledger.write(AMY, {"name": "Amy", "held": True}, trail="wallets")
+    ledger.write(BEN, {"name": "Ben", "held": True}, trail="wallets")
+    for key, wallet in ("a", AMY), ("b", BEN):
+        ledger.write(key, {})
+        ledger.write(key, {"checked": {"by": wallet}}, wallet)
+    ledger.write(BEN, {"name": "Ben", "held_until": ledger.height + 1}, BEN, trail="wallets")
+    ledger.height -= 1  # the same block
+    ledger.write("c", {}, BEN)
+    ledger.write("c", {"checked": {"by": BEN}}, BEN)
+    assert things(ledger)["held"] == {"changes": 3, "sign_offs": 2}
+
+
 def test_a_record_that_comes_back_has_no_known_past() -> None:
     ledger = InventedLedger(SIGNED | {"owned": True})
     customer = ledger.seal("Example Ltd")

@@ -85,7 +85,8 @@ def verify_with_all(statement: Path, known: str, earlier: Path | None = None) ->
 
 def common_part(report: Json) -> Json:
     """A verifier may add members."""
-    collections = {name: {member: table[member] for member in REPORTED_OF_COLLECTIONS}
+    collections = {name: {member: table[member] for member in REPORTED_OF_COLLECTIONS} |
+                   {member: table[member] for member in table.keys() & {"held"}}
                    for name, table in report["collections"].items()}
     return {member: report[member] for member in REPORTED if member in report} | {"collections": collections}
 

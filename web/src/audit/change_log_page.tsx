@@ -17,6 +17,7 @@ import "../texts/en_audit";
 import {formatList, formatNumber, showDirections} from "../texts/format";
 import {Button, Empty, Heading, Note} from "../ui/basics";
 import {type Column, Table} from "../ui/table";
+import {SignedByNode} from "../widgets/held_keys";
 import {Loaded} from "../widgets/loaded";
 import {Affiliation, HeightBadge} from "../widgets/values";
 import {useLogConditions} from "./log_conditions";
@@ -70,7 +71,7 @@ const makeColumns = (log: Shown): Column<LoggedChange>[] => [
   {title: t.audit.record, cell: ({value}) => <Subject change={value} log={log}/>},
   {title: t.audit.person, cell: ({value}) =>
     <><bdi title={value.wallet}>{showDirections(value.name)}</bdi>
-      <Affiliation id={value.organisation}/></>},
+      <Affiliation id={value.organisation}/><SignedByNode held={value.held}/></>},
   {title: t.audit.change, cell: ({value}) => <Differences change={value} log={log}/>},
   {title: t.audit.action, cell: ({value}) => <>{nameActions(value)}<Reasons version={value}/></>},
 ];

@@ -2,7 +2,7 @@
 // Writes the change log as a table with a row for each changed member.
 import {isSealed} from "jotchain/disclosures";
 import type {ChangeLogOptions, LoggedChange} from "jotchain/types";
-import {describeApprovals, listReasons, nameActions} from "../records/authorship";
+import {describeApprovals, listReasons, nameActions, nameAuthor} from "../records/authorship";
 import {nameZone} from "../records/days";
 import {type ExportFormat, downloadTable, flatten, toCell} from "../records/export";
 import type {Member} from "../registers/members";
@@ -24,14 +24,14 @@ function writeValue(member: Member, value: unknown, titles: Titles): string {
 }
 
 function listRows(change: LoggedChange, offset: number, titles: Titles): (string | number)[][] {
-  const {iat, key, name, organisation, height, transaction} = change;
+  const {iat, key, organisation, height, transaction} = change;
   const members = change.erased ? labelErased(change).map((label) => [label, "", ""])
     : listDifferences(change).map(({member, before, after}) =>
       [member.label, writeValue(member, before, titles), writeValue(member, after, titles)]);
   const start = [toZone(iat, offset).toJSON().slice(0, 19).replace("T", " "),
     ...nameSubject(change, titles), key, t.audit.kinds[kindOf(change)]];
-  const end = [name, organisation ? nameOrganisation(organisation) : "", nameActions(change),
-    listReasons(change).map((reason) => writePlain(reason, false)).join("; "),
+  const end = [nameAuthor(change), organisation ? nameOrganisation(organisation) : "",
+    nameActions(change), listReasons(change).map((reason) => writePlain(reason, false)).join("; "),
     describeApprovals(change), height, transaction];
   return (members.length > 0 ? members : [["", "", ""]]).map((cells) => [start, cells, end].flat());
 }

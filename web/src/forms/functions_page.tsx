@@ -14,11 +14,15 @@ import {formatList, labelOf} from "../texts/format";
 import {compareTexts, fold} from "../texts/unicode";
 import {Button, Empty, Facts, Heading, Icon, NotFound, Note} from "../ui/basics";
 import {SearchField, Table} from "../ui/table";
+import {needsOwnKey} from "../widgets/held_keys";
 import {Badge, askManager, listAdmins} from "../widgets/values";
 import {Call, CallFields} from "./call";
 
 const listRoles = ({roles}: LedgerFunction) =>
   formatList(roles.map(labelOf), "disjunction") || t.forms.everyMember;
+const describeCallers = (called: LedgerFunction) =>
+  needsOwnKey(called.name) ? t.held.withOwnKey(listRoles(called)) : listRoles(called);
+const lacksOwnKey = (name: string) => !!me.value?.held && needsOwnKey(name);
 const describe = ({description, collections}: LedgerFunction) => description ??
   (collections.length ? `${t.forms.uses}: ${collections.map(labelOf).join(", ")}` : "");
 
@@ -40,7 +44,9 @@ function FunctionList() {
           cell: ({key}) => <a href={linkTo("functions", key)}>{labelOf(key)}</a>},
         {title: t.forms.about, class: "under wide", cell: ({value}) => describe(value)},
         {title: t.forms.whoMay,
-          cell: ({key, value}) => <>{listRoles(value)} {me.value && !mayCall(key) && lock}</>},
+          cell: ({key, value}) => <>
+            {describeCallers(value)} {me.value && (!mayCall(key) || lacksOwnKey(key)) && lock}
+          </>},
       ]}/>}
   </>;
 }
@@ -48,7 +54,7 @@ function FunctionList() {
 const About = ({called}: {called: LedgerFunction}) => <section>
   <h2>{t.forms.about}</h2>
   <Facts rows={[
-    [t.forms.whoMay, listRoles(called)],
+    [t.forms.whoMay, describeCallers(called)],
     [t.forms.version, called.version],
     [t.forms.uses, called.collections.map((name, index) =>
       <>{index > 0 && ", "}<a href={linkTo("records", name)}>{labelOf(name)}</a></>)],
@@ -103,6 +109,8 @@ const NotAllowed = ({called}: {called: LedgerFunction}) => me.value
 function Usage({called}: {called: LedgerFunction}) {
   const {verb, name} = scopeOf(called);
   if (!mayCall(called.name)) return <NotAllowed called={called}/>;
+  if (lacksOwnKey(called.name))
+    return <Empty icon="lock" title={t.forms.notAllowed}>{t.held.needsOwnKey}</Empty>;
   if (!verb || verb === "create") return <FunctionForm called={called}/>;
   return <Empty icon="table" title={t.register.onRecord(t.register.verbs[verb])}
     buttons={<Button class="main" href={linkToList(name)}>{labelOf(name)}</Button>}/>;

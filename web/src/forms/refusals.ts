@@ -45,6 +45,7 @@ export function describeRefusal(refusal: Refusal): string {
   if (isAboutRevision(refusal)) return t.register.hasChanged;
   if (refusal.code === "record_locked") return t.signs.refusedAsLocked;
   if (refusal.code === "signer_is_author") return t.signs.isAuthor;
+  if (refusal.code === "own_key") return t.held.needsOwnKey;
   const {collection, key, path} = refusal.values ?? {};
   if (!isDeclared(collection)) return asSentence(refusal.message ?? "");
   const subject = path ? labelIn(scopeOfCollection(collection), path.slice(1).split("."))

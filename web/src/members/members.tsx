@@ -12,6 +12,7 @@ import {t} from "../texts";
 import {fold} from "../texts/format";
 import {Avatar, Button, Empty, Heading, Icon, Note} from "../ui/basics";
 import {Pager} from "../ui/table";
+import {HeldKey} from "../widgets/held_keys";
 import {showDialog} from "../widgets/sheet";
 import {Affiliation, RecordBadge, listAdmins} from "../widgets/values";
 import {
@@ -47,6 +48,7 @@ function MemberRow({member, showsOrganisation}: {member: Member; showsOrganisati
     <th scope="row"><span class="row">
       <span class="wide"><Avatar name={name}/></span><b title={id}>{name}</b>
       {showsOrganisation && <Affiliation id={organisation}/>}
+      <HeldKey held={member.held}/>
       {id === me.value?.id && <span class="pill">{t.members.you}</span>}
       {linkToProposal(id) ?? <RecordBadge collection="wallets" id={id}/>}
     </span><Admission id={id}/></th>

@@ -9,6 +9,7 @@ import {linkTo, navigate, route} from "../state/router";
 import {t} from "../texts";
 import {showInvisible} from "../texts/names";
 import {Button, Facts, Note} from "../ui/basics";
+import {HeldKey} from "../widgets/held_keys";
 import {Sheet, showDialog} from "../widgets/sheet";
 import {NameWarning, SharedLink, nameMember, neededApprovals} from "./common";
 import {Admission} from "./namesakes";
@@ -117,7 +118,8 @@ export const MemberSheet = ({member}: MemberProps) =>
 export const nameApplicant = ({name, registered}: JoinRequest) =>
   registered ? nameMember(registered.id) : showInvisible(name);
 
-export const ApplicantFacts = ({request: {name, code, wallet, registered}}: RequestProps) => <>
+export const ApplicantFacts = ({request: {name, code, wallet, registered, held}}: RequestProps) => <>
+  {held && <p><HeldKey held/></p>}
   {registered ? <Note kind="warn" title={t.organisations.isRegistered}/>
     : <NameWarning name={name} wallet={wallet}/>}
   <p class="big field"><code>{code}</code></p>

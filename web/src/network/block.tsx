@@ -10,6 +10,7 @@ import {client} from "../state/session";
 import {t} from "../texts";
 import {formatNumber} from "../texts/format";
 import {Button, Facts, Heading, Note} from "../ui/basics";
+import {SignedByNode} from "../widgets/held_keys";
 import {Loaded} from "../widgets/loaded";
 import {Affiliation, Badge, Value} from "../widgets/values";
 import {BlockChain, linkToBlock} from "./block_list";
@@ -38,7 +39,7 @@ function Failure({id}: {id: string}) {
   </div>}</Loaded>;
 }
 
-function EntrySummary({token, receipt}: Entry) {
+function EntrySummary({token, receipt, held}: Entry) {
   const {header, payload} = decode(token) ?? {};
   const actions = payload?.actions?.map(({action}) => action) ?? [];
   const what = payload?.target ? t.network.vote(payload.target.height)
@@ -49,7 +50,8 @@ function EntrySummary({token, receipt}: Entry) {
       {t.network.statuses[receipt.status]}
     </span>{" "}
     <span class="under">
-      {header && <Signer kid={String(header.kid)}/>} · {t.network.gas} {formatNumber(receipt.gas)}
+      {header && <Signer kid={String(header.kid)}/>}<SignedByNode held={held}/>
+      {" "}· {t.network.gas} {formatNumber(receipt.gas)}
     </span>
   </summary>;
 }

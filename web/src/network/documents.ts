@@ -2,7 +2,7 @@
 // The documents of the API that only these pages read.  None of them needs the read model.
 import type {Receipt} from "jotchain/types";
 
-export type Entry = {id: string; token: string; receipt: Receipt};
+export type Entry = {id: string; token: string; receipt: Receipt; held?: true};
 type BlockFacts = {height: number; id: string; iat: number; miner: string; follow_up: boolean};
 export type Block = BlockFacts &
   {token: string; state_root: string; nonce: string; entries: Entry[]};

@@ -8,6 +8,7 @@ import {network} from "../state/network";
 import {t} from "../texts";
 import {showDirections} from "../texts/format";
 import {Button, Loading, Note, downloadFile} from "../ui/basics";
+import {markSigner} from "../widgets/held_keys";
 import {Chooser, DropZone, hashChosenFile, showName} from "./chosen_files";
 
 const formatMoment = (time: number): string =>
@@ -21,8 +22,9 @@ async function checkFile(file: File, proofFile: File): Promise<JSX.Element> {
   if (!single) return <Note kind="bad" title={notary.notIncluded(showName(file))}>
     {notary.notIncludedAdvice}
   </Note>;
-  const {name, organisation, time, proven, proof} = found;
-  const who = showDirections(organisation ? notary.staff(name, organisation) : name);
+  const {name, organisation, held, time, proven, proof} = found;
+  const who =
+    markSigner(showDirections(organisation ? notary.staff(name, organisation) : name), held);
   const hasOthers = proof.files.length > 1;
   const extract = (): void => downloadFile(`${file.name}.proof`, single);
   return <Note kind="good" title={notary.verified(showName(file), formatMoment(time), who)}

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // With which actions a record was written, why, and who has approved it.
-import type {Version} from "jotchain/types";
+import type {Author, Version} from "jotchain/types";
 import type {VNode} from "preact";
 import {t} from "../texts";
 import "../texts/en_audit";
 import {formatList, labelOf, showDirections} from "../texts/format";
+import {markSigner} from "../widgets/held_keys";
 import {Value} from "../widgets/values";
 import {isSame} from "./differences";
 
@@ -17,8 +18,10 @@ export const listReasons = ({actions = []}: Authorship): unknown[] =>
   actions.map(({reason}) => reason).filter((reason, index, all) =>
     !!reason && all.findIndex((other) => isSame(other, reason)) === index);
 
+export const nameAuthor = ({name, held}: Author): string => markSigner(name, held);
+
 export const describeApprovals = ({proposer, approvals = []}: Authorship): string => !proposer ? ""
-  : showDirections(t.audit.approved(proposer.name, formatList(approvals.map(({name}) => name))));
+  : showDirections(t.audit.approved(nameAuthor(proposer), formatList(approvals.map(nameAuthor))));
 
 export const Reasons = ({version}: {version: Authorship}): VNode => <>
   {listReasons(version).map((reason) =>

@@ -17,6 +17,7 @@ import {t} from "../texts";
 import "../texts/en_forms";
 import {formatDay, formatNumber, formatTime} from "../texts/format";
 import {Avatar, Button} from "../ui/basics";
+import {SignedByNode} from "../widgets/held_keys";
 import {Loaded} from "../widgets/loaded";
 import {Affiliation, HeightBadge} from "../widgets/values";
 import {Reasons, nameActions} from "./authorship";
@@ -92,7 +93,8 @@ function Entry({collection, version, older, privateNames, titles, children}: Ent
     <Avatar name={author}/>
     <div>
       {version.from_snapshot ? <p>{t.records.fromSnapshot}</p>
-        : <p><b><bdi>{author}</bdi></b><Affiliation id={version.organisation}/> {words}</p>}
+        : <p><b><bdi>{author}</bdi></b><Affiliation id={version.organisation}/>
+          <SignedByNode held={version.held}/> {words}</p>}
       <Reasons version={version}/>
       <p class="under">
         {actions.length > 0 && <><b class="action">{nameActions(version)}</b>{" · "}</>}

@@ -22,6 +22,7 @@ import {formatList, labelOf, showDirections} from "../texts/format";
 import {formatDateIn} from "../texts/locale_spelling";
 import {Button, Facts, Icon, Note} from "../ui/basics";
 import {Field} from "../ui/field";
+import {SignedByNode} from "../widgets/held_keys";
 import {Sheet, showDialog} from "../widgets/sheet";
 import {Affiliation} from "../widgets/values";
 import {type TitledRecord, openActionOn} from "./action_sheets";
@@ -95,7 +96,8 @@ function State({claim, signature}: StateProps): VNode {
   if (!signature) return <p>{claim ? t.signs.notCounted : t.signs.notSigned}</p>;
   return <p>
     {t.signs.signedBy} <b><bdi>{nameSigner(signature)}</bdi></b>
-    <Affiliation id={signature.organisation}/><br/>{formatInstant(signature.iat)}
+    <Affiliation id={signature.organisation}/><SignedByNode held={signature.held}/>
+    <br/>{formatInstant(signature.iat)}
   </p>;
 }
 
@@ -141,5 +143,6 @@ export function SignOffCell({name, row}: CellProps): VNode | null {
   const day = new Date(signature.iat * 1000).toLocaleDateString("sv");  // YYYY-MM-DD
   return <span class="signed" title={formatInstant(signature.iat)}>
     <Icon name="check"/><bdi>{nameSigner(signature)}</bdi>, {formatDateIn(t.locale, day)}
+    <SignedByNode held={signature.held}/>
   </span>;
 }

@@ -58,6 +58,7 @@ const texts: AuditTexts = {
       ids: "Organisationen", managers: "Leitung", staff: "Zahl der Mitarbeitenden",
       suspended: "Gesperrt in Block", version: "Version", source: "Quelltext",
       functions: "Funktionen", collections: "Listen", description: "Beschreibung",
+      held: "Schlüssel beim Knoten", held_until: "Schlüssel beim Knoten bis Block",
       retired: "Stillgelegt in Block"},
   },
 };

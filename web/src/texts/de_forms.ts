@@ -2,6 +2,15 @@
 import type {FormTexts} from "./en_forms";
 
 const texts: FormTexts = {
+  held: {
+    key: "Schlüssel beim Knoten",
+    signed: "vom Knoten signiert",
+    hint: "Der Knoten der Organisation signiert für diese Person.",
+    withOwnKey: (callers) => `${callers}, mit eigenem Schlüssel`,
+    needsOwnKey: "Dafür brauchen Sie einen eigenen Schlüssel, aber der Knoten signiert für Sie. " +
+      "Übernehmen Sie Ihr Wallet in Ihren Einstellungen, oder bitten Sie jemanden mit eigenem " +
+      "Schlüssel.",
+  },
   forms: {
     value: "Wert",
     optional: "optional",

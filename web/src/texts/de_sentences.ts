@@ -74,6 +74,9 @@ const actions = {
   "The action {} has the condition `{…}` instead of `{…}`.":
     "Die Aktion $1 hat die Bedingung `$2` statt `$3`.",
   "The action {} has the condition `{…}`.": "Die Aktion $1 hat die Bedingung `$2`.",
+  "The action {} needs an own key.": "Die Aktion $1 braucht einen eigenen Schlüssel.",
+  "The action {} no longer needs an own key.":
+    "Die Aktion $1 braucht keinen eigenen Schlüssel mehr.",
   "The action {} needs a reason.": "Die Aktion $1 braucht einen Grund.",
   "The action {} no longer needs a reason.": "Die Aktion $1 braucht keinen Grund mehr.",
   "The action {} can change the records of all organisations.":

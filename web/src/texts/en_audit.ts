@@ -62,6 +62,7 @@ const texts = {
       ids: "Organisations", managers: "Managers", staff: "Number of staff",
       suspended: "Suspended in block", version: "Version", source: "Source",
       functions: "Functions", collections: "Lists", description: "Description",
+      held: "Key held by the node", held_until: "Key held by the node up to block",
       retired: "Retired in block"} as Record<string, string>,
   },
 };

@@ -3,6 +3,14 @@
 import en from "./en";
 
 const texts = {
+  held: {
+    key: "key held by the node",
+    signed: "signed by the node",
+    hint: "The node of the organisation signs for this person.",
+    withOwnKey: (callers: string) => `${callers}, with an own key`,
+    needsOwnKey: "This needs a key of your own, but the node signs for you. Take your wallet " +
+      "over in your settings, or ask a colleague who has an own key.",
+  },
   forms: {
     value: "Value",
     optional: "optional",

@@ -48,11 +48,13 @@ export function showProven(proven: Proven) {
 export const formatUtc = (time: number) =>
   `${new Date(time * 1000).toISOString().slice(0, 19).replace("T", " ")} UTC`;
 
-export function showNotarised(file: string, {time, name, organisation, proven}: Notarisation) {
+export function showNotarised(file: string, notarisation: Notarisation) {
+  const {time, name, organisation, held, proven} = notarisation;
   const quote = (text: string) => ["“", element("bdi", {}, text), "”"];
   return [element("p", {class: "verdict yes"}, "Verified"),
     element("p", {}, element("bdi", {}, file), ` was recorded on ${formatUtc(time)} by `,
       ...quote(name), ...organisation ? [" of ", ...quote(organisation)] : [],
+      !!held && " (signed by the organisation’s node)",
       proven.time !== time && `, as the ledger said on ${formatUtc(proven.time)}`, "."),
     element("p", {}, describeBasis(proven))];
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Shows what a statement has proven.  Its maker has chosen the time, the owner, the collections and
 // the block of the proof, so the page names each of them, and what follows from a strange choice.
-import type {Sighting, Statement, Table} from "jotchain/statement_types";
+import type {CollectionReport, Sighting, Statement, Table} from "jotchain/statement_types";
 import {button, element} from "../ui/elements";
 import {formatCount, showGrid} from "./grid";
 import {describeBasis} from "./result";
@@ -67,6 +67,12 @@ function describeOutsiders({seen, sealed}: Table, wording: Wording): string {
     : "No outsider confirms that no further ones were removed.");
 }
 
+function describeHeldKeys({held}: CollectionReport): HTMLElement[] {
+  return !held ? [] : [paragraph("The organisation’s node has signed for the person in " +
+    `${formatCount(held.changes)} of the changes, and in ${formatCount(held.sign_offs)} of the ` +
+    "sign-offs of the rows. The operator of this node could have done that without the person.")];
+}
+
 function showTable(table: Table, statement: Statement): HTMLElement[] {
   const {name, description: {contract}, entryCount, hasNoEntries} = table;
   const wording = new Wording(statement, contract);
@@ -76,6 +82,7 @@ function showTable(table: Table, statement: Statement): HTMLElement[] {
       ? "This collection has no entry for this time and owner. Check that both are right."
       : "This collection has never had an entry. Check that its name is the one you expect.")],
     paragraph(describeOutsiders(table, wording)),
+    ...describeHeldKeys(statement.report.collections[name]),
     ...[listRows(table, wording), ...listChangesOfTable(table, wording)].map(showGrid),
   ];
 }

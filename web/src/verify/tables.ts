@@ -36,9 +36,9 @@ function describeSignOffs({record, signOffs}: TableRow, names: string[], wording
   return joinCells(names.filter((name) => partOf(record, name) !== undefined).map((name): Cell => {
     const {change} = signOffs.find((one) => one.name === name) ?? {};
     const [meaning = name] = textsIn([partOf(record, name, "meaning")]);
-    return [`${meaning}: `, change
-      ? `${wording.author(change.wallet, change.height)}, ${wording.time(change.time)}`
-      : {remark: "not confirmed by an entry of the signer"}];
+    if (!change) return [`${meaning}: `, {remark: "not confirmed by an entry of the signer"}];
+    const signer = wording.signer(change.wallet, change.height);
+    return [`${meaning}: `, ...signer, `, ${wording.time(change.time)}`];
   }), "\n");
 }
 

@@ -44,8 +44,13 @@ export class Wording {
     return `${name ?? "Wallet"} (${details.join(", ")})`;
   }
 
+  signer(wallet: string, height: number): Cell {
+    return !this.statement.wasKeyHeld(wallet, height) ? [this.author(wallet, height)]
+      : [`${this.author(wallet, height)} `, {remark: "signed by the organisation’s node"}];
+  }
+
   authors({wallet, proposer, approvals = [], height}: Change): Cell {
-    const name = (id: string): Cell => [this.author(id, height)];
+    const name = (id: string): Cell => this.signer(id, height);
     return !proposer ? name(wallet) : [...name(wallet), "\nProposed by ", ...name(proposer),
       "\nApproved by ", ...joinCells(approvals.map(name), ", ")];
   }

@@ -59,7 +59,8 @@ export const listAdmins = () => formatList(admins.value.map(({name}) => name), "
 /** Staff get their roles from their managers, and not from the admins. */
 export function askManager() {
   const own = findOrganisation(me.value?.organisation);
-  return own && t.staff.askManager(formatList(own.managers.map(nameOf), "disjunction"));
+  const people = own?.managers.filter((id) => !members.value.get(id)?.held);
+  return people && t.staff.askManager(formatList(people.map(nameOf), "disjunction"));
 }
 
 type HiddenProps = {collection: string; isForOwners?: boolean};

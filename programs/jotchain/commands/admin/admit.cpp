@@ -36,7 +36,8 @@ struct AdmitOptions {
 
 std::string describe_wanted_post(const api::Applicant& applicant) {
     if (applicant.organisation.empty()) return {};
-    return " as " + describe_post(applicant.organisation, applicant.post);
+    return " as " + describe_post(applicant.organisation, applicant.post) +
+           (applicant.is_held ? ", with a key that a node holds" : "");
 }
 
 void print_join_requests(const CommonOptions& common) {

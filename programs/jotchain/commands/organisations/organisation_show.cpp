@@ -23,8 +23,9 @@ struct OrganisationShowOptions {
 std::string format_staff_line(const Json& wallet) {
     const auto roles = texts_of(wallet, "roles");
     return fmt::format(
-        "{}  {}  {}{}{}{}", text_of(wallet, "id"), base::quote_json(text_of(wallet, "name")),
+        "{}  {}  {}{}{}{}{}", text_of(wallet, "id"), base::quote_json(text_of(wallet, "name")),
         roles.empty() ? "-" : join(roles, ","), flag_of(wallet, "manager") ? "  manager" : "",
+        wallet.find("held") ? "  a node holds the key" : "",
         flag_of(wallet, "confirmed") ? "" : "  not confirmed",
         wallet.find("revoked") ? "  revoked" : "");
 }

@@ -38,6 +38,7 @@ void list_wallets(const WalletListOptions& options) {
         name.append(width - base::code_points(name), ' ');
         std::string line = id + "  " + name + "  " + format_roles(wallet);
         if (wallet.find("organisation")) line += "  of " + text_of(wallet, "organisation");
+        if (wallet.find("held")) line += "  a node holds the key";
         if (voting[id].present) line += "  is in the list of witnesses";
         if (voting[id].old) line += "  its old key still votes";
         if (const Json* height = wallet.find("revoked"))

@@ -69,6 +69,9 @@ function renderReasons(t: Texts, {verdict, facts, record}: Result, site: Publish
   const passed = facts ? [t.signed(facts.signer.name), t.recorded(facts.height), t.confirmed]
     : record ? [t.issuedBy(record.issuedBy, record.organisation?.name),
       t.signedFile(record.signer.name), t.recordedValues(record.height), t.confirmed] : [];
+  const {signer} = facts ?? record ?? {};
+  for (const name of new Set([record?.isIssuerHeld && record.issuedBy, signer?.held && signer.name]))
+    if (name) passed.push(t.heldKey(name));
   return element("details", {}, element("summary", {}, t.howWeKnow),
     element("ul", {class: "proofs"}, ...passed.map((line) => element("li", {}, line)),
       element("li", {"data-state": failure ? "no" : "yes"}, failure ?? t.listed)),

@@ -72,6 +72,7 @@ const en = {
   recorded: (block: number) => `The name and the grades are in the register, in block ${block}.`,
   issuedBy: (name: string, organisation?: string) =>
     `${name} issued it${organisation ? ` for ${organisation}` : ""}, as the register allowed.`,
+  heldKey: (name: string) => `The organisation’s server has signed for ${name}.`,
   signedFile: (name: string) => `${name} signed its file, and was allowed to.`,
   recordedValues: (block: number) =>
     `The certificate, its values and its rules are in the register, in block ${block}.`,
@@ -162,6 +163,7 @@ const de: Texts = {
   recorded: (block) => `Der Name und die Noten stehen im Register, in Block ${block}.`,
   issuedBy: (name, organisation) =>
     `${name} hat es${organisation ? ` für ${organisation}` : ""} ausgestellt und durfte das.`,
+  heldKey: (name) => `Für ${name} hat der Server der Organisation signiert.`,
   signedFile: (name) => `${name} hat seine Datei signiert und durfte das.`,
   recordedValues: (block) =>
     `Das Zertifikat, seine Angaben und seine Regeln stehen im Register, in Block ${block}.`,
