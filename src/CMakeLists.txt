@@ -49,6 +49,8 @@ jot_module(webhooks           USES base jose chain api store wallet log worker h
 jot_module(mail               USES base text contract ledger chain registers api store read_model wallet log worker http
                          LINKS Threads::Threads)
 jot_module(oidc               USES base jose text store http         TESTS_USE api LINKS OpenSSL::Crypto nlohmann_json::nlohmann_json)
+jot_module(sign_on            USES base jose text ledger chain registers engine api store wallet log worker oidc
+                         TESTS_USE testnet LINKS Threads::Threads)
 jot_module(client             USES base jose oisc wire text templates contract ledger chain vouchers lang registers
                               workbench api store wallet log http
                          TESTS_USE testnet)
@@ -59,7 +61,7 @@ jot_module(statement_files    USES base jose archive sheets contract ledger chai
 jot_module(design             USES base text sheets contract ledger lang api http client tables
                          TESTS_USE registers workbench)
 jot_module(node               USES base vouchers jose ledger chain wire private_data engine api read_model store swarm miner wallet
-                              contract disk chain_store log worker http attachments webhooks mail tables design statement_files
+                              contract disk chain_store log worker http attachments webhooks mail sign_on tables design statement_files
                          TESTS_USE testnet LINKS Threads::Threads PkgConfig::prometheus jot_allocator jot_built_in)
 jot_module(backup             USES base chain chain_store store wallet log attachments webhooks client)
 jot_module(certificates       USES base jose text archive contract registers lang ledger api store wallet log client

@@ -30,6 +30,7 @@
 #include "api/respond.hpp"
 #include "api/status/health.hpp"
 #include "api/status/protocol_switch.hpp"
+#include "api/status/sign_on_status.hpp"
 #include "api/status/status.hpp"
 #include "api/status/stop_guard.hpp"
 #include "api/status/waiting_views.hpp"
@@ -151,6 +152,11 @@ Outcome ask_logins(const NodeRequest&) {
     return request;
 }
 
+template <SignOnRequest request>
+Outcome ask_sign_on(const NodeRequest&) {
+    return request;
+}
+
 template <WorkerRequest request>
 Outcome ask_worker(const NodeRequest&) {
     return request;
@@ -181,9 +187,12 @@ Outcome get_metrics(const NodeRequest&) { return MetricsRequest{}; }
 /// Block 0 has these facts, and anyone who has the link can download it.
 Outcome get_welcome(const NodeRequest& request) {
     const auto& genesis = *request.view.genesis;
-    return document(Json::object({{"closed", chain::is_closed(genesis)},
-                                  {"name", chain::network_name(genesis)},
-                                  {"network", genesis.id().hex()}}));
+    auto json = Json::object({{"closed", chain::is_closed(genesis)},
+                              {"name", chain::network_name(genesis)},
+                              {"network", genesis.id().hex()}});
+    if (const auto& sign_on = request.info.sign_on)
+        json.set("sign_on", Json::object({{"label", sign_on->label}}));
+    return document(json);
 }
 
 Outcome get_network(const NodeRequest& request) {
@@ -377,6 +386,32 @@ constexpr std::array kEndpoints{
              "Asks the command to sign a transaction or a certificate.", "application/json"},
     Endpoint{"GET", "/v1/browser/request", ask_logins<LoginRequest::read_answer>, browser_page,
              "Returns the signing request and its result."},
+    Endpoint{"GET", "/v1/sign-on", ask_sign_on<SignOnRequest::describe>, signed_in,
+             "Lists what single sign-on needs of a manager."},
+    Endpoint{"POST", "/v1/sign-on/begin", ask_sign_on<SignOnRequest::begin>, outsiders,
+             "Returns the address at which a person logs in to the provider.", "application/json"},
+    Endpoint{"POST", "/v1/sign-on/finish", ask_sign_on<SignOnRequest::finish>, outsiders,
+             "Exchanges the provider's code for a session.", "application/json"},
+    Endpoint{"POST", "/v1/sign-on/renew", ask_sign_on<SignOnRequest::renew>, outsiders,
+             "Returns an access token for a session.", "application/json"},
+    Endpoint{"POST", "/v1/sign-on/end", ask_sign_on<SignOnRequest::end>, outsiders,
+             "Ends a session and its access tokens.", "application/json"},
+    Endpoint{"POST", "/v1/sign-on/confirm", ask_sign_on<SignOnRequest::confirm>, held_key,
+             "Exchanges the code of a fresh login for the confirmation of sign-offs.",
+             "application/json"},
+    Endpoint{"POST", "/v1/sign-on/sign", ask_sign_on<SignOnRequest::sign>, held_key,
+             "Signs actions of contracts, and returns tickets for them.", "application/json", true},
+    Endpoint{"POST", "/v1/sign-on/token", ask_sign_on<SignOnRequest::token>, held_key,
+             "Signs a journal, a proof or a credential.", "application/json", true},
+    Endpoint{"POST", "/v1/sign-on/take-over", ask_sign_on<SignOnRequest::take_over>, held_key,
+             "Asks to replace the key that the node holds by an own one.", "application/json"},
+    Endpoint{"POST", "/v1/sign-on/link", ask_sign_on<SignOnRequest::link>, signed_in,
+             "Links an account of the provider to the caller's wallet.", "application/json"},
+    Endpoint{"POST", "/v1/sign-on/approve", ask_sign_on<SignOnRequest::approve>, signed_in,
+             "Carries out a take-over, for a manager.", "application/json"},
+    Endpoint{"POST", "/v1/sign-on/decline", ask_sign_on<SignOnRequest::decline>, signed_in,
+             "Removes a person or a take-over that waits, for a manager or the operator.",
+             "application/json"},
     Endpoint{"GET", "/v1/welcome", get_welcome, outsiders,
              "Returns the id and the name of the network, and whether it is closed."},
     Endpoint{"GET", "/v1/network", get_network, anyone,

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "api/access/login_request.hpp"
+#include "api/access/sign_on_request.hpp"
 #include "api/events/event_request.hpp"
 #include "api/records/queries.hpp"
 #include "api/request.hpp"
@@ -28,6 +29,7 @@ enum class Access : std::uint8_t {
     signed_in,        // api.key or any access token
     browser_command,  // an access token with the scope `browser`
     browser_page,     // an access token with the scope `page`
+    held_key,         // an access token with the scope `sign`
     node_operator,    // api.key
     monitoring,       // api.key, or a metrics token, which the module `node` verifies
 };
@@ -62,9 +64,10 @@ struct TrackerRequest {};
 struct MetricsRequest {};
 
 /// What a handler returns: the response, or what the node must do to get it.
-using Outcome = std::variant<Response, Command, Query, PageFile, SeededFile, TrackerRequest,
-                             FunctionRequest, WorkerRequest, LoginRequest, EventRequest,
-                             MetricsRequest, TableRequest, AttachmentRequest, SubmitBatch>;
+using Outcome =
+    std::variant<Response, Command, Query, PageFile, SeededFile, TrackerRequest, FunctionRequest,
+                 WorkerRequest, LoginRequest, EventRequest, MetricsRequest, TableRequest,
+                 AttachmentRequest, SubmitBatch, SignOnRequest>;
 
 /// The decoded values of the parameters in a path, by name.
 using PathValues = std::map<std::string_view, std::string>;

@@ -51,6 +51,7 @@ Json::Array list_credentials(Access access) {
         case Access::signed_in: return {key, token({})};
         case Access::browser_command: return {token({"browser"})};
         case Access::browser_page: return {token({"page"})};
+        case Access::held_key: return {token({"sign"})};
         case Access::node_operator: return {key};
         case Access::monitoring: return {key, Json::object({{"metrics_token", Json::Array{}}})};
     }

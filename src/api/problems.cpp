@@ -56,6 +56,8 @@ std::vector<ProblemType> list_problem_types() {
                       kFileErased,       kFileFetching,        kFileKeyWrong,
                       kFileQuota,        kFileUnclaimed,       kUnknownPosition,
                       kNoTrails,         kTooManyGroups,       kTotalOverflow};
+    types.insert(types.end(), {kSignOnOff, kSignOnRefused, kSignOnUnavailable, kSessionEnded,
+                               kConfirmationNeeded});
     for (const auto& [status, code] : kCodesByStatus) types.push_back({code, status, {}});
     for (const auto& rule : base::all_rules()) types.push_back(problem_type_of(rule));
     return types;

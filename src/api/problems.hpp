@@ -43,6 +43,11 @@ inline constexpr ProblemType kFileQuota{"file_quota", 507, "No room for the file
 inline constexpr ProblemType kFileUnclaimed{"file_unclaimed", 409, "Too many unused uploads"};
 inline constexpr ProblemType kTooManyGroups{"too_many_groups", 400, "Too many groups"};
 inline constexpr ProblemType kTotalOverflow{"total_overflow", 400, "The total is too large"};
+inline constexpr ProblemType kSignOnOff{"sign_on_off", 404, "The node has no single sign-on"};
+inline constexpr ProblemType kSignOnRefused{"sign_on_refused", 403, "Refused by single sign-on"};
+inline constexpr ProblemType kSignOnUnavailable{"sign_on_unavailable", 503, "Service Unavailable"};
+inline constexpr ProblemType kSessionEnded{"session_ended", 401, "The session has ended"};
+inline constexpr ProblemType kConfirmationNeeded{"confirmation_needed", 403, "Log in again"};
 
 /// The type of the error for a broken rule.  Its code is the name of the rule.
 ProblemType problem_type_of(const base::Rule& rule);

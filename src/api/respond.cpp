@@ -86,6 +86,7 @@ std::optional<Response> refuse_access(Access access, const Request& request) {
             return unauthorized("This request needs a login. See `jotchain login --help`.");
         case Access::browser_command: return refuse_without_scope(request.caller, "browser");
         case Access::browser_page: return refuse_without_scope(request.caller, "page");
+        case Access::held_key: return refuse_without_scope(request.caller, "sign");
         case Access::node_operator:
             if (request.caller.has_api_key) return std::nullopt;
             return refuse_caller(request.caller,

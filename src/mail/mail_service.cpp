@@ -109,16 +109,7 @@ worker::Worker::Pause MailService::run_round(const std::stop_token& stop) {
     return {{}, std::chrono::seconds{has_more ? 0 : 1}};
 }
 
-bool MailService::is_current() {
-    constexpr std::int64_t kFirstSyncSeconds = 60;
-    const auto view = node_.view.get();
-    const auto info = node_.info.get();
-    // A ready node can lack some blocks.  Right after its start, these can be old, and revoke a
-    // wallet.
-    const bool is_starting = view->best_peer_height > view->tip->height() &&
-                             view->now.seconds - info->started.seconds < kFirstSyncSeconds;
-    return !is_starting && api::readiness_response(*view, *info).status == 200;
-}
+bool MailService::is_current() { return api::is_current(*node_.view.get(), *node_.info.get()); }
 
 bool MailService::has_right(const base::WalletId& wallet) {
     return may_get_mail(node_.view.get()->tip->state, wallet, node_.key);

@@ -7,7 +7,7 @@ from tokens import check_members, is_thumbprint, open_token
 TOKEN_MAX, LIFETIME_MAX, LEEWAY = 4_096, 600, 300
 MEMBERS = {"login+jwt": ("nonce",), "at+jwt": ("iss", "jti", "sub", "client_id")}
 SCOPES = {"login+jwt": {"browser", "private", "sessions"},
-          "at+jwt": {"browser", "page", "private", "sessions"}}
+          "at+jwt": {"browser", "page", "private", "sessions", "sign"}}
 
 
 def scopes_of(text, typ, origins, now, key):

@@ -17,6 +17,7 @@
 #include "api/status/protocol_switch.hpp"
 #include "api/status/recovery_advice.hpp"
 #include "api/status/second_copy_status.hpp"
+#include "api/status/sign_on_status.hpp"
 #include "api/status/storage_status.hpp"
 #include "api/status/webhook_status.hpp"
 #include "api/vouchers/voucher_info.hpp"
@@ -356,6 +357,8 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
     for (const auto& webhook : info.webhooks)
         if (!webhook.problem.empty()) add(describe_problem(webhook));
     if (info.mail) add(mail_advice(*info.mail));
+    if (info.sign_on)
+        for (const auto& text : info.sign_on->problems) add(text);
     for (auto& text : attachment_advice(info.attachments)) add(std::move(text));
     for (auto& text : organisation_advice(view, info)) add(std::move(text));
     return sentences;

@@ -120,4 +120,13 @@ Response readiness_response(const engine::View& view, const NodeInfo& info) {
                              : " and takes transactions."));
 }
 
+bool is_current(const engine::View& view, const NodeInfo& info) {
+    constexpr std::int64_t kFirstSyncSeconds = 60;
+    // A ready node can lack some blocks.  Right after its start, these can be old, and revoke a
+    // wallet.
+    const bool is_starting = view.best_peer_height > view.tip->height() &&
+                             view.now.seconds - info.started.seconds < kFirstSyncSeconds;
+    return !is_starting && why_not_ready(view, info).empty();
+}
+
 }  // namespace api

@@ -22,4 +22,7 @@ Response health_response(const NodeInfo& info);
 /// clients should use another node.
 Response readiness_response(const engine::View& view, const NodeInfo& info);
 
+/// Returns true if the node is ready, and has had time to fetch the blocks that its peers announce.
+bool is_current(const engine::View& view, const NodeInfo& info);
+
 }  // namespace api

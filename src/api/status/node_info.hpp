@@ -143,6 +143,7 @@ struct HistoryInfo {
 inline constexpr const char* kLocalLinkNote =
     "This link works only on this machine. To invite others, start the node with --listen 0.0.0.0.";
 
+struct SignOnInfo;
 struct VoucherInfo;
 
 /// What the API shows about the node itself.  The chain is in engine::View.
@@ -164,7 +165,8 @@ struct NodeInfo {
     AttachmentInfo attachments;
     std::vector<WebhookInfo> webhooks;
     std::optional<MailInfo> mail;
-    std::int64_t attempts = 0;  // of the miner, since the start
+    std::shared_ptr<const SignOnInfo> sign_on;  // null if the node does not offer it
+    std::int64_t attempts = 0;                  // of the miner, since the start
     std::int64_t attempts_per_second = 0;
     std::int64_t disk_free = 0;         // bytes, on the disk of the data directory
     std::int64_t disk_use_per_day = 0;  // bytes; see DiskForecast

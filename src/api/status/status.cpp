@@ -15,6 +15,7 @@
 #include "api/status/mining_advice.hpp"
 #include "api/status/organisation_status.hpp"
 #include "api/status/second_copy_status.hpp"
+#include "api/status/sign_on_status.hpp"
 #include "api/status/storage_status.hpp"
 #include "api/status/webhook_status.hpp"
 #include "api/vouchers/voucher_info.hpp"
@@ -213,6 +214,7 @@ Json status_document(const engine::View& view, const NodeInfo& info) {
     if (!outsiders_of(info).empty()) document.set("outsiders", outsiders_status(info));
     if (!info.webhooks.empty()) document.set("webhooks", webhooks_status(info));
     if (info.mail) document.set("mail", mail_status(*info.mail));
+    if (info.sign_on) document.set("sign_on", sign_on_status(*info.sign_on));
     if (info.read_model.is_on)
         document.set("read_model", Json::object({{"height", info.read_model.height.value}}));
     if (view.last_refusal) {

@@ -54,15 +54,6 @@ base::RuleResult<StaffTarget> find_target(const Json& arguments, const TxContext
     return StaffTarget{std::move(*manager), std::move(*wallet)};
 }
 
-/// A role that opens only the organisation's own values needs no grant.
-bool may_give(const Organisation& organisation, std::string_view role, const Overlay& changes) {
-    constexpr std::string_view kPrefix = "reads_";
-    if (std::ranges::binary_search(organisation.roles, role)) return true;
-    if (!role.starts_with(kPrefix)) return false;
-    const auto owner = find_collection_owner(changes, role.substr(kPrefix.size()));
-    return owner && owner->has_owned_records;
-}
-
 base::RuleResult<void> change_staff_roles(const StaffSender& manager, const Wallet& wallet,
                                           const std::vector<std::string>& give,
                                           const std::vector<std::string>& take, Overlay& changes) {
@@ -102,6 +93,15 @@ Appointment* find_appointment(const Json& arguments, Organisation& organisation)
 }
 
 }  // namespace
+
+bool may_give(const Organisation& organisation, std::string_view role,
+              const contract::RecordView& state) {
+    constexpr std::string_view kPrefix = "reads_";
+    if (std::ranges::binary_search(organisation.roles, role)) return true;
+    if (!role.starts_with(kPrefix)) return false;
+    const auto owner = find_collection_owner(state, role.substr(kPrefix.size()));
+    return owner && owner->has_owned_records;
+}
 
 base::RuleResult<void> add_staff(const Json& arguments, const TxContext& context, Overlay& changes,
                                  ValidationCache& cache) {

@@ -6,6 +6,12 @@
 
 namespace ledger {
 
+struct Organisation;
+
+/// A role that opens only the organisation's own values needs no grant.
+bool may_give(const Organisation& organisation, std::string_view role,
+              const contract::RecordView& state);
+
 // For a manager.
 ProtocolAction::Apply add_staff;           // {roles, token}
 ProtocolAction::Apply set_staff_roles;     // {give, take, wallet}

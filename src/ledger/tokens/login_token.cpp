@@ -91,7 +91,7 @@ base::RuleResult<AccessClaims> read_access_payload(const Json& payload) {
     if (!base::has_members(payload,
                            {"aud", "client_id", "exp", "iat", "iss", "jti", "scope", "sub"}))
         return Fault::payload_members;
-    auto grant = read_grant(payload, {"browser", "page", "private", "sessions"});
+    auto grant = read_grant(payload, {"browser", "page", "private", "sessions", "sign"});
     if (!grant) return grant.error();
     if (string_claim(payload, "iss") != grant->origin) return Refusal{Fault::payload_value, "iss"};
     auto id = string_claim(payload, "jti");

@@ -94,6 +94,7 @@ void AccessTokens::make_space_for(const AccessClaims& claims) {
 std::optional<std::string> AccessTokens::issue(const AccessClaims& claims, base::Height height) {
     auto token = jose::sign_token(signer(), jose::Typ::access,
                                   base::write_json(ledger::access_payload(claims)));
+    if (entries_.contains(claims.id)) return token;
     make_space_for(claims);
     if (entries_.size() >= kTotalMax) return std::nullopt;
     entries_.emplace(claims.id, Entry{claims, height});

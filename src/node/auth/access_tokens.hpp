@@ -30,7 +30,8 @@ class AccessTokens {
     explicit AccessTokens(const std::string& home);
 
     /// Returns the signed token, or nullopt if there are kTotalMax tokens.  If the wallet has
-    /// kPerWalletMax, its oldest token ends.  `height` is that of the tip.
+    /// kPerWalletMax, its oldest token ends.  `height` is that of the tip.  The same claims give
+    /// the same token.
     std::optional<std::string> issue(const ledger::AccessClaims& claims, base::Height height);
     /// Returns the payload of a valid token, or a sentence that says why it is not valid.
     std::expected<ledger::AccessClaims, std::string> verify(std::string_view token,

@@ -115,6 +115,17 @@ Response Logins::respond(api::LoginRequest what, const Call& call) {
     return response;
 }
 
+std::optional<std::string> Logins::issue_for_session(const AccessClaims& claims,
+                                                     base::Height height) {
+    const std::scoped_lock lock{mutex_};
+    return tokens_.issue(claims, height);
+}
+
+void Logins::revoke(const AccessTokens::Filter& filter) {
+    const std::scoped_lock lock{mutex_};
+    tokens_.revoke(filter);
+}
+
 Response Logins::dispatch(api::LoginRequest what, const Call& call) {
     using Kind = api::LoginRequest;
     auto* own = browsers_.find_by_page(call.http.caller.token_id);

@@ -41,6 +41,11 @@ class Logins {
     /// Requires: the table of endpoints allows the request.
     api::Response respond(api::LoginRequest what, const Call& call);
 
+    // For single sign-on, which decides itself who gets a token.  See AccessTokens.
+    std::optional<std::string> issue_for_session(const ledger::AccessClaims& claims,
+                                                 base::Height height);
+    void revoke(const AccessTokens::Filter& filter);
+
   private:
     api::Response dispatch(api::LoginRequest what, const Call& call);
     api::Response log_in(const Call& call);

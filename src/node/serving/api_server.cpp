@@ -40,9 +40,12 @@ void ApiServer::listen(int swarm_port, bool only_status) {
                        options_.api_names, options_.home, key_.text(), options_.api_origins,
                        certificate_.identity(), services_ ? services_->lists() : nullptr,
                        only_status, services_ ? services_->files() : nullptr,
-                       services_ ? services_->mail() : nullptr, options_.is_behind_proxy},
+                       services_ ? services_->mail() : nullptr,
+                       services_ && options_.sign_on != nullptr ? &options_ : nullptr,
+                       options_.is_behind_proxy},
         queue_, view_, info_, metrics_, log_, heartbeat_);
     port_ = http_->port();
+    if (options_.sign_on != nullptr) publish(api::NodeInfo{*info_.get()});
     if (std::exchange(url_, http_->local_url()) != http_->local_url())
         dir_.write_file("api.url", url_ + '\n', 0644);
 }
@@ -92,6 +95,7 @@ void ApiServer::publish(api::NodeInfo info) {
     info.api_port = port_;
     info.tls = certificate_.info();
     if (services_) services_->describe(info);
+    if (is_open()) http_->describe(info);
     info_.set(std::make_shared<api::NodeInfo>(std::move(info)));
 }
 

@@ -13,6 +13,7 @@
 #include "api/access/same_origin.hpp"
 #include "api/batch_limits.hpp"
 #include "api/handler_checks.hpp"
+#include "api/problems.hpp"
 #include "api/records/entry_search.hpp"
 #include "api/records/old_blocks.hpp"
 #include "api/respond.hpp"
@@ -34,6 +35,7 @@
 #include "node/serving/metrics.hpp"
 #include "node/serving/page.hpp"
 #include "node/serving/shared_responses.hpp"
+#include "node/serving/sign_on_endpoints.hpp"
 #include "node/serving/table_jobs.hpp"
 #include "node/serving/tracker_service.hpp"
 #include "node/serving/transaction_waits.hpp"
@@ -74,6 +76,10 @@ struct HttpApi::Impl {
     EventStreams events{view, [this] { return services.join_revision(); }};
     OwnOrigins origins{options.address, options.names, options.origins};
     TableJobs tables{view, std::bind_front(&Impl::dispatch_for_job, this), responses, log};
+    const std::unique_ptr<SignOnEndpoints> sign_on =
+        options.sign_on == nullptr
+            ? nullptr
+            : std::make_unique<SignOnEndpoints>(*options.sign_on, queue, logins, view, info, log);
     std::atomic<int> own_port = 0;  // the threads of `server` start before it can be asked
     std::atomic<int> local_port = 0;
     http::HttpServer server;
@@ -117,6 +123,7 @@ struct HttpApi::Impl {
     void handle(api::Request request, const http::Respond& respond) {
         if (auto response = admit(request, request.body.size()))
             return respond(std::move(*response));
+        if (auto refusal = open_tickets(request)) return respond(std::move(*refusal));
         const auto wait = api::parse_wait(request);
         if (!wait) return respond(api::bad_request(wait.error()));
         if (!*wait) return dispatch(request, respond);
@@ -198,6 +205,8 @@ struct HttpApi::Impl {
                 decision = tables.accept(request, *what, bytes);
             else if (std::holds_alternative<api::AttachmentRequest>(outcome))
                 decision = files.accept(request, bytes);
+            else if (std::holds_alternative<api::SignOnRequest>(outcome))
+                decision = accept_batch(request, bytes);
             else
                 decision = std::unexpected{std::get<api::Response>(std::move(outcome))};
         });
@@ -206,15 +215,35 @@ struct HttpApi::Impl {
     }
 
     http::UploadDecision accept_batch(api::Request request, std::uint64_t bytes) {
-        if (bytes > api::kBatchBytesMax)
-            return std::unexpected{
-                api::problem(413, "Payload Too Large", "A batch has at most 512 KiB. Split it.")};
+        const bool is_token = api::route_of(request) == "/v1/sign-on/token";
+        if (bytes > (is_token ? 2 * jose::kProofBytesMax : api::kBatchBytesMax))
+            return std::unexpected{api::problem(413, "Payload Too Large",
+                                                is_token
+                                                    ? "The node signs at most 2 MiB."
+                                                    : "A batch has at most 512 KiB. Split it.")};
         return http::Upload{[this, request = std::move(request)](
                                 std::string body, const http::Respond& respond) mutable {
             request.body = std::move(body);
-            if (auto error = api::catch_unreadable([&] { dispatch(request, respond); }))
-                respond(std::move(*error));
+            auto error = api::catch_unreadable([&] {
+                if (auto refusal = open_tickets(request)) return respond(std::move(*refusal));
+                dispatch(request, respond);
+            });
+            if (error) respond(std::move(*error));
         }};
+    }
+
+    std::optional<api::Response> open_tickets(api::Request& request) const {
+        return sign_on ? sign_on->service().open_tickets(request) : std::nullopt;
+    }
+
+    void ask_sign_on(api::SignOnRequest what, const api::Request& request,
+                     const http::Respond& respond) {
+        if (sign_on == nullptr)
+            return respond(
+                api::problem(api::kSignOnOff,
+                             "Sign in with a wallet, or ask at the node of your organisation."));
+        sign_on->submit(what, request, login_call(request, *view.get()->tip).context.origins,
+                        respond);
     }
 
     /// Finds and charges the caller.  Returns the response if the request goes no further.
@@ -276,8 +305,11 @@ struct HttpApi::Impl {
                 [&](api::LoginRequest what) {
                     auto response = logins.respond(what, login_call(request, *now->tip));
                     log_access(request, response);
+                    if (sign_on && what == api::LoginRequest::log_out && response.status == 200)
+                        sign_on->service().follow_logout(request);
                     respond(std::move(response));
                 },
+                [&](api::SignOnRequest what) { ask_sign_on(what, request, respond); },
                 [&](api::FunctionRequest& what) { respond(services.describe(what)); },
                 [&](api::WorkerRequest what) { ask_worker(what, request, respond); },
                 [&](api::TableRequest& what) {
@@ -448,6 +480,11 @@ void HttpApi::add_join_request(std::string token, const std::string& address) {
                                std::move(token), std::move(host),     ""};
     impl_->services.submit(api::WorkerRequest::add_join_request, request,
                            [](const api::Response&) {});
+}
+
+void HttpApi::describe(api::NodeInfo& info) const {
+    if (impl_->sign_on)
+        info.sign_on = std::make_shared<api::SignOnInfo>(impl_->sign_on->service().info());
 }
 
 int HttpApi::port() const { return impl_->server.port(); }

@@ -43,6 +43,7 @@ struct HttpApiOptions {
     bool only_status = false;                                   // the node rebuilds its state
     attachments::FileKeeper* files = nullptr;                   // null only with `only_status`
     mail::MailService* mail = nullptr;                          // null: the node sends no mail
+    const Options* sign_on = nullptr;  // those of the node; null: it offers no single sign-on
     bool is_behind_proxy = false;
 };
 
@@ -58,6 +59,8 @@ class HttpApi {
     void update_waits();
     /// Keeps a request to join that the peer at HOST:PORT has sent.  Does not block.
     void add_join_request(std::string token, const std::string& address);
+    /// Adds the state of single sign-on.
+    void describe(api::NodeInfo& info) const;
 
     [[nodiscard]] int port() const;
     /// ADDRESS:PORT for each address of this machine at which the API is available.

@@ -87,6 +87,8 @@ EVENTS = ("GET", "/v1/events")
 # daily_mail.py has the mail server that a subscription needs.
 UNTESTED = {("GET", "/v1/disclosures/{transaction}"), EVENTS,
             *(("POST", f"/v1/mail/{step}") for step in ("subscribe", "confirm", "unsubscribe"))}
+# The tests in sign_on/ have the provider that these need.
+UNTESTED |= {(method, path) for method, path in description.operations if path.startswith("/v1/sign-on")}
 for (method, path), operation in description.operations.items():
     if (method, path) == EVENTS:
         continue

@@ -289,6 +289,14 @@ std::string describe_mail(const Json& mail) {
         count(number_of(mail, "sent"), "mail"), mail.find("problem") ? "; it fails now" : "");
 }
 
+std::string describe_sign_on(const Json& sign_on) {
+    return fmt::format("{}: {}, {}{}{}", text_of(sign_on, "label"),
+                       count(number_of(sign_on, "people"), "wallet"),
+                       count(number_of(sign_on, "sessions"), "session"),
+                       number_of(sign_on, "waiting") > 0 ? "; changes wait for a manager" : "",
+                       text_of(sign_on, "state") == "ready" ? "" : "; it is not ready");
+}
+
 std::string describe_storage(const Json& storage) {
     auto text = fmt::format("saved up to block {}, base file at block {}",
                             number_of(storage, "saved"), number_of(storage, "base"));
@@ -357,6 +365,8 @@ void print_status(const Json& status) {
         for (const char* name = "webhooks"; const auto& webhook : list_of(status, "webhooks"))
             print_row(std::exchange(name, ""), describe_webhook_row(webhook));
     if (const Json* mail = status.find("mail")) print_row("mail", describe_mail(*mail));
+    if (const Json* sign_on = status.find("sign_on"))
+        print_row("sign-on", describe_sign_on(*sign_on));
     print_row("mining", describe_mining(status));
     print_row("difficulty", describe_difficulty(status));
     if (const auto wallet = text_of(status, "wallet"); !wallet.empty()) print_row("wallet", wallet);

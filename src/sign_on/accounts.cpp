@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "sign_on/accounts.hpp"
+
+#include <algorithm>
+#include <ranges>
+#include <utility>
+
+#include "base/loose_json.hpp"
+#include "ledger/organisations/record_lists.hpp"
+
+namespace sign_on {
+
+namespace loose = base::loose;
+using base::Json;
+
+namespace {
+
+template <class Id>
+std::optional<Id> read_account_id(const Json& line, std::string_view name) {
+    const auto id = base::id_from_text<Id>(loose::text_or_empty(line, name));
+    return id ? std::optional{*id} : std::nullopt;
+}
+
+}  // namespace
+
+Accounts read_accounts(std::string_view text) {
+    Accounts accounts;
+    for (const auto part : std::views::split(text, '\n')) {
+        const auto line = base::parse_json({part.begin(), part.end()}).value_or(Json{});
+        const auto wallet = read_account_id<base::WalletId>(line, "wallet");
+        if (!wallet) continue;
+        Account account{*wallet,
+                        {loose::number_or(line, "seen", 0)},
+                        read_account_id<Subject>(line, "subject"),
+                        loose::text_or_empty(line, "name"),
+                        loose::list_texts(line, "roles"),
+                        loose::text_or_empty(line, "request"),
+                        read_account_id<base::WalletId>(line, "linked"),
+                        loose::text_or_empty(line, "new_key")};
+        std::ranges::sort(account.roles);
+        accounts.emplace(*wallet, std::move(account));
+    }
+    return accounts;
+}
+
+std::string write_accounts(const Accounts& accounts) {
+    std::string text;
+    for (const auto& [id, account] : accounts) {
+        auto line = Json::object({{"name", account.name},
+                                  {"roles", ledger::strings_to_json(account.roles)},
+                                  {"seen", account.seen.seconds},
+                                  {"wallet", base::text(id)}});
+        if (account.subject) line.set("subject", base::text(*account.subject));
+        if (!account.request.empty()) line.set("request", account.request);
+        if (account.linked) line.set("linked", base::text(*account.linked));
+        if (!account.new_key.empty()) line.set("new_key", account.new_key);
+        text += base::write_json(line) + '\n';
+    }
+    return text;
+}
+
+}  // namespace sign_on

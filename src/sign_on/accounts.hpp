@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the node remembers about people: the file `sign_on.txt`.  It has no secret.  Only the links
+// in it cannot be learnt again from the provider and the chain.
+#pragma once
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/id.hpp"
+#include "sign_on/keys.hpp"
+
+namespace sign_on {
+
+struct Account {
+    base::WalletId wallet;  // of the derived key; the chain need not have it
+    base::Time seen;        // the last sign-in or renewal, to within kSeenSeconds
+    /// Unknown if only the chain has told of the wallet, as after a restore.
+    std::optional<Subject> subject = {};
+    std::string name = {};                      // this and `roles` are the provider's last answer
+    std::vector<std::string> roles = {};        // sorted
+    std::string request = {};                   // the wallet token for `staff.add`, while it waits
+    std::optional<base::WalletId> linked = {};  // the person's own wallet
+    std::string new_key = {};                   // the wallet token of a take-over that waits
+
+    bool operator==(const Account&) const = default;
+};
+using Accounts = std::map<base::WalletId, Account>;
+
+inline constexpr std::int64_t kSeenSeconds = std::int64_t{12} * 60 * 60;
+inline constexpr std::size_t kAccountsBytesMax = std::size_t{64} << 20U;
+
+/// Ignores damaged lines.
+Accounts read_accounts(std::string_view text);
+std::string write_accounts(const Accounts& accounts);
+
+}  // namespace sign_on

@@ -1,0 +1,323 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "sign_on/decisions.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <ranges>
+#include <utility>
+
+#include "api/access/join_code.hpp"
+#include "base/loose_json.hpp"
+#include "ledger/limits.hpp"
+#include "ledger/organisations/record_lists.hpp"
+#include "ledger/organisations/staff_actions.hpp"
+#include "text/search_folding.hpp"
+
+namespace sign_on {
+
+namespace loose = base::loose;
+using base::Json;
+using ledger::strings_to_json;
+
+namespace {
+
+constexpr std::int64_t kSecondsOfDay = std::int64_t{24} * 60 * 60;
+
+const char* name_of_kind(Change::Kind kind) {
+    switch (kind) {
+        case Change::Kind::node: return "node";
+        case Change::Kind::add: return "add";
+        case Change::Kind::roles: return "roles";
+        case Change::Kind::restore: return "restore";
+        case Change::Kind::revoke: return "revoke";
+        case Change::Kind::take_over: return "take_over";
+    }
+    std::unreachable();
+}
+
+Json act_on(const char* action, const base::WalletId& wallet, Json arguments = Json::object()) {
+    arguments.set("action", action);
+    arguments.set("wallet", base::text(wallet));
+    return arguments;
+}
+
+bool is_privileged(const ledger::Wallet& wallet) {
+    return wallet.staff->is_manager || std::ranges::any_of(wallet.roles, ledger::is_network_role);
+}
+
+bool is_open_token(const std::string& token, base::Time now) {
+    const auto applicant = api::read_applicant(token);
+    return applicant && now <= applicant->exp;
+}
+
+}  // namespace
+
+Json::Array Change::actions() const {
+    Json::Array list;
+    if (kind == Kind::take_over) return list;
+    if (!token.empty())
+        list.push_back(Json::object(
+            {{"action", "staff.add"}, {"roles", strings_to_json(give)}, {"token", token}}));
+    if (kind == Kind::revoke) list.push_back(act_on("staff.revoke", wallet));
+    if (kind == Kind::restore) list.push_back(act_on("staff.restore", wallet));
+    if (kind == Kind::node)
+        list.push_back(act_on("staff.set_manager", wallet, Json::object({{"manager", true}})));
+    if (kind != Kind::add && give.size() + take.size() > 0)
+        list.push_back(act_on(
+            "staff.set_roles", wallet,
+            Json::object({{"give", strings_to_json(give)}, {"take", strings_to_json(take)}})));
+    return list;
+}
+
+std::string Change::code() const {
+    const auto applicant = api::read_applicant(token);
+    return applicant ? applicant->code : base::text(wallet).substr(0, 8);
+}
+
+Json Change::describe() const {
+    auto item = Json::object({{"code", code()},
+                              {"give", strings_to_json(give)},
+                              {"kind", name_of_kind(kind)},
+                              {"name", name},
+                              {"take", strings_to_json(take)},
+                              {"wallet", base::text(wallet)}});
+    if (kind == Kind::take_over)
+        item.set("token", token);
+    else
+        item.set("actions", actions());
+    if (has_same_name) item.set("same_name", true);
+    return item;
+}
+
+Decider::Decider(const chain::ValidBlock& tip, const oidc::Settings& settings,
+                 const NodeFacts& node, const Accounts& accounts)
+    : tip_{tip},
+      settings_{settings},
+      node_{node},
+      accounts_{accounts},
+      managed_roles_{settings.default_roles} {
+    for (const auto& [group, roles] : settings.roles_by_group)
+        managed_roles_.insert(roles.begin(), roles.end());
+    obstacle_ = find_organisation();
+    is_manager_ = std::ranges::binary_search(organisation_.managers, node.manager);
+}
+
+std::optional<Refusal> Decider::find_organisation() {
+    if (tip_.rules.version < 3) return Refusal{Reason::old_protocol};
+    const auto own = ledger::find_wallet_by_key(tip_.state, node_.key);
+    if (!own || !own->staff) return Refusal{Reason::no_organisation};
+    auto organisation = ledger::find_organisation(tip_.state, own->organisation()).value();
+    if (organisation.suspended) return Refusal{Reason::suspended};
+    if (own->revoked) return Refusal{Reason::no_organisation, "The node's wallet is revoked."};
+    organisation_ = std::move(organisation);
+    return std::nullopt;
+}
+
+/// A node in the mode `confirm` has no such wallet, and is not found.
+std::optional<Refusal> Decider::find_second_node() const {
+    for (const auto& id : organisation_.managers) {
+        const auto manager = ledger::find_wallet(tip_.state, id).value();
+        if (manager.is_held() && id != node_.manager && !accounts_.contains(id))
+            return Refusal{Reason::second_node, "The other wallet is " + base::text(id) + '.'};
+    }
+    return std::nullopt;
+}
+
+std::vector<Refusal> Decider::list_obstacles() const {
+    if (obstacle_) return {*obstacle_};
+    std::vector<Refusal> obstacles;
+    if (auto second = is_manager_ ? std::nullopt : find_second_node())
+        obstacles.push_back(std::move(*second));
+    if (find_node_change()) obstacles.push_back({Reason::needs_manager});
+    if (!node_.has_backup) obstacles.push_back({Reason::no_backup});
+    return obstacles;
+}
+
+std::vector<std::string> Decider::list_ungranted_roles() const {
+    std::vector<std::string> roles;
+    for (const auto& role : managed_roles_)
+        if (!obstacle_ && !ledger::may_give(organisation_, role, tip_.state)) roles.push_back(role);
+    return roles;
+}
+
+std::vector<std::string> Decider::list_warnings() const {
+    std::vector<std::string> warnings;
+    if (const auto roles = list_ungranted_roles(); !roles.empty())
+        warnings.push_back(fmt::format(
+            "Single sign-on cannot give these roles, because {} is not granted them: {}. Correct "
+            "the settings, or ask the admins for `jotchain organisation grant`.",
+            organisation_.id, fmt::join(roles, ", ")));
+    if (const auto second = is_manager_ ? find_second_node() : std::nullopt)
+        warnings.push_back(second->text());
+    if (is_manager_ && settings_.confirm)
+        warnings.push_back(fmt::format("A person confirms the changes of single sign-on, but the "
+                                       "node still has a manager's key. Revoke the wallet {}.",
+                                       base::text(node_.manager)));
+    return warnings;
+}
+
+bool Decider::is_human_manager(const base::WalletId& wallet) const {
+    return std::ranges::binary_search(organisation_.managers, wallet) &&
+           !ledger::find_wallet(tip_.state, wallet).value().is_held();
+}
+
+bool Decider::is_unused(const Account& account, base::Time now) const {
+    return settings_.unused_days > 0 && now.seconds - account.seen.seconds >
+                                            (settings_.unused_days * kSecondsOfDay) + kSeenSeconds;
+}
+
+bool Decider::is_managed(const ledger::Wallet& wallet) const {
+    return wallet.is_held() && wallet.organisation() == organisation_.id &&
+           !is_privileged(wallet) && wallet.id != node_.manager;
+}
+
+bool Decider::has_active_link(const Account& account) const {
+    const auto own =
+        account.linked ? ledger::find_wallet(tip_.state, *account.linked) : std::nullopt;
+    return own && !own->revoked;
+}
+
+/// Revoked wallets count, or a person could come back after the loss of their link.
+bool Decider::is_name_used(const std::string& name) const {
+    if (!names_) {
+        names_.emplace();
+        for (const auto& record : tip_.state.collection("wallets")) {
+            const auto wallet = base::parse_json(record.text).value();
+            const auto owner = loose::text_or_empty(wallet, "organisation");
+            if (owner.empty() || owner == organisation_.id)
+                names_->insert(text::fold_for_search(loose::text_or_empty(wallet, "name")));
+        }
+    }
+    return names_->contains(text::fold_for_search(name));
+}
+
+/// Only the chain can tell: a file may be older than the revocation.
+bool Decider::was_revoked_by_node(const ledger::Wallet& wallet) const {
+    const base::Height height{wallet.revoked.value()};
+    if (height < tip_.first_height()) return false;
+    const auto revocation = act_on("staff.revoke", wallet.id);
+    const auto block = tip_.block_at(height);
+    for (const auto& entry : std::views::reverse(block.content.entries))
+        if (const auto tx = ledger::parse_tx(entry);
+            tx && std::ranges::count(tx->actions, revocation) > 0)
+            return tx->jws.kid.hash == node_.manager.hash;
+    return false;
+}
+
+void Decider::compare_roles(const Account& account, const std::vector<std::string>& listed,
+                            Change& change) const {
+    for (const auto& role : listed)
+        if (managed_roles_.contains(role) && !std::ranges::binary_search(account.roles, role))
+            change.take.push_back(role);
+    for (const auto& role : account.roles)
+        if (managed_roles_.contains(role) && !std::ranges::binary_search(listed, role) &&
+            ledger::may_give(organisation_, role, tip_.state) &&
+            listed.size() - change.take.size() + change.give.size() < ledger::kRolesMax)
+            change.give.push_back(role);
+}
+
+Decision Decider::decide_newcomer(const Account& account) const {
+    if (has_active_link(account)) return {Refusal{Reason::own_key}};
+    if (account.roles.empty()) return {Refusal{Reason::no_role}};
+    for (auto& obstacle : list_obstacles())
+        if (obstacle.reason != Reason::needs_manager) return {std::move(obstacle)};
+    const bool has_same_name = is_name_used(account.name);
+    Change change{.kind = Change::Kind::add,
+                  .wallet = account.wallet,
+                  .name = account.name,
+                  .needs_person = !is_automatic() || has_same_name || account.linked,
+                  .token = account.request,
+                  .has_same_name = has_same_name};
+    compare_roles(account, {}, change);
+    return {{}, std::move(change), true};
+}
+
+Decision Decider::decide(const Account& account) const {
+    if (obstacle_) return {obstacle_};
+    const auto wallet = ledger::find_wallet(tip_.state, account.wallet);
+    if (!wallet) return decide_newcomer(account);
+    if (!wallet->is_held() || (wallet->revoked && has_active_link(account)))
+        return {Refusal{Reason::own_key}};
+    if (is_privileged(*wallet)) return {Refusal{Reason::privileged}};
+    if (!is_managed(*wallet) || (wallet->revoked && !was_revoked_by_node(*wallet)))
+        return {Refusal{Reason::revoked}};
+    Change change{wallet->revoked ? Change::Kind::restore : Change::Kind::roles, wallet->id,
+                  wallet->name, !is_automatic() || (wallet->revoked && account.linked)};
+    compare_roles(account, wallet->listed_roles(), change);
+    const bool must_wait = wallet->revoked || !change.take.empty();
+    if (!account.roles.empty())
+        return must_wait || !change.give.empty() ? Decision{{}, std::move(change), must_wait}
+                                                 : Decision{};
+    if (wallet->revoked || change.take.empty()) return {Refusal{Reason::no_role}};
+    return {Refusal{Reason::no_role}, std::move(change)};
+}
+
+std::optional<Refusal> Decider::refuse_link(const Account& account,
+                                            const base::WalletId& own) const {
+    if (obstacle_) return obstacle_;
+    const auto person = ledger::find_wallet(tip_.state, own);
+    if (!person || person->is_held() ||
+        (person->staff && person->organisation() != organisation_.id))
+        return Refusal{Reason::not_allowed, "Only a wallet with an own key can be linked, and it "
+                                            "must not belong to another organisation."};
+    const auto derived = ledger::find_wallet(tip_.state, account.wallet);
+    if ((derived && !derived->revoked && derived->id != own) ||
+        (has_active_link(account) && account.linked != own))
+        return Refusal{Reason::has_wallet};
+    return std::nullopt;
+}
+
+std::optional<Change> Decider::revoke_if_unused(const Account& account, base::Time now) const {
+    if (obstacle_ || !is_unused(account, now)) return std::nullopt;
+    const auto wallet = ledger::find_wallet(tip_.state, account.wallet);
+    if (!wallet || wallet->revoked || !is_managed(*wallet)) return std::nullopt;
+    return Change{Change::Kind::revoke, wallet->id, wallet->name, !is_automatic()};
+}
+
+std::optional<Change> Decider::find_node_change() const {
+    if (obstacle_ || settings_.confirm || is_manager_ || find_second_node()) return std::nullopt;
+    const auto wallet = ledger::find_wallet(tip_.state, node_.manager);
+    return Change{wallet && wallet->revoked ? Change::Kind::restore : Change::Kind::node,
+                  node_.manager, "Single sign-on", true};
+}
+
+std::vector<Change> Decider::list_waiting(base::Time now) const {
+    std::vector<Change> changes;
+    for (const auto& [id, account] : accounts_) {
+        if (auto revocation = revoke_if_unused(account, now)) changes.push_back(*revocation);
+        if (!account.subject || is_unused(account, now)) continue;
+        const auto [refusal, change, must_wait] = decide(account);
+        if (change && (change->kind != Change::Kind::add || is_open_token(change->token, now)))
+            changes.push_back(*change);
+        if (!refusal && !must_wait && is_open_token(account.new_key, now))
+            changes.push_back({.kind = Change::Kind::take_over,
+                               .wallet = id,
+                               .name = ledger::find_wallet(tip_.state, id).value().name,
+                               .needs_person = true,
+                               .token = account.new_key});
+    }
+    std::erase_if(changes, [](const Change& change) { return !change.needs_person; });
+    return changes;
+}
+
+Accounts Decider::tidy_accounts(base::Time now) const {
+    Accounts kept;
+    for (auto [id, account] : accounts_) {
+        const auto wallet = ledger::find_wallet(tip_.state, id);
+        if (wallet || !is_open_token(account.request, now)) account.request.clear();
+        if (!wallet || !wallet->is_held() || !is_open_token(account.new_key, now))
+            account.new_key.clear();
+        if (wallet || account.linked || !account.request.empty())
+            kept.emplace(id, std::move(account));
+    }
+    for (const auto& record : tip_.state.collection("wallets")) {
+        const auto id = base::id_from_text<base::WalletId>(record.key.key).value();
+        if (!kept.contains(id) && is_managed(ledger::find_wallet(tip_.state, id).value()))
+            kept.emplace(id, Account{id, now});
+    }
+    return kept;
+}
+
+}  // namespace sign_on

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+// Single sign-on: people log in at their organisation's provider, and the node signs for them.
+// docs/SPEC.md, "Single sign-on", has the design.
+#pragma once
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "api/access/sign_on_request.hpp"
+#include "api/status/sign_on_status.hpp"
+#include "sign_on/node_access.hpp"
+
+namespace sign_on {
+
+/// Any thread may call it.
+class Service {
+  public:
+    explicit Service(NodeAccess node);
+    ~Service();
+    Service(const Service&) = delete;
+    Service& operator=(const Service&) = delete;
+
+    /// Waits for the provider, the disk or the engine.  Requests of one session that wait for the
+    /// provider must not run at the same time.  `origins` are those of the node.
+    api::Response answer(api::SignOnRequest what, const api::Request& request,
+                         std::vector<std::string> origins);
+    /// Ends the sessions whose tokens a successful `POST /v1/logout` has named.  Waits for the
+    /// disk.
+    void follow_logout(const api::Request& request);
+
+    // These wait for nothing.
+    /// Returns a value that names the session of the request, if it has one.
+    [[nodiscard]] std::optional<base::Hash> find_session(api::SignOnRequest what,
+                                                         const api::Request& request) const;
+    /// Replaces the tickets in a submission by their transactions.  Returns the error if it fails.
+    std::optional<api::Response> open_tickets(api::Request& request) const;
+    [[nodiscard]] api::SignOnInfo info() const;
+
+  private:
+    struct Parts;
+    const NodeAccess node_;
+    std::unique_ptr<Parts> parts_;  // null if the node has no wallet, or cannot read the files
+};
+
+}  // namespace sign_on

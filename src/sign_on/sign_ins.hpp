@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+// The endpoints that talk to the provider, and the sessions that they make.
+//
+// An access token ends ten minutes after the provider has last vouched for its account.  Its claims
+// follow from the session and that time, so all tabs get the same token.
+#pragma once
+#include <atomic>
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+
+#include "base/latest.hpp"
+#include "oidc/provider.hpp"
+#include "sign_on/attempts.hpp"
+#include "sign_on/node_access.hpp"
+#include "sign_on/sessions.hpp"
+#include "sign_on/staff.hpp"
+
+namespace sign_on {
+
+/// Any thread may call it, but `renew` and `confirm` of one session must not run at the same time:
+/// a provider may end a session whose refresh token is used twice.
+class SignIns {
+  public:
+    /// The arguments must outlive this object.  Throws std::system_error.
+    SignIns(const NodeAccess& node, Keys& keys, Staff& staff);
+
+    // These answer the endpoints with their names.  All but `end` may wait for the provider.
+    Result<api::Response> begin(const Call& call);
+    Result<api::Response> finish(const Call& call);
+    Result<api::Response> renew(const Call& call);
+    Result<api::Response> confirm(const Call& call);
+    Result<api::Response> link(const Call& call);
+    api::Response end(const Call& call);
+
+    /// Ends the sessions, and revokes their access tokens.
+    void end_if(const std::function<bool(const Session&)>& condition);
+
+    // These wait for nothing.
+    /// Returns the session of the caller's access token if the node may sign for it now.
+    [[nodiscard]] Result<Session> authorise(const api::Caller& caller) const;
+    [[nodiscard]] const Sessions& sessions() const { return sessions_; }
+    [[nodiscard]] const Attempts& attempts() const { return attempts_; }
+    /// Returns null if the provider has answered the last request.
+    [[nodiscard]] std::shared_ptr<const Refusal> problem() const { return problem_.get(); }
+
+  private:
+    /// Requires: `is_return` accepts the body.
+    Result<oidc::Account> redeem(const Call& call, bool must_be_fresh);
+    /// Returns nullopt if the provider was not asked, or has not answered.
+    Result<std::optional<oidc::Account>> refresh(Session& session);
+    Result<oidc::Account> read_answer(oidc::Result<oidc::Account> answer);
+    Refusal report(const oidc::Failure& failure);
+    Decision admit(const Session& session, const oidc::Account* claims, bool is_sign_in);
+    Result<api::Response> respond(const Session& session, const std::string& secret,
+                                  const Decision& decision, const std::string& origin);
+    /// Ends the session unless the reason is temporary.
+    std::unexpected<Refusal> give_up(const Session& session, Refusal refusal);
+
+    const NodeAccess& node_;
+    Keys& keys_;
+    Staff& staff_;
+    oidc::Provider provider_;
+    Attempts attempts_;
+    Sessions sessions_;
+    base::Latest<Refusal> problem_;
+    std::atomic<std::int64_t> paused_until_ = 0;  // no refresh begins before this time
+};
+
+}  // namespace sign_on

@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+// The people of single sign-on.  This class keeps their accounts, and its thread makes the changes
+// that `Decider` asks for, with the node's key of a manager.
+#pragma once
+#include <atomic>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "api/status/sign_on_status.hpp"
+#include "base/latest.hpp"
+#include "oidc/account.hpp"
+#include "sign_on/decisions.hpp"
+#include "sign_on/node_access.hpp"
+#include "worker/worker.hpp"
+
+namespace sign_on {
+
+/// Any thread may call it.  Functions that change an account wait for the disk.
+class Staff {
+  public:
+    /// The arguments must outlive this object.  Throws std::system_error.
+    Staff(const NodeAccess& node, Keys& keys);
+
+    /// Returns why nobody can sign in.
+    [[nodiscard]] std::optional<Refusal> find_obstacle() const;
+    /// Notes a sign-in or a renewal, and begins the change that the person needs.  `claims` is null
+    /// unless the provider has just answered.  Only a sign-in can create an account.
+    Decision admit(const Subject& subject, const oidc::Account* claims, bool is_sign_in);
+    /// Decides from the provider's last answer.  Waits for nothing.
+    [[nodiscard]] Decision decide(const base::WalletId& wallet) const;
+    /// Returns the name of a wallet, or else that of its account.
+    [[nodiscard]] std::string find_name(const base::WalletId& wallet) const;
+    Result<void> link(const oidc::Account& claims, const base::WalletId& own);
+
+    // These answer the endpoints with their names.
+    Result<api::Response> take_over(const Call& call);
+    Result<api::Response> approve(const Call& call);
+    api::Response decline(const Call& call);
+    /// `info` is the status, with only the problems that other parts know.
+    api::Response describe(const Call& call, const api::SignOnInfo& info) const;
+
+    /// Waits for nothing, and can be a few seconds old.
+    [[nodiscard]] api::SignOnInfo info() const { return *info_.get(); }
+
+  private:
+    /// A decider, with all that it refers to.
+    struct Snapshot {
+        std::shared_ptr<const engine::View> view;
+        std::shared_ptr<const Accounts> accounts;
+        Decider decider;
+    };
+    struct LedgerRefusal {
+        base::WalletId wallet;
+        Refusal refusal;
+    };
+
+    [[nodiscard]] Snapshot take_snapshot() const;
+    [[nodiscard]] std::vector<Change> list_waiting(const Snapshot& now) const;
+    /// Finds the change that a manager names in the body, or returns the error.
+    [[nodiscard]] std::expected<Change, api::Response> find_named(const Call& call,
+                                                                  const Snapshot& now) const;
+    void describe_obstacles(const Decider& decider, api::SignOnInfo& info) const;
+    /// Both require: `accounts_mutex_` is locked.
+    void save(Accounts accounts);
+    void save(const Account& account);
+    void schedule(const base::WalletId& wallet);
+
+    // Only the thread calls these.
+    worker::Worker::Pause run_round();
+    void tidy_up();
+    bool make_due_changes();
+    void make_change(const Change& change);
+    void update_info();
+
+    const NodeAccess& node_;
+    Keys& keys_;
+    const std::string path_;
+    mutable std::atomic<bool> has_backup_ = false;
+    std::mutex accounts_mutex_;  // orders the changes of `accounts_`
+    base::Latest<Accounts> accounts_;
+    base::Latest<api::SignOnInfo> info_;
+    base::Latest<LedgerRefusal> last_refusal_;  // null after a change was accepted
+    std::mutex due_mutex_;
+    std::set<base::WalletId> due_;  // that may need a change
+    base::Time next_tidying_;       // only the thread uses this and `next_count_`
+    base::Time next_count_;
+    worker::Worker worker_;
+};
+
+}  // namespace sign_on
