@@ -30,5 +30,6 @@ install(CODE "if(CMAKE_INSTALL_PREFIX STREQUAL /usr)
     execute_process(COMMAND \"${built_program}\" config example --service OUTPUT_FILE \"${settings}\"
         COMMAND_ERROR_IS_FATAL ANY)
     file(INSTALL \"${settings}\" DESTINATION /etc/jotchain)
-    file(INSTALL \"${CMAKE_CURRENT_LIST_DIR}/jotchain.service\" DESTINATION /usr/lib/systemd/system)
+    file(INSTALL \"${CMAKE_CURRENT_LIST_DIR}/jotchain.service\" \"${CMAKE_CURRENT_LIST_DIR}/jotchain-backup.service\"
+        \"${CMAKE_CURRENT_LIST_DIR}/jotchain-backup.timer\" DESTINATION /usr/lib/systemd/system)
 endif()")

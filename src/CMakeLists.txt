@@ -54,6 +54,8 @@ jot_module(sign_on            USES base jose text ledger chain registers engine 
 jot_module(client             USES base jose oisc wire text templates contract ledger chain vouchers lang registers
                               workbench api store wallet log http
                          TESTS_USE testnet)
+jot_module(backup             USES base jose text chain chain_store api store wallet log installation attachments webhooks
+                              client)
 jot_module(tables             USES base jose text csv sheets contract registers ledger api store read_model wallet log http client
                               templates lang)
 jot_module(statement_files    USES base jose archive sheets contract ledger chain lang registers statements api wallet
@@ -62,8 +64,8 @@ jot_module(design             USES base text sheets contract ledger lang api htt
                          TESTS_USE registers workbench)
 jot_module(node               USES base vouchers jose ledger chain wire private_data engine api read_model store swarm miner wallet
                               contract disk chain_store log worker http attachments webhooks mail sign_on tables design statement_files
+                              backup
                          TESTS_USE testnet LINKS Threads::Threads PkgConfig::prometheus jot_allocator jot_built_in)
-jot_module(backup             USES base chain chain_store store wallet log attachments webhooks client)
 jot_module(certificates       USES base jose text archive contract registers lang ledger api store wallet log client
                          TESTS_USE chain testnet LINKS jot_built_in)
 jot_module(setup              USES base jose templates ledger chain chain_store lang api store miner wallet http client

@@ -7,6 +7,7 @@
 #include <array>
 #include <optional>
 
+#include "api/access/backup_access.hpp"
 #include "api/access/organisations.hpp"
 #include "api/batch_limits.hpp"
 #include "api/contracts/contracts.hpp"
@@ -552,6 +553,12 @@ constexpr std::array kEndpoints{
     Endpoint{"POST", "/v1/batches", submit_tokens, anyone,
              "Submits transactions in their order, until one is refused.", "application/json",
              true},
+    Endpoint{"POST", "/v1/backup", download_backup, reader,
+             "Returns a backup that only the recovery sheet of the node opens.",
+             "application/json"},
+    Endpoint{"POST", "/v1/backup/receipt", confirm_backup, reader,
+             "Confirms that a backup has arrived completely, so that it counts.",
+             "application/json"},
     Endpoint{"POST", "/v1/exports", export_blocks, node_operator,
              "Exports blocks to `blocks.txt` and seeds the file.", "application/json"},
 };

@@ -67,7 +67,7 @@ struct MetricsRequest {};
 using Outcome =
     std::variant<Response, Command, Query, PageFile, SeededFile, TrackerRequest, FunctionRequest,
                  WorkerRequest, LoginRequest, EventRequest, MetricsRequest, TableRequest,
-                 AttachmentRequest, SubmitBatch, SignOnRequest>;
+                 AttachmentRequest, SubmitBatch, SignOnRequest, BackupRequest>;
 
 /// The decoded values of the parameters in a path, by name.
 using PathValues = std::map<std::string_view, std::string>;

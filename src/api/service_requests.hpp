@@ -30,6 +30,9 @@ struct TableRequest {
     std::optional<std::string> action = {};  // of an import; nullopt: write a workbook
 };
 
+/// A request for an encrypted backup, or the client's word that it has all of it.
+enum class BackupRequest : std::uint8_t { download, receipt };
+
 /// A request about attached files.  The body of an upload can be larger than the memory.
 struct AttachmentRequest {
     enum class Kind : std::uint8_t { room, upload, content, status, torrent };

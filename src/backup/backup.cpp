@@ -29,7 +29,8 @@ void require_keys_or_network(const std::string& home) {
     throw UsageError{home + " has no wallet and no network. Choose a data directory with --home."};
 }
 
-/// From now on, the node counts the deposits for its own key as copies.
+}  // namespace
+
 void note_backup_of_data_keys(const std::string& home, base::Time begun) {
     const auto path = home + '/' + store::kBackedUpFile;
     try {
@@ -39,8 +40,6 @@ void note_backup_of_data_keys(const std::string& home, base::Time begun) {
                             error.what());
     }
 }
-
-}  // namespace
 
 BackupResult back_up(const std::string& home, const std::string& folder, bool with_segments,
                      bool with_files) {
@@ -54,7 +53,11 @@ BackupResult back_up(const std::string& home, const std::string& folder, bool wi
                                   "it. Choose a directory on another disk."};
     require_empty_folder(folder, {}, "Choose a new directory for each backup.");
     const auto begun = now();
-    auto result = write_backup(home, folder, with_segments, with_files);
+    auto contents = find_contents(home);
+    contents.has_segments = with_segments;
+    contents.has_files = with_files;
+    OutputFolder output{folder};
+    auto result = write_backup(home, output, contents);
     if (result.manifest.contains(kDataKeysFile)) note_backup_of_data_keys(home, begun);
     return result;
 }

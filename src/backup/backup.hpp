@@ -12,4 +12,7 @@ namespace backup {
 BackupResult back_up(const std::string& home, const std::string& folder, bool with_segments,
                      bool with_files = true);
 
+/// From now on, the node counts the deposits for its own key as copies.
+void note_backup_of_data_keys(const std::string& home, base::Time begun);
+
 }  // namespace backup

@@ -21,7 +21,6 @@ using base::Json;
 
 namespace {
 
-constexpr std::size_t kManifestBytesMax = 256 << 20;                 // more than a million files
 constexpr std::int64_t kBackupFileBytesMax = std::int64_t{1} << 44;  // so that no sum overflows
 
 bool is_attached_file(const BackupFile& file) {
@@ -30,7 +29,7 @@ bool is_attached_file(const BackupFile& file) {
 
 /// Returns the first format that can have a small file with this name.
 std::int64_t first_format_with(std::string_view name) {
-    if (name == "mail.txt") return 3;
+    if (name == "mail.txt" || name == "sign_on.secret" || name == "sign_on.txt") return 3;
     const bool is_new_in_2 = name == "log.key" || name == "vouchers.txt" ||
                              name == kPrivateRegisterFile || webhooks::is_webhook_file(name);
     return is_new_in_2 ? 2 : 1;
@@ -82,6 +81,12 @@ bool is_copied_unchanged(std::string_view name) {
            !base::has_control(name);
 }
 
+bool is_backup_name(std::string_view name) {
+    // Attached files of 64 bytes have a folder of their own.
+    return may_be_in_backup(name) || attachments::file_at(name, 1) ||
+           attachments::file_at(name, 64);
+}
+
 std::string write_manifest(const BackupManifest& manifest) {
     Json::Array files;
     for (const auto& file : manifest.files)
@@ -111,13 +116,16 @@ BackupManifest read_manifest(const std::string& folder) {
         throw RefusedError{folder + " is not a complete backup, because it has no file " +
                            kManifestFile +
                            ". Pass a directory that `jotchain backup` has written."};
-    const RefusedError damaged{path + " is damaged. Use another backup."};
-    if (fs::file_size(path) > kManifestBytesMax) throw damaged;
-    const auto json =
-        store::parse_checked_json(store::read_file(path, kManifestBytesMax).value_or(""));
+    if (fs::file_size(path) > kManifestBytesMax) return parse_manifest("", path);
+    return parse_manifest(store::read_file(path, kManifestBytesMax).value_or(""), path);
+}
+
+BackupManifest parse_manifest(std::string_view text, const std::string& name) {
+    const RefusedError damaged{name + " is damaged. Use another backup."};
+    const auto json = store::parse_checked_json(text);
     const auto* format = json ? json->find("format") : nullptr;
     if (format != nullptr && format->integer() != nullptr && *format->integer() > kBackupFormat)
-        throw RefusedError{"A newer version of jotchain has written " + folder +
+        throw RefusedError{"A newer version of jotchain has written " + name +
                            ". Install that version to restore the backup."};
     if (format == nullptr || format->integer() == nullptr || *format->integer() < 1 ||
         !base::has_members(*json, {"all_blocks", "created", "files", "format", "height"}))
@@ -134,7 +142,7 @@ BackupManifest read_manifest(const std::string& folder) {
         auto file = parse_backup_file(entry);
         if (!file || !names.insert(file->name).second) throw damaged;
         if (!may_be_in_backup(file->name) && !is_attached_file(*file))
-            throw RefusedError{path + " lists the file " + base::quote_json(file->name) +
+            throw RefusedError{name + " lists the file " + base::quote_json(file->name) +
                                ", which does not belong in a backup. Do not trust this backup."};
         manifest.files.push_back(std::move(*file));
     }

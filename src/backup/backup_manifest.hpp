@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <cstddef>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -13,10 +14,11 @@ namespace backup {
 // The list of the files in a backup.  docs/SPEC.md defines its format.
 
 /// Format 2 can have attached files, vouchers, webhooks and a private register, and format 3 also
-/// the subscribers of the daily mail.  A backup gets the lowest format that has all its files, so
-/// that older programs read it if they can.
+/// the subscribers of the daily mail and the files of sign-on.  A backup gets the lowest format
+/// that has all its files, so that older programs read it if they can.
 inline constexpr std::int64_t kBackupFormat = 3;
 inline constexpr const char* kManifestFile = "manifest.json";
+inline constexpr std::size_t kManifestBytesMax = 256 << 20;  // more than a million files
 inline constexpr const char* kChecksumsFile = "SHA256SUMS";
 /// The configuration of the machine, and its name in a backup.
 inline constexpr const char* kMachineConfigCopy = "etc/jotchain.toml";
@@ -29,6 +31,7 @@ struct BackupFile {
     std::string name;  // relative to the backup
     std::int64_t bytes = 0;
     base::Hash sha256{};
+    bool operator==(const BackupFile&) const = default;
 };
 
 struct BackupManifest {
@@ -44,6 +47,8 @@ struct BackupManifest {
 /// Returns true for the key files of a data directory, and for its other small files that nothing
 /// can make again.
 bool is_copied_unchanged(std::string_view name);
+/// Returns true if a backup can have a file with this name.
+bool is_backup_name(std::string_view name);
 
 std::string write_manifest(const BackupManifest& manifest);
 /// Returns the lines for `sha256sum -c`.
@@ -51,5 +56,7 @@ std::string write_checksums(const std::vector<BackupFile>& files);
 /// Reads the manifest of a backup that anyone may have written.  The result names only files that
 /// `jotchain backup` writes, each once.  Throws RefusedError.
 BackupManifest read_manifest(const std::string& folder);
+/// Does the same for its text.  `name` is for the messages.
+BackupManifest parse_manifest(std::string_view text, const std::string& name);
 
 }  // namespace backup

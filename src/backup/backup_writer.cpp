@@ -25,6 +25,7 @@
 #include <memory>
 #include <optional>
 #include <system_error>
+#include <utility>
 
 #include "attachments/file_folder.hpp"
 #include "backup/output_folder.hpp"
@@ -48,26 +49,28 @@ namespace {
 
 class BackupWriter {
   public:
-    BackupWriter(const std::string& home, const std::string& folder)
-        : home_{home}, folder_{folder}, disk_{home}, output_{folder} {}
+    BackupWriter(const std::string& home, Output& output)
+        : home_{home},
+          checked_{output.folder().empty() ? home : output.folder()},
+          disk_{home},
+          output_{output} {}
 
-    BackupResult write(bool with_segments, bool with_files) {
+    BackupResult write(const Contents& contents) {
         manifest_.created = now();
         const auto provisional = disk_.open(disk::join(store::kSnapshotFolder, "blocks.log"));
         const auto log = disk_.open("blocks.log");
-        copy_segments(with_segments);
+        copy_segments(contents.has_segments);
         if (log || provisional)
-            add(output_.write("blocks.log", [&](const wallet::File& to) {
+            add(output_.write("blocks.log", [&](const Sink& to) {
                 if (log) copy_block_records(*log, "blocks.log", to);
                 if (provisional) copy_block_records(*provisional, "snapshot/blocks.log", to);
             }));
         if (provisional || !damaged_.empty()) manifest_.has_all_blocks = false;
-        if (with_files) copy_attached_files();
+        if (contents.has_files) copy_attached_files();
         copy_private_values();  // before the keys: private.jwe is older than the first value
         copy_small_files();
-        if (store::find_config_file(home_) == store::kServiceConfigFile)
-            copy_file(kMachineConfigCopy, store::kServiceConfigFile);
-        write_lists();
+        if (contents.has_machine_config) copy_file(kMachineConfigCopy, store::kServiceConfigFile);
+        output_.write_lists(manifest_);
         return {manifest_, damaged_};
     }
 
@@ -106,7 +109,8 @@ class BackupWriter {
             bool is_intact = false;
             if (disk_.exists(name)) {
                 copy_file(name, home_ + '/' + name);
-                output_.read(name, [&](std::string_view text) { is_intact = check_segment(text); });
+                read_mapped(checked_, name,
+                            [&](std::string_view text) { is_intact = check_segment(text); });
             }
             if (!is_intact) damaged_.push_back(name);
         }
@@ -129,13 +133,13 @@ class BackupWriter {
     }
 
     /// Copies the intact records.  Leaves out the offset of the log, which only `state/` needs.
-    void copy_block_records(const disk::File& log, const char* name, const wallet::File& to) {
+    void copy_block_records(const disk::File& log, const char* name, const Sink& to) {
         constexpr std::size_t kHeaderBytesMax = 128;
         const auto start = log.read_at(0, kHeaderBytesMax);
         const auto begin = start.starts_with("# offset ") ? start.find('\n') + 1 : 0;
         chain_store::BlockRecords records{log, begin, log.size()};
         while (const auto lines = records.next()) {
-            wallet::write_all(to, chain_store::make_record_frame(*lines) + *lines);
+            to(chain_store::make_record_frame(*lines) + *lines);
             const auto first_line = std::string_view{*lines}.substr(0, lines->find('\n'));
             if (const auto token = chain::parse_block_token(first_line))
                 manifest_.height = std::max(manifest_.height, token->header.height);
@@ -154,8 +158,10 @@ class BackupWriter {
                 if (!from) continue;  // the node has deleted it meanwhile
                 const auto name = attachments::relative_path(file);
                 add(output_.copy(name, *from, file.bytes));
+                const attachments::FileFolder checked{checked_};
                 if (manifest_.files.back().bytes != file.bytes ||
-                    !attachments::FileFolder{folder_}.hash(file, attachments::TorrentVersion::v2))
+                    (!checked.hash(file, attachments::TorrentVersion::v2) &&
+                     checked.contains(file)))
                     damaged_.push_back(name);
             }
         }
@@ -165,7 +171,7 @@ class BackupWriter {
         constexpr std::size_t kPartBytes = 256 * 1024;
         const auto from = open_if_exists(home_ + "/private.log");
         if (!from) return;
-        add(output_.write("private.log", [&](const wallet::File& to) {
+        add(output_.write("private.log", [&](const Sink& to) {
             for (std::string text; wallet::read_some(*from, kPartBytes, text);) {
                 std::string kept;
                 std::size_t at = 0;
@@ -173,51 +179,46 @@ class BackupWriter {
                     const auto line = std::string_view{text}.substr(at, end + 1 - at);
                     if (std::ranges::count(line, ' ') == 1) kept += line;  // KEY JWE
                 }
-                wallet::write_all(to, kept);
+                to(kept);
                 text.erase(0, at);
             }
         }));
     }
 
+    /// The lock ends before the copying, which a slow download could make last.
     void copy_small_files() {
-        const wallet::File folder{home_, O_RDONLY | O_DIRECTORY};
-        if (flock(folder.descriptor(), LOCK_SH) != 0) store::throw_errno(home_);
-        for (const auto& name : disk_.list(""))
-            if (is_copied_unchanged(name) ||
-                (name == kRegisterPassphraseFile && disk_.exists(kPrivateRegisterFile)))
-                copy_file(name, home_ + '/' + name);
-            else if (name.ends_with(".jwe"))
-                logging::write_note("warning: The backup lacks " + name +
-                                    ", because of its unusual name.");
-    }
-
-    void write_lists() {
-        const auto write_list = [this](const char* name, const std::string& text) {
-            output_.sync();
-            output_.write(name, [&](const wallet::File& to) { wallet::write_all(to, text); });
-        };
-        const auto text = write_manifest(manifest_);
-        auto files = manifest_.files;
-        files.push_back({kManifestFile, std::ssize(text), base::sha256(text)});
-        write_list(kChecksumsFile, write_checksums(files));
-        write_list(kManifestFile, text);
-        output_.sync();
-        output_.keep();
+        std::vector<std::pair<std::string, std::unique_ptr<wallet::File>>> files;
+        {
+            const wallet::File folder{home_, O_RDONLY | O_DIRECTORY};
+            if (flock(folder.descriptor(), LOCK_SH) != 0) store::throw_errno(home_);
+            for (const auto& name : disk_.list(""))
+                if (is_copied_unchanged(name) ||
+                    (name == kRegisterPassphraseFile && disk_.exists(kPrivateRegisterFile)))
+                    files.emplace_back(name, open_if_exists(home_ + '/' + name));
+                else if (name.ends_with(".jwe"))
+                    logging::write_note("warning: The backup lacks " + name +
+                                        ", because of its unusual name.");
+        }
+        for (const auto& [name, file] : files)
+            if (file) add(output_.copy(name, *file, std::numeric_limits<std::int64_t>::max()));
     }
 
     std::string home_;
-    std::string folder_;
+    std::string checked_;  // has the copies, or else the originals
     store::SystemDisk disk_;
-    OutputFolder output_;
+    Output& output_;
     BackupManifest manifest_;
     std::vector<std::string> damaged_;
 };
 
 }  // namespace
 
-BackupResult write_backup(const std::string& home, const std::string& folder, bool with_segments,
-                          bool with_files) {
-    return BackupWriter{home, folder}.write(with_segments, with_files);
+Contents find_contents(const std::string& home) {
+    return {.has_machine_config = store::find_config_file(home) == store::kServiceConfigFile};
+}
+
+BackupResult write_backup(const std::string& home, Output& output, const Contents& contents) {
+    return BackupWriter{home, output}.write(contents);
 }
 
 }  // namespace backup

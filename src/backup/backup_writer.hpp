@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "backup/backup_manifest.hpp"
+#include "backup/output.hpp"
 
 namespace backup {
 
@@ -13,9 +14,15 @@ struct BackupResult {
         damaged_files;  // of the data directory; the backup lacks their content
 };
 
-/// Copies a data directory into the empty directory `folder`, while its node may run.  If it
-/// throws, it deletes what it has written.
-BackupResult write_backup(const std::string& home, const std::string& folder, bool with_segments,
-                          bool with_files = true);
+struct Contents {
+    bool has_segments = true;
+    bool has_files = true;
+    bool has_machine_config = false;
+};
+/// Returns all that belongs to this data directory.
+Contents find_contents(const std::string& home);
+
+/// Copies a data directory to `output`, while its node may run.
+BackupResult write_backup(const std::string& home, Output& output, const Contents& contents);
 
 }  // namespace backup

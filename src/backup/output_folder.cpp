@@ -40,39 +40,36 @@ BackupFile OutputFolder::write(const std::string& name, const Fill& fill) {
     const wallet::File file{path, O_WRONLY | O_CREAT | O_EXCL, 0600};
     written_.push_back(path);
     try {
-        fill(file);
+        fill([&file](std::string_view bytes) { wallet::write_all(file, bytes); });
     } catch (const std::system_error& error) {
         throw std::system_error{error.code(), "Cannot copy to " + path.string()};
     }
     if (fsync(file.descriptor()) != 0) store::throw_errno(path);
     BackupFile result{name};
-    read(name, [&](std::string_view content) {
+    read_mapped(path_, name, [&](std::string_view content) {
         result.bytes = std::ssize(content);
         result.sha256 = base::sha256(content);
     });
     return result;
 }
 
-BackupFile OutputFolder::copy(const std::string& name, const wallet::File& from,
-                              std::int64_t bytes_max) {
-    constexpr std::int64_t kPartBytes = 256 * 1024;
-    return write(name, [&](const wallet::File& to) {
-        std::string part;
-        for (auto left = bytes_max; left > 0; left -= std::ssize(part)) {
-            part.clear();
-            if (!wallet::read_some(from, static_cast<std::size_t>(std::min(left, kPartBytes)),
-                                   part))
-                return;
-            wallet::write_all(to, part);
-        }
-    });
+void OutputFolder::write_lists(const BackupManifest& manifest) {
+    const auto text = write_manifest(manifest);
+    auto files = manifest.files;
+    files.push_back({kManifestFile, std::ssize(text), base::sha256(text)});
+    sync();
+    write_text(kChecksumsFile, write_checksums(files));
+    sync();
+    write_text(kManifestFile, text);
+    sync();
+    keep();
 }
 
-void OutputFolder::read(const std::string& name,
-                        const std::function<void(std::string_view)>& use) const {
-    store::SystemDisk disk{path_};
+void read_mapped(const std::string& folder, const std::string& name,
+                 const std::function<void(std::string_view)>& use) {
+    store::SystemDisk disk{folder};
     const auto file = disk.open(name);
-    if (file == nullptr) store::throw_errno(path_ / name);
+    if (file == nullptr) store::throw_errno(folder + '/' + name);
     if (file->size() == 0) return use("");
     const auto mapping = file->map(file->size(), disk::Access::sequential);
     use({mapping.get(), file->size()});

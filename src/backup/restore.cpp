@@ -7,6 +7,8 @@
 #include <filesystem>
 
 #include "backup/output_folder.hpp"
+#include "backup/own_files.hpp"
+#include "backup/records.hpp"
 #include "base/blocks_file.hpp"
 #include "client/errors.hpp"
 #include "client/wallets/key_files.hpp"
@@ -69,37 +71,50 @@ void move_restored_files(const std::string& home) {
     disk.remove(kRestoreFolder);
 }
 
+fs::path clear_restore_folder(const std::string& home) {
+    require_empty_home(home);  // again, now that no node can start
+    fs::remove_all(fs::path{home} / kRestoreFolder);
+    return fs::path{home} / kRestoreFolder;
+}
+
 }  // namespace
 
 void require_empty_home(const std::string& home) {
-    require_empty_folder(home, {"lock", "format_version", kRestoreFolder},
-                         "A restore never overwrites files. Move the directory away, or choose "
-                         "another one with --home.");
+    require_empty_folder(
+        home,
+        {"lock", "format_version", kRestoreFolder, kSshKeyFile, kSshPublicKeyFile, kSshHostsFile},
+        "A restore never overwrites files. Move the directory away, or choose "
+        "another one with --home.");
+}
+
+RestoredHome::RestoredHome(const std::string& home)
+    : home_{home}, dir_{home}, output_{clear_restore_folder(home)} {}
+
+void RestoredHome::complete(const BackupManifest& manifest, bool has_node_wallet) {
+    // The height 0 makes the first start look for a gap, and wait for the blocks in it.
+    if (!manifest.has_all_blocks && !manifest.contains("missing_blocks"))
+        output_.write_text("missing_blocks", "0 segments/" + base::segment_name(0) + '\n');
+    if (manifest.contains(store::kGenesisFile))
+        output_.write_text(store::kLastBackupFile,
+                           base::write_json(describe_last_backup(manifest)) + '\n');
+    output_.sync();
+    if (has_node_wallet) store::write_restore_mark(dir_, {});
+    if (manifest.contains(kDataKeysFile)) dir_.write_file(store::kBackedUpFile, "", 0600);
+    output_.keep();
+    move_restored_files(home_);
+    give_files_to_owner(home_);
 }
 
 void restore_files(const std::string& folder, const BackupManifest& manifest,
                    const std::string& home, bool has_node_wallet) {
-    const store::DataDir dir{home};
-    require_empty_home(home);  // again, now that no node can start
-    fs::remove_all(fs::path{home} / kRestoreFolder);
+    RestoredHome restored{home};
     if (const auto free = fs::space(home).available;
         free < static_cast<std::uintmax_t>(manifest.total_bytes()))
         throw RefusedError{"The backup has " + std::to_string(manifest.total_bytes() >> 20) +
                            " MiB, but " + home + " has only " + std::to_string(free >> 20) +
                            " MiB of free space."};
-    OutputFolder output{fs::path{home} / kRestoreFolder};
-    for (const auto& file : manifest.files) restore_file(folder, file, output);
-    // The height 0 makes the first start look for a gap, and wait for the blocks in it.
-    if (!manifest.has_all_blocks && !manifest.contains("missing_blocks"))
-        output.write("missing_blocks", [](const wallet::File& file) {
-            wallet::write_all(file, "0 segments/" + base::segment_name(0) + '\n');
-        });
-    output.sync();
-    if (has_node_wallet) store::write_restore_mark(dir, {});
-    if (manifest.contains(kDataKeysFile)) dir.write_file(store::kBackedUpFile, "", 0600);
-    output.keep();
-    move_restored_files(home);
-    give_files_to_owner(home);
+    for (const auto& file : manifest.files) restore_file(folder, file, restored.output());
+    restored.complete(manifest, has_node_wallet);
 }
 
 }  // namespace backup

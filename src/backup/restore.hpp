@@ -3,11 +3,29 @@
 #include <string>
 
 #include "backup/backup_manifest.hpp"
+#include "backup/output_folder.hpp"
+#include "store/data_dir.hpp"
 
 namespace backup {
 
 /// Throws UsageError unless a restore can use this data directory.
 void require_empty_home(const std::string& home);
+
+/// An empty data directory that gets the files of a backup.  It is locked meanwhile.  Without
+/// `complete`, nothing is restored.
+class RestoredHome {
+  public:
+    explicit RestoredHome(const std::string& home);
+
+    [[nodiscard]] OutputFolder& output() { return output_; }
+    /// Requires: `output` has the files of the manifest.
+    void complete(const BackupManifest& manifest, bool has_node_wallet);
+
+  private:
+    std::string home_;
+    store::DataDir dir_;
+    OutputFolder output_;
+};
 
 /// Makes the data directory `home` from the backup in `folder`.  Throws RefusedError, and has
 /// restored nothing, if a file is missing or does not match the manifest.

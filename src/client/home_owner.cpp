@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "client/home_owner.hpp"
 
+#include <fcntl.h>
 #include <grp.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include <filesystem>
 #include <optional>
+#include <utility>
 
+#include "base/assert.hpp"
 #include "client/errors.hpp"
 #include "store/data_dir.hpp"
 
@@ -33,6 +36,29 @@ std::string become_owner_of(const std::string& home) {
         ::setgid(owner->st_gid) != 0 || ::setuid(owner->st_uid) != 0)
         store::throw_errno(home);
     return ".";
+}
+
+ActingAsOwner::ActingAsOwner(std::string home) : home_{std::move(home)} {
+    const auto owner = find_other_owner(home_);
+    if (!owner) return;
+    earlier_group_ = ::getegid();
+    earlier_groups_.resize(static_cast<std::size_t>(::getgroups(0, nullptr)));
+    earlier_folder_ = ::open(".", O_PATH | O_CLOEXEC);
+    if (earlier_folder_ < 0 ||
+        ::getgroups(static_cast<int>(earlier_groups_.size()), earlier_groups_.data()) < 0 ||
+        ::chdir(home_.c_str()) != 0 || ::setgroups(0, nullptr) != 0 ||
+        ::setegid(owner->st_gid) != 0 || ::seteuid(owner->st_uid) != 0)
+        store::throw_errno(home_);
+    home_ = ".";
+}
+
+ActingAsOwner::~ActingAsOwner() {
+    if (earlier_folder_ < 0) return;
+    const bool is_root = ::seteuid(0) == 0 && ::setegid(earlier_group_) == 0 &&
+                         ::setgroups(earlier_groups_.size(), earlier_groups_.data()) == 0 &&
+                         ::fchdir(earlier_folder_) == 0;
+    JOT_ASSERT(is_root);
+    ::close(earlier_folder_);
 }
 
 void refuse_foreign_file(const std::string& home, int descriptor, const std::string& path) {

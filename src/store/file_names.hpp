@@ -16,6 +16,8 @@ void adopt_first_log(const std::string& home);
 
 /// This empty file says that a backup has `private.jwe`, which opens the deposits for this node.
 inline constexpr const char* kBackedUpFile = "private.backed_up";
+/// This one says when the last backup began that has left the machine (backup/records.hpp).
+inline constexpr const char* kLastBackupFile = "backup.last";
 
 /// The provisional store in the data directory.  It gets this name when it is complete.
 inline constexpr const char* kSnapshotFolder = "snapshot";

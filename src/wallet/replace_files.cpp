@@ -75,7 +75,7 @@ class Journal {
         for (const auto& member : *entry.members())
             if (member.value.string() == nullptr) return false;
         const auto& name = *entry.find("name")->string();
-        return name.ends_with(".jwe") && !name.contains('/');
+        return (name.ends_with(".jwe") || name == "backup.key") && !name.contains('/');
     }
 
     [[nodiscard]] std::string hash_file(const std::string& name) const {

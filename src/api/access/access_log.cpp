@@ -21,6 +21,14 @@ std::string path_for_log(const Request& request) {
 
 }  // namespace
 
+std::string describe_client(const Request& request, const std::optional<base::WalletId>& wallet,
+                            const ledger::State& state) {
+    const auto owner = wallet ? ledger::find_wallet(state, *wallet) : std::nullopt;
+    const auto who =
+        owner ? base::quote_json(owner->name) + " (" + base::text(owner->id) + ')' : "the operator";
+    return who + " at " + request.client;
+}
+
 std::optional<std::string> describe_access(const Request& request, const Response& response,
                                            const ledger::State& state) {
     auto wallet = request.caller.wallet;
@@ -45,10 +53,7 @@ std::optional<std::string> describe_access(const Request& request, const Respons
     } else {
         return std::nullopt;
     }
-    const auto owner = wallet ? ledger::find_wallet(state, *wallet) : std::nullopt;
-    const auto who =
-        owner ? base::quote_json(owner->name) + " (" + base::text(owner->id) + ')' : "the operator";
-    return who + " at " + request.client + ' ' + what;
+    return describe_client(request, wallet, state) + ' ' + what;
 }
 
 }  // namespace api

@@ -13,4 +13,8 @@ namespace api {
 std::optional<std::string> describe_access(const Request& request, const Response& response,
                                            const ledger::State& state);
 
+/// Names a wallet, or else the operator, and the address of the request.
+std::string describe_client(const Request& request, const std::optional<base::WalletId>& wallet,
+                            const ledger::State& state);
+
 }  // namespace api

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "api/status/attachment_status.hpp"
+#include "api/status/backup_status.hpp"
 #include "api/status/health.hpp"
 #include "api/status/history_status.hpp"
 #include "api/status/leader_advice.hpp"
@@ -352,6 +353,7 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
     for (auto& text : failed_leader_advice(view)) add(std::move(text));
     for (auto& text : deposit_advice(view)) add(std::move(text));
     add(copies_advice(view));
+    if (info.backups) add(backup_advice(*info.backups, view.now));
     for (const auto& outsider : outsiders_of(info))
         if (!outsider.problem.empty()) add(describe_problem(outsider));
     for (const auto& webhook : info.webhooks)

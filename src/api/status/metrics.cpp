@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "api/status/advice.hpp"
+#include "api/status/backup_status.hpp"
 #include "api/vouchers/voucher_info.hpp"
 #include "engine/transactions/unfinal_memory.hpp"
 #include "private_data/snapshot.hpp"
@@ -127,6 +128,16 @@ Samples read_webhooks(Sources in) {
 template <auto member>
 Samples read_mail(Sources in) {
     return in.info.mail ? sample(std::invoke(member, *in.info.mail)) : Samples{};
+}
+
+Samples read_backup_time(Sources in) {
+    const auto& backups = in.info.backups;
+    return backups && backups->last ? sample(backups->last->seconds) : Samples{};
+}
+
+Samples read_backup_problem(Sources in) {
+    const auto& backups = in.info.backups;
+    return sample(backups && find_backup_problem(*backups, in.view.now) != BackupProblem::none);
 }
 
 Samples read_expiry(Sources in) {
@@ -398,6 +409,17 @@ std::vector<Metric> webhook_metrics() {
     };
 }
 
+std::vector<Metric> backup_metrics() {
+    return {
+        {"jotchain_backup_timestamp_seconds", gauge,
+         "When the last backup began that has left the machine. Absent if there is none.",
+         read_backup_time},
+        {"jotchain_backup_failing", gauge,
+         "1 if the last backup has failed or is old, or if an expected one is missing.",
+         read_backup_problem},
+    };
+}
+
 std::vector<Metric> mail_metrics() {
     return {
         {"jotchain_mail_failing", gauge,
@@ -463,6 +485,7 @@ std::span<const MetricSection> metric_sections() {
         {"Attached files", attachment_metrics()},
         {"Outsiders", outsider_metrics()},
         {"Webhooks", webhook_metrics()},
+        {"Backups", backup_metrics()},
         {"Daily mail", mail_metrics()},
         {"HTTP API", http_metrics()},
         {"Process", process_metrics()},

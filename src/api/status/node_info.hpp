@@ -143,6 +143,7 @@ struct HistoryInfo {
 inline constexpr const char* kLocalLinkNote =
     "This link works only on this machine. To invite others, start the node with --listen 0.0.0.0.";
 
+struct BackupInfo;
 struct SignOnInfo;
 struct VoucherInfo;
 
@@ -162,6 +163,7 @@ struct NodeInfo {
     std::optional<ReplicationInfo> replication;
     StorageInfo storage;
     std::shared_ptr<const VoucherInfo> vouchers;  // may be null
+    std::shared_ptr<const BackupInfo> backups;    // may be null
     AttachmentInfo attachments;
     std::vector<WebhookInfo> webhooks;
     std::optional<MailInfo> mail;

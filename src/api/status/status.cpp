@@ -10,6 +10,7 @@
 #include "api/records/private_values.hpp"
 #include "api/status/advice.hpp"
 #include "api/status/attachment_status.hpp"
+#include "api/status/backup_status.hpp"
 #include "api/status/history_status.hpp"
 #include "api/status/mail_status.hpp"
 #include "api/status/mining_advice.hpp"
@@ -203,6 +204,7 @@ Json status_document(const engine::View& view, const NodeInfo& info) {
                                           {"fingerprint", info.tls.fingerprint},
                                           {"web_seeds", info.tls.web_seeds}}));
     if (const auto days = days_until_disk_is_full(info)) document.set("disk_full_days", *days);
+    if (info.backups) document.set("backups", backup_status(*info.backups, view.now));
     if (info.history) document.set("history", history_status(info));
     if (const auto own = find_own_wallet(view, info)) document.set("member", own->name);
     if (view.pauses.has(engine::Pause::second_copy))

@@ -52,7 +52,8 @@ std::shared_ptr<const jose::DataKeys> create_data_keys(const CommonOptions& comm
             " cannot be read. Restore it from a backup. If there is none, move " + values +
             " to another directory; the node then fetches the values that other members have."};
     if (!passphrase) passphrase = choose_passphrase(given_passphrase(common), path);
-    fs::remove(common.home + '/' + store::kBackedUpFile);  // no backup has the new keys
+    for (const char* mark : {store::kBackedUpFile, store::kLastBackupFile})
+        fs::remove(common.home + '/' + mark);  // no backup has the new keys
     const jose::Secret keys{wallet::generate_data_keys()};
     wallet::write_new_file(
         path, wallet::encrypt_keys(keys.bytes, passphrase->bytes, wallet::kJwkSetType));

@@ -29,6 +29,7 @@
 #include "node/auth/own_origins.hpp"
 #include "node/peers/torrent_files.hpp"
 #include "node/serving/api_services.hpp"
+#include "node/serving/backup_downloads.hpp"
 #include "node/serving/batches.hpp"
 #include "node/serving/event_streams.hpp"
 #include "node/serving/file_reply.hpp"
@@ -76,6 +77,7 @@ struct HttpApi::Impl {
     EventStreams events{view, [this] { return services.join_revision(); }};
     OwnOrigins origins{options.address, options.names, options.origins};
     TableJobs tables{view, std::bind_front(&Impl::dispatch_for_job, this), responses, log};
+    BackupDownloads backups{options.home, log};
     const std::unique_ptr<SignOnEndpoints> sign_on =
         options.sign_on == nullptr
             ? nullptr
@@ -117,6 +119,7 @@ struct HttpApi::Impl {
     ~Impl() {
         waits->stop();
         tables.stop();
+        backups.stop();
         if (options.lists != nullptr) options.lists->stop_answering();
     }
 
@@ -318,6 +321,12 @@ struct HttpApi::Impl {
                     upload->receive(request.body, respond);
                 },
                 [&](api::AttachmentRequest& what) { files.answer(what, request, respond); },
+                [&](api::BackupRequest what) {
+                    const auto& state = now->tip->state;
+                    backups.answer(what, request.body,
+                                   api::describe_client(request, request.caller.wallet, state),
+                                   respond);
+                },
                 [&](api::SeededFile& file) {
                     respond(
                         reply_with_file(seeded_file_path(options.home, file.name), request.range));

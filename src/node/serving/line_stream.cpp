@@ -11,7 +11,6 @@ namespace node {
 
 namespace {
 
-constexpr std::chrono::minutes kStreamTimeMax{15};
 constexpr std::chrono::seconds kStreamSilenceMax{5};
 /// A client that does not read a piece within this time is disconnected.
 constexpr std::chrono::seconds kStreamPieceTimeMax{20};
@@ -19,17 +18,18 @@ constexpr std::size_t kStreamPieceBytes = 64 << 10;
 
 }  // namespace
 
-LineStream::LineStream(http::Respond respond, std::stop_token stop)
-    : respond_{std::move(respond)}, stop_{std::move(stop)} {}
+LineStream::LineStream(http::Respond respond, std::stop_token stop, const char* type,
+                       std::chrono::minutes time_max)
+    : respond_{std::move(respond)},
+      stop_{std::move(stop)},
+      type_{type},
+      end_{Clock::now() + time_max} {}
 
 void LineStream::open() {
     auto handover = std::make_shared<std::promise<decltype(connection_)>>();
     auto connection = handover->get_future();
     // Without X-Accel-Buffering, nginx would delay the lines, and might write them to its disk.
-    respond_({{200,
-               "application/x-ndjson",
-               "",
-               {{"Cache-Control", "no-store"}, {"X-Accel-Buffering", "no"}}},
+    respond_({{200, type_, "", {{"Cache-Control", "no-store"}, {"X-Accel-Buffering", "no"}}},
               [handover = std::move(handover)](std::unique_ptr<http::DetachedConnection> taken) {
                   handover->set_value(std::move(taken));
               }});
@@ -68,8 +68,7 @@ void LineStream::finish(const http::Reply& response) {
 }
 
 void LineStream::throw_if_ended() const {
-    if (stop_.stop_requested() || Clock::now() - began_ > kStreamTimeMax ||
-        (connection_ && connection_->has_ended()))
+    if (stop_.stop_requested() || Clock::now() > end_ || (connection_ && connection_->has_ended()))
         throw http::ConnectionError{"The request has ended."};
 }
 

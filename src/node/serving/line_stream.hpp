@@ -14,7 +14,10 @@ namespace node {
 /// reads, and throw http::ConnectionError if the task must end.
 class LineStream {
   public:
-    LineStream(http::Respond respond, std::stop_token stop);
+    /// With another `type`, the body can have any bytes, and `keep_alive` must not be called.
+    LineStream(http::Respond respond, std::stop_token stop,
+               const char* type = "application/x-ndjson",
+               std::chrono::minutes time_max = std::chrono::minutes{15});
 
     /// The first call sends the header.
     void write(std::string_view lines);
@@ -32,8 +35,9 @@ class LineStream {
 
     http::Respond respond_;
     std::stop_token stop_;
-    Clock::time_point began_ = Clock::now();
-    Clock::time_point written_ = began_;
+    const char* type_;
+    Clock::time_point end_;
+    Clock::time_point written_ = Clock::now();
     std::unique_ptr<http::DetachedConnection> connection_;
 };
 

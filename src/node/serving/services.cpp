@@ -2,13 +2,37 @@
 #include "node/serving/services.hpp"
 
 #include "attachments/file_keeper.hpp"
+#include "backup/records.hpp"
 #include "mail/mail_service.hpp"
 #include "node/peers/network.hpp"
 #include "node/vouching/voucher_service.hpp"
 #include "read_model/read_model.hpp"
 #include "webhooks/webhook_service.hpp"
+#include "worker/worker.hpp"
 
 namespace node {
+
+namespace {
+
+/// Commands write the files that describe the backups, so the node reads them again and again.
+class BackupWatch {
+  public:
+    explicit BackupWatch(const std::string& home) {
+        const auto read = [this, home](const std::stop_token&) {
+            info_.set(std::make_shared<api::BackupInfo>(backup::read_backup_info(home)));
+            return worker::Worker::Pause{std::chrono::seconds{1}};
+        };
+        read({});
+        worker_.start({"backup_watch", read});
+    }
+    [[nodiscard]] std::shared_ptr<const api::BackupInfo> info() const { return info_.get(); }
+
+  private:
+    base::Latest<api::BackupInfo> info_;
+    worker::Worker worker_;
+};
+
+}  // namespace
 
 Services::Services(const Options& options, Network& network, std::optional<base::KeyId> key,
                    const base::Latest<engine::View>& view,
@@ -33,6 +57,10 @@ Services::Services(const Options& options, Network& network, std::optional<base:
         std::make_shared<webhooks::WebhookService>(options.home, view.get()->tip, log);
     services_.push_back({[hooks](const auto& next) { hooks->follow(next->tip); },
                          [hooks](auto& info) { info.webhooks = hooks->info(); }});
+
+    const auto backups = std::make_shared<BackupWatch>(options.home);
+    services_.push_back(
+        {[](const auto&) {}, [backups](auto& info) { info.backups = backups->info(); }});
 
     if (options.read_model) {
         const auto lists = std::make_shared<read_model::ReadModel>(

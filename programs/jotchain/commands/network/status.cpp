@@ -297,6 +297,15 @@ std::string describe_sign_on(const Json& sign_on) {
                        text_of(sign_on, "state") == "ready" ? "" : "; it is not ready");
 }
 
+std::string describe_backups(const Json& backups) {
+    const auto* problem = backups.find("problem");
+    return (backups.find("last") != nullptr
+                ? "the last one that has left this machine is from " +
+                      base::readable_minute({number_of(backups, "last")})
+                : "none has left this machine; see `jotchain backups --help`") +
+           (problem != nullptr ? "; problem: " + text_of(backups, "problem") : "");
+}
+
 std::string describe_storage(const Json& storage) {
     auto text = fmt::format("saved up to block {}, base file at block {}",
                             number_of(storage, "saved"), number_of(storage, "base"));
@@ -372,6 +381,8 @@ void print_status(const Json& status) {
     if (const auto wallet = text_of(status, "wallet"); !wallet.empty()) print_row("wallet", wallet);
     if (const Json* storage = status.find("storage"))
         print_row("state", describe_storage(*storage));
+    if (const Json* backups = status.find("backups"))
+        print_row("backups", describe_backups(*backups));
     print_row("disk", describe_disk(status));
     print_row("clock", describe_clock(status));
     print_row("refused", describe_refusal(status));

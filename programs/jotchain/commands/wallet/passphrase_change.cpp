@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "programs/jotchain/commands/wallet/passphrase_change.hpp"
 
+#include "backup/scheduled.hpp"
 #include "cli/common_options.hpp"
 #include "client/errors.hpp"
 #include "client/wallets/key_files.hpp"
@@ -14,6 +15,21 @@ namespace programs {
 using namespace client;
 
 namespace fs = std::filesystem;
+
+namespace {
+
+/// The passphrase has changed already, so a failure is only a warning.  The status repeats it.
+void back_up_for_new_sheet(const std::string& home) try {
+    print_error("Keep the old sheet as long as `jotchain backups list` shows backups that need it. "
+                "The command now makes a backup for the new one.");
+    backup::run_backup(home);
+} catch (const std::exception& error) {
+    print_error("warning: Only the old sheet restores this node until `jotchain backups run` "
+                "succeeds. " +
+                std::string{error.what()});
+}
+
+}  // namespace
 
 void add_passphrase_change_options(cli::Command& command, PassphraseChangeOptions& options) {
     const auto file =
@@ -70,14 +86,15 @@ void change_passphrase(const PassphraseChangeOptions& options, const std::vector
             print_error("warning: " + path.string() +
                         " has a different passphrase, which was not changed.");
     }
-    replacements.push_back(sheet.make_replacement(passphrase));
+    sheet.add_replacements(passphrase, replacements);
     wallet::replace_files(first.parent_path(), replacements);
     sheet.print();
+    if (sheet.has_place()) back_up_for_new_sheet(first.parent_path());
     if (options.common.json) return print_json(base::Json::object({{"changed", changed}}));
     for (const auto& path : changed) print("Changed the passphrase of " + *path.string() + '.');
     print("If a node reads the passphrase from a file, write the new one into it.");
-    print("Make a new backup. Older copies still open with the old passphrase, "
-          "and with the old recovery sheet.");
+    print(std::string{sheet.has_place() ? "" : "Make a new backup. "} +
+          "Older copies still open with the old passphrase, and with the old recovery sheet.");
 }
 
 }  // namespace programs

@@ -5,7 +5,9 @@
 
 #include <array>
 #include <cstdio>
+#include <utility>
 
+#include "backup/backup_key.hpp"
 #include "base/invisible.hpp"
 #include "base/time_text.hpp"
 #include "client/clock.hpp"
@@ -14,6 +16,7 @@
 #include "programs/jotchain/cli/io.hpp"
 #include "wallet/file.hpp"
 #include "wallet/key_file.hpp"
+#include "wallet/passphrase.hpp"
 #include "wallet/recovery_code.hpp"
 
 namespace programs {
@@ -49,8 +52,35 @@ void refuse_sheet_for_hsm(const SheetOptions& options) {
                          "`jotchain wallet passwd` prints one for private.jwe."};
 }
 
-RecoverySheet::RecoverySheet(const SheetOptions& options, const fs::path& key_file)
-    : options_{options}, key_file_{key_file}, code_{wallet::generate_recovery_code()} {
+void add_code_option(cli::Command& command, std::string& file) {
+    command.add_text("--code-file FILE", file,
+                     "file whose first line is the recovery code (default: a prompt)");
+}
+
+std::string read_recovery_code(const std::string& file) {
+    constexpr int kAttempts = 3;
+    const std::string mistyped = "This is not a recovery code. Compare it with the sheet: it has "
+                                 "eight groups of four letters and digits.";
+    if (file.empty() && isatty(STDIN_FILENO) == 0)
+        throw UsageError{"There is no terminal to ask for the recovery code. Use --code-file."};
+    for (int attempt = 1;; ++attempt) {
+        const jose::Secret typed{file.empty() ? wallet::passphrase_from_terminal("Recovery code: ")
+                                              : wallet::passphrase_from_file(file)};
+        if (auto code = wallet::parse_recovery_code(typed.bytes)) return std::move(*code);
+        if (!file.empty() || attempt == kAttempts) throw RefusedError{mistyped};
+        print_error(mistyped + " Try again.");
+    }
+}
+
+RecoverySheet::RecoverySheet(const SheetOptions& options, const fs::path& key_file,
+                             const backup::Place* place, std::string_view code)
+    : options_{options},
+      key_file_{key_file},
+      code_{code.empty() ? wallet::generate_recovery_code() : wallet::copy_secret(code)} {
+    if (is_of_node())
+        place_ = place != nullptr
+                     ? *place
+                     : backup::read_place(key_file_.parent_path()).value_or(backup::Place{});
     if (options_.file.empty()) return;
     if (fs::exists(fs::symlink_status(options_.file)))
         throw UsageError{options_.file + " already exists. Choose a new file for the sheet."};
@@ -61,10 +91,29 @@ RecoverySheet::~RecoverySheet() {
     if (!is_valid_ && !options_.file.empty()) unlink(options_.file.c_str());
 }
 
-wallet::Replacement RecoverySheet::make_replacement(const Passphrase& passphrase) const {
+bool RecoverySheet::is_of_node() const {
+    return recovery_path(key_file_).filename() == backup::kSheetFile;
+}
+
+void RecoverySheet::add_replacements(const Passphrase& passphrase,
+                                     std::vector<wallet::Replacement>& files) const {
+    if (options_.none && has_place())
+        throw UsageError{"Only a recovery sheet opens the backups of this node. Leave out "
+                         "--no-recovery-sheet, or run `jotchain backups set --off` first."};
     const auto path = recovery_path(key_file_);
-    return {path.filename(), fs::exists(path) ? wallet::read_key_file(path) : "",
-            options_.none ? "" : wallet::encrypt_passphrase(passphrase->bytes, code_.bytes)};
+    const wallet::Replacement file{
+        path.filename(), fs::exists(path) ? wallet::read_key_file(path) : "",
+        options_.none ? "" : wallet::encrypt_passphrase(passphrase->bytes, code_.bytes)};
+    if (file.old_text != file.new_text) files.push_back(file);
+    if (is_of_node() && !options_.none)
+        files.push_back(
+            backup::make_key_replacement(path.parent_path(), file.new_text, code_.bytes));
+}
+
+void RecoverySheet::save(const Passphrase& passphrase) const {
+    std::vector<wallet::Replacement> files;
+    add_replacements(passphrase, files);
+    wallet::replace_files(key_file_.parent_path(), files);
 }
 
 void RecoverySheet::print() {
@@ -77,12 +126,6 @@ void RecoverySheet::print() {
     std::fwrite(text.bytes.data(), 1, text.bytes.size(), stderr);
 }
 
-void RecoverySheet::save_and_print(const Passphrase& passphrase) {
-    const auto file = make_replacement(passphrase);
-    if (file.old_text != file.new_text) wallet::replace_files(key_file_.parent_path(), {file});
-    print();
-}
-
 std::string RecoverySheet::make_text() const {
     const auto file = recovery_path(key_file_).filename().string();
     const auto name = file.substr(0, file.size() - kRecoverySuffix.size());
@@ -93,7 +136,8 @@ std::string RecoverySheet::make_text() const {
         fs::absolute(key_file_).lexically_normal().string() + "\n  Created  " +
         describe_time_and_host() + "\n  Code     ");
     const auto tail = base::escape_invisible(
-        "\n\nIf the passphrase is lost, this command asks for the code and sets a new one:\n\n"
+        "\n\n" + (is_of_node() ? backup::describe_restore(place_) : "") +
+        "If the passphrase is lost, this command asks for the code and sets a new one:\n\n"
         "    jotchain wallet recover --home DIR" +
         (name == "wallet" ? "" : " --wallet " + name) + "\n\nIt needs the files " +
         key_file_.filename().string() + " and " + file +

@@ -1,14 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include <unistd.h>
-
 #include <filesystem>
 
 #include "client/errors.hpp"
 #include "client/wallets/key_files.hpp"
-#include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/wallet/passphrase_change.hpp"
 #include "wallet/key_file.hpp"
-#include "wallet/passphrase.hpp"
 #include "wallet/recovery_code.hpp"
 
 namespace programs {
@@ -21,21 +17,6 @@ struct WalletRecoverOptions {
     PassphraseChangeOptions change;
     std::string code_file;
 };
-
-std::string read_recovery_code(const std::string& file) {
-    constexpr int kAttempts = 3;
-    const std::string mistyped = "This is not a recovery code. Compare it with the sheet: it has "
-                                 "eight groups of four letters and digits.";
-    if (file.empty() && isatty(STDIN_FILENO) == 0)
-        throw UsageError{"There is no terminal to ask for the recovery code. Use --code-file."};
-    for (int attempt = 1;; ++attempt) {
-        const jose::Secret typed{file.empty() ? wallet::passphrase_from_terminal("Recovery code: ")
-                                              : wallet::passphrase_from_file(file)};
-        if (auto code = wallet::parse_recovery_code(typed.bytes)) return std::move(*code);
-        if (!file.empty() || attempt == kAttempts) throw RefusedError{mistyped};
-        print_error(mistyped + " Try again.");
-    }
-}
 
 void recover_wallet(const WalletRecoverOptions& options) {
     const auto paths = find_encrypted_files(options.change.common);
@@ -70,8 +51,7 @@ void add_wallet_recover(cli::CommandLine& line) {
                     "does. The keys stay the same. A new recovery sheet replaces the old one.",
          .example = "jotchain wallet recover"});
     auto& options = command.make_options<WalletRecoverOptions>();
-    command.add_text("--code-file FILE", options.code_file,
-                     "file whose first line is the recovery code (default: a prompt)");
+    add_code_option(command, options.code_file);
     add_passphrase_change_options(command, options.change);
     command.set_action([&options] { recover_wallet(options); });
 }

@@ -122,7 +122,7 @@ void set_own_key(const WalletSetKeyOptions& options, jose::Signer& signer, const
     if (!new_passphrase) refuse_sheet_for_hsm(options.sheet);
     if (options.install && new_passphrase) {
         sheet.emplace(options.sheet, wallet_path(common));
-        files.push_back(sheet->make_replacement(new_passphrase));
+        sheet->add_replacements(new_passphrase, files);
     }
     const auto voting = find_voting_keys(url)[id];
     // The node can use only one old key.
@@ -139,6 +139,8 @@ void set_own_key(const WalletSetKeyOptions& options, jose::Signer& signer, const
         change.install(request_network_id(url), jose::parse_jws(token, jose::Typ::wallet)->kid,
                        files);
     if (sheet) sheet->print();
+    if (sheet && sheet->has_place())
+        print_error("warning: No backup has the new key yet. Run `jotchain backups run`.");
     if (common.json) return;
     if (options.install)
         change.print_installed();

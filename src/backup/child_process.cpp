@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "backup/child_process.hpp"
+
+#include <fcntl.h>
+#include <poll.h>
+#include <sys/prctl.h>
+#include <sys/socket.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <csignal>
+#include <filesystem>
+#include <utility>
+
+#include "base/time_text.hpp"
+#include "store/data_dir.hpp"
+#include "text/saved_text.hpp"
+
+namespace backup {
+
+namespace {
+
+using SteadyClock = std::chrono::steady_clock;
+
+constexpr std::size_t kChildOutputBytesMax = 64 << 20;
+constexpr std::size_t kMessagesBytesMax = 64 << 10;
+constexpr std::size_t kShownMessageBytes = 1'000;
+constexpr std::size_t kPipePieceBytes = 64 << 10;
+
+std::vector<char*> list_pointers(std::vector<std::string>& texts) {
+    std::vector<char*> pointers(texts.size() + 1);
+    std::ranges::transform(texts, pointers.begin(), [](std::string& one) { return one.data(); });
+    return pointers;
+}
+
+/// Runs after fork, so it allocates nothing.  A change of the user clears the signal for the death
+/// of the parent, so that comes later.
+[[noreturn]] void execute(const std::array<int, 3>& streams, const char* folder, pid_t parent,
+                          char* const* arguments, char* const* environment) {
+    const auto user = ::geteuid();
+    const auto group = ::getegid();
+    bool is_ready = true;
+    for (int number = 0; const int stream : streams)
+        is_ready = is_ready && ::dup2(stream, number++) >= 0;
+    ::closefrom(STDERR_FILENO + 1);
+    if (is_ready && ::setsid() >= 0 && ::chdir(folder) == 0 &&
+        ::setresgid(group, group, group) == 0 && ::setresuid(user, user, user) == 0 &&
+        ::prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 && ::prctl(PR_SET_PDEATHSIG, SIGKILL) == 0 &&
+        ::getppid() == parent)
+        ::execve(arguments[0], arguments, environment);
+    constexpr std::string_view kProblem = "The owner of the data directory cannot run it.";
+    ::_exit(::write(STDERR_FILENO, kProblem.data(), kProblem.size()) < 0 ? 126 : 127);
+}
+
+}  // namespace
+
+ChildProcess::ChildProcess(Call call) : call_{std::move(call)} {
+    std::array<std::optional<wallet::File>, 3> theirs;
+    std::array<int, 3> streams{};
+    // Unlike a pipe, a socket can be written without the risk of SIGPIPE.
+    for (std::size_t number = 0; auto* ours : {&input_, &output_, &errors_}) {
+        std::array<int, 2> ends{};
+        if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0)
+            store::throw_errno(call_.program);
+        ours->emplace(ends[0]);
+        streams.at(number) = theirs.at(number).emplace(ends[1]).descriptor();
+        ++number;
+    }
+    call_.arguments.insert(call_.arguments.begin(), call_.program);
+    const auto arguments = list_pointers(call_.arguments);
+    const auto environment = list_pointers(call_.environment);
+    const auto parent = ::getpid();
+    process_ = ::fork();
+    if (process_ < 0) store::throw_errno(call_.program);
+    if (process_ == 0)
+        execute(streams, call_.folder.c_str(), parent, arguments.data(), environment.data());
+}
+
+ChildProcess::~ChildProcess() {
+    if (process_ == 0) return;
+    ::kill(process_, SIGKILL);
+    while (::waitpid(process_, nullptr, 0) < 0 && errno == EINTR) {
+    }
+}
+
+void ChildProcess::write(std::string_view bytes) {
+    deadline_ = SteadyClock::now() + call_.patience;
+    while (!bytes.empty() && (output_ || errors_)) exchange(bytes);
+    if (bytes.empty()) return;
+    wait_for_exit();
+    fail(" has ended too early");
+}
+
+std::string ChildProcess::read(std::size_t count) {
+    input_.reset();
+    deadline_ = SteadyClock::now() + call_.patience;
+    std::string_view nothing;
+    while (received_.size() < count && (output_ || errors_)) exchange(nothing);
+    if (received_.size() < count) wait_for_exit();
+    auto bytes = received_.substr(0, count);
+    received_.erase(0, count);
+    return bytes;
+}
+
+std::string ChildProcess::finish() { return read(kChildOutputBytesMax + 1); }
+
+/// Messages do not extend the deadline, because restic reports each of its retries.
+void ChildProcess::exchange(std::string_view& unsent) {
+    const auto watch = [](const std::optional<wallet::File>& file, int events) {
+        return pollfd{file && events != 0 ? file->descriptor() : -1, static_cast<short>(events), 0};
+    };
+    std::array files{watch(input_, unsent.empty() ? 0 : POLLOUT), watch(output_, POLLIN),
+                     watch(errors_, POLLIN)};
+    if (SteadyClock::now() > deadline_)
+        fail(" has made no progress for " + base::duration_text(call_.patience.count()));
+    if (::poll(files.data(), files.size(), 200) < 0 && errno != EINTR)
+        store::throw_errno(call_.program);
+    if (files[0].revents != 0) {
+        const auto sent =
+            ::send(files[0].fd, unsent.data(), unsent.size(), MSG_DONTWAIT | MSG_NOSIGNAL);
+        if (sent > 0) unsent.remove_prefix(static_cast<std::size_t>(sent));
+        if (sent < 0 && errno != EAGAIN && errno != EINTR) input_.reset();
+    }
+    if (files[1].revents != 0 && !wallet::read_some(*output_, kPipePieceBytes, received_))
+        output_.reset();
+    if (files[2].revents != 0 && !wallet::read_some(*errors_, kPipePieceBytes, messages_))
+        errors_.reset();
+    if (files[0].revents != 0 || files[1].revents != 0)
+        deadline_ = SteadyClock::now() + call_.patience;
+    if (messages_.size() > kMessagesBytesMax)
+        messages_.erase(0, messages_.size() - kMessagesBytesMax);
+    if (received_.size() > kChildOutputBytesMax) fail(" has written more than 64 MiB");
+}
+
+void ChildProcess::wait_for_exit() {
+    if (process_ == 0) return;
+    int status = 0;
+    while (::waitpid(process_, &status, 0) < 0)
+        if (errno != EINTR) store::throw_errno(call_.program);
+    process_ = 0;
+    if (status != 0) fail(" has failed");
+}
+
+void ChildProcess::fail(const std::string& problem) const {
+    auto shown = messages_;
+    for (const auto& secret : call_.secrets)
+        for (auto at = shown.find(secret); !secret.empty() && at != shown.npos;
+             at = shown.find(secret, at + 3))
+            shown.replace(at, secret.size(), "***");
+    shown.erase(0, shown.size() - std::min(shown.size(), kShownMessageBytes));
+    std::erase(shown, '\r');
+    shown = std::string{text::trim_blanks(shown)};
+    throw ProgramError{std::filesystem::path{call_.program}.filename().string() + problem +
+                       (shown.empty() ? "." : ":\n" + shown)};
+}
+
+}  // namespace backup

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "backup/local_place.hpp"
+
+#include <sys/stat.h>
+#include <sys/sysmacros.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <set>
+#include <system_error>
+#include <tuple>
+
+#include "backup/output_folder.hpp"
+#include "backup/place.hpp"
+#include "client/errors.hpp"
+#include "store/config_location.hpp"
+#include "store/data_dir.hpp"
+
+namespace backup {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+struct stat examine_nearest(fs::path path) {
+    struct stat status{};
+    for (; ::stat(path.c_str(), &status) != 0; path = path.parent_path())
+        if (path == path.parent_path()) store::throw_errno(path);
+    return status;
+}
+
+/// Adds the disks that hold a block device.  A share or a tmpfs has none, and names only itself.
+void add_disks(const fs::path& device, std::set<fs::path>& disks) {
+    std::error_code ignored;
+    const auto path = fs::weakly_canonical(device, ignored);
+    if (fs::exists(path / "partition", ignored)) return add_disks(path.parent_path(), disks);
+    disks.insert(path.empty() ? device : path);
+    for (const auto& entry : fs::directory_iterator{path / "slaves", ignored})
+        add_disks(entry.path(), disks);
+}
+
+std::set<fs::path> find_disks(const std::string& path) {
+    const auto device = examine_nearest(path).st_dev;
+    std::set<fs::path> disks;
+    add_disks("/sys/dev/block/" + std::to_string(major(device)) + ':' +
+                  std::to_string(minor(device)),
+              disks);
+    return disks;
+}
+
+}  // namespace
+
+void require_other_disk(const std::string& home, const std::string& folder) {
+    const auto own = find_disks(home);
+    if (std::ranges::any_of(find_disks(folder), [&](const auto& one) { return own.contains(one); }))
+        throw client::RefusedError{folder + " is on the disk of the data directory, so it would be "
+                                            "lost with it. Mount another disk there, or choose "
+                                            "another machine."};
+}
+
+void prepare_local_place(const std::string& home, const std::string& folder) {
+    // packaging/jotchain-backup.service has the same list.
+    if (store::is_service_home(home) && !folder.starts_with("/mnt/") &&
+        !folder.starts_with("/media/") && !folder.starts_with("/srv/"))
+        throw client::UsageError{"The service can write backups only below /mnt, /media and /srv."};
+    require_other_disk(home, folder);
+    if (!names_repository(folder))
+        require_empty_folder(folder, {}, "Choose a new directory for the backups.");
+    store::create_data_dir(folder);
+    const auto owner = examine_nearest(home);
+    if (::geteuid() != 0 || examine_nearest(folder).st_uid == owner.st_uid) return;
+    // The top comes last, so that the owner cannot put links in the way.  Some shares have no
+    // owners, and restic reports it if it cannot write.
+    for (const auto& entry : fs::recursive_directory_iterator{folder})
+        std::ignore = ::lchown(entry.path().c_str(), owner.st_uid, owner.st_gid);
+    std::ignore = ::chown(folder.c_str(), owner.st_uid, owner.st_gid);
+}
+
+}  // namespace backup

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+// What a data directory knows about the backups that have left its machine.
+#pragma once
+#include <optional>
+#include <string>
+
+#include "api/status/backup_status.hpp"
+#include "backup/backup_manifest.hpp"
+#include "base/id.hpp"
+#include "base/json.hpp"
+
+namespace backup {
+
+/// Returns when the last backup began that has left this machine.  It has the present keys of
+/// `private.jwe`.  Any thread may call this, and it does not throw.
+std::optional<base::Time> read_last_backup(const std::string& home);
+/// Any thread may call this too, and it does not throw.
+api::BackupInfo read_backup_info(const std::string& home);
+
+/// The content of the file that `read_last_backup` reads.
+base::Json describe_last_backup(const BackupManifest& manifest);
+/// Records that this backup has left the machine.  It does not count without the network, or
+/// without the keys of private values.  Throws std::system_error.
+void note_backup_elsewhere(const std::string& home, const BackupManifest& manifest);
+/// Does the same for a directory that the operator has copied.  Throws RefusedError if it is the
+/// backup of another node, or has earlier key files.
+void confirm_copied_backup(const std::string& home, const BackupManifest& manifest);
+
+/// Records the end of an attempt to take a backup to the place.
+void note_run(const std::string& home, api::BackupProblem problem, base::Time now);
+/// Returns true a day after the last attempt, an hour after a failed one, and for a new sheet.
+bool is_run_due(const std::string& home, base::Time now);
+
+}  // namespace backup

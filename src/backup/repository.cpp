@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "backup/repository.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+#include <filesystem>
+#include <utility>
+
+#include "base/loose_json.hpp"
+#include "base/percent.hpp"
+#include "installation/own_program.hpp"
+#include "text/saved_text.hpp"
+
+namespace backup {
+
+using client::RefusedError;
+
+namespace {
+
+constexpr const char* kStreamName = "jotchain.backup";
+constexpr std::chrono::seconds kAnswerTimeMax{120};
+constexpr int kSilentWorkFactor = 12;
+constexpr std::int64_t kCheckedParts = 30;  // daily backups read all data once in a month
+
+class WrongPasswordError : public RefusedError {
+  public:
+    explicit WrongPasswordError(const Place& place)
+        : RefusedError{"The recovery sheet does not open " + place.location +
+                       ". The backups there belong to another node, or to another sheet. Each node "
+                       "needs a place of its own."} {}
+};
+
+std::string find_program(const std::string& name, const std::string& package) {
+    const auto path = installation::find_companion(name);
+    if (!path) throw RefusedError{name + " is not installed. Install the package " + package + '.'};
+    return *path;
+}
+
+/// Other variables could choose another repository, or a command that restic runs.
+std::vector<std::string> list_harmless_variables() {
+    std::vector<std::string> variables;
+    for (const char* name :
+         {"PATH", "TMPDIR", "SSL_CERT_FILE", "SSL_CERT_DIR", "HTTPS_PROXY", "NO_PROXY"})
+        if (const char* value = std::getenv(name))
+            variables.push_back(std::string{name} + '=' + value);
+    return variables;
+}
+
+/// ssh reads no configuration, and trusts the key that the server has shown first.
+std::string make_ssh_command(const Place& place) {
+    auto command = std::string{"ssh -F /dev/null -o BatchMode=yes -o IdentitiesOnly=yes "
+                               "-o StrictHostKeyChecking=accept-new -o ServerAliveInterval=60 "
+                               "-o UserKnownHostsFile="} +
+                   kSshHostsFile + " -i " + kSshKeyFile + " -s";
+    for (const auto& word : list_ssh_destination(place)) command += ' ' + word;
+    return command + " sftp";
+}
+
+/// Before version 0.16, restic takes the login for its REST server only in the URL.
+std::string add_rest_login(const Place& place) {
+    const auto part = [&place](const char* name) {
+        return place.login.contains(name) ? base::percent_encode(place.login.at(name)) : "";
+    };
+    auto location = place.location;
+    if (place.kind() == Place::Kind::rest && !place.login.empty())
+        location.insert(location.find("//") + 2,
+                        part("RESTIC_REST_USERNAME") + ':' + part("RESTIC_REST_PASSWORD") + '@');
+    return location;
+}
+
+}  // namespace
+
+Repository::Repository(std::string home, Place place, std::string password,
+                       std::chrono::seconds patience)
+    : home_{std::move(home)},
+      place_{std::move(place)},
+      password_{std::move(password)},
+      patience_{patience} {
+    if (place_.kind() != Place::Kind::sftp || std::filesystem::exists(home_ + '/' + kSshKeyFile))
+        return;
+    ChildProcess{{find_program("ssh-keygen", "openssh-client"),
+                  {"-q", "-t", "ed25519", "-N", "", "-C", "jotchain", "-f", kSshKeyFile},
+                  list_harmless_variables(),
+                  home_,
+                  kAnswerTimeMax}}
+        .finish();
+}
+
+ChildProcess::Call Repository::make_call(std::vector<std::string> arguments,
+                                         const std::string& password) const {
+    arguments.insert(arguments.end(), {"--no-cache", "--quiet"});
+    if (place_.kind() == Place::Kind::sftp)
+        arguments.insert(arguments.end(), {"-o", "sftp.command=" + make_ssh_command(place_)});
+    ChildProcess::Call call{find_program("restic", "restic"),
+                            std::move(arguments),
+                            list_harmless_variables(),
+                            home_,
+                            patience_,
+                            {password}};
+    call.environment.push_back("RESTIC_REPOSITORY=" + add_rest_login(place_));
+    call.environment.push_back("RESTIC_PASSWORD=" + password);
+    for (const auto& [name, value] : place_.login) {
+        call.environment.push_back(name + '=' + value);
+        if (name.contains("SECRET") || name.contains("PASSWORD"))
+            call.secrets.insert(call.secrets.end(), {value, base::percent_encode(value)});
+    }
+    return call;
+}
+
+std::string Repository::ask(std::vector<std::string> arguments, const std::string& password,
+                            std::string_view input) const try {
+    auto call = make_call(std::move(arguments), password);
+    call.patience = std::min(patience_, kAnswerTimeMax);
+    ChildProcess restic{std::move(call)};
+    restic.write(input);
+    return restic.finish();
+} catch (const ProgramError& error) {
+    const std::string message = error.what();
+    if (message.contains("wrong password")) throw WrongPasswordError{place_};
+    if (place_.kind() != Place::Kind::sftp || !message.contains("Permission denied (")) throw;
+    const auto key = read_own_file(home_, kSshPublicKeyFile).value_or("");
+    throw RefusedError{"The server does not accept the key of this node. Add this line to "
+                       ".ssh/authorized_keys there, and run the command again:\n" +
+                       std::string{text::trim_blanks(key)}};
+}
+
+void Repository::work(std::vector<std::string> arguments) const {
+    auto call = make_call(std::move(arguments), password_);
+    call.patience *= kSilentWorkFactor;
+    ChildProcess{std::move(call)}.finish();
+}
+
+void Repository::open(const std::vector<std::string>& earlier) const {
+    for (std::size_t tried = 0;; ++tried) try {
+            const auto& password = tried == 0 ? password_ : earlier[tried - 1];
+            ask({"unlock"}, password);
+            if (tried > 0) ask({"key", "add"}, password, password_ + '\n');
+            return;
+        } catch (const WrongPasswordError&) {
+            if (tried == earlier.size()) throw;
+        }
+}
+
+void Repository::open_or_create(const std::vector<std::string>& earlier) const try {
+    open(earlier);
+} catch (const ProgramError& error) {
+    if (!std::string_view{error.what()}.contains("Is there a repository")) throw;
+    ask({"init"}, password_);
+}
+
+Snapshots Repository::list() const {
+    return parse_snapshots(
+        ask({"snapshots", "--json", "--no-lock", "--tag", kSnapshotTag}, password_));
+}
+
+std::unique_ptr<ChildProcess> Repository::begin_backup(const Snapshot& snapshot) const {
+    return std::make_unique<ChildProcess>(make_call(
+        {"backup", "--stdin", "--stdin-filename", kStreamName, "--tag", write_tags(snapshot)},
+        password_));
+}
+
+std::unique_ptr<ChildProcess> Repository::begin_restore(const Snapshot& snapshot) const {
+    return std::make_unique<ChildProcess>(
+        make_call({"dump", "--no-lock", snapshot.id, std::string{"/"} + kStreamName}, password_));
+}
+
+void Repository::mark_as_damaged(const Snapshot& snapshot) const {
+    ask({"tag", "--add", kDamagedTag, "--tag", write_tags(snapshot)}, password_);
+}
+
+void Repository::check(std::int64_t round) const {
+    work({"check", "--read-data-subset",
+          std::to_string(round % kCheckedParts + 1) + '/' + std::to_string(kCheckedParts)});
+}
+
+void Repository::remove(const Snapshots& snapshots) const {
+    if (snapshots.empty()) return;
+    // By default, restic leaves some unused data, which may have erased values.
+    std::vector<std::string> arguments{"forget", "--prune", "--max-unused", "0"};
+    for (const auto& snapshot : snapshots) arguments.push_back(snapshot.id);
+    work(std::move(arguments));
+}
+
+void Repository::remove_password(const std::string& password) const try {
+    const auto keys =
+        base::parse_json(ask({"key", "list", "--json"}, password)).value_or(base::Json{});
+    for (const auto& key : base::loose::items_or_none(keys))
+        if (base::loose::member_or_null(key, "current") == base::Json{true})
+            ask({"key", "remove", base::loose::text_or_empty(key, "id")}, password_);
+} catch (const WrongPasswordError&) {
+    // That sheet was replaced before the repository had learned of it.
+}
+
+}  // namespace backup

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+// The backups in a repository, which restic calls snapshots, and the decisions about them.
+#pragma once
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/id.hpp"
+
+namespace backup {
+
+inline constexpr const char* kSnapshotTag = "jotchain";
+inline constexpr const char* kDamagedTag = "damaged";
+
+/// All but the id is in the tags of the snapshot.
+struct Snapshot {
+    std::string id = {};
+    std::int64_t number = 0;  // it orders the backups, because a clock can be wrong
+    base::Time time = {};
+    std::string sheet = {};   // see `name_sheet`
+    std::string writer = {};  // see Place
+    std::int64_t days = 0;    // so that a restored node keeps its backups as long
+    bool is_damaged = false;
+};
+/// The oldest comes first.
+using Snapshots = std::vector<Snapshot>;
+
+/// Returns the value for `restic backup --tag`.
+std::string write_tags(const Snapshot& snapshot);
+/// Reads the output of `restic snapshots --json`.  Leaves out those of other programs.  Throws
+/// RefusedError.
+Snapshots parse_snapshots(std::string_view json);
+
+/// Returns those that are older than `days`, except for the three newest undamaged ones.  So a
+/// clock that jumps, or a long outage, does not leave a single backup.
+Snapshots find_expired(const Snapshots& all, base::Time now, std::int64_t days);
+/// Returns true if another node has added a backup since the last one of this writer.
+bool has_other_writer(const Snapshots& all, const std::string& writer);
+/// Returns the newest backup, which must belong to this sheet.  With a `day` such as 2031-05-04, it
+/// returns the newest up to its end, and prefers one of this sheet.  Throws RefusedError.
+Snapshot choose_snapshot(Snapshots all, const std::string& sheet, const std::string& day);
+
+}  // namespace backup
