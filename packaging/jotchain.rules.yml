@@ -110,3 +110,12 @@ groups:
         annotations:
           summary: "The webhook {{ $labels.name }} of {{ $labels.instance }} delivers nothing."
           description: "Run `jotchain webhook list` there. No change is lost meanwhile."
+
+      - alert: JotchainBackupFails
+        # The node repeats a failed backup after an hour.
+        expr: jotchain_backup_failing == 1
+        for: 3h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has no recent good backup."
+          description: "Run `jotchain status` and `jotchain backups run` there."

@@ -14,7 +14,8 @@ import urllib.parse
 import urllib.request
 
 from netns import nodes  # moves this test into its own namespaces
-from harness import FOLDER, TESTS, preloading, course, create_network, wait_for, wait_for_peers, wait_until_idle
+from harness import (FOLDER, TESTS, clock_ahead, preloading, course, create_network, jotchain, wait_for, wait_for_peers,
+                     wait_until_idle)
 from netns.namespaces import run
 
 MIB = 1 << 20
@@ -130,6 +131,10 @@ expect_no_alerts()
 
 witness.cli("webhook", "add", "erp", "http://127.0.0.1:9000/", "--after", "start")  # Nothing listens there.
 expect_alert("JotchainWebhookFails", WITNESS)
+
+jotchain("backup", FOLDER / "copied", "--home", witness.home, env=clock_ahead(-8 * 86_400))
+witness.cli("backups", "confirm", FOLDER / "copied")
+expect_alert("JotchainBackupFails", WITNESS)
 
 for suffix in "key", "crt":
     os.replace(FOLDER / f"expiring.{suffix}", FOLDER / f"valid.{suffix}")

@@ -7,6 +7,7 @@ import re
 from attached import attach, register_papers, upload
 from harness import TESTS, api_description, course, fetch, fetch_torrent, student, wait_for
 from previews import request_design, request_preview
+from jotchain.encoding import to_base64url
 from signin import Wallet, call, create_network_with
 
 alice = Wallet("alice")
@@ -59,6 +60,9 @@ assert fetch(node.api + "/v1/workbook", b'{"name":"a","rows":[["id"]]}',
              {"Authorization": f"Bearer {node.api_key()}", "Content-Type": "application/json"})[0] == 200
 assert b'{"done":' in fetch(node.api + "/v1/statements", b'{"collections":["courses"]}',
                             {"Authorization": f"Bearer {node.api_key()}", "Content-Type": "application/json"})[1]
+backup = fetch(node.api + "/v1/backup", b"{}",
+               {"Authorization": f"Bearer {node.api_key()}", "Content-Type": "application/json"})[1]
+post("/v1/backup/receipt", {"bytes": len(backup), "end": to_base64url(backup[-16:])}, node.api_key())
 proposal = request_design(node, node.api_key(), {"title": "tools"}, b"id,maker\nT1,Kern\n")["proposal"]
 assert request_design(node, node.api_key(), {"source": proposal["source"]})["compiled"]["draft"]["functions"]
 assert request_design(node, node.api_key(), {"member": "m", "schema": {"type": "integer"}, "cells": ["x"]})["cells"]

@@ -1,6 +1,7 @@
 """`wallet passwd` is killed at each of its syncs.  Afterwards, all key files have the same passphrase, and
 the old recovery sheet works only if that is the old one."""
 # Threat: key-loss
+import hashlib
 import itertools
 import os
 import re
@@ -32,7 +33,7 @@ outcomes = []
 for number in itertools.count(1):
     home = FOLDER / f"killed{number}"
     home.mkdir()
-    for name in (*NAMES, RECOVERY):
+    for name in (*NAMES, RECOVERY, "backup.key"):
         shutil.copy(node.home / name, home)
     result = subprocess.run([JOTCHAIN, "wallet", "passwd", "--home", home, "--new-passphrase-file", NEW_FILE],
                             env={**ENV, **DYING, "DIE_AT_FSYNC": str(number)}, capture_output=True)
@@ -43,11 +44,12 @@ for number in itertools.count(1):
     outcomes.append(NEW if decrypt(home / "wallet.jwe", NEW) else OLD)
     assert [decrypt(home / name, outcomes[-1]) for name in NAMES] == keys, number
     assert recover_passphrase(home / RECOVERY, old_code) == (OLD if outcomes[-1] == OLD else None), number
-    assert sorted(os.listdir(home)) == [*NAMES, RECOVERY], os.listdir(home)
+    assert sorted(os.listdir(home)) == ["backup.key", *NAMES, RECOVERY], os.listdir(home)
+    assert hashlib.sha256((home / RECOVERY).read_bytes()).hexdigest() in (home / "backup.key").read_text(), number
     if result.returncode == 0:
         assert recover_passphrase(home / RECOVERY, find_recovery_code(result.stderr.decode())) == NEW
         break
-assert outcomes == [OLD] + [NEW] * 9, outcomes
+assert outcomes == [OLD] + [NEW] * 11, outcomes
 
 # An interrupted change does not overwrite a wallet that was put there afterwards.
 home = FOLDER / "interrupted"

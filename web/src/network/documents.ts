@@ -32,5 +32,9 @@ export type NodeStatus = {
   last_refusal?: {what: string; message: string; rule: string; name: string};
   peers: Peer[]; torrents: Torrent[]; private?: PrivateStatus;
   organisation_copies?: "second_node" | "backup" | "once";
+  backups?: {
+    has_key: boolean; last?: number;
+    problem?: "missing" | "old" | "new_sheet" | "no_key" | "failed" | "damaged" | "shared";
+  };
   mail?: {subscribers: number; sent: number; problem?: string};
 };

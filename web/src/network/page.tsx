@@ -11,6 +11,7 @@ import "../texts/en_pages";
 import {Button, Copyable, Heading, NotFound, Note} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
 import {Sheet, showDialog} from "../widgets/sheet";
+import {Backups} from "./backups";
 import {BlockPage} from "./block";
 import {BlockList} from "./block_list";
 import type {NodeStatus} from "./documents";
@@ -48,6 +49,7 @@ function Overview() {
     <Peers peers={node.peers}/>
     <BlockList/>
     <ThisNode node={node}/>
+    <Backups/>
     {node.private && <PrivateValues held={node.private} copies={node.organisation_copies}/>}
     <Torrents torrents={node.torrents}/>
   </>;

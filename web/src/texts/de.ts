@@ -2,6 +2,7 @@
 import type {Texts} from ".";
 import accountTexts from "./de_account";
 import auditTexts from "./de_audit";
+import backupTexts from "./de_backups";
 import designerTexts from "./de_designer";
 import fileTexts from "./de_files";
 import formTexts from "./de_forms";
@@ -19,6 +20,7 @@ import transferTexts from "./de_transfer";
 const texts: Texts = {
   ...accountTexts,
   ...auditTexts,
+  ...backupTexts,
   ...designerTexts,
   ...fileTexts,
   ...formTexts,

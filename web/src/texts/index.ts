@@ -5,6 +5,7 @@ import {signal} from "@preact/signals";
 import english from "./en";
 import type {AccountTexts} from "./en_account";
 import type {AuditTexts} from "./en_audit";
+import type {BackupTexts} from "./en_backups";
 import type {DesignerTexts} from "./en_designer";
 import type {FileTexts} from "./en_files";
 import type {FormTexts} from "./en_forms";
@@ -22,7 +23,8 @@ import type {NodeSentences} from "./node_text";
 type CommonTexts =
   typeof english & AccountTexts & FileTexts & FormTexts & RegisterTexts & SignOnTexts &
   TransferTexts;
-export type Texts = CommonTexts & DesignerTexts & MemberTexts & OrganisationTexts & PageTexts &
+export type Texts = BackupTexts &
+  CommonTexts & DesignerTexts & MemberTexts & OrganisationTexts & PageTexts &
   AuditTexts & GridTexts & MailTexts & StatementTexts & {nodeSentences?: NodeSentences};
 /** A template declares its own texts as members of this. */
 export interface TemplateTexts {}
