@@ -51,6 +51,7 @@ class Office:
     def back_up(self) -> None:
         shutil.rmtree(self.backup, ignore_errors=True)
         self.node.cli("backup", self.backup)
+        self.node.cli("backups", "confirm", self.backup)
 
     def start_again(self, *options: str, mine: bool = True) -> None:
         """The API keeps its port, which the origin of each token names."""

@@ -2,14 +2,13 @@
 #include "node/serving/sign_on_endpoints.hpp"
 
 #include <chrono>
-#include <filesystem>
 #include <future>
 #include <memory>
 #include <utility>
 
 #include "api/records/old_blocks.hpp"
+#include "backup/records.hpp"
 #include "node/tick.hpp"
-#include "store/file_names.hpp"
 
 namespace node {
 
@@ -45,9 +44,7 @@ SignOnEndpoints::SignOnEndpoints(const Options& options, EventQueue& queue, Logi
                 .stop = stop_.get_token(),
                 .now = wall_clock,
                 .has_backup =
-                    [&options] {
-                        return std::filesystem::exists(options.home + '/' + store::kBackedUpFile);
-                    },
+                    [&options] { return backup::read_last_backup(options.home).has_value(); },
                 .submit = std::bind_front(submit_and_wait, std::ref(queue), stop_.get_token()),
                 .issue_token =
                     [&logins, &view](const ledger::AccessClaims& claims) {
