@@ -36,7 +36,7 @@ LAYERS = {"src/node": "files auth peers storage vouching serving snapshot loop n
           "programs/jotchain": "cli commands"}
 # A folder of web/src may import only from those before it.  This includes types and dynamic imports.
 WEB_LAYERS = ("texts ui state widgets files registers forms records certificates members audit account sign_on import "
-              "designer table notary network guide home university shell verify").split()
+              "designer table notary network guide home university shell setup verify").split()
 PRINTS = re.compile(r"\b(stdout|stderr|std::c(out|err|log)|(fmt|std)::print(ln)?|(?<![.>])(printf|puts)(?=\())\b")
 MAY_PRINT = "log store/system_disk"  # the second one ends the process with a message
 TOPICS_MAX = 32  # in one folder; a header, its source and its test are one topic

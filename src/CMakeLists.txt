@@ -68,7 +68,7 @@ jot_module(node               USES base vouchers jose ledger chain wire private_
                          TESTS_USE testnet LINKS Threads::Threads PkgConfig::prometheus jot_allocator jot_built_in)
 jot_module(certificates       USES base jose text archive contract registers lang ledger api store wallet log client
                          TESTS_USE chain testnet LINKS jot_built_in)
-jot_module(setup              USES base jose templates ledger chain chain_store lang api store miner wallet http client
+jot_module(setup              USES base jose wire text templates ledger chain chain_store lang api store miner wallet http client
                               node)
 jot_module(notary             USES base jose text ledger chain api wallet log client LINKS Threads::Threads)
 jot_module(cli                USES base wire text store client LINKS PkgConfig::toml)

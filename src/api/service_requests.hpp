@@ -21,6 +21,7 @@ enum class WorkerRequest : std::uint8_t {
     attention,
     list_join_requests,
     add_join_request,
+    find_join_request,
     decline_join_requests,
     mail,  // any endpoint below /v1/mail
 };

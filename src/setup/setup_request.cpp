@@ -42,6 +42,11 @@ TemplateOffers list_template_offers(const NewNetwork& network, const std::string
     return offers;
 }
 
+std::string name_node_of(const std::string& organisation) {
+    auto name = organisation + " node";
+    return ledger::is_label(name) ? name : "Node";
+}
+
 Json describe_setup_choices(const NewNetwork& network, const TemplateOffers& offers) {
     Json::Array listed;
     for (const auto& [name, contracts] : offers) {

@@ -17,6 +17,9 @@ using TemplateOffers = std::vector<std::pair<std::string, NetworkTemplate>>;
 /// With a name, the only offer is the template of the network.
 TemplateOffers list_template_offers(const NewNetwork& network, const std::string& template_name);
 
+/// Returns the name that an organisation's node gets if its wallet has none.
+std::string name_node_of(const std::string& organisation);
+
 /// Returns the answer to GET /setup.
 base::Json describe_setup_choices(const NewNetwork& network, const TemplateOffers& offers);
 

@@ -58,14 +58,20 @@ SetupServer::SetupServer(base::Json choices, SetupLink link, int port)
 
 std::string SetupServer::link() const { return write_setup_link(server_.local_url(), secret_); }
 
-SetupServer::SetupRequest SetupServer::wait_for_request() {
-    manager_.set_ready();
-    manager_.set_status("Waiting for the setup in a browser");
+void SetupServer::set_choices(base::Json choices) {
+    const std::scoped_lock lock{mutex_};
+    choices_ = std::move(choices);
+}
+
+std::optional<SetupServer::SetupRequest> SetupServer::wait_for_request() {
+    if (!std::exchange(has_waited_, true)) {
+        manager_.set_ready();
+        manager_.set_status("Waiting for the setup in a browser");
+    }
+    manager_.keep_alive();
     std::unique_lock lock{mutex_};
-    const auto has_request = [this] { return request_.has_value(); };
-    while (!has_request_.wait_for(lock, std::chrono::seconds{1}, has_request))
-        manager_.keep_alive();
-    return *std::exchange(request_, std::nullopt);
+    has_request_.wait_for(lock, std::chrono::seconds{1}, [this] { return request_.has_value(); });
+    return std::exchange(request_, std::nullopt);
 }
 
 void SetupServer::handle(const api::Request& request, const http::Respond& respond) {
@@ -74,11 +80,11 @@ void SetupServer::handle(const api::Request& request, const http::Respond& respo
     if (request.path != "/setup") return respond(find_setup_file(request));
     if (!link_.accepts(api::find_bearer(request).value_or(""), client::now()))
         return respond(api::unauthorized("Open the link that `jotchain setup` has printed."));
-    if (request.method != "POST") return respond(api::json_response(choices_));
     const std::scoped_lock lock{mutex_};
+    if (request.method != "POST") return respond(api::json_response(choices_));
     if (request_)
         return respond(
-            api::problem(409, "Conflict", "Another page is already creating the network."));
+            api::problem(409, "Conflict", "The request of another page is being answered."));
     request_ = SetupRequest{request.body, respond};
     has_request_.notify_one();
 }

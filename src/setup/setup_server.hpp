@@ -42,9 +42,12 @@ class SetupServer {
     /// Requires: the first constructor has made this server.
     [[nodiscard]] std::string link() const;
 
-    /// Waits for the next request.  While one is queued, further ones get the status 409.
-    /// Meanwhile it tells systemd, if that has started the process, that the service runs.
-    SetupRequest wait_for_request();
+    /// Waits for the next request, or returns nullopt after a second.  While one is queued, further
+    /// ones get the status 409. Meanwhile it tells systemd, if that has started the process, that
+    /// the service runs.
+    std::optional<SetupRequest> wait_for_request();
+    /// Changes the answer to `GET /setup`.
+    void set_choices(base::Json choices);
 
     /// Frees the port for the node.  Open connections are still served.
     void stop_listening() { server_.stop_listening(); }
@@ -52,10 +55,11 @@ class SetupServer {
   private:
     void handle(const api::Request& request, const http::Respond& respond);
 
-    const base::Json choices_;
+    base::Json choices_;        // guarded by mutex_
     const std::string secret_;  // empty behind a proxy
     const SetupLink link_;
     node::ServiceManager manager_;
+    bool has_waited_ = false;
     std::mutex mutex_;
     std::condition_variable has_request_;
     std::optional<SetupRequest> request_;  // guarded by mutex_

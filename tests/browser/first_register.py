@@ -55,7 +55,6 @@ node = Setup("workshop", "--no-open", *setup[1:])
 page = Page(Browser("--hide-scrollbars"), node, node.address)
 page.fill(named("Name of the network"), "Berg Workshop")
 page.click(named("Nothing yet"))
-page.click(named("Continue"))
 for label, text in ("Your name", "Ada Berg"), ("Passphrase", PASSPHRASE), ("Repeat", PASSPHRASE):
     page.fill(label, text)
 wallet = page.download(named("Make it and save the file"))

@@ -52,7 +52,7 @@ page.go("#guide")
 page.see("Undo an enrolment")
 page.see("Correct a mistyped ID")
 page.go("#home")
-page.see("Invite two more admins")
+page.see("If a node is lost")
 page.see_no("needs an upgrade")
 
 page.go("#courses/MATH%2F2026")

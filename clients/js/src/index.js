@@ -17,7 +17,9 @@ export {
 export {watchEvents} from "./events.js";
 export {fileDetails, fileLimits, isFile} from "./file_values.js";
 export {downloadFile, uploadFile} from "./files.js";
-export {listJoinRequests, readJoinRequest, requestToJoin} from "./join_requests.js";
+export {
+  listJoinRequests, readJoinRequest, readOrganisationRequest, requestToJoin,
+} from "./join_requests.js";
 export * from "./notarise.js";
 export {extractFile, hashFile, isNotaryProof, verifyNotaryProof} from "./notary_proof.js";
 export {listCreatedKeys} from "./outcome.js";

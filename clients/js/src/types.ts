@@ -345,6 +345,8 @@ export interface Staff {
 export interface Person { wallet: string; name: string }
 export interface JoinRequest extends Person, Partial<Invitation> {
   code: string; token: string; held?: true;
+  /** A new organisation asks together with its node. */
+  node?: Person & {token: string}; organisation_name?: string;
   /** The node states that the key is that of this member. */
   registered?: {id: string; name: string; roles: string[]};
 }

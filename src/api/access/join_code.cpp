@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/json.hpp"
+#include "base/loose_json.hpp"
 #include "contract/contract.hpp"
 #include "ledger/tx.hpp"
 
@@ -19,10 +20,13 @@ std::string group_join_code(std::string code) {
     return code;
 }
 
-std::string make_join_code(const base::KeyId& key, const std::string& name,
+std::string write_identity(const base::KeyId& key, const std::string& name,
                            const std::string& subject) {
-    const auto hash =
-        base::sha256(base::text(key) + '.' + name + (subject.empty() ? "" : '\n' + subject));
+    return base::text(key) + '.' + name + (subject.empty() ? "" : '\n' + subject);
+}
+
+std::string make_join_code(const std::string& text) {
+    const auto hash = base::sha256(text);
     std::string code;
     for (std::size_t i = 0; i < kJoinCodeLength; ++i)
         code += kJoinCodeAlphabet[hash[i] % kJoinCodeAlphabet.size()];
@@ -49,7 +53,7 @@ std::optional<Applicant> read_applicant(std::string_view token) {
     if (!name || !name->string() || !exp || !exp->integer()) return std::nullopt;
     const auto* member = payload.find("sub");
     const auto subject = member && member->string() ? *member->string() : "";
-    Applicant applicant{make_join_code(jws->kid, *name->string(), subject),
+    Applicant applicant{make_join_code(write_identity(jws->kid, *name->string(), subject)),
                         *name->string(),
                         jws->kid,
                         {*exp->integer()}};
@@ -63,6 +67,32 @@ std::optional<Applicant> read_applicant(std::string_view token) {
     applicant.is_held = contract::is_name(id) && subject == ledger::held_subject(id);
     if (applicant.is_held) applicant.organisation = id;
     return applicant;
+}
+
+std::optional<OrganisationRequest> read_organisation_request(const base::Json& json) {
+    using base::loose::text_or_empty;
+    if (!base::has_members(json, {"manager", "name", "node"})) return std::nullopt;
+    OrganisationRequest request{text_or_empty(json, "name"), text_or_empty(json, "manager"),
+                                text_or_empty(json, "node")};
+    const auto manager = read_applicant(request.manager_token);
+    const auto node = read_applicant(request.node_token);
+    if (!manager || !node || manager->post != ledger::Post::first_manager ||
+        !node->organisation.empty() || manager->key == node->key || !ledger::is_label(request.name))
+        return std::nullopt;
+    request.manager = *manager;
+    request.node = *node;
+    const auto claims =
+        base::parse_json(jose::parse_jws(request.manager_token, jose::Typ::wallet)->payload);
+    request.manager.code =
+        make_join_code(write_identity(manager->key, manager->name, text_or_empty(*claims, "sub")) +
+                       '\n' + write_identity(node->key, node->name, "") + '\n' + request.name +
+                       '\n' + text_or_empty(*claims, "aud"));
+    return request;
+}
+
+base::Json to_json(const OrganisationRequest& request) {
+    return base::Json::object(
+        {{"manager", request.manager_token}, {"name", request.name}, {"node", request.node_token}});
 }
 
 std::optional<std::string> parse_join_code(std::string_view text) {

@@ -11,6 +11,7 @@
 #include <string_view>
 
 #include "base/id.hpp"
+#include "base/json.hpp"
 #include "ledger/organisations/organisation.hpp"
 
 namespace api {
@@ -31,6 +32,23 @@ const char* name_of(ledger::Post post);
 
 /// Returns nullopt if the text is not a wallet token.  Does not verify the signature.
 std::optional<Applicant> read_applicant(std::string_view token);
+
+/// A new organisation asks to join with its first manager and its node.
+struct OrganisationRequest {
+    std::string name;  // of the organisation
+    std::string manager_token;
+    std::string node_token;
+    /// Its `code` is that of the whole request.  It covers both keys and their names, the id and
+    /// the name of the organisation, and the network.
+    Applicant manager = {};
+    Applicant node = {};
+};
+
+/// Reads {"manager": TOKEN, "name": NAME, "node": TOKEN}.  Returns nullopt unless the first token
+/// is that of a first manager, and the second has another key and names no organisation.  Does not
+/// verify the signatures.
+std::optional<OrganisationRequest> read_organisation_request(const base::Json& json);
+base::Json to_json(const OrganisationRequest& request);
 
 /// Returns a typed code in the form of Applicant::code, or nullopt if the text is not a whole code.
 /// Ignores case, spaces and hyphens, and reads O as 0, and I and L as 1.

@@ -9,6 +9,7 @@
 #include "api/access/credentials.hpp"
 #include "api/json_response.hpp"
 #include "api/respond.hpp"
+#include "base/loose_json.hpp"
 #include "ledger/members.hpp"
 #include "ledger/organisations/record_lists.hpp"
 #include "ledger/organisations/staff_records.hpp"
@@ -99,7 +100,8 @@ base::Time JoinRequests::Entry::expires() const {
 }
 
 bool JoinRequests::Entry::is_open(const ledger::State& state, base::Time now) const {
-    return now <= expires() && is_still_wanted(applicant, state);
+    return now <= expires() && is_still_wanted(applicant, state) &&
+           (!organisation || is_still_wanted(organisation->node, state));
 }
 
 Json JoinRequests::Entry::describe() const {
@@ -114,7 +116,26 @@ Json JoinRequests::Entry::describe() const {
         item.set("post", name_of(applicant.post));
     }
     if (applicant.is_held) item.set("held", true);
+    if (organisation) {
+        item.set("organisation_name", organisation->name);
+        item.set("node", Json::object({{"name", organisation->node.name},
+                                       {"token", organisation->node_token},
+                                       {"wallet", base::text(organisation->node.key)}}));
+    }
     return item;
+}
+
+std::string JoinRequests::Entry::write_line() const {
+    auto line = Json::object({{"address", address}, {"received", received.seconds}});
+    if (organisation)
+        line.set("organisation", to_json(*organisation));
+    else
+        line.set("token", token);
+    return base::write_json(line) + '\n';
+}
+
+std::string JoinRequests::write_list(const std::string& token, base::Time now) {
+    return Entry{{}, token, "", now}.write_line();
 }
 
 JoinRequests::JoinRequests(std::string_view saved, Save save) : save_{std::move(save)} {
@@ -127,27 +148,55 @@ JoinRequests::JoinRequests(std::string_view saved, Save save) : save_{std::move(
 
 void JoinRequests::load_line(std::string_view line) {
     const auto json = base::parse_json(line).value_or(Json{});
-    if (!base::has_members(json, {"address", "received", "token"})) return;
+    if (!base::has_members(json, {"address", "received"}, {"organisation", "token"})) return;
     const auto* address = json.find("address")->string();
     const auto* received = json.find("received")->integer();
-    const auto* token = json.find("token")->string();
-    if (!address || !received || !token) return;
-    if (const auto applicant = read_applicant(*token))
-        entries_.push_back({*applicant, *token, *address, {*received}});
+    if (!address || !received) return;
+    const auto token = base::loose::text_or_empty(json, "token");
+    if (const auto applicant = read_applicant(token))
+        entries_.push_back({*applicant, token, *address, {*received}});
+    else if (const auto whole =
+                 read_organisation_request(base::loose::member_or_null(json, "organisation")))
+        entries_.push_back({whole->manager, whole->manager_token, *address, {*received}, whole});
 }
 
 Response JoinRequests::add(const Request& request, const ledger::TxContext& context,
                            ledger::ValidationCache& cache) {
-    auto token = request.body;
-    if (token.ends_with('\n')) token.pop_back();
-    if (token.size() > kTokenBytesMax)
-        return refused({base::Fault::token_too_large, "a request to join has at most 4,096 bytes"});
-    if (const auto valid = check_join_token(token, context, cache); !valid)
-        return refused(valid.error());
-    const auto applicant = read_applicant(token).value();
+    Entry added{{}, request.body, address_key(request.client), context.time};
+    if (added.token.ends_with('\n')) added.token.pop_back();
+    std::vector tokens{added.token};
+    if (request.path == kOrganisationRequestsPath) {
+        added.organisation =
+            read_organisation_request(base::parse_json(request.body).value_or(Json{}));
+        if (!added.organisation)
+            return problem(400, "Bad Request",
+                           "The body must have the `name` of the organisation, the wallet token of "
+                           "its first `manager`, and that of its `node`, which has another key and "
+                           "no `sub`.");
+        added.token = added.organisation->manager_token;
+        tokens = {added.token, added.organisation->node_token};
+    }
+    for (const auto& token : tokens) {
+        if (token.size() > kTokenBytesMax)
+            return refused(
+                {base::Fault::token_too_large, "a request to join has at most 4,096 bytes"});
+        if (const auto valid = check_join_token(token, context, cache); !valid)
+            return refused(valid.error());
+    }
+    added.applicant =
+        added.organisation ? added.organisation->manager : read_applicant(added.token).value();
     for (const auto& entry : entries_)
-        if (entry.applicant.code == applicant.code) return json_response(entry.describe(), 202);
-    return insert({applicant, token, address_key(request.client), context.time});
+        if (entry.applicant.code == added.applicant.code)
+            return json_response(entry.describe(), 202);
+    return insert(added);
+}
+
+Response JoinRequests::find(const Request& request) const {
+    const auto code = parse_join_code(request.path.substr(request.path.rfind('/') + 1));
+    const bool is_waiting = std::ranges::any_of(entries_, [&](const Entry& entry) {
+        return entry.organisation && entry.applicant.code == code;
+    });
+    return json_response(Json::object({{"waiting", is_waiting}}));
 }
 
 Response JoinRequests::insert(const Entry& entry) {
@@ -218,12 +267,7 @@ std::size_t JoinRequests::remove_if(const std::function<bool(const Entry&)>& con
 
 void JoinRequests::replace(std::vector<Entry> entries) {
     std::string text;
-    for (const auto& entry : entries) {
-        const auto line = Json::object({{"address", entry.address},
-                                        {"received", entry.received.seconds},
-                                        {"token", entry.token}});
-        text += base::write_json(line) + '\n';
-    }
+    for (const auto& entry : entries) text += entry.write_line();
     save_(text);
     entries_ = std::move(entries);
 }

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <functional>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "api/access/join_code.hpp"
@@ -9,6 +11,9 @@
 #include "ledger/apply.hpp"
 
 namespace api {
+
+inline constexpr const char* kJoinRequestsFile = "join_requests.txt";
+inline constexpr const char* kOrganisationRequestsPath = "/v1/organisation-requests";
 
 /// The wallet tokens that wait for an admin or a manager.  Not thread-safe.
 ///
@@ -20,7 +25,7 @@ class JoinRequests {
     static constexpr std::size_t kRequestsMax = 256;
     static constexpr std::size_t kRequestsPerAddressMax = 16;
     static constexpr std::size_t kTokenBytesMax = 4'096;
-    static constexpr std::size_t kSavedBytesMax = kRequestsMax * (kTokenBytesMax + 256);
+    static constexpr std::size_t kSavedBytesMax = kRequestsMax * 2 * (kTokenBytesMax + 512);
     static constexpr std::int64_t kKeepSeconds = 30 * 24 * 60 * 60;
 
     /// Stores the list.  If it throws, the list does not change.
@@ -28,9 +33,16 @@ class JoinRequests {
     /// `saved` is the last text that `save` received.  Damaged lines are ignored.
     JoinRequests(std::string_view saved, Save save);
 
-    /// Answers POST /v1/join-requests.  `context` is that of the next block.
+    /// Returns the text of a list with only this request.
+    static std::string write_list(const std::string& token, base::Time now);
+
+    /// Answers POST /v1/join-requests and /v1/organisation-requests.  `context` is that of the next
+    /// block.
     Response add(const Request& request, const ledger::TxContext& context,
                  ledger::ValidationCache& cache);
+    /// Answers GET /v1/organisation-requests/CODE.  Outsiders may ask, so it says only whether the
+    /// request still waits.
+    [[nodiscard]] Response find(const Request& request) const;
     /// Answers POST /v1/join-requests/decline.
     Response decline(const Request& request, const ledger::State& state);
     /// Removes expired requests, and those that the last final block has granted.  Until
@@ -45,10 +57,12 @@ class JoinRequests {
         std::string token;
         std::string address;
         base::Time received;
+        std::optional<OrganisationRequest> organisation = {};  // `applicant` is its manager
 
         [[nodiscard]] base::Time expires() const;
         [[nodiscard]] bool is_open(const ledger::State& state, base::Time now) const;
         [[nodiscard]] base::Json describe() const;
+        [[nodiscard]] std::string write_line() const;
     };
 
     void load_line(std::string_view line);

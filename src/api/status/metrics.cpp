@@ -92,12 +92,12 @@ Samples read_replication_height(Sources in) {
     return replication && replication->height ? sample(replication->height->value) : Samples{};
 }
 
-template <std::int64_t private_data::Snapshot::* member>
+template <std::int64_t private_data::Snapshot::*member>
 Samples read_private(Sources in) {
     return in.view.private_values ? sample((*in.view.private_values).*member) : Samples{};
 }
 
-template <std::int64_t AttachmentInfo::* member>
+template <std::int64_t AttachmentInfo::*member>
 Samples read_attachments(Sources in) {
     return sample(in.info.attachments.*member);
 }
@@ -304,7 +304,8 @@ std::vector<Metric> peer_metrics() {
          "Greatest height that a peer has announced. If members are connected, only they count.",
          [](Sources in) { return sample(in.view.best_peer_height.value); }},
         {"jotchain_alone", gauge,
-         "1 if the node runs with `--alone`, and so needs no peers.",
+         "1 if the node needs no peers: it runs with `--alone`, or is the only miner and has never "
+         "had one.",
          [](Sources in) { return sample(in.info.alone); }},
     };
 }

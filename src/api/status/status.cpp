@@ -18,6 +18,7 @@
 #include "api/status/second_copy_status.hpp"
 #include "api/status/sign_on_status.hpp"
 #include "api/status/storage_status.hpp"
+#include "api/status/survival.hpp"
 #include "api/status/webhook_status.hpp"
 #include "api/vouchers/voucher_info.hpp"
 #include "chain/finality.hpp"
@@ -198,6 +199,8 @@ Json status_document(const engine::View& view, const NodeInfo& info) {
     add_organisation(document, view, info);
     if (auto obstacle = describe_write_obstacle(view, info))
         document.set("cannot_save", std::move(*obstacle));
+    if (auto survival = describe_survival(view, info))
+        document.set("survival", std::move(*survival));
     if (is_cut_off(view, info)) document.set("cut_off", true);
     if (!info.tls.fingerprint.empty())
         document.set("tls", Json::object({{"expires", info.tls.expires.seconds},

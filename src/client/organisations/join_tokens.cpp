@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "client/organisations/join_tokens.hpp"
 
+#include <utility>
+
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/organisations/staff.hpp"
@@ -12,14 +14,11 @@ namespace client {
 
 namespace {
 
-/// Computes the codes itself, because a malicious node could show its own key under any code.
 JoinToken fetch_join_token(const std::string& url, const std::string& code) {
     const auto answer = get(url, "/v1/join-requests");
-    for (const auto& request : list_of(answer, "join_requests")) {
-        const auto token = text_of(request, "token");
-        const auto applicant = api::read_applicant(token);
-        if (applicant && applicant->code == code) return {token, *applicant, true};
-    }
+    for (const auto& item : list_of(answer, "join_requests"))
+        if (auto request = read_listed_request(item); request && request->applicant.code == code)
+            return std::move(*request);
     throw UsageError{
         "No request to join on this node has the code " + code +
         ". Ask the person for the code again, and to which node the request was sent."};
@@ -31,6 +30,19 @@ std::string unwrap_code(const std::string& argument) {
 }
 
 }  // namespace
+
+std::optional<JoinToken> read_listed_request(const base::Json& item) {
+    const auto token = text_of(item, "token");
+    if (const auto* node = item.find("node")) {
+        const auto whole = api::read_organisation_request(
+            api::to_json({text_of(item, "organisation_name"), token, text_of(*node, "token")}));
+        if (!whole) return std::nullopt;
+        return JoinToken{token, whole->manager, true, whole};
+    }
+    const auto applicant = api::read_applicant(token);
+    if (!applicant) return std::nullopt;
+    return JoinToken{token, *applicant, true};
+}
 
 // A code comes first, so that a file with the name of a code cannot take its place.
 JoinToken find_join_token(const CommonOptions& common, const std::string& request) {

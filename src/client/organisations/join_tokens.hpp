@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <optional>
 #include <string>
 
 #include "api/access/join_code.hpp"
@@ -12,7 +13,12 @@ struct JoinToken {
     std::string token;
     api::Applicant applicant;
     bool is_from_node = false;
+    std::optional<api::OrganisationRequest> organisation = {};  // `token` is that of its manager
 };
+
+/// Reads an item of /v1/join-requests.  Computes the code itself, because a malicious node could
+/// show its own key under any code.
+std::optional<JoinToken> read_listed_request(const base::Json& item);
 
 /// `request` is the code of a request to join on the node, or a file with a wallet token.  Throws
 /// UsageError.

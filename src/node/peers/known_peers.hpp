@@ -26,6 +26,7 @@ class KnownPeers {
     void add_member(const std::string& address);
     /// Adds those of the addresses that have host names.  They replace the oldest names.
     void add_names(const std::vector<std::string>& addresses);
+    [[nodiscard]] bool is_empty() const { return names_.empty() && addresses_.empty(); }
 
   private:
     [[nodiscard]] std::vector<std::string> all() const;

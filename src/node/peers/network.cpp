@@ -127,6 +127,9 @@ void Network::describe(api::NodeInfo& info, const engine::View* view,
     info.magnet_is_local = wire::works_only_locally(links_.magnet);
     info.v1_magnet = links_.v1_link(apis);
     info.listens_locally = wire::is_loopback(http::addresses_of(options_.listen).front() + ":1");
+    // The first node misses no peer until it has met one.  --alone would outlast that time.
+    info.alone = info.alone || (view != nullptr && view->is_only_miner && known_peers_.is_empty() &&
+                                options_.peers.empty());
     info.swarm_port = torrents_.port();
     describe_swarm(info, stats);
     tracker_log_.update(torrents_.tracker_results());

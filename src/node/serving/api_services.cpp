@@ -19,7 +19,7 @@ namespace node {
 ApiServices::ApiServices(const std::string& home, std::int64_t rate, mail::MailService* daily_mail,
                          const base::Latest<engine::View>& view,
                          const base::Latest<api::NodeInfo>& info, const logging::Logger& log)
-    : path_{home + "/join_requests.txt"},
+    : path_{home + '/' + api::kJoinRequestsFile},
       mail_{daily_mail},
       view_{view},
       info_{info},
@@ -82,6 +82,7 @@ api::Response ApiServices::answer(api::WorkerRequest what, const api::Request& r
             return api::json_response(base::Json::object({{"join_requests", list()}}));
         case add_join_request:
             return join_requests_.add(request, chain::next_block_context(tip, now), cache_);
+        case find_join_request: return join_requests_.find(request);
         case decline_join_requests: return join_requests_.decline(request, tip.state);
         case mail:
             return mail_ != nullptr ? mail_->answer(request, now)

@@ -51,6 +51,11 @@ post("/v1/batches", {"transactions": [sign(1, COURSE)]})
 post("/v1/dry-run", {"wallet": alice.id, "each": True, "actions": [json.loads(course(2)), COURSE, {"action": "none"}]})
 post("/v1/protocol-check", {"actions": [{"action": "set_params", "after": 64, "changes": {"miner_spacing": 2}}]})
 join_code = post("/v1/join-requests", Wallet("bob").wallet_token(aud=node.network))["code"]
+whole = post("/v1/organisation-requests", {
+    "name": "Beta", "manager": Wallet("carol").wallet_token(aud=node.network, sub="first_manager.beta"),
+    "node": Wallet("bob").wallet_token(aud=node.network)})
+assert node.get(f"/v1/organisation-requests/{whole['code']}")["waiting"]
+assert not node.get(f"/v1/organisation-requests/{join_code}")["waiting"], "it tells of no other request"
 node.get(f"/v1/attention?wallet={alice.id}")
 assert call(node, "/v1/mail", alice.log_in(node)) == (200, {"service": "off"})
 post("/v1/join-requests/decline", {"codes": [join_code]}, node.api_key())

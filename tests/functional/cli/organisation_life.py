@@ -50,7 +50,7 @@ def staff():
     return {one["name"]: one for one in admin.get("/v1/organisations/alpha")["staff"]}
 
 
-output = ""
+output = admin.cli("organisation", "invite", "alpha")
 source = FOLDER / "lab.jot"
 for who, text in re.findall(r"^```(?:jot|bash (\w+))\n(.*?)^```$",
                             (TESTS.parent / "docs/ORGANISATIONS.md").read_text(), re.M | re.S):

@@ -16,7 +16,7 @@ MARKER = "Marker of a public member"
 OPEN = {"/", "/app/main.css", "/app/pages.css", "/app/{script}", "/docs", "/docs/style.css", "/docs/{document}",
         "/healthz", "/readyz", "/v1/openapi.json", "/v1/errors/{code}", "/announce", "/v1/welcome",
         "/v1/login/challenge", "/v1/login", "/v1/login/jwks.json", "/v1/browser/enter", "/v1/files/{file}",
-        "/v1/torrents", "/v1/torrents/{file}",
+        "/v1/torrents", "/v1/torrents/{file}", "/v1/organisation-requests", "/v1/organisation-requests/{request}",
         *(f"/v1/sign-on/{step}" for step in ("begin", "finish", "renew", "end"))}
 
 alice, bob, carol = Wallet("alice"), Wallet("bob"), Wallet("carol")

@@ -36,11 +36,9 @@ def take_first_run(browser):
     setup = Setup("first-run", "--no-open", "--api-origin", "https://registry.example.edu")
     tab = Page(browser, setup, setup.address)
     tab.fill("Name of the network", "Ostervik University")
-    tab.save_pictures(OUT / "setup-name")
-    tab.click("Continue")
     for label, text in ("Your name", ANNA.name), ("Passphrase", PASSPHRASE), ("Repeat", PASSPHRASE):
         tab.fill(label, text)
-    tab.save_pictures(OUT / "setup-wallet")
+    tab.save_pictures(OUT / "setup-form")
     tab.download("Make it")
     tab.save_pictures(OUT / "setup-confirm")
     tab.click("Create the network")

@@ -15,6 +15,7 @@ import {Field} from "../ui/field";
 import {Loaded} from "../widgets/loaded";
 import {Card, CardForm, Footer} from "./card";
 import {FieldError} from "./failures";
+import {InvitedOrganisation} from "./invited";
 import {
   NameField, PassphraseFields, createWalletFile, readName, readPassphrase,
 } from "./new_wallet";
@@ -145,6 +146,7 @@ const Lost = ({wallet}: {wallet?: string}) => !isOutside.value ? <Apply isLost/>
 
 export function WelcomePage({args: [step, id, post = "staff"]}: PageProps) {
   if (step === "create") return <CreateNetwork/>;
+  if (step === "organisation") return <InvitedOrganisation network={id}/>;
   const invitation = step === "join" && id ? {organisation: id, post} as Invitation : undefined;
   if (invitation && !(isOrganisationId(id) && Object.hasOwn(t.organisations.invited, post)))
     return <Card title={t.organisations.damagedLink}><Footer/></Card>;

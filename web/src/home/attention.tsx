@@ -3,8 +3,7 @@
 import {useEffect} from "preact/hooks";
 import {notify} from "../state/events";
 import {
-  admins, attention, hasRole, isForMe, isManager, listUnanswered, listWaiting, me, organisations,
-  status,
+  attention, isForMe, isManager, listUnanswered, listWaiting, me, organisations, status,
 } from "../state/network";
 import {describeWriteObstacle} from "../state/obstacle";
 import {linkTo} from "../state/router";
@@ -18,7 +17,8 @@ const STATUS_MS = 10_000;
 
 function* listNetworkTasks(): Generator<Task> {
   const {refused, changes} = attention.value;
-  const requests = attention.value.join_requests.filter(isForMe);
+  const requests = attention.value.join_requests  // survival.tsx shows that of this node
+    .filter((one) => isForMe(one) && one.wallet !== status.value.wallet);
   const own = me.value?.organisation ?? "";
   const text = describeWriteObstacle();
   if (text) yield {icon: "warn", link: "#network", title: t.changes.cannotSave, text};
@@ -39,8 +39,6 @@ function* listNetworkTasks(): Generator<Task> {
   // Anyone can choose the name in a request, so it appears only beside its code.
   if (requests.length > 0) yield {icon: "members", link: "#members",
     title: t.home.requests(requests.length), action: t.home.answer};
-  if (hasRole("admin") && admins.value.length === 1) yield {icon: "members", link: "#members",
-    title: t.home.inviteAdmins, text: t.home.inviteAdvice, action: t.home.invite};
 }
 
 const listViewTasks = (): Task[] => waitingViews.value.map(({collection, name, count}) => ({

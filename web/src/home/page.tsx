@@ -3,7 +3,9 @@ import type {VNode} from "preact";
 import {listCollections, listViews} from "../state/collections";
 import {describeAction, savedViews} from "../state/descriptions";
 import {offlineSince} from "../state/events";
-import {collections, functions, hasRole, mayCall, me, members, status} from "../state/network";
+import {
+  collections, functions, hasRole, isManager, mayCall, me, members, status,
+} from "../state/network";
 import {useQuery} from "../state/query";
 import {listRecords} from "../state/records";
 import {linkTo} from "../state/router";
@@ -65,6 +67,11 @@ function NetworkSummary() {
   </section>;
 }
 
+function Survival() {
+  const {data} = useQuery([], () => import("./survival"));
+  return data ? <data.Survival/> : null;
+}
+
 export function HomePage() {
   const sizes = useQuery([":block"], async (): Promise<Counts> =>
     new Map((await client.collections()).map(({name, count}) => [name, count])));
@@ -81,6 +88,7 @@ export function HomePage() {
         {me.value && <Loaded query={sizes}>{(counts) =>
           <Attention key={!!template.value.useTasks} counts={counts}/>}
         </Loaded>}
+        {(hasRole("admin") || isManager(me.value?.organisation)) && <Survival/>}
         <Activity/>
       </div>
       <aside>

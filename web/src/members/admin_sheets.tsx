@@ -1,18 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 // The dialogs in which an admin invites, admits and changes an organisation.
-import {setRoles} from "jotchain";
-import type {Organisation} from "jotchain/types";
+import {registerWallet, setRoles} from "jotchain";
+import type {JoinRequest, Organisation} from "jotchain/types";
 import {useState} from "preact/hooks";
-import {findOrganisation, network} from "../state/network";
+import {findOrganisation, network, organisations, status} from "../state/network";
 import {linkToInvitation} from "../state/router";
 import {t} from "../texts";
 import "../texts/en_account";
+import "../texts/en_invitation";
 import {labelOf} from "../texts/format";
-import {isValidName} from "../texts/names";
-import {Copyable, Note} from "../ui/basics";
+import {isValidName, showInvisible, simplifyName} from "../texts/names";
+import {Copyable, Facts, Note} from "../ui/basics";
 import {Field} from "../ui/field";
 import {Sheet} from "../widgets/sheet";
 import {SharedLink, isOrganisationId, showOrganisation} from "./common";
+import {linkToNewOrganisation} from "./nodes";
 import {
   compareRoles, describeAppointing, describeNetworkStaff, listNetworkStaff, listReadersOf,
   saveForOrganisation,
@@ -31,6 +33,9 @@ export function InviteSheet() {
   const fault = findOrganisation(id) ? t.organisations.takenId
     : id && !isOrganisationId(id) ? t.organisations.wrongId : "";
   return <Sheet title={t.organisations.invite} onSubmit={() => false}>
+    {!id && <SharedLink link={linkToNewOrganisation()}>{t.invitation.send}</SharedLink>}
+    {!id && status.value.listens_locally && <Note kind="warn" title={t.invitation.noPeers}/>}
+    <h3 class="after">{t.invitation.withoutNode}</h3>
     <Field label={t.organisations.id} hint={t.organisations.idHint} error={fault}>{(control) =>
       <input {...control} value={id} autocomplete="off" autocapitalize="off" spellcheck={false}
         onInput={(event) => setId(event.currentTarget.value)}/>}
@@ -53,28 +58,57 @@ function GrantFields({chosen}: {chosen: string[]}) {
   </>;
 }
 
+/** Says why the admins cannot create the organisation of a request, or returns nothing. */
+export function findCreationFault({post, organisation, organisation_name: name}: JoinRequest) {
+  if (post === "first_manager" && findOrganisation(organisation)) return t.organisations.takenId;
+  const isTaken = name !== undefined &&
+    [...organisations.value.values()].some((one) => simplifyName(one.name) === simplifyName(name));
+  return isTaken ? t.invitation.takenName : undefined;
+}
+
+/** The new node does not run yet.  Until two others could do the work, the network would need it. */
+function NodeRolesField() {
+  const isSafe = status.value.survival?.gaps.every((gap) => gap !== "mining" && gap !== "finality");
+  return <fieldset class="roles">
+    <legend>{t.invitation.node}</legend>
+    <label class="tickbox">
+      <input type="checkbox" name="promote" defaultChecked={isSafe}/>
+      <span>{t.invitation.promote} <small>{isSafe ? t.invitation.safe : t.invitation.early}</small></span>
+    </label>
+  </fieldset>;
+}
+
 export function CreateSheet({request}: RequestProps) {
-  const {token, wallet, organisation: id = ""} = request;
+  const {token, wallet, node, organisation: id = "", organisation_name: given} = request;
   function submit(form: HTMLFormElement) {
-    const name = String(new FormData(form).get("name")).trim();
+    const data = new FormData(form);
+    const name = node ? given! : String(data.get("name")).trim();
     if (!isValidName(name)) throw new Error(t.organisations.wrongName);
     const roles = readChosenRoles(form).toSorted();
     // A role that was granted once needs approval from then on (docs/CONTRACTS.md, "Owners").
     const give = network.value.unguarded_roles.filter((role) => !roles.includes(role));
     const guards = give.length > 0
       ? [{action: "organisation.grant", organisation: id, give, take: give}] : [];
+    const forNode =
+      node ? [registerWallet(node.token, data.has("promote") ? ["miner", "witness"] : [])] : [];
     return saveForWallet(wallet,
-      [{action: "organisation.create", id, name, roles, token}, ...guards],
+      [{action: "organisation.create", id, name, roles, token}, ...forNode, ...guards],
       t.organisations.titles.create(name));
   }
-  return <DecisionSheet title={t.organisations.titles.create(id)} label={t.members.admit}
-    text={t.organisations.effects.create} needsApproval onSubmit={submit}>
-    <p>{t.organisations.manager}: <b>{nameApplicant(request)}</b></p>
+  return <DecisionSheet title={t.organisations.titles.create(node ? showInvisible(given!) : id)}
+    label={node ? t.invitation.admit : t.members.admit} text={t.organisations.effects.create}
+    needsApproval onSubmit={submit}>
+    {node ? <>
+      <Facts rows={[[t.organisations.id, id], [t.organisations.manager, nameApplicant(request)],
+        [t.invitation.node, showInvisible(node.name)]]}/>
+      <p class="after">{t.members.compare}</p>
+    </> : <p>{t.organisations.manager}: <b>{nameApplicant(request)}</b></p>}
     <ApplicantFacts request={request}/>
-    <Field label={t.organisations.name} hint={t.account.nameHint}>{(control) =>
+    {!node && <Field label={t.organisations.name} hint={t.account.nameHint}>{(control) =>
       <input {...control} name="name" required autocomplete="off" defaultValue={labelOf(id)}/>}
-    </Field>
+    </Field>}
     <GrantFields chosen={[]}/>
+    {node && <NodeRolesField/>}
   </DecisionSheet>;
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Says in words what the actions of a change do.  An admin approves what this shows, so it has
 // all arguments of every action, and no description that the proposer has written.
-import {readJoinRequest, readToken} from "jotchain";
+import {readJoinRequest, readOrganisationRequest, readToken} from "jotchain";
 import {fromBase64url, sha256, toHex} from "jotchain/encoding.js";
 import type {Action, ContractChange, LedgerFunction} from "jotchain/types";
 import {listArguments} from "../registers/schema";
@@ -162,6 +162,15 @@ async function describeAction(
   throw new Error(t.members.unknownAction);
 }
 
+/** An organisation that asks with its node has told the admins one code for both wallets. */
+async function showCommonCode([first, second]: ProtocolAction[], texts: ActionText[]) {
+  if (first?.action !== "organisation.create" || second?.action !== "register_wallet") return;
+  const {code} =
+    await readOrganisationRequest({name: first.name, manager: first.token, node: second.token});
+  for (const line of texts.slice(0, 2).flatMap(({lines}) => lines))
+    if (line.what === t.members.code) line.after = code;
+}
+
 /** Throws if it cannot describe one of the actions.  The page then offers no approval. */
 export async function describeActions(actions: Action[], contracts: ContractChange[] = []) {
   const changed: Changed = new Map();
@@ -170,6 +179,7 @@ export async function describeActions(actions: Action[], contracts: ContractChan
     const contract = contracts.find((one) => one.action === index);
     texts.push(await describeAction(action as ProtocolAction, changed, contract));
   }
+  await showCommonCode(actions as ProtocolAction[], texts);
   return texts;
 }
 

@@ -3,7 +3,7 @@
 import type {Action} from "jotchain/types";
 import {save} from "../state/changes";
 import {type Description, listDescriptions} from "../state/descriptions";
-import {type Member, members, network} from "../state/network";
+import {type Member, findOrganisation, members, network} from "../state/network";
 import {linkTo} from "../state/router";
 import {t} from "../texts";
 import {formatList} from "../texts/format";
@@ -42,3 +42,8 @@ export const describeNetworkStaff = (staff: Member[]): string =>
 /** Returns the role `reads_COLLECTION` of each described collection that passes the test. */
 export const listReadersOf = (test: (one: Description) => boolean): string[] =>
   listDescriptions().filter(test).map(({name}) => `reads_${name}`);
+
+/** Returns what a manager can give.  A role that opens only the own values needs no grant. */
+export const listStaffRoles = (id?: string): string[] => [...new Set([
+  ...findOrganisation(id)?.roles ?? [], ...listReadersOf((one) => one.isOwned && one.isForOwners),
+])].toSorted();

@@ -15,7 +15,7 @@ import {Button, Note} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
 import {Sheet, showDialog} from "../widgets/sheet";
 import {RecordBadge} from "../widgets/values";
-import {AppointSheet, CreateSheet} from "./admin_sheets";
+import {AppointSheet, CreateSheet, findCreationFault} from "./admin_sheets";
 import {mayAdminister, mayManage, nameMember, showOrganisation} from "./common";
 import {AdmitSheet, NewKeySheet, type RequestProps, nameApplicant} from "./sheets";
 import {AdmitStaffSheet} from "./staff_sheets";
@@ -55,9 +55,10 @@ const showDecline = (requests: JoinRequest[]) => showDialog(<DeclineSheet reques
 
 /** Returns the title of a request, and the dialog in which the user accepts it. */
 function classify(request: JoinRequest) {
-  const {organisation: id, post} = request;
+  const {organisation: id, post, node, organisation_name: title} = request;
   const name = nameApplicant(request);
   if (!id) return [t.members.asksToJoin(name), AdmitSheet] as const;
+  if (node) return [t.invitation.asks(name, showInvisible(title!)), CreateSheet] as const;
   const sheets = {staff: AdmitStaffSheet, first_manager: CreateSheet, manager: AppointSheet};
   const organisation = post === "first_manager" ? showInvisible(id) : showOrganisation(id);
   return [t.organisations.asks[post!](name, organisation), sheets[post!]] as const;
@@ -65,10 +66,12 @@ function classify(request: JoinRequest) {
 
 function JoinNote({request}: RequestProps) {
   const [title, Accept] = classify(request);
-  return <RequestNote title={title} request={request}>
-    <Button class="main" onClick={() => showDialog(<Accept request={request}/>)}>
-      {t.members.sameCode}
-    </Button>
+  const fault = findCreationFault(request);
+  return <RequestNote title={fault ? `${title} ${fault} ${t.invitation.askAgain}` : title}
+    request={request}>
+    {!fault && <Button class="main" onClick={() => showDialog(<Accept request={request}/>)}>
+      {request.node ? `${t.invitation.review}…` : t.members.sameCode}
+    </Button>}
     <Button onClick={() => showDecline([request])}>{t.members.decline}</Button>
   </RequestNote>;
 }

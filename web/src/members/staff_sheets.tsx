@@ -10,7 +10,7 @@ import type {OrganisationProps} from "./admin_sheets";
 import {mayAdminister, mayManage, nameMember, showOrganisation} from "./common";
 import {Admission} from "./namesakes";
 import {
-  compareRoles, describeNetworkStaff, hasSafeguards, listNetworkStaff, listReadersOf,
+  compareRoles, describeNetworkStaff, hasSafeguards, listNetworkStaff, listStaffRoles,
   saveForOrganisation,
 } from "./organisations";
 import {RoleFields, isImportant, readChosenRoles} from "./roles";
@@ -23,10 +23,7 @@ type FieldsProps = {organisation?: string; chosen: string[]; hasNetworkRoles?: b
 
 /** A manager can also take a role that is no longer granted. */
 function StaffRoleFields({organisation, chosen, hasNetworkRoles}: FieldsProps) {
-  const granted = findOrganisation(organisation)?.roles ?? [];
-  // These roles open only the organisation's own values, and so need no grant.
-  const own = listReadersOf((one) => one.isOwned && one.isForOwners);
-  const ofManager = [...granted, ...own, ...chosen].filter((role) => !isImportant(role));
+  const ofManager = [...listStaffRoles(organisation), ...chosen].filter((one) => !isImportant(one));
   const offered = [...mayManage(organisation) ? new Set(ofManager.toSorted()) : [],
     ...hasNetworkRoles ? NETWORK_ROLES : []];
   return <RoleFields chosen={chosen} offered={offered}/>;

@@ -33,8 +33,17 @@ type Status = {
   cannot_save?: {cause: "no_miner" | "disk" | "clock"; miners: string[]};
   attachments?: {only_here: number};
   sign_on?: {waiting: number};
+  listens_locally: boolean; survival?: Survival;
 };
 
+export type NextStep = {
+  step: "start" | "invite" | "promote" | "grant" | "read" | "backup" | "files" | "admins" | "alone";
+  wallets: string[]; roles: string[]; organisation?: string;
+};
+type Survival = {
+  founder: string; witnesses: number; next?: NextStep;
+  gaps: ("mining" | "finality" | "values" | "files" | "admins")[];
+};
 export type Backup = {time: number; values_since: number};
 
 export const NETWORK_ROLES = ["admin", "miner", "witness"];

@@ -7,6 +7,7 @@ import designerTexts from "./de_designer";
 import fileTexts from "./de_files";
 import formTexts from "./de_forms";
 import gridTexts from "./de_grid";
+import invitationTexts from "./de_invitation";
 import mailTexts from "./de_mail";
 import memberTexts from "./de_members";
 import organisationTexts from "./de_organisations";
@@ -25,6 +26,7 @@ const texts: Texts = {
   ...fileTexts,
   ...formTexts,
   ...gridTexts,
+  ...invitationTexts,
   ...mailTexts,
   ...memberTexts,
   ...organisationTexts,
@@ -199,9 +201,6 @@ const texts: Texts = {
     requests: (count: number) =>
       `${count} ${count === 1 ? "Person möchte" : "Personen möchten"} beitreten`,
     answer: "Antworten",
-    inviteAdmins: "Laden Sie zwei weitere Admins ein",
-    inviteAdvice: "Dann hängt das Netzwerk nicht von einer einzigen Person ab.",
-    invite: "Einladen",
     works: "Der Knoten meldet kein Problem.",
     hasAdvice: "Der Knoten hat Hinweise für die Person, die ihn betreibt.",
     connected: (count: number) =>

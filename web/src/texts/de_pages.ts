@@ -221,15 +221,14 @@ const texts: PageTexts = {
   },
 
   setup: {
+    title: "jotchain einrichten",
     needsLink: "Öffnen Sie zuerst den Link, den „jotchain setup“ ausgegeben hat. Jeder Start " +
       "erzeugt einen neuen Link.",
     name: "Name des Netzwerks",
     wrongName: "Der Name braucht 1 bis 64 Zeichen.",
     template: "Womit beginnt es?",
     organisation: "Ihre Organisation",
-    organisationHint: "Sie verwalten sie, und dieser Knoten gehört zu ihr. Weitere können Sie " +
-      "einladen.",
-    organisationName: "Vollständiger Name",
+    organisationHint: "Sie verwalten sie, und dieser Knoten gehört zu ihr.",
     next: "Weiter",
     findFile: "Haben Sie die Datei?",
     onlyAdmin: "Sie werden der einzige Admin sein.",

@@ -161,9 +161,6 @@ const texts = {
     requests: (count: number) =>
       `${count} ${count === 1 ? "person is asking" : "people are asking"} to join`,
     answer: "Answer",
-    inviteAdmins: "Invite two more admins",
-    inviteAdvice: "Then the network does not depend on one wallet.",
-    invite: "Invite",
     works: "The node reports no problem.",
     hasAdvice: "The node has advice for the person who runs it.",
     connected: (count: number) =>

@@ -201,14 +201,14 @@ const texts = {
   },
 
   setup: {
+    title: "Set up jotchain",
     needsLink:
       "To begin, open the link that “jotchain setup” has printed. Each run has a new link.",
     name: "Name of the network",
     wrongName: "The name needs 1 to 64 characters.",
     template: "What does it begin with?",
     organisation: "Your organisation",
-    organisationHint: "You become its manager, and this node belongs to it. You can invite others.",
-    organisationName: "Full name",
+    organisationHint: "You become its manager, and this node belongs to it.",
     next: "Continue",
     findFile: "Do you have the file?",
     onlyAdmin: "You will be the only admin.",

@@ -10,6 +10,7 @@ import type {DesignerTexts} from "./en_designer";
 import type {FileTexts} from "./en_files";
 import type {FormTexts} from "./en_forms";
 import type {GridTexts} from "./en_grid";
+import type {InvitationTexts} from "./en_invitation";
 import type {MailTexts} from "./en_mail";
 import type {MemberTexts} from "./en_members";
 import type {OrganisationTexts} from "./en_organisations";
@@ -20,9 +21,8 @@ import type {StatementTexts} from "./en_statement";
 import type {TransferTexts} from "./en_transfer";
 import type {NodeSentences} from "./node_text";
 
-type CommonTexts =
-  typeof english & AccountTexts & FileTexts & FormTexts & RegisterTexts & SignOnTexts &
-  TransferTexts;
+type CommonTexts = typeof english & AccountTexts & FileTexts & FormTexts & InvitationTexts &
+  RegisterTexts & SignOnTexts & TransferTexts;
 export type Texts = BackupTexts &
   CommonTexts & DesignerTexts & MemberTexts & OrganisationTexts & PageTexts &
   AuditTexts & GridTexts & MailTexts & StatementTexts & {nodeSentences?: NodeSentences};

@@ -1,5 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
+#include <algorithm>
+#include <set>
+
 #include "api/access/join_code.hpp"
+#include "base/loose_json.hpp"
 #include "cli/command_line.hpp"
 #include "cli/common_options.hpp"
 #include "client/client.hpp"
@@ -34,10 +38,16 @@ struct AdmitOptions {
     bool manager = false;
 };
 
-std::string describe_wanted_post(const api::Applicant& applicant) {
-    if (applicant.organisation.empty()) return {};
-    return " as " + describe_post(applicant.organisation, applicant.post) +
-           (applicant.is_held ? ", with a key that a node holds" : "");
+std::string describe_request(const JoinToken& request) {
+    const auto& applicant = request.applicant;
+    auto text = base::quote_json(applicant.name);
+    if (!applicant.organisation.empty())
+        text += " as " + describe_post(applicant.organisation, applicant.post);
+    if (applicant.is_held) text += ", with a key that a node holds";
+    if (const auto& whole = request.organisation)
+        text += " (" + base::quote_json(whole->name) + "), with the node " +
+                base::quote_json(whole->node.name);
+    return text;
 }
 
 void print_join_requests(const CommonOptions& common) {
@@ -49,9 +59,8 @@ void print_join_requests(const CommonOptions& common) {
             "No requests to join are pending on this node. The owner of a wallet sends one with "
             "`jotchain wallet token --send`.");
     for (const auto& request : requests)
-        if (const auto applicant = api::read_applicant(text_of(request, "token")))
-            print(applicant->code + "  " + base::quote_json(applicant->name) +
-                  describe_wanted_post(*applicant) +
+        if (const auto listed = read_listed_request(request))
+            print(listed->applicant.code + "  " + describe_request(*listed) +
                   (request.find("registered")
                        ? "  is registered as " +
                              base::quote_json(text_of(member_of(request, "registered"), "name"))
@@ -98,6 +107,41 @@ void admit_without_organisation(const AdmitOptions& options, const std::string& 
                    {ledger::register_wallet_action(token, {roles.begin(), roles.end()})});
 }
 
+/// Returns true if two nodes would go on mining and voting without the founder's.
+bool has_spare_nodes(const std::string& url) {
+    const auto status = get(url, "/v1/status");
+    const auto gaps =
+        base::loose::list_texts(base::loose::member_or_null(status, "survival"), "gaps");
+    return std::ranges::none_of(
+        gaps, [](const std::string& gap) { return gap == "mining" || gap == "finality"; });
+}
+
+/// The roles miner and witness go to the node.  Its manager adds it to the staff afterwards.
+void admit_with_node(const AdmitOptions& options, const api::OrganisationRequest& request) {
+    const auto url = node_url(options.common);
+    const auto& id = request.manager.organisation;
+    if (!options.name.empty() && options.name != request.name)
+        throw UsageError{"This request has the name of its organisation. Leave out --name."};
+    if (find(url, "/v1/organisations/" + id))
+        throw RefusedError{"An organisation has the id " + id + " already. Run `jotchain admit " +
+                           "--decline " + request.manager.code + "`, and ask for another id."};
+    std::set<std::string> of_node;
+    std::vector<std::string> granted;
+    for (const auto& role : split_lists(options.roles))
+        if (role == "miner" || role == "witness")
+            of_node.insert(role);
+        else
+            granted.push_back(role);
+    auto actions =
+        create_organisation_actions(url, id, request.name, granted, request.manager_token);
+    actions.insert(actions.begin() + 1,
+                   ledger::register_wallet_action(request.node_token, of_node));
+    if (!of_node.empty() && !has_spare_nodes(url))
+        print_error("warning: Until three nodes mine and vote, the network can stop whenever this "
+                    "new node is offline. `jotchain status` says when these roles are safe.");
+    submit_actions(options.common, std::move(actions));
+}
+
 void admit(const AdmitOptions& options) {
     if (!options.declined.empty()) return send_declined_codes(options);
     if (options.request.empty() && !options.roles.empty())
@@ -107,10 +151,10 @@ void admit(const AdmitOptions& options) {
     const auto url = node_url(options.common);
     const auto& id = request.applicant.organisation;
     if (request.is_from_node && !options.common.json)
-        print("The request is from " + base::quote_json(request.applicant.name) +
-              describe_wanted_post(request.applicant) + '.');
+        print("The request is from " + describe_request(request) + '.');
     if (!id.empty()) require_version_2(url, "An organisation");
     if (!options.new_role) check_roles(url, split_lists(options.roles));
+    if (request.organisation) return admit_with_node(options, *request.organisation);
     const auto post = request.applicant.post;
     if (!id.empty() && post != ledger::Post::first_manager && !find(url, "/v1/organisations/" + id))
         throw UsageError{"There is no organisation " + id +
@@ -155,10 +199,10 @@ void add_admit(cli::CommandLine& line) {
         .excludes(request);
     command.add_list("--role ROLE", options.roles,
                      "role of the wallet: admin, miner, witness, or a role that a contract uses. "
-                     "Repeat the option for each role.");
+                     "Repeat the option for each role. A new organisation may give these roles, "
+                     "but miner and witness go to its node.");
     command.add_text("--name NAME", options.name,
-                     "full name of the organisation, if the request is for a new one. --role then "
-                     "names the roles that it may give.");
+                     "full name of a new organisation, if its request has no node");
     command.add_flag("--manager", options.manager, "make the new member of staff a manager");
     command.add_flag("--new-role", options.new_role, "allow roles that no function uses yet");
     add_common_options(command, options.common, {.node = true, .wallet = true});

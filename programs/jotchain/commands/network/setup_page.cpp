@@ -5,6 +5,7 @@
 #include "programs/jotchain/commands/network/setup_page.hpp"
 
 #include <cerrno>
+#include <chrono>
 #include <filesystem>
 #include <fstream>
 #include <memory>
@@ -15,10 +16,14 @@
 #include "client/wallets/key_files.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "http/addresses.hpp"
+#include "http/http_client.hpp"
 #include "launch/redirect_file.hpp"
+#include "node/snapshot/admission.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/network/run_node.hpp"
 #include "programs/jotchain/commands/wallet/new_wallet.hpp"
+#include "setup/applying_node.hpp"
+#include "setup/invitation.hpp"
 #include "setup/setup_request.hpp"
 #include "setup/setup_server.hpp"
 #include "wallet/key_file.hpp"
@@ -71,46 +76,149 @@ std::unique_ptr<http::HttpServer> serve_local_page(SetupOptions& options, Json c
         print_json(Json::object({{"event", "setup"}, {"link", link}}));
     else
         print("Open this link in a browser on this machine. Do not share it: the person who uses "
-              "it becomes the admin.\n  " +
-              link);
+              "it becomes the " +
+              std::string{options.invitation.empty() ? "admin" : "manager"} + ".\n  " + link);
     if (!options.no_open) redirect->open();
     return reservation;
 }
 
-/// Returns when a page has created the network, with the function that answers this page.  Starts
-/// `server`, and sets the port and the passphrase for the node.
-http::Respond create_network_in_browser(SetupOptions& options,
-                                        std::optional<setup::SetupServer>& server) {
-    const auto& common = options.node.common;
-    auto& settings = options.node.node;
-    setup::refuse_existing_network(common.home);
-    const store::DataDir dir{common.home};
-    const auto key = open_or_create_node_wallet(options);
-    options.node.passphrase = key.passphrase;
-    options.network.founder = wallet_name(common);
-    if (options.network.founder.empty()) options.network.founder = "Node 1";
-    const auto offers = setup::list_template_offers(options.network, options.template_name);
+/// Keeps the data directory locked, and the page's link and the node's port reserved, until the
+/// page has done its work.  The server outlives it.
+class SetupSession {
+  public:
+    /// What the node needs to start.
+    struct Outcome {
+        http::Respond respond;  // to the page; null if none is open
+        std::optional<wire::Magnet> link = {};
+    };
 
-    auto choices = setup::describe_setup_choices(options.network, offers);
-    std::optional<launch::RedirectFile> redirect;
-    std::unique_ptr<http::HttpServer> reservation;
-    if (options.is_public())
-        server.emplace(std::move(choices), *options.public_link, settings.api_port);
-    else
-        reservation = serve_local_page(options, std::move(choices), server, redirect);
+    /// Sets the passphrase for the node, and later its port.
+    SetupSession(SetupOptions& options, std::optional<setup::SetupServer>& server)
+        : options_{options},
+          home_{options.node.common.home},
+          dir_{home_},
+          key_{open_or_create_node_wallet(options)},
+          server_{server} {
+        options.node.passphrase = key_.passphrase;
+    }
 
-    for (;;) {
-        const auto [body, respond] = server->wait_for_request();
-        try {
-            setup::write_genesis_file(setup::read_setup_request(options.network, offers, body),
-                                      *key.signer, common.home, dir);
-            return respond;
-        } catch (const UsageError& error) {
-            respond(api::problem(400, "Bad Request", error.what()));
-        } catch (const RefusedError& error) {
-            respond(api::problem(400, "Bad Request", error.what()));
+    Outcome create_network() {
+        const auto offers = setup::list_template_offers(options_.network, options_.template_name);
+        serve(setup::describe_setup_choices(options_.network, offers));
+        for (;;) {
+            const auto request = server_->wait_for_request();
+            if (request && try_request(*request, [&] { write_network(offers, request->body); }))
+                return {request->respond};
         }
     }
+
+    Outcome join_network(const setup::Invitation& invitation) {
+        setup::ApplyingNode applicant{invitation, *key_.signer, wallet_name(options_.node.common),
+                                      dir_};
+        auto link = applicant.check();
+        serve(Json::object({{"join", applicant.describe()}}));
+        auto asked = Clock::now();
+        for (auto checked = asked; !link; report(applicant)) {
+            if (const auto request = server_->wait_for_request()) {
+                if (!try_request(*request, [&] { applicant.send(request->body); })) continue;
+                report(applicant);
+                request->respond(api::json_response(applicant.describe()));
+                asked = checked = Clock::now();
+            } else if (Clock::now() - checked >= choose_pause(applicant, asked)) {
+                link = applicant.check();
+                checked = Clock::now();
+            }
+        }
+        dir_.remove_file(node::kAdmissionFile);
+        // An open page sees the admission within a second, and then asks for the node's address.
+        for (int second = 0; second < 3; ++second)
+            if (const auto request = server_->wait_for_request()) return {request->respond, link};
+        return {nullptr, link};
+    }
+
+  private:
+    using Clock = std::chrono::steady_clock;
+
+    /// The wait can take days.  After a refusal, each check is a failed login in the inviter's log.
+    static Clock::duration choose_pause(const setup::ApplyingNode& applicant,
+                                        Clock::time_point asked) {
+        using namespace std::chrono_literals;
+        if (applicant.is_declined()) return 60s;
+        return Clock::now() - asked < 10min ? 1s : 10s;
+    }
+
+    /// Returns false if the page has got the reason why it has failed.
+    static bool try_request(const setup::SetupServer::SetupRequest& request,
+                            const std::function<void()>& work) {
+        try {
+            work();
+            return true;
+        } catch (const UsageError& error) {
+            request.respond(api::problem(400, "Bad Request", error.what()));
+        } catch (const RefusedError& error) {
+            request.respond(api::problem(400, "Bad Request", error.what()));
+        } catch (const http::ConnectionError& error) {
+            request.respond(api::problem(400, "Bad Request", error.what()));
+        }
+        return false;
+    }
+
+    [[nodiscard]] Json add_mode(Json choices) const {
+        choices.set("public", options_.is_public());
+        return choices;
+    }
+
+    void serve(Json choices) {
+        choices = add_mode(std::move(choices));
+        if (options_.is_public())
+            server_.emplace(std::move(choices), *options_.public_link, options_.node.node.api_port);
+        else
+            reservation_ = serve_local_page(options_, std::move(choices), server_, redirect_);
+    }
+
+    void write_network(const setup::TemplateOffers& offers, const std::string& body) {
+        auto network = setup::read_setup_request(options_.network, offers, body);
+        network.founder = wallet_name(options_.node.common);
+        if (network.founder.empty())
+            network.founder = options_.is_public() && !network.organisation.id.empty()
+                                  ? setup::name_node_of(network.organisation.name)
+                                  : "Node 1";
+        setup::write_genesis_file(std::move(network), *key_.signer, home_, dir_);
+    }
+
+    /// Tells the page, the terminal and `jotchain status` what the node waits for.
+    void report(const setup::ApplyingNode& applicant) {
+        const auto state = applicant.describe();
+        server_->set_choices(add_mode(Json::object({{"join", state}})));
+        const auto text = applicant.describe_wait();
+        if (std::exchange(reported_, text) == text) return;
+        dir_.write_file(node::kAdmissionFile, text, 0644);
+        if (options_.node.common.json)
+            print_json(Json::object({{"event", "joining"}, {"join", state}}));
+        else
+            print(text);
+    }
+
+    SetupOptions& options_;
+    const std::string home_;
+    const store::DataDir dir_;
+    const UnlockedKey key_;
+    std::optional<setup::SetupServer>& server_;
+    std::optional<launch::RedirectFile> redirect_;
+    std::unique_ptr<http::HttpServer> reservation_;
+    std::string reported_;
+};
+
+SetupSession::Outcome run_session(SetupOptions& options,
+                                  std::optional<setup::SetupServer>& server) {
+    const auto& home = options.node.common.home;
+    setup::refuse_existing_network(home);
+    if (options.invitation.empty()) return SetupSession{options, server}.create_network();
+    const auto invitation = setup::parse_invitation(options.invitation);
+    // A wrong link ends the command before it makes a wallet.  A service waits for the inviter.
+    if (!options.is_public() && !std::filesystem::exists(home + '/' + setup::kJoiningFile))
+        setup::request_network_name(invitation);
+    return SetupSession{options, server}.join_network(invitation);
 }
 
 /// The command that starts the node again, with the options that decide who can reach it.
@@ -136,10 +244,11 @@ std::string find_sign_in_link(const launch::NodeOptions& options) {
 // machine could take its port.
 void create_and_run(SetupOptions options, const std::function<void()>& when_ready) {
     std::optional<setup::SetupServer> server;
-    auto respond = create_network_in_browser(options, server);
+    auto outcome = run_session(options, server);
     if (!options.node.common.json && !options.is_public())
-        print("Created the network. To start the node again later, run this command with your "
-              "other options:\n  " +
+        print(std::string{outcome.link ? "Joined" : "Created"} +
+              " the network. To start the node again later, run this command with your other "
+              "options:\n  " +
               describe_restart(options.node));
     auto running = options.node;
     options.node.passphrase.reset();
@@ -148,13 +257,17 @@ void create_and_run(SetupOptions options, const std::function<void()>& when_read
         if (server) server->stop_listening();
     };
     running.node.when_ready = [&] {
-        std::exchange(respond, nullptr)(
-            api::json_response(Json::object({{"link", find_sign_in_link(options.node)},
-                                             {"origin", find_public_origin(options.node.node)}})));
+        std::filesystem::remove(options.node.common.home + '/' + setup::kJoiningFile);
+        if (outcome.respond)
+            std::exchange(outcome.respond, nullptr)(api::json_response(
+                Json::object({{"link", find_sign_in_link(options.node)},
+                              {"origin", find_public_origin(options.node.node)}})));
         server.reset();
         when_ready();
     };
-    run_node(std::move(running), nullptr);
+    if (outcome.link)
+        for (const auto& tracker : outcome.link->trackers) running.node.trackers.push_back(tracker);
+    run_node(std::move(running), outcome.link ? &*outcome.link : nullptr);
 }
 
 }  // namespace programs

@@ -26,8 +26,8 @@ struct SetupOptions {
     [[nodiscard]] bool is_public() const { return public_link.has_value(); }
 };
 
-/// Serves the page until it has created the network, and then runs the node until it is stopped.
-/// Calls `when_ready` once, on the loop thread of the node.
+/// Serves the page until the network is created or joined, and then runs the node until it is
+/// stopped.  Calls `when_ready` once, on the loop thread of the node.
 void create_and_run(SetupOptions options, const std::function<void()>& when_ready);
 
 /// Requires: the node runs, because only it knows which port it has got.

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include <fmt/core.h>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cstdlib>
@@ -271,6 +272,22 @@ std::vector<std::string> describe_attachments(const Json& status) {
     return lines;
 }
 
+/// Lines about the loss of the founder's node.  They are no advice, because the node works.
+std::vector<std::string> describe_survival(const Json& status) {
+    const Json* survival = status.find("survival");
+    if (survival == nullptr) return {};
+    const auto gaps = texts_of(*survival, "gaps");
+    const auto founder = base::quote_json(text_of(*survival, "founder"));
+    std::vector lines{gaps.empty() ? "the network would survive the loss of the node " + founder
+                                   : fmt::format("the loss of the node {} would affect: {}",
+                                                 founder, fmt::join(gaps, ", "))};
+    if (number_of(*survival, "witnesses") == 2)
+        lines.emplace_back("with two witnesses, nothing becomes final while either is offline");
+    if (const Json* next = survival->find("next"))
+        lines.push_back("next step: " + text_of(*next, "text"));
+    return lines;
+}
+
 std::string describe_outsider(const Json& outsider) {
     const auto* height = outsider.find("height");
     return fmt::format("{} {}: {}{}", text_of(outsider, "kind"), text_of(outsider, "host"),
@@ -359,6 +376,8 @@ void print_status(const Json& status) {
         print_row("certificate", "SHA-256 " + text_of(*tls, "fingerprint"));
     print_row("peers", describe_peers(status));
     for (const auto& line : list_peers(status)) print_row("", line);
+    for (const char* name = "survival"; const auto& line : describe_survival(status))
+        print_row(std::exchange(name, ""), line);
     print_row("pending", count(number_of(status, "pending"), "transaction"));
     for (const auto& line : describe_lost(status)) print_row("lost", line);
     if (const auto open = number_of(status, "open_changes"); open > 0)

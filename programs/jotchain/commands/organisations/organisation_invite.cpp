@@ -7,6 +7,7 @@
 #include "client/errors.hpp"
 #include "client/organisations/staff.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "setup/invitation.hpp"
 
 namespace programs {
 
@@ -35,15 +36,37 @@ std::string describe_admission(const std::string& id, Post post) {
     std::unreachable();
 }
 
-void print_invitation(const OrganisationInviteOptions& options) {
-    const auto& id = options.id;
-    check_organisation_id(id);
-    const auto url = node_url(options.common);
-    require_version_2(url, "An organisation");
+std::string choose_link_origin(const OrganisationInviteOptions& options, const std::string& url) {
     auto origin = options.origin.empty() ? url : options.origin;
     if (!origin.starts_with("https://") && !origin.starts_with("http://"))
         throw UsageError{"--url must begin with https:// or http://."};
     while (origin.ends_with('/')) origin.pop_back();
+    if (origin.contains("://127.") || origin.contains("://localhost") ||
+        origin.contains("://[::1]"))
+        print_error("note: This address works only on this machine. Pass the node's public one "
+                    "with --url.");
+    return origin;
+}
+
+void print_invitation_with_node(const OrganisationInviteOptions& options, const std::string& url) {
+    const auto link =
+        setup::write_invitation({choose_link_origin(options, url), request_network_id(url)});
+    const auto command = "sudo jotchain setup --domain NAME --join '" + link + "'";
+    if (options.common.json)
+        return print_json(Json::object({{"command", command}, {"link", link}}));
+    print("Send this link to a new organisation:\n  " + link);
+    print("It runs this command on its server, with its host name as NAME:\n  " + command);
+    print("Its page then shows a code. Ask for it. Then an admin runs:\n  jotchain admit CODE "
+          "--role ROLE");
+}
+
+void print_invitation(const OrganisationInviteOptions& options) {
+    const auto& id = options.id;
+    if (!id.empty() || options.manager) check_organisation_id(id);
+    const auto url = node_url(options.common);
+    require_version_2(url, "An organisation");
+    if (id.empty()) return print_invitation_with_node(options, url);
+    const auto origin = choose_link_origin(options, url);
     const bool exists = find(url, "/v1/state/roles/organisation." + id).has_value();
     if (options.manager) request_organisation(url, id);  // throws if it does not exist
     auto post = exists ? Post::staff : Post::first_manager;
@@ -51,10 +74,6 @@ void print_invitation(const OrganisationInviteOptions& options) {
     const auto link = origin + "/#welcome/join/" + id +
                       (post == Post::staff ? "" : std::string{"/"} + api::name_of(post));
     const auto request = write_request_command(id, post) + " --node " + origin;
-    if (origin.contains("://127.") || origin.contains("://localhost") ||
-        origin.contains("://[::1]"))
-        print_error("note: This address works only on this machine. Pass the node's public one "
-                    "with --url.");
     if (options.common.json)
         return print_json(
             Json::object({{"command", request}, {"link", link}, {"post", api::name_of(post)}}));
@@ -72,12 +91,14 @@ void add_organisation_invite(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "organisation invite",
          .summary = "Print the link with which an organisation or its staff asks to join.",
-         .details = "The link gives no rights. It opens a page that makes a wallet and sends a "
-                    "request to this node. `jotchain admit` grants the request, and creates the "
-                    "organisation if it is new.",
-         .example = "jotchain organisation invite alpha --url https://register.example.org"});
+         .details = "The link gives no rights. Without an id, it is for `jotchain setup --join`, "
+                    "which makes the manager and the node of a new organisation. With an id, it "
+                    "opens a page that makes only a person's wallet. `jotchain admit` grants the "
+                    "request.",
+         .example = "jotchain organisation invite --url https://register.example.org"});
     auto& options = command.make_options<OrganisationInviteOptions>();
-    command.add_text("id", options.id, "id of a new or an existing organisation").required();
+    command.add_text("id", options.id,
+                     "id of an existing organisation, or of a new one that runs no node");
     command.add_text(
         "--url URL", options.origin,
         "address at which others reach the node (default: the one that this command uses)");

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/status/survival.hpp"
+
+#include <gtest/gtest.h>
+
+#include <set>
+#include <string>
+#include <vector>
+
+#include "base/loose_json.hpp"
+#include "chain/test_network.hpp"
+#include "ledger/members.hpp"
+#include "ledger/witnesses.hpp"
+
+namespace api {
+
+namespace {
+
+/// The founder's node is the only miner and witness, and the founder the only admin.
+struct SurvivalTest : testing::Test {
+    chain::TestNetwork net{{}, 3};
+    engine::View view;
+    NodeInfo info;
+
+    SurvivalTest() {
+        view.genesis = net.chain->genesis();
+        view.tip = net.chain->tip();
+        info.wallet = base::text(net.key("founder").id());
+        set_roles("alice", {});
+    }
+    base::WalletId id(const std::string& who) { return {net.key(who).id().hash}; }
+    void connect(const std::string& who) { view.members[{view.members.size()}] = {id(who), {}}; }
+    void set_roles(const std::string& who, const std::set<std::string>& roles) {
+        const auto seq = ledger::last_seq(view.tip->state, id("founder")).seq + 1;
+        view.tip = net.mine({net.tx("founder", seq, {net.set_roles(who, roles)})}).value();
+        ASSERT_EQ(view.tip->content.entries.size(), 1U);
+    }
+    /// Mines blocks with the votes of these witnesses, until all of them count.
+    void vote(const std::vector<std::string>& witnesses) {
+        while (view.tip->finality.voters.size() < witnesses.size()) {
+            ASSERT_LT(view.tip->height().value, 100);
+            std::vector<std::string> votes;
+            if (view.tip->height().value % view.tip->params().checkpoint_interval == 0)
+                for (const auto& who : witnesses) votes.push_back(net.vote(who, *view.tip));
+            view.tip = net.mine(votes).value();
+        }
+    }
+    void promote_both() {
+        for (const char* who : {"alice", "bob"}) {
+            connect(who);
+            set_roles(who, {"miner", "witness"});
+        }
+        vote({"founder", "alice", "bob"});
+    }
+
+    /// Returns "GAP GAP: STEP WALLETS ROLE ROLE", with the number of wallets.
+    [[nodiscard]] std::string summarise() const {
+        namespace loose = base::loose;
+        const auto survival = describe_survival(view, info).value();
+        const auto& next = loose::member_or_null(survival, "next");
+        std::string text;
+        for (const auto& gap : loose::list_texts(survival, "gaps"))
+            text += (text.empty() ? "" : " ") + gap;
+        text += ": " + loose::text_or_empty(next, "step") + ' ' +
+                std::to_string(loose::list_texts(next, "wallets").size());
+        for (const auto& role : loose::list_texts(next, "roles")) text += ' ' + role;
+        return text;
+    }
+};
+
+}  // namespace
+
+TEST_F(SurvivalTest, no_node_gets_a_role_until_three_run) {
+    EXPECT_EQ(summarise(), "mining finality admins: invite 0");
+    connect("alice");
+    connect("alice");
+    EXPECT_EQ(summarise(), "mining finality admins: invite 0");
+    connect("bob");
+    EXPECT_EQ(summarise(), "mining finality admins: promote 2 miner witness");
+}
+
+TEST_F(SurvivalTest, two_witnesses_need_a_third) {
+    connect("alice");
+    set_roles("alice", {"miner", "witness"});
+    EXPECT_EQ(summarise(), "mining finality admins: start 1");
+    vote({"founder", "alice"});
+    EXPECT_EQ(summarise(), "mining finality admins: invite 0");
+    connect("bob");
+    EXPECT_EQ(summarise(), "finality admins: promote 1 miner witness");
+}
+
+TEST_F(SurvivalTest, a_witness_counts_only_while_it_is_connected) {
+    promote_both();
+    EXPECT_EQ(summarise(), "admins: admins 0");
+    view.members.erase(view.members.begin());
+    EXPECT_EQ(summarise(), "mining finality admins: start 1");
+}
+
+TEST_F(SurvivalTest, private_values_and_files_need_a_second_node) {
+    promote_both();
+    set_roles("founder", {"admin", "miner", "reads_notes", "witness"});
+    info.attachments.lacks_copies = true;
+    EXPECT_EQ(summarise(), "values files admins: read 1 reads_notes");
+    set_roles("bob", {"miner", "reads_notes", "witness"});
+    EXPECT_EQ(summarise(), "files admins: files 0");
+}
+
+TEST_F(SurvivalTest, the_last_step_is_to_drop_alone) {
+    promote_both();
+    const auto seq = ledger::last_seq(view.tip->state, id("founder")).seq + 1;
+    const std::set<std::string> roles{"admin", "miner", "witness"};
+    view.tip = net.mine({net.tx("founder", seq,
+                                {net.set_roles("alice", roles), net.set_roles("bob", roles)})})
+                   .value();
+    EXPECT_EQ(summarise(), ":  0");
+    info.alone = view.may_mine = true;
+    EXPECT_EQ(summarise(), ": alone 0");
+}
+
+}  // namespace api

@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "setup/applying_node.hpp"
+
+#include <cstddef>
+#include <string_view>
+#include <utility>
+
+#include "api/access/join_requests.hpp"
+#include "base/loose_json.hpp"
+#include "base/torrent.hpp"
+#include "client/client.hpp"
+#include "client/clock.hpp"
+#include "client/errors.hpp"
+#include "client/node_reply.hpp"
+#include "client/organisations/staff.hpp"
+#include "client/sign_in.hpp"
+#include "client/wallets/wallet_files.hpp"
+#include "http/http_client.hpp"
+#include "setup/setup_request.hpp"
+#include "store/file_names.hpp"
+
+namespace setup {
+
+using namespace client;
+using base::Json;
+
+namespace {
+
+constexpr std::size_t kJoiningBytesMax = 1 << 20;
+constexpr int kPollTimeoutSeconds = 10;
+
+bool is_unknown_wallet(const RefusedError& error) {
+    return std::string_view{error.what()}.contains(base::rule(base::Fault::unknown_wallet).name);
+}
+
+http::HttpReply poll_inviter(const std::string& url) {
+    return http::http_request("GET", url, {}, kPollTimeoutSeconds);
+}
+
+}  // namespace
+
+ApplyingNode::ApplyingNode(Invitation invitation, jose::Signer& signer, std::string name,
+                           const store::DataDir& dir)
+    : invitation_{std::move(invitation)}, signer_{signer}, name_{std::move(name)}, dir_{dir} {
+    const auto saved = base::parse_json(dir.read_file(kJoiningFile, kJoiningBytesMax).value_or(""))
+                           .value_or(Json{});
+    if (base::loose::text_or_empty(saved, "network") != invitation_.network.hex()) return;
+    request_ = api::read_organisation_request(base::loose::member_or_null(saved, "request"));
+    if (request_ && request_->node.key != signer.key().id()) request_.reset();
+}
+
+Json ApplyingNode::describe() const {
+    const char* state = is_declined_ ? "declined" : "waiting";
+    if (is_admitted_) state = "admitted";
+    return Json::object({{"code", request_ ? request_->manager.code : ""},
+                         {"name", network_name_},
+                         {"network", invitation_.network.hex()},
+                         {"node", base::text(signer_.key().id())},
+                         {"problem", problem_},
+                         {"state", request_ ? state : "new"},
+                         {"url", invitation_.url}});
+}
+
+std::string ApplyingNode::describe_wait() const {
+    if (!request_) return {};
+    if (is_admitted_) return "The network has admitted this node.";
+    const auto problem = problem_.empty() ? "" : " " + problem_;
+    if (is_declined_)
+        return "The request to join was declined, or has expired. Talk to an admin of the network. "
+               "To ask again, use the page of `jotchain setup --join`." +
+               problem;
+    return "The request to join has the code " + request_->manager.code +
+           ". Tell it to an admin of " + invitation_.url +
+           ". The node starts by itself after the admission." + problem;
+}
+
+void ApplyingNode::send(const std::string& body) {
+    if (request_ && !is_declined_)
+        throw UsageError{"A request to join is waiting. An admin must answer it first."};
+    const auto json = base::parse_json(body).value_or(Json{});
+    const auto name = base::loose::text_or_empty(json, "name");
+    check_name(name);
+    const auto request = api::read_organisation_request(
+        api::to_json({name, base::loose::text_or_empty(json, "token"),
+                      sign_wallet_token(signer_, name_.empty() ? name_node_of(name) : name_,
+                                        &invitation_.network)}));
+    if (!request) throw UsageError{"The member token must be the wallet token of a first manager."};
+    // A closed network does not tell outsiders.  Its admin then declines the request.
+    const auto& id = request->manager.organisation;
+    if (poll_inviter(invitation_.url + "/v1/organisations/" + id).status == 200)
+        throw UsageError{"An organisation has the id " + id + " already. Choose another one."};
+    // The file comes first.  After a crash in between, the request counts as declined.
+    const auto saved =
+        Json::object({{"network", invitation_.network.hex()}, {"request", api::to_json(*request)}});
+    dir_.write_file(kJoiningFile, base::write_json(saved), 0600);
+    post(invitation_.url, api::kOrganisationRequestsPath, base::write_json(api::to_json(*request)));
+    request_ = request;
+    is_declined_ = false;
+}
+
+std::optional<wire::Magnet> ApplyingNode::check() {
+    try {
+        auto magnet = ask_inviter();
+        problem_.clear();
+        return magnet;
+    } catch (const RefusedError& error) {
+        problem_ = error.what();
+    } catch (const http::ConnectionError& error) {
+        problem_ = error.what();
+    }
+    return std::nullopt;
+}
+
+std::optional<wire::Magnet> ApplyingNode::ask_inviter() {
+    if (network_name_.empty()) network_name_ = request_network_name(invitation_);
+    if (!request_) return std::nullopt;
+    const auto path = api::kOrganisationRequestsPath + ('/' + request_->manager.code);
+    if (!flag_of(read_reply(poll_inviter(invitation_.url + path)), "waiting")) return enter();
+    is_declined_ = false;
+    return std::nullopt;
+}
+
+// A request ends when it is granted or declined.  Only a login tells an outsider which it was.
+std::optional<wire::Magnet> ApplyingNode::enter() {
+    std::string token;
+    try {
+        token = text_of(log_in(signer_, invitation_.url, {"sessions"}), "access_token");
+    } catch (const RefusedError& error) {
+        is_declined_ = is_unknown_wallet(error);
+        if (!is_declined_) throw;
+        return std::nullopt;
+    }
+    is_declined_ = false;
+    const auto get_as_member = [&](const std::string& path) {
+        return get_with_retries(invitation_.url + path, token);
+    };
+    auto magnet = check_magnet(text_of(read_reply(get_as_member("/v1/network")), "magnet"));
+    // The admins could have created an organisation with this id for a manager of their own.
+    const auto& id = request_->manager.organisation;
+    const auto manager = get_as_member("/v1/wallets/" + base::text(request_->manager.key));
+    if (!is_absent(manager) && is_manager_of(id, read_reply(manager)))
+        dir_.write_file(api::kJoinRequestsFile,
+                        api::JoinRequests::write_list(sign_staff_token(signer_, request_->node.name,
+                                                                       invitation_.network, id,
+                                                                       ledger::Post::staff),
+                                                      now()),
+                        0600);
+    is_admitted_ = true;
+    return magnet;
+}
+
+/// Only the id in the invitation is trusted.  It is the hash of the first line of the genesis file.
+wire::Magnet ApplyingNode::check_magnet(const std::string& text) const {
+    const auto magnet = wire::parse_magnet(text);
+    const auto genesis = poll_inviter(invitation_.url + "/v1/files/" + store::kGenesisFile).body;
+    if (!magnet ||
+        base::sha256(genesis.substr(0, genesis.find('\n'))) != invitation_.network.hash ||
+        base::torrent_v2(store::kGenesisFile, genesis).id != magnet->id)
+        throw RefusedError{invitation_.url + " does not serve the first block of this network."};
+    if (wire::works_only_locally(*magnet) && !invitation_.url.contains("://127."))
+        throw RefusedError{"The node at " + invitation_.url + " accepts no peers from other " +
+                           "machines. Its operator must start it with --listen 0.0.0.0."};
+    return *magnet;
+}
+
+}  // namespace setup

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "setup/invitation.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <string_view>
+
+#include "api/access/credentials.hpp"
+#include "client/client.hpp"
+#include "client/errors.hpp"
+#include "client/links/pasted_link.hpp"
+#include "text/saved_text.hpp"
+
+namespace setup {
+
+namespace {
+
+constexpr std::string_view kInvitationPage = "/#welcome/organisation/";
+constexpr std::size_t kInvitationBytesMax = 4'096;
+
+/// The link is shown in commands and written into units, so its path has no special characters.
+bool is_plain_path(std::string_view path) {
+    return std::ranges::all_of(path, [](char c) {
+        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+               std::string_view{"/-._~"}.contains(c);
+    });
+}
+
+}  // namespace
+
+std::string write_invitation(const Invitation& invitation) {
+    return invitation.url + std::string{kInvitationPage} + invitation.network.hex();
+}
+
+Invitation parse_invitation(const std::string& text) {
+    const auto link = text.size() > kInvitationBytesMax ? "" : text::unwrap_link(text);
+    const auto page = link.find(kInvitationPage);
+    if (page == std::string::npos)
+        throw client::UsageError{
+            "--join needs the link that `jotchain organisation invite` prints, such as "
+            "'https://HOST/#welcome/organisation/ID'. A magnet link is for `jotchain join`."};
+    const auto network = base::id_from_hex<base::NetworkId>(
+        client::unwrap_hex_id(link.substr(page + kInvitationPage.size())));
+    const auto url = link.substr(0, page);
+    const auto path = std::min(url.find('/', std::string_view{"https://"}.size()), url.size());
+    const auto origin = api::parse_origin(url.substr(0, path));
+    if (!network || !origin || !is_plain_path(url.substr(path)))
+        throw client::UsageError{"The link of --join is damaged or cut off. Copy all of it."};
+    if (!origin->is_secure())
+        throw client::UsageError{"The link of --join must begin with https://."};
+    // A login is signed for one address, and a node does not take `localhost` for its own.
+    auto address = origin->text;
+    if (constexpr std::string_view kLocal = "http://localhost"; address.starts_with(kLocal))
+        address.replace(0, kLocal.size(), "http://127.0.0.1");
+    return {address + url.substr(path), *network};
+}
+
+std::string request_network_name(const Invitation& invitation) {
+    const auto welcome = client::get(invitation.url, "/v1/welcome");
+    if (client::text_of(welcome, "network") != invitation.network.hex())
+        throw client::RefusedError{invitation.url + " belongs to another network than the link. " +
+                                   "Ask for a new link."};
+    return client::text_of(welcome, "name");
+}
+
+}  // namespace setup

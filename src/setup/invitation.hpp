@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+// The link with which a network invites organisations.  It has no secret and gives no rights.
+#pragma once
+#include <string>
+
+#include "base/id.hpp"
+
+namespace setup {
+
+struct Invitation {
+    std::string url;  // of a node; it has a path if a proxy serves the node under one
+    base::NetworkId network;
+};
+
+/// Returns URL/#welcome/organisation/NETWORK.
+std::string write_invitation(const Invitation& invitation);
+/// Reads a link as a mail program has left it.  Throws UsageError.
+Invitation parse_invitation(const std::string& text);
+
+/// Returns the name of the network.  Throws RefusedError if the node belongs to another one, and
+/// http::ConnectionError if it does not answer.
+std::string request_network_name(const Invitation& invitation);
+
+}  // namespace setup

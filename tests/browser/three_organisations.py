@@ -1,0 +1,93 @@
+"""Three organisations need 3 commands, 9 steps and 2 codes, and the founder three steps to an imported spreadsheet.
+Home then says that the network would survive the loss of the founder's node, and it does."""
+import json
+
+from browser.designer import create_register, design_register
+from browser.devtools import Browser
+from browser.office import Page
+from browser.organisations import (
+    CountedPage,
+    Tally,
+    ask_to_join,
+    found_network,
+    let_in,
+    share_the_work,
+    take_invitation,
+)
+from harness import FOLDER, wait_for
+from waiting_services import WaitingService
+
+browser, tally = Browser(), Tally()
+
+
+def run_setup(name: str, invitation: str | None = None) -> WaitingService:
+    tally.commands += 1
+    return WaitingService(name, invitation)
+
+
+def list_wallets(node: WaitingService) -> dict[str, tuple[str | None, list[str]]]:
+    return {one["name"]: (one.get("organisation"), one["roles"]) for one in node.get("/v1/state/wallets").values()}
+
+
+def join(node: WaitingService, organisation: str, name: str) -> CountedPage:
+    page, code = ask_to_join(browser, tally, node.link, organisation, name)
+    page.check_accessibility("setup_code")
+    let_in(ada, code, "clerk", "Tools")
+    page.see(name, ".me")
+    node.wait_until_ready()
+    wait_for("the staff", lambda: list_wallets(forest)[f"{organisation} node"][0])
+    return page
+
+
+forest = run_setup("forest")
+ada = found_network(browser, tally, forest.link, "Timber", "Bergs Försäljning", "Ada Berg")
+assert forest.wait_until_ready().get("/v1/welcome")["closed"] and not ada.run("location.hash").count("setup")
+ada.see("The network depends on the node “Bergs Försäljning node”.")
+ada.check_accessibility("survival_alone")
+assert "next step: Get a further node" in forest.cli("status"), "a node that has never had a peer misses none"
+
+# The admin belongs to an organisation.  This is no step of the invitation, so it has a tally of its own.
+ada.tally = Tally(steps=list(tally.steps))
+(FOLDER / "Tools.csv").write_text("ID;Name;Borrower\nT1;Drill;Zoë Ünal\nT2;Wrench;Tom Berg\n")
+design_register(ada, FOLDER / "Tools.csv", ["Name"])
+create_register(ada)
+assert len(ada.tally.steps) == 3, ada.tally
+ada.tally = tally
+
+invitation = take_invitation(ada)
+assert invitation == json.loads(forest.cli("organisation", "invite", "--json"))["link"]
+visitor = Page(browser, forest, invitation.removeprefix(f"{forest.api}/"))
+visitor.see(f"sudo jotchain setup --domain NAME --join '{invitation}'")
+visitor.check_accessibility("invited")
+
+sawmill = run_setup("sawmill", invitation)
+ben = join(sawmill, "Holm Sawmill", "Ben Holm")
+assert forest.status()["survival"]["next"]["step"] == "invite", "a second witness would only add a risk"
+trader = run_setup("trader", invitation)
+cem = join(trader, "Kaya Timber", "Cem Kaya")
+share_the_work(ada)
+for page in ada, ben, cem:
+    page.front()
+    page.see("The network would survive the loss of “Bergs Försäljning node”.")
+ada.see("Have three admins, for example with Ben Holm (Holm Sawmill) and Cem Kaya (Kaya Timber).")
+ada.check_accessibility("survival_three")
+print(tally)
+assert (tally.commands, len(tally.steps), len(tally.codes)) == (3, 9, 2), tally
+NODE, PERSON = ["miner", "reads_tools", "witness"], ["clerk", "reads_tools"]
+assert list_wallets(forest) == {
+    "Ada Berg": ("bergs_forsaljning", ["admin", *PERSON]), "Bergs Försäljning node": ("bergs_forsaljning", NODE),
+    "Ben Holm": ("holm_sawmill", PERSON), "Holm Sawmill node": ("holm_sawmill", NODE),
+    "Cem Kaya": ("kaya_timber", PERSON), "Kaya Timber node": ("kaya_timber", NODE)}, list_wallets(forest)
+
+wait_for("the values", lambda: all(node.status()["private"]["values"] >= 2 for node in (sawmill, trader)))
+forest.kill()
+ben.go("#records/tools/T1")
+ben.see("Zoë Ünal")
+ben.click("Correct")
+ben.fill("Borrower", "Ivo Petrov")
+ben.click("Save")
+cem.go("#records/tools/T1")
+cem.front()
+cem.see("Ivo Petrov")
+height = trader.get("/v1/history/tools/T1")["versions"][0]["height"]
+wait_for("finality", lambda: trader.status()["finality"]["final"]["height"] >= height)
