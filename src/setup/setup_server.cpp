@@ -29,6 +29,11 @@ api::Response find_setup_file(const api::Request& request) {
     constexpr std::string_view kScript = "app/main.js";
     for (std::size_t at = 0; (at = response.body.find(kScript, at)) != std::string::npos;)
         response.body.replace(at, kScript.size(), "app/setup.js");
+    // The node can take over this origin.  With its ETag, a browser would keep this page.
+    std::erase_if(response.headers, [](const auto& header) {
+        return header.first == "ETag" || header.first == "Cache-Control";
+    });
+    response.headers.emplace_back("Cache-Control", "no-store");
     return response;
 }
 
