@@ -10,7 +10,7 @@ from auditing.verifiers import expect_report
 from browser.devtools import Browser
 from browser.office import ANNA, INES, IVO, OFFICES, WEN, Page
 from cases import run_tests
-from harness import FOLDER, TESTS, jotchain
+from harness import CLIENTS, FOLDER, TESTS, jotchain
 from held_keys import ask_with_held_key, start_held_keys
 from jotchain import RefusedError
 from laboratories import sign_in
@@ -89,7 +89,7 @@ def test_the_api_marks_transactions_up_to_the_block_of_the_take_over() -> None:
 
 def test_the_commands_mark_them() -> None:
     assert {key: MARK in node.cli("history", "lots", key) for key in WAS_HELD} == WAS_HELD
-    node.cli("change-log", "--collection", "lots", "-o", FOLDER / "log.csv")
+    node.cli("change-log", "lots", "-o", FOLDER / "log.csv")
     rows = csv.DictReader((FOLDER / "log.csv").read_text("utf-8-sig").splitlines())
     assert {row["key"]: MARK in row["person"] for row in rows} == WAS_HELD
 
@@ -106,6 +106,11 @@ def test_a_statement_and_its_workbook_mark_them() -> None:
 def test_the_proof_of_a_notarised_file_marks_its_wallet() -> None:
     assert MARK in jotchain("verify", NOTE, "--proof", NOTE_PROOF, "--network", node.network)
     assert MARK in run(sys.executable, TESTS.parent / "verifiers/verify_notarised.py", NOTE, NOTE_PROOF, node.network)
+    script = """const [library, proof, network] = process.argv.slice(1);
+      const text = (await import("node:fs")).readFileSync(proof, "utf8");
+      console.log((await (await import(library)).verifyNotaryProof(text, {network})).held);"""
+    output = run("node", "--input-type=module", "-e", script, CLIENTS / "js/src/node.js", NOTE_PROOF, node.network)
+    assert output.strip() == "true"
 
 
 def test_the_page_marks_them() -> None:
@@ -123,7 +128,7 @@ def test_the_page_marks_them() -> None:
     page.see("Clerk, with an own key")
 
 
-def test_a_manager_admits_a_held_key_in_the_page() -> None:
+def test_a_held_key_is_admitted_in_the_page_and_does_not_count_as_a_manager() -> None:
     page.sign_in(ANNA)
     page.go("#members")
     page.see(request["code"])
@@ -131,6 +136,12 @@ def test_a_manager_admits_a_held_key_in_the_page() -> None:
     page.see("key held by the node", "dialog")
     page.click("Let in")
     page.see("key held by the node", "table.members")
+
+    for person, is_manager in (WEN, True), (ANNA, False):
+        assert "own key" not in str(node.status()["advice"])
+        sign_in(node, ANNA).submit_and_follow(
+            {"action": "staff.set_manager", "wallet": person.id, "manager": is_manager})
+    assert "No manager of alpha has an own key" in str(node.status()["advice"])
 
 
 run_tests()
