@@ -31,5 +31,6 @@ install(CODE "if(CMAKE_INSTALL_PREFIX STREQUAL /usr)
         COMMAND_ERROR_IS_FATAL ANY)
     file(INSTALL \"${settings}\" DESTINATION /etc/jotchain)
     file(INSTALL \"${CMAKE_CURRENT_LIST_DIR}/jotchain.service\" \"${CMAKE_CURRENT_LIST_DIR}/jotchain-backup.service\"
-        \"${CMAKE_CURRENT_LIST_DIR}/jotchain-backup.timer\" DESTINATION /usr/lib/systemd/system)
+        \"${CMAKE_CURRENT_LIST_DIR}/jotchain-backup.timer\" \"${CMAKE_CURRENT_LIST_DIR}/jotchain-caddy.service\"
+        DESTINATION /usr/lib/systemd/system)
 endif()")

@@ -74,6 +74,7 @@ jot_module(notary             USES base jose text ledger chain api wallet log cl
 jot_module(cli                USES base wire text store client LINKS PkgConfig::toml)
 jot_module(launch             USES base wire text ledger chain api store wallet log http mail oidc client node backup setup
                               notary cli installation LINKS Threads::Threads)
+jot_module(hosting            USES base text store wallet installation http client setup cli launch)
 jot_module(devnet             USES base jose text templates contract ledger chain lang workbench store wallet log http
                               client tables setup cli launch installation)
 
@@ -121,6 +122,10 @@ set_source_files_properties(cli/command_line.cpp cli/config_file.cpp PROPERTIES 
 set_source_files_properties(cli/man_page.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${PROJECT_SOURCE_DIR}/packaging"
     COMPILE_DEFINITIONS JOT_VERSION="${PROJECT_VERSION}"
     OBJECT_DEPENDS ${PROJECT_SOURCE_DIR}/packaging/jotchain.1.in SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
+# And the units and the Caddyfile, which `jotchain setup --domain` installs.
+file(GLOB service_files CONFIGURE_DEPENDS ../packaging/*.service ../packaging/*.timer ../packaging/Caddyfile)
+set_source_files_properties(hosting/service_files.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${PROJECT_SOURCE_DIR}/packaging"
+    OBJECT_DEPENDS "${service_files}" SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
 if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=")
     # Boost frees the frames of its coroutines with the operator delete that belongs to their new.  With
     # a sanitizer's calls between them, g++ 12 no longer sees the pair.

@@ -45,6 +45,24 @@ std::string send_raw(int port, const std::string& bytes) {
     return answer;
 }
 
+TEST(HttpServer, takes_the_address_of_a_client_from_a_proxy_only_if_told_so) {
+    const auto find_client = [](bool is_behind_proxy, const std::string& headers) {
+        const HttpServer server{{.is_behind_proxy = is_behind_proxy},
+                                [](const api::Request& request, const Respond& respond) {
+                                    respond(api::Response{200, "text/plain", request.client, {}});
+                                }};
+        const auto answer = send_raw(server.port(), "GET / HTTP/1.0\r\n" + headers + "\r\n");
+        return answer.substr(answer.rfind('\n') + 1);
+    };
+    const std::string header = "X-Forwarded-For: ";
+    EXPECT_EQ(find_client(false, header + "192.0.2.1\r\n"), "127.0.0.1");
+    EXPECT_EQ(find_client(true, ""), "127.0.0.1");
+    EXPECT_EQ(find_client(true, header + "192.0.2.1, unknown\r\n"), "127.0.0.1");
+    EXPECT_EQ(find_client(true, header + "192.0.2.1, ::ffff:192.0.2.2\r\n"), "192.0.2.2");
+    EXPECT_EQ(find_client(true, header + "192.0.2.1\r\n" + header + "2001:DB8::1\r\n"),
+              "2001:db8::1");
+}
+
 /// A server whose handler returns what it received.
 struct TestServer {
     std::thread later;

@@ -28,18 +28,21 @@ struct Child {
     int output = -1;  // pipe with its stdout and stderr
 };
 
-Child spawn(const std::vector<std::string>& arguments, bool ends_with_parent) {
+/// An empty `program` means this one.
+Child spawn(const std::vector<std::string>& arguments, bool ends_with_parent,
+            const std::string& program = {}) {
     int ends[2];
     if (::pipe2(ends, O_CLOEXEC) != 0)
         throw std::system_error{errno, std::generic_category(), "pipe"};
     std::vector<char*> argv;
-    std::string self = "jotchain";
+    std::string self = program.empty() ? "jotchain" : program;
     argv.push_back(self.data());
     for (const auto& argument : arguments) argv.push_back(const_cast<char*>(argument.c_str()));
     argv.push_back(nullptr);
     // /proc/self/exe also works after root has become a user who cannot reach the program's path.
-    const std::string program =
+    const std::string own =
         installation::archive_folder() ? installation::own_program().string() : "/proc/self/exe";
+    const auto& path = program.empty() ? own : program;
     const pid_t parent = ::getpid();
     const pid_t pid = ::fork();
     if (pid < 0) throw std::system_error{errno, std::generic_category(), "fork"};
@@ -49,7 +52,7 @@ Child spawn(const std::vector<std::string>& arguments, bool ends_with_parent) {
         ::dup2(ends[1], STDOUT_FILENO);
         ::dup2(ends[1], STDERR_FILENO);
         ::setpgid(0, 0);  // Control-C reaches only this process, which then stops its children
-        ::execv(program.c_str(), argv.data());
+        ::execvp(path.c_str(), argv.data());
         ::_exit(3);
     }
     ::close(ends[1]);
@@ -165,8 +168,9 @@ std::string Process::describe_end() const {
 
 int Process::pid() const { return impl_->child.pid; }
 
-std::vector<std::string> run(const std::vector<std::string>& arguments) {
-    const Child child = spawn(arguments, true);
+std::vector<std::string> run(const std::vector<std::string>& arguments,
+                             const std::string& program) {
+    const Child child = spawn(arguments, true, program);
     std::string text;
     char piece[4096];
     for (;;) {
@@ -185,7 +189,8 @@ std::vector<std::string> run(const std::vector<std::string>& arguments) {
         text.erase(0, end + 1);
     }
     if (!WIFEXITED(status) || WEXITSTATUS(status) != 0)
-        throw std::runtime_error{lines.empty() ? "jotchain " + arguments.front() + " failed"
+        throw std::runtime_error{lines.empty() ? (program.empty() ? "jotchain" : program) + ' ' +
+                                                     arguments.front() + " failed"
                                                : lines.back()};
     return lines;
 }

@@ -48,7 +48,8 @@ class Process {
 };
 
 /// Runs this program with other arguments until it ends, and returns the lines of its output.
-/// Throws std::runtime_error with the last line if it fails.
-std::vector<std::string> run(const std::vector<std::string>& arguments);
+/// Throws std::runtime_error with the last line if it fails.  `program` names another one in PATH.
+std::vector<std::string> run(const std::vector<std::string>& arguments,
+                             const std::string& program = {});
 
 }  // namespace launch

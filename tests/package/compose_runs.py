@@ -23,6 +23,14 @@ variables = {"PATH": os.environ["PATH"], "POSTGRES_PASSWORD": PASSWORD}
 assert "Set a passphrase" in subprocess.run(compose, env=variables, capture_output=True, text=True, check=False).stderr
 services = yaml.safe_load(run(*compose, env=variables | {"JOTCHAIN_PASSPHRASE": "a passphrase for tests"}))["services"]
 
+# Debian's Caddy reads the Caddyfile with the variables of its service.  setup_server.py runs the same file.
+with_https = yaml.safe_load(run(*compose[:-1], "--file", HERE / "compose.https.yaml", "config", env=variables | {
+    "JOTCHAIN_PASSPHRASE": "a passphrase for tests", "JOTCHAIN_DOMAIN": "ledger.example.org"}))["services"]
+assert with_https["one"]["environment"]["JOTCHAIN_API_ORIGIN"] == "https://ledger.example.org"
+adapted = run("caddy", "adapt", "--config", HERE.parent / "Caddyfile",
+              env=variables | with_https["caddy"]["environment"])
+assert all(text in adapted for text in ('"host":["ledger.example.org"]', '"dial":"127.0.0.1:8001"', '"module":"acme"'))
+
 
 def mounts_of(service):
     """Version 1 of Compose prints SOURCE:TARGET:MODE, and later ones print objects."""

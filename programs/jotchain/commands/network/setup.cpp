@@ -1,24 +1,49 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/commands/network/setup.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <string_view>
+#include <system_error>
 #include <utility>
 
 #include "cli/command_line.hpp"
+#include "hosting/pending_setup.hpp"
 #include "launch/redirect_file.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/network/background.hpp"
 #include "programs/jotchain/commands/network/network_options.hpp"
+#include "programs/jotchain/commands/network/run_node.hpp"
+#include "programs/jotchain/commands/network/setup_domain.hpp"
 #include "programs/jotchain/commands/network/setup_page.hpp"
+#include "setup/invitation.hpp"
 
 namespace programs {
 
 namespace {
 
-void set_up_network(SetupOptions options) {
+struct SetupCommandOptions {
+    SetupOptions page;
+    DomainOptions server;
+};
+
+/// An empty variable in a script must not start a node in the foreground.
+bool is_given(const cli::Command& command, std::string_view name) {
+    const auto& options = command.option_infos();
+    return !command.given_values(*std::ranges::find(options, name, &cli::OptionInfo::name)).empty();
+}
+
+/// Reports a mistake before the page opens, and compiles the template.
+void check_setup_options(SetupOptions& options) {
     check_node_options(options.node);
+    if (!options.invitation.empty()) static_cast<void>(setup::parse_invitation(options.invitation));
     if (!options.template_name.empty())
         options.network.contracts =
             setup::NetworkTemplate{options.template_name, options.network.protocol_version};
-    static_cast<void>(
-        setup::params_of(options.network));  // reports a mistake before the page opens
+    static_cast<void>(setup::params_of(options.network));
+}
+
+void set_up_network(SetupOptions options) {
     const auto& common = options.node.common;
     const auto show_office = [&] {
         const auto link = find_sign_in_link(options.node);
@@ -36,6 +61,24 @@ void set_up_network(SetupOptions options) {
 
 }  // namespace
 
+void finish_setup_and_run(launch::NodeOptions options) {
+    const auto home = options.common.home;
+    std::error_code ignored;  // the node reports a directory that it cannot use
+    if (std::filesystem::remove(home + '/' + hosting::kOnlyMemberFile, ignored))
+        options.node.only_member = true;
+    hosting::remove_finished_setup(home);
+    auto pending = hosting::read_pending_setup(home);
+    if (!pending || options.detach) return run_node(std::move(options), nullptr);
+    SetupOptions page;
+    page.node = std::move(options);
+    page.network = std::move(pending->network);
+    page.template_name = pending->template_name;
+    page.invitation = pending->invitation;
+    page.public_link = pending->link;
+    check_setup_options(page);
+    create_and_run(std::move(page), [&home] { hosting::remove_finished_setup(home); });
+}
+
 void add_setup(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "setup",
@@ -45,17 +88,30 @@ void add_setup(cli::CommandLine& line) {
                     "members can read it, and make your wallet. "
                     "You become the only admin. The node gets a wallet of its own, which mines "
                     "and votes. The command then continues as `jotchain node --mine`, and takes "
-                    "the same options.",
+                    "the same options. With --domain, it shows and performs the steps that make "
+                    "this machine a server, prints the link to the page, and returns. You can "
+                    "repeat it after a failure, and to repair or upgrade the server.",
          .example = "jotchain setup --api-port 8001 --detach"});
-    auto& options = command.make_options<SetupOptions>();
+    auto& all = command.make_options<SetupCommandOptions>();
+    auto& options = all.page;
+    add_domain_options(command, all.server);
+    const auto join = command.add_text(
+        "--join LINK", options.invitation,
+        "join a network as a further organisation, with the link of its invitation");
     command.add_flag("--no-open", options.no_open, "only print the link to the page");
-    command.add_text("--template NAME|FILE", options.template_name,
-                     "contracts with which the network begins: " + setup::list_template_names() +
-                         ", or a source file (default: the page asks)");
+    command
+        .add_text("--template NAME|FILE", options.template_name,
+                  "contracts with which the network begins: " + setup::list_template_names() +
+                      ", or a source file (default: the page asks)")
+        .excludes(join);
     add_network_options(command, options.network);
     add_sheet_options(command, options.sheet);
     launch::add_node_options(command, options.node);
-    command.set_action([&options] { set_up_network(options); });
+    command.set_action([&command, &all] {
+        check_setup_options(all.page);
+        if (is_given(command, "--domain")) return set_up_server(command, all.server, all.page);
+        set_up_network(all.page);
+    });
 }
 
 }  // namespace programs

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "hosting/steps.hpp"
+
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <chrono>
+#include <cstddef>
+#include <filesystem>
+#include <stdexcept>
+#include <system_error>
+#include <thread>
+
+#include "cli/config_file.hpp"
+#include "hosting/service_files.hpp"
+#include "hosting/systemd.hpp"
+#include "http/local_proxy.hpp"
+#include "store/config_location.hpp"
+#include "store/data_dir.hpp"
+#include "wallet/file.hpp"
+
+namespace hosting {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+/// The user of the service must read the copy, whatever the umask was when it was unpacked.
+void copy_readable(const fs::path& from, const fs::path& to) {
+    fs::create_directories(to.parent_path());
+    fs::copy_file(from, to);
+    const bool is_program = (fs::status(from).permissions() & fs::perms::owner_exec) != fs::perms{};
+    fs::permissions(to, static_cast<fs::perms>(is_program ? 0755 : 0644));
+}
+
+/// Returns Caddy's last reason for having no certificate, as a paragraph, or an empty text.
+std::string quote_caddy_error() {
+    constexpr std::size_t kBytesMax = 800;
+    std::string found;
+    for (const auto& line : read_journal(kProxyUnit, 40))
+        if (line.contains("could not get certificate")) found = line;
+    return found.empty() ? "" : "\nCaddy has logged: " + found.substr(0, kBytesMax);
+}
+
+}  // namespace
+
+void copy_program(const std::string& source) {
+    const fs::path folder{kProgramFolder};
+    const auto fresh = fs::path{folder}.replace_filename(".jotchain.new");
+    const auto old = fs::path{folder}.replace_filename(".jotchain.old");
+    fs::remove_all(fresh);
+    fs::remove_all(old);
+    if (!fs::is_directory(source))
+        copy_readable(source, fresh / "bin/jotchain");
+    else
+        for (const auto& entry : fs::recursive_directory_iterator{source})
+            if (entry.is_regular_file())
+                copy_readable(entry, fresh / entry.path().lexically_relative(source));
+    store::write_file(fresh / fs::path{kCopyMark}.filename(), "", 0644);
+    if (::syncfs(wallet::File{fresh, O_RDONLY}.descriptor()) != 0) store::throw_errno(fresh);
+    // A node that runs keeps the files that it has mapped.
+    if (fs::exists(folder)) fs::rename(folder, old);
+    fs::rename(fresh, folder);
+    store::sync_directory(folder.parent_path());
+    fs::remove_all(old);
+    std::error_code has_another_program;
+    fs::create_symlink(folder / "bin/jotchain", "/usr/local/bin/jotchain", has_another_program);
+}
+
+void write_system_file(const std::string& path, const std::string& text) {
+    fs::create_directories(fs::path{path}.parent_path());
+    struct stat old{};
+    const bool exists = ::stat(path.c_str(), &old) == 0;
+    store::write_file(path, text, exists ? old.st_mode & 0666U : 0644U);
+    if (exists && ::lchown(path.c_str(), old.st_uid, old.st_gid) != 0) store::throw_errno(path);
+}
+
+void install_restored_settings(const std::string& text) {
+    const std::string path = store::kServiceConfigFile;
+    const auto present = store::read_file(path, kSystemFileBytesMax);
+    if (text.empty() || (present && !cli::read_config_file(path).empty())) return;
+    const auto comments = present.value_or("");
+    write_system_file(path, text.starts_with(comments) ? text : comments + '\n' + text);
+}
+
+void wait_for_certificate(const std::string& domain, const Plan& plan, int seconds) {
+    using Clock = std::chrono::steady_clock;
+    const auto end = Clock::now() + std::chrono::seconds{seconds};
+    while (!http::has_local_certificate(domain)) {
+        if (Clock::now() >= end)
+            throw std::runtime_error{
+                "Caddy has no certificate for " + domain + " after " + std::to_string(seconds) +
+                " s. Check that:\n- the DNS has this name, and each of its A and AAAA records "
+                "leads to this machine;\n- the authority can reach the ports 80 and 443 through "
+                "all firewalls;\n- this machine can reach " +
+                plan.authority + ".\n`journalctl -u " + kProxyUnit + "` has the details." +
+                quote_caddy_error()};
+        std::this_thread::sleep_for(std::chrono::milliseconds{250});
+    }
+}
+
+}  // namespace hosting
