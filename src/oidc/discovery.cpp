@@ -10,6 +10,7 @@
 #include "base/hash.hpp"
 #include "base/loose_json.hpp"
 #include "base/percent.hpp"
+#include "oidc/id_token.hpp"
 #include "oidc/provider_text.hpp"
 
 namespace oidc {
@@ -104,7 +105,7 @@ std::string write_login_url(const Metadata& metadata, const Settings& settings,
     if (auto prompt = choose_prompt(metadata.vendor, is_fresh, scope.contains("offline_access"));
         !prompt.empty())
         query.emplace_back("prompt", std::move(prompt));
-    if (is_fresh) query.emplace_back("max_age", "0");
+    if (is_fresh) query.emplace_back("max_age", std::to_string(kFreshSeconds));
     if (metadata.vendor == Vendor::google) {
         query.emplace_back("access_type", "offline");
         if (is_fresh)

@@ -51,9 +51,10 @@ TEST(Discovery, each_vendor_gets_the_parameters_that_give_a_refresh_token) {
               "n.example%2F&scope=openid%20profile%20groups%20offline_access&state=s&nonce=n&code_"
               "challenge=E9Melhoa2OwvFrEMTJguCHaoeK1t8URWbuGJSstw-cM&code_challenge_method=S256&"
               "prompt=consent");
-    EXPECT_THAT(write("https://login.example.org", 1), EndsWith("=login%20consent&max_age=0"));
+    EXPECT_THAT(write("https://login.example.org", 1), EndsWith("=login%20consent&max_age=30"));
     EXPECT_THAT(write("https://login.microsoftonline.com/t/v2.0"), EndsWith("=S256"));
-    EXPECT_THAT(write("https://login.microsoftonline.com/t/v2.0", 1), EndsWith("=login&max_age=0"));
+    EXPECT_THAT(write("https://login.microsoftonline.com/t/v2.0", 1),
+                EndsWith("=login&max_age=30"));
     EXPECT_THAT(write("https://accounts.google.com"), EndsWith("=consent&access_type=offline"));
     EXPECT_THAT(write("https://accounts.google.com", 1),
                 AllOf(HasSubstr("prompt=select_account"), HasSubstr("auth_time")));

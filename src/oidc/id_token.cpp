@@ -60,13 +60,12 @@ Result<void> check_times(const base::Json& claims, std::int64_t now) {
 
 /// The person can remove `max_age` from the address, so only `auth_time` proves a new login.
 Result<void> check_fresh(const base::Json& claims, std::int64_t since) {
-    constexpr std::int64_t kReturnSeconds = 30;  // from the login to the token
     const auto login = read_time(claims, "auth_time");
-    if (!login)
+    if (login.value_or(0) == 0)
         return refuse_token("has no auth_time, so it cannot prove a new login. The operator can "
                             "add this claim at the provider, or you can use a key of your own.");
     // `iat` is for a provider whose clock is behind.
-    if (*login < std::min(since, *read_time(claims, "iat")) - kReturnSeconds)
+    if (*login < std::min(since, *read_time(claims, "iat")) - kFreshSeconds)
         return refuse_token("shows no new login. Log out at the provider, and try again.");
     return {};
 }

@@ -17,6 +17,9 @@ inline constexpr std::size_t kIdTokenBytesMax = std::size_t{64} * 1024;
 /// By how much the clocks of the node and the provider may differ.
 inline constexpr std::int64_t kClockSlackSeconds = 120;
 
+/// A fresh login can be this old.  It is also `max_age`, for which Glewlwyd refuses 0.
+inline constexpr std::int64_t kFreshSeconds = 30;
+
 /// Neither its signature nor its claims are checked yet.
 struct IdToken {
     Signature signature;

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "oidc/provider.hpp"
 
-#include <fmt/core.h>
-
+#include <optional>
 #include <utility>
 
 #include "base/loose_json.hpp"
@@ -23,9 +22,8 @@ struct Grant {
     std::string nonce;
     std::string id = {};  // empty during the login
     std::string name = {};
-    /// The used claims of the last ID token, and its time.  A refresh need not bring a new one.
+    /// The used claims of the last ID token.  A refresh need not bring a new one.
     base::Json claims = {};
-    std::int64_t time = 0;
 
     /// Takes the provider's new token, if there is one.
     void update(const base::Json& tokens) {
@@ -41,7 +39,6 @@ struct Grant {
                                                     {"iss", issuer},
                                                     {"name", name},
                                                     {"nonce", nonce},
-                                                    {"time", time},
                                                     {"token", token}}));
     }
 
@@ -49,12 +46,9 @@ struct Grant {
     static std::optional<Grant> read(const std::string& text, const std::string& issuer) {
         const auto json = parse_provider_json(text);
         if (!json || text_or_empty(*json, "iss") != issuer) return std::nullopt;
-        Grant grant{text_or_empty(*json, "token"),
-                    text_or_empty(*json, "nonce"),
-                    text_or_empty(*json, "id"),
-                    text_or_empty(*json, "name"),
-                    base::loose::member_or_null(*json, "claims"),
-                    base::loose::number_or(*json, "time", 0)};
+        Grant grant{text_or_empty(*json, "token"), text_or_empty(*json, "nonce"),
+                    text_or_empty(*json, "id"), text_or_empty(*json, "name"),
+                    base::loose::member_or_null(*json, "claims")};
         if (grant.id.empty() || grant.claims.members() == nullptr) return std::nullopt;
         return grant;
     }
@@ -105,12 +99,11 @@ class TokenReader {
             (uses_old_claims || lacks_claims(claims_, settings_)))
             if (const auto added = add_userinfo(text_or_empty(tokens, "access_token")); !added)
                 return std::unexpected{added.error()};
-        if (uses_old_claims && has_groups(grant_.claims, settings_) &&
-            expected.now - grant_.time > settings_.hours * 3'600)
+        // The account may have left its last group, or only an ID token may have the groups.
+        if (uses_old_claims && has_groups(grant_.claims, settings_))
             return fail(Failure::Kind::ended,
-                        fmt::format("The provider has not stated the account's groups for {} "
-                                    "hours. Sign in again.",
-                                    settings_.hours));
+                        "The provider no longer states the account's groups. Sign in again. If "
+                        "this recurs, the operator should let it put them into UserInfo.");
         auto account = read_account(claims_, settings_, grant_.name);
         if (account && is_refresh_ && account->id != grant_.id)
             return fail(Failure::Kind::ended, "The account's id has changed. Sign in again.");
@@ -127,7 +120,6 @@ class TokenReader {
         if (auto valid = check_id_claims(token->claims, settings_, expected); !valid) return valid;
         claims_ = std::move(token->claims);
         grant_.claims = keep_used_claims(claims_, settings_);
-        grant_.time = expected.now;
         return {};
     }
 

@@ -120,22 +120,20 @@ TEST_F(ProviderTest, a_failed_refresh_does_not_lose_the_new_token) {
     EXPECT_THAT(requests("/token").back().body, testing::HasSubstr("refresh_token=second"));
 }
 
-TEST_F(ProviderTest, groups_that_no_refresh_repeats_last_only_for_some_hours) {
+TEST_F(ProviderTest, a_session_ends_if_a_refresh_does_not_repeat_the_groups) {
     const auto token = log_in().value().refresh_token;
     issue("", "");
-    const auto later = provider.refresh(token, kNow + 36'000).value();
-    EXPECT_THAT(later.roles, ElementsAre("clerk", "reader"));
-    EXPECT_THAT(provider.refresh(later.refresh_token, kNow + 36'001), FailsWith(ended, "10 hours"));
+    EXPECT_THAT(provider.refresh(token, kNow), FailsWith(ended, "no longer states"));
 }
 
 TEST_F(ProviderTest, groups_that_leave_userinfo_are_gone) {
     const auto token = log_in().value().refresh_token;
     issue("", "");
     answer("/me", base::Json::object({{"sub", "17"}, {"groups", "audit"}}));
-    const auto later = provider.refresh(token, kNow + 100'000).value();
+    const auto later = provider.refresh(token, kNow).value();
     EXPECT_THAT(later.roles, ElementsAre("reader"));
     answer("/me", base::Json::object({{"sub", "17"}}));
-    const auto last = provider.refresh(later.refresh_token, kNow + 100'000);
+    const auto last = provider.refresh(later.refresh_token, kNow);
     ASSERT_THAT(last, FailsWith(no_role, "no group"));
     EXPECT_EQ(last.error().account->id, "17");
     answer("/me", {}, 401);

@@ -1,5 +1,5 @@
 """`sign-on test` against npm's oidc-provider: the habits of Entra, Google, Keycloak and Dex, which a script imitates,
-and forged tokens.  The node uses the same code, and sign_on_refusals.py shows what only a node can."""
+and forged tokens.  The node uses the same code, and sign_on_tokens.py shows what only a node can."""
 import json
 import os
 import time

@@ -11,7 +11,7 @@ import urllib.request
 from typing import Any
 
 from harness import FOLDER, TESTS, wait_for
-from oidc_provider import CLIENT_ID, CLIENT_SECRET, StayAtProvider, read_query
+from oidc_provider import CLIENT_ID, CLIENT_SECRET, AnyProvider, StayAtProvider, read_query
 
 ROOT = FOLDER / "glewlwyd"
 PASSWORD = "password"  # also that of the admin in Debian's new database
@@ -68,8 +68,8 @@ class Session:
             raise AssertionError((path, error.code, error.read())) from None
 
 
-class Glewlwyd:
-    def __init__(self, return_url: str) -> None:
+class Glewlwyd(AnyProvider):
+    def __init__(self) -> None:
         with socket.socket() as probe:
             probe.bind(("127.0.0.1", 0))
             port = probe.getsockname()[1]
@@ -86,6 +86,8 @@ class Glewlwyd:
         assert process.poll() is None
         self.admin = Session(self.url, "admin")
         self.add_protocol()
+
+    def add_client(self, return_url: str) -> None:
         self.admin.send("POST", "client/", {
             "client_id": CLIENT_ID, "password": CLIENT_SECRET, "confidential": True, "enabled": True, "scope": [],
             "redirect_uri": [return_url], "authorization_type": ["code", "refresh_token"],
@@ -101,20 +103,17 @@ class Glewlwyd:
             "pkce-allowed": True, "pkce-required": True, "oauth-as-iss-id": True, "name-claim": "mandatory",
             "allowed-scope": ["openid"], "claims": [{"name": "groups", "user-property": "groups", "mandatory": True}]}})
 
-    def account(self, login: str, **members: Any) -> None:
+    def account(self, login: str, **claims: Any) -> None:
         is_new = login not in self.accounts
         usual = {"username": login, "name": login.title(), "enabled": True, "scope": ["openid", "g_profile"]}
-        self.accounts[login] = self.accounts.get(login, usual) | members
+        self.accounts[login] = self.accounts.get(login, usual) | claims
         if is_new:
             self.admin.send("POST", "user/", self.accounts[login] | {"password": PASSWORD})
         else:
             self.admin.send("PUT", f"user/{login}", self.accounts[login])
 
-    def options(self) -> list[str]:
-        return ["--sign-on-issuer", self.issuer, "--sign-on-client-id", CLIENT_ID]
-
     def visit(self, url: str, login: str) -> str:
-        """Does what Glewlwyd's login page does, and returns the address to which it sends the browser back."""
+        """Does what Glewlwyd's login page does."""
         session = Session(self.url, login)
         session.send("PUT", f"auth/grant/{CLIENT_ID}", {"scope": read_query(url)["scope"]})
         try:

@@ -2,6 +2,7 @@
 
 In a browser, its login page has the field `input[name=account]` and one button.
 """
+import abc
 import atexit
 import contextlib
 import copy
@@ -66,7 +67,31 @@ def run_sign_on_test(node: Node, visit: Callable[[str], str], *options: object) 
     return result | {"status": process.returncode, "errors": errors}
 
 
-class OidcProvider:
+class AnyProvider(abc.ABC):
+    issuer: str
+
+    @abc.abstractmethod
+    def account(self, login: str, **claims: Any) -> None: ...
+
+    @abc.abstractmethod
+    def visit(self, url: str, login: str) -> str:
+        """Logs in as a new browser would, and returns the address to which the provider sends it back."""
+
+    def options(self, *roles: str) -> list[str]:
+        """Returns the options of a node.  Each of `roles` is GROUP=ROLE,ROLE."""
+        return ["--sign-on-issuer", self.issuer, "--sign-on-client-id", CLIENT_ID, "--sign-on-label", "Example Login",
+                *(word for role in roles for word in ("--sign-on-role", role))]
+
+    def store_secret(self, node: Node, secret: str = CLIENT_SECRET) -> None:
+        subprocess.run([JOTCHAIN, "sign-on", "secret", "--home", node.home], input=secret + "\n", env=node.env,
+                       text=True, check=True, stdout=subprocess.DEVNULL, timeout=60)
+
+    def log_in(self, url: str, login: str) -> dict[str, str]:
+        """Returns the parameters of that address: code, state and iss, or error."""
+        return read_query(self.visit(url, login))
+
+
+class OidcProvider(AnyProvider):
     def __init__(self, **script: Any) -> None:
         npm.install()
         with open(FOLDER / "oidc_provider.log", "a") as log:
@@ -106,17 +131,7 @@ class OidcProvider:
         self.accounts[login] = self.accounts.get(login, usual) | claims
         self.set()
 
-    def options(self, *roles: str) -> list[str]:
-        """Returns the options of a node.  Each of `roles` is GROUP=ROLE,ROLE."""
-        return ["--sign-on-issuer", self.issuer, "--sign-on-client-id", CLIENT_ID, "--sign-on-label", "Example Login",
-                *(word for role in roles for word in ("--sign-on-role", role))]
-
-    def store_secret(self, node: Node, secret: str = CLIENT_SECRET) -> None:
-        subprocess.run([JOTCHAIN, "sign-on", "secret", "--home", node.home], input=secret + "\n", env=node.env,
-                       text=True, check=True, stdout=subprocess.DEVNULL, timeout=60)
-
     def visit(self, url: str, login: str) -> str:
-        """Logs in as a new browser would, and returns the address to which the provider sends it back."""
         browser = urllib.request.build_opener(urllib.request.HTTPCookieProcessor, StayAtProvider)
         try:
             with browser.open(url, timeout=60) as form:
@@ -125,7 +140,3 @@ class OidcProvider:
             assert "Location" in answer.headers, answer.read()
             return answer.headers["Location"]
         raise AssertionError("The provider has not sent the browser back.")
-
-    def log_in(self, url: str, login: str) -> dict[str, str]:
-        """Returns the parameters of that address: code, state and iss, or error."""
-        return read_query(self.visit(url, login))

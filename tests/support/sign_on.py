@@ -9,7 +9,7 @@ from harness import ENV, FOLDER, Node, fetch, preloading, wait_for
 from jotchain.disclosures import join_sd_jwt
 from jotchain.transactions import seal_actions
 from laboratories import sign_in
-from oidc_provider import OidcProvider
+from oidc_provider import AnyProvider, OidcProvider
 from samples import READS, start_samples
 from signin import call
 
@@ -33,9 +33,9 @@ class Office:
     """The register of samples.py.  Anna is its manager, and the provider has the groups clerks and reviewers.
     `options` are for the node, and `settings` for its network."""
 
-    def __init__(self, *options: str, **settings: Any) -> None:
+    def __init__(self, *options: str, provider: AnyProvider | None = None, **settings: Any) -> None:
         ENV.update(preloading("skip_time"), SKIPPED_SECONDS=str(SKIPPED))
-        self.provider = OidcProvider()
+        self.provider: Any = provider or OidcProvider()
         self.options = [*self.provider.options(f"clerks=clerk,{READS}", f"reviewers=reviewer,{READS}"), *options]
         self.node = start_samples(*self.options, **settings)
         self.provider.store_secret(self.node)
