@@ -18,6 +18,7 @@ import {linkToList, linkToRecord} from "../state/router";
 import {t} from "../texts";
 import {labelOf} from "../texts/format";
 import {Note} from "../ui/basics";
+import {OwnKeyNote} from "../widgets/held_keys";
 import {Sheet, showDialog} from "../widgets/sheet";
 import {Draft} from "./draft";
 import {Fields, type FieldsOptions} from "./fields";
@@ -165,6 +166,7 @@ function FormerReaders({draft}: {draft: Draft}): VNode {
 }
 
 export const CallFields = ({call, ...options}: FieldsOptions & {call: Call}): VNode => <>
+  <OwnKeyNote action={call.called.name}/>
   <Fields draft={call.draft} {...options}/>
   <ReasonField reason={call.reason}/>
   {call.needsReaders &&

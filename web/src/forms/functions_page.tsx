@@ -14,7 +14,7 @@ import {formatList, labelOf} from "../texts/format";
 import {compareTexts, fold} from "../texts/unicode";
 import {Button, Empty, Facts, Heading, Icon, NotFound, Note} from "../ui/basics";
 import {SearchField, Table} from "../ui/table";
-import {needsOwnKey} from "../widgets/held_keys";
+import {lacksOwnKey, needsOwnKey} from "../widgets/held_keys";
 import {Badge, askManager, listAdmins} from "../widgets/values";
 import {Call, CallFields} from "./call";
 
@@ -22,7 +22,6 @@ const listRoles = ({roles}: LedgerFunction) =>
   formatList(roles.map(labelOf), "disjunction") || t.forms.everyMember;
 const describeCallers = (called: LedgerFunction) =>
   needsOwnKey(called.name) ? t.held.withOwnKey(listRoles(called)) : listRoles(called);
-const lacksOwnKey = (name: string) => !!me.value?.held && needsOwnKey(name);
 const describe = ({description, collections}: LedgerFunction) => description ??
   (collections.length ? `${t.forms.uses}: ${collections.map(labelOf).join(", ")}` : "");
 

@@ -13,6 +13,7 @@ import {t} from "../texts";
 import "../texts/en_organisations";
 import {formatList, showDirections} from "../texts/format";
 import {Note} from "../ui/basics";
+import {lacksOwnKey} from "../widgets/held_keys";
 import type {Draft} from "./draft";
 
 type CallProps = {called: LedgerFunction};
@@ -32,7 +33,8 @@ function findNodeObstacle({params}: LedgerFunction, further: string[]): string {
 
 /** Returns why the page must not send the call, or "". */
 export const findObstacle = (called: LedgerFunction, further: string[] = []): string =>
-  isAccepted(called) ? findNodeObstacle(called, further) : t.readers.notAccepted;
+  lacksOwnKey(called.name) ? t.held.needsOwnKey
+    : isAccepted(called) ? findNodeObstacle(called, further) : t.readers.notAccepted;
 
 /** A majority of the admins can register a version under which new values have more readers. */
 function ChangeNote({called}: CallProps) {

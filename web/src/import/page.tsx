@@ -11,6 +11,7 @@ import {t} from "../texts";
 import "../texts/en_pages";
 import {formatNumber, labelOf} from "../texts/format";
 import {Button, Copyable, Empty, Heading, Note, NotFound} from "../ui/basics";
+import {OwnKeyNote, lacksOwnKey} from "../widgets/held_keys";
 import {askManager, listAdmins} from "../widgets/values";
 import {CheckStep} from "./check_step";
 import {ColumnsStep} from "./columns_step";
@@ -62,6 +63,7 @@ function Obstacle({target}: {target?: LedgerFunction}) {
   if (!mayCall(target.name)) return <Note kind="lock" title={t.import.notAllowed}>
     {askManager() ?? t.import.needsRole(target.roles.map(labelOf).join(", "), listAdmins())}
   </Note>;
+  if (lacksOwnKey(target.name)) return <OwnKeyNote action={target.name}/>;
   return <section>
     <Note kind="lock" title={t.import.inTerminal}>{t.import.inTerminalAdvice}</Note>
     <Copyable text={`jotchain import FILE.csv --action ${target.name}`}/>
@@ -75,6 +77,7 @@ export function ImportPage({args: [name]}: PageProps) {
   const usual = [...suggested.map(([one]) => one), ...names].find(mayCall) ?? names[0];
   const target = findFunction(name || usual);
   if (name && !names.includes(name)) return <NotFound/>;
-  if (target && mayCall(target.name) && !isInTerminal()) return <Import first={target}/>;
+  if (target && mayCall(target.name) && !lacksOwnKey(target.name) && !isInTerminal())
+    return <Import first={target}/>;
   return <><Heading title={t.navigation.import}/><Obstacle target={target}/></>;
 }

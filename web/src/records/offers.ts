@@ -15,6 +15,7 @@ import {client} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_register";
 import {labelOf} from "../texts/format";
+import {lacksOwnKey} from "../widgets/held_keys";
 import {
   corrects, findKeyArgument, functionsUsing, keyArguments, listErasable, makeCallFor,
 } from "./actions";
@@ -82,6 +83,7 @@ export async function findRefusal(
   offer: Offer, record: StoredRecord, signal: AbortSignal,
 ): Promise<Refusal | undefined> {
   const {called, verb, argument} = offer;
+  if (lacksOwnKey(called.name)) return {code: "own_key"};
   const run = async (action: Action): Promise<Refusal | undefined> =>
     (await client.dryRun(completeForDryRun(called, action), {signal})).failure;
   const isDescribed = !!describeAction(called.name);

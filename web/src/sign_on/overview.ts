@@ -15,7 +15,7 @@ export type Overview = {
   problems: string[]; people: number; sessions: number; links: {name: string; wallet: string}[];
   waiting: Item[];
   /** The roles of the operator's table that the admins have not granted to the organisation. */
-  ungranted?: string[];
+  ungranted: string[];
 };
 
 export const readOverview = (signal: AbortSignal): Promise<Overview> =>

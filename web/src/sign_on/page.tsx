@@ -82,7 +82,7 @@ function WaitingItem({item}: ItemProps): VNode {
 }
 
 function Details({overview}: {overview: Overview}): VNode {
-  const {waiting, ungranted = [], organisation = ""} = overview;
+  const {waiting, ungranted, organisation = ""} = overview;
   const words = t.signOn.manage;
   const state = Object.entries(words.states).find(([name]) => name === overview.state)?.[1];
   const toGrants = <Button href={linkTo("organisations", organisation)}>{t.home.look}</Button>;

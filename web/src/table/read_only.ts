@@ -13,6 +13,7 @@ import {functions, me} from "../state/network";
 import {readRecord} from "../state/records";
 import {t} from "../texts";
 import "../texts/en_grid";
+import {lacksOwnKey} from "../widgets/held_keys";
 
 /** The cursor must rest in a row for this long before the node is asked about it. */
 const REST_SECONDS = 0.3;
@@ -34,6 +35,7 @@ export function explainColumn(collection: string, isNew: boolean, member?: Membe
   if (number && key.includes(name)) return words.number;
   const called = isNew ? findCreate(collection) : findUpdate(collection);
   if (!called) return explainMissingRight(collection);
+  if (lacksOwnKey(called.name)) return t.held.needsOwnKey;
   const draft = member && makeCellDraft(called, name, undefined);
   if (draft) return isSimple(draft) ? "" : words.needsForm;
   if (key.includes(name)) return words.key;

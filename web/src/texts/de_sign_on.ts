@@ -56,6 +56,7 @@ const texts: SignOnTexts = {
       no_organisation: NOT_READY,
       old_protocol: NOT_READY,
       no_wallet: NOT_READY,
+      files: NOT_READY,
     },
 
     interrupted: "Ihre Arbeit ist unterbrochen",
@@ -110,6 +111,7 @@ const texts: SignOnTexts = {
         no_organisation: "Single Sign-on braucht einen Knoten, der zu einer Organisation gehört.",
         old_protocol: "Single Sign-on braucht Version 3 des Protokolls.",
         no_wallet: "Dieser Knoten läuft ohne sein Wallet. Single Sign-on braucht es.",
+        files: "Dieser Knoten kann seine Dateien für Single Sign-on nicht lesen.",
       },
       ungranted: (roles) =>
         `Gruppen führen zu Rollen, die Ihre Organisation nicht vergeben darf: ${roles}.`,

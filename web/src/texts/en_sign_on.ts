@@ -56,6 +56,7 @@ const texts = {
       no_organisation: NOT_READY,
       old_protocol: NOT_READY,
       no_wallet: NOT_READY,
+      files: NOT_READY,
     },
 
     interrupted: "Your work is paused",
@@ -108,6 +109,7 @@ const texts = {
         no_organisation: "This node belongs to no organisation, which single sign-on needs.",
         old_protocol: "Single sign-on needs version 3 of the protocol.",
         no_wallet: "This node runs without its wallet, which single sign-on needs.",
+        files: "This node cannot read its files for single sign-on.",
       },
       ungranted: (roles: string): string =>
         `Groups lead to roles that your organisation may not give: ${roles}.`,

@@ -2,8 +2,10 @@
 // Marks the people for whom the node of their organisation signs.
 import type {VNode} from "preact";
 import {contracts, memberOf} from "../state/descriptions";
+import {me} from "../state/network";
 import {t} from "../texts";
 import "../texts/en_forms";
+import {Note} from "../ui/basics";
 
 const Mark = ({text}: {text: string}): VNode =>
   <> <span class="pill" title={t.held.hint}>{text}</span></>;
@@ -23,3 +25,9 @@ export const markSigner = (name: string, held?: boolean): string =>
 export const needsOwnKey = (action: string): boolean => contracts.value.some((contract) =>
   contract.retired === undefined && contract.functions.includes(action) &&
   ["description", "actions", action, "own_key"].reduce<unknown>(memberOf, contract) === true);
+
+export const lacksOwnKey = (action: string): boolean => !!me.value?.held && needsOwnKey(action);
+
+/** Explains, before the user fills in a form, that its action would be refused. */
+export const OwnKeyNote = ({action}: {action: string}): VNode | null =>
+  lacksOwnKey(action) ? <Note kind="lock" title={t.held.needsOwnKey}/> : null;
