@@ -31,6 +31,7 @@ export type NodeStatus = {
   finality: {final: {height: number}; in_progress: boolean; votes: number; voters: number};
   last_refusal?: {what: string; message: string; rule: string; name: string};
   peers: Peer[]; torrents: Torrent[]; private?: PrivateStatus;
+  listens_locally: boolean;
   organisation_copies?: "second_node" | "backup" | "once";
   backups?: {
     has_key: boolean; last?: number;
