@@ -1,4 +1,4 @@
-"""Home warns of an old backup.  An admin downloads one, which counts only if it is complete, and which the sheet opens."""
+"""Home warns of an old backup.  An admin downloads one, which counts only if it is complete.  The sheet opens it."""
 # Threat: backup-download
 import json
 
@@ -11,14 +11,16 @@ from signin import Wallet, call
 node = create_office("backed up", *IVO.registration(IVO.roles)).start("--alone", "--api-rate", 0)
 admin = Wallet("founder").log_in(node)
 assert call(node, "/v1/backup", admin, {})[0] == 409  # this wallet has no sheet yet
-node.cli("wallet", "passwd", "--new-passphrase-file", write_line("same", PASSPHRASE), "--recovery-sheet", FOLDER / "sheet")
+node.cli("wallet", "passwd", "--new-passphrase-file", write_line("same", PASSPHRASE),
+         "--recovery-sheet", FOLDER / "sheet")
 jotchain("backup", FOLDER / "copied", "--home", node.home, env=clock_ahead(-8 * 86_400))
 node.cli("backups", "confirm", FOLDER / "copied")
 wait_for("the old backup", lambda: node.status()["backups"].get("problem") == "old")
 assert not any("backup" in advice for advice in node.status()["advice"])
 
 assert call(node, "/v1/backup", Wallet("alice").log_in(node), {})[0] == 403
-status, file = fetch(node.api + "/v1/backup", b"{}", {"Authorization": f"Bearer {admin}", "Content-Type": "application/json"})
+status, file = fetch(node.api + "/v1/backup", b"{}",
+                     {"Authorization": f"Bearer {admin}", "Content-Type": "application/json"})
 assert status == 200 and call(node, "/v1/backup/receipt", admin, {"bytes": len(file), "end": "AAAA"})[0] == 409
 assert json.loads((node.home / "backup.last").read_text())["time"] == node.status()["backups"]["last"]
 

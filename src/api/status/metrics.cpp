@@ -92,12 +92,12 @@ Samples read_replication_height(Sources in) {
     return replication && replication->height ? sample(replication->height->value) : Samples{};
 }
 
-template <std::int64_t private_data::Snapshot::*member>
+template <std::int64_t private_data::Snapshot::* member>
 Samples read_private(Sources in) {
     return in.view.private_values ? sample((*in.view.private_values).*member) : Samples{};
 }
 
-template <std::int64_t AttachmentInfo::*member>
+template <std::int64_t AttachmentInfo::* member>
 Samples read_attachments(Sources in) {
     return sample(in.info.attachments.*member);
 }

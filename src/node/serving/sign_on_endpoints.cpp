@@ -35,22 +35,22 @@ SignOnEndpoints::SignOnEndpoints(const Options& options, EventQueue& queue, Logi
                                  const base::Latest<api::NodeInfo>& info,
                                  const logging::Logger& log)
     : log_{log},
-      service_{{.settings = options.sign_on,
-                .home = options.home,
-                .data_keys = options.data_keys,
-                .view = view,
-                .info = info,
-                .log = log,
-                .stop = stop_.get_token(),
-                .now = wall_clock,
-                .has_backup =
-                    [&options] { return backup::read_last_backup(options.home).has_value(); },
-                .submit = std::bind_front(submit_and_wait, std::ref(queue), stop_.get_token()),
-                .issue_token =
-                    [&logins, &view](const ledger::AccessClaims& claims) {
-                        return logins.issue_for_session(claims, view.get()->tip->height());
-                    },
-                .revoke_tokens = std::bind_front(&Logins::revoke, &logins)}},
+      service_{
+          {.settings = options.sign_on,
+           .home = options.home,
+           .data_keys = options.data_keys,
+           .view = view,
+           .info = info,
+           .log = log,
+           .stop = stop_.get_token(),
+           .now = wall_clock,
+           .has_backup = [&options] { return backup::read_last_backup(options.home).has_value(); },
+           .submit = std::bind_front(submit_and_wait, std::ref(queue), stop_.get_token()),
+           .issue_token =
+               [&logins, &view](const ledger::AccessClaims& claims) {
+                   return logins.issue_for_session(claims, view.get()->tip->height());
+               },
+           .revoke_tokens = std::bind_front(&Logins::revoke, &logins)}},
       strangers_{ApiWorker{options.api_rate}, ApiWorker{options.api_rate}},
       sessions_{ApiWorker{options.api_rate}, ApiWorker{options.api_rate},
                 ApiWorker{options.api_rate}, ApiWorker{options.api_rate}},

@@ -67,9 +67,9 @@ function NetworkSummary() {
   </section>;
 }
 
-function Survival() {
-  const {data} = useQuery([], () => import("./survival"));
-  return data ? <data.Survival/> : null;
+function Safety() {
+  const {data} = useQuery([], () => import("./safety"));
+  return data ? <data.Safety/> : null;
 }
 
 export function HomePage() {
@@ -88,7 +88,7 @@ export function HomePage() {
         {me.value && <Loaded query={sizes}>{(counts) =>
           <Attention key={!!template.value.useTasks} counts={counts}/>}
         </Loaded>}
-        {(hasRole("admin") || isManager(me.value?.organisation)) && <Survival/>}
+        {(hasRole("admin") || isManager(me.value?.organisation)) && <Safety/>}
         <Activity/>
       </div>
       <aside>

@@ -30,8 +30,8 @@ void run_backups(const BackupsRunOptions& options) {
                                 {"expired", static_cast<std::int64_t>(result->expired)},
                                 {"height", manifest.height.value}}));
     else
-        print("Took a backup up to block " + std::to_string(manifest.height.value) + " to " +
-              result->location + ". Expired: " + std::to_string(result->expired) + '.');
+        print("Took a backup to " + result->location +
+              ". Expired: " + std::to_string(result->expired) + '.');
     if (result->problem == api::BackupProblem::none) return;
     for (const auto& name : damaged) print_error("error: " + name + " is damaged or missing.");
     print_error("error: " + api::describe_backup_problem(result->problem));

@@ -81,6 +81,9 @@ RecoverySheet::RecoverySheet(const SheetOptions& options, const fs::path& key_fi
         place_ = place != nullptr
                      ? *place
                      : backup::read_place(key_file_.parent_path()).value_or(backup::Place{});
+    if (options_.none && has_place())
+        throw UsageError{"Only a recovery sheet opens the backups of this node. Leave out "
+                         "--no-recovery-sheet, or run `jotchain backups set --off` first."};
     if (options_.file.empty()) return;
     if (fs::exists(fs::symlink_status(options_.file)))
         throw UsageError{options_.file + " already exists. Choose a new file for the sheet."};
@@ -97,9 +100,6 @@ bool RecoverySheet::is_of_node() const {
 
 void RecoverySheet::add_replacements(const Passphrase& passphrase,
                                      std::vector<wallet::Replacement>& files) const {
-    if (options_.none && has_place())
-        throw UsageError{"Only a recovery sheet opens the backups of this node. Leave out "
-                         "--no-recovery-sheet, or run `jotchain backups set --off` first."};
     const auto path = recovery_path(key_file_);
     const wallet::Replacement file{
         path.filename(), fs::exists(path) ? wallet::read_key_file(path) : "",
