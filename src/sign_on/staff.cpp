@@ -289,6 +289,7 @@ void Staff::tidy_up() {
     if (now.decider.obstacle()) return;
     const auto time = node_.now();
     save(now.decider.tidy_accounts(time));
+    last_refusal_.set(nullptr);  // its person may never ask again
     for (const auto& [id, account] : *now.accounts)
         if (now.decider.revoke_if_unused(account, time)) schedule(id);
     next_tidying_ = {time.seconds + kIntervalSeconds};

@@ -83,7 +83,7 @@ class Staff {
     std::mutex accounts_mutex_;  // orders the changes of `accounts_`
     base::Latest<Accounts> accounts_;
     base::Latest<api::SignOnInfo> info_;
-    base::Latest<LedgerRefusal> last_refusal_;  // null after a change was accepted
+    base::Latest<LedgerRefusal> last_refusal_;  // of the last change, in the last hour
     std::mutex due_mutex_;
     std::set<base::WalletId> due_;  // that may need a change
     base::Time next_tidying_;       // only the thread uses this and `next_count_`

@@ -96,7 +96,8 @@ std::optional<std::string> AccessTokens::issue(const AccessClaims& claims, base:
                                   base::write_json(ledger::access_payload(claims)));
     if (entries_.contains(claims.id)) return token;
     make_space_for(claims);
-    if (entries_.size() >= kTotalMax) return std::nullopt;
+    const auto reserved = claims.grant.has_scope("sign") ? kReservedForWallets : 0;
+    if (entries_.size() + reserved >= kTotalMax) return std::nullopt;
     entries_.emplace(claims.id, Entry{claims, height});
     save();
     return token;

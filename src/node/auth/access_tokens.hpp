@@ -25,6 +25,8 @@ class AccessTokens {
   public:
     static constexpr std::size_t kPerWalletMax = 32;
     static constexpr std::size_t kTotalMax = 4'096;
+    /// Single sign-on cannot use these, so managers and admins can always log in.
+    static constexpr std::size_t kReservedForWallets = 512;
     using Filter = std::function<bool(const ledger::AccessClaims&)>;
 
     explicit AccessTokens(const std::string& home);

@@ -58,6 +58,8 @@ assert node.get(f"/v1/organisation-requests/{whole['code']}")["waiting"]
 assert not node.get(f"/v1/organisation-requests/{join_code}")["waiting"], "it tells of no other request"
 node.get(f"/v1/attention?wallet={alice.id}")
 assert call(node, "/v1/mail", alice.log_in(node)) == (200, {"service": "off"})
+assert call(node, "/v1/sign-on/begin", body={})[1]["code"] == "sign_on_off"
+assert "sign_on" not in node.status() and not list(node.home.glob("sign_on*"))
 post("/v1/join-requests/decline", {"codes": [join_code]}, node.api_key())
 post("/v1/exports", {"from": 0, "to": 1}, node.api_key())
 assert request_preview(node, alice.log_in(node), "add_course", "id,name,department\nC9,Art,Art", check=True).rows

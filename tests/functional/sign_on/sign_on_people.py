@@ -106,7 +106,8 @@ def test_a_sign_off_needs_a_fresh_login() -> None:
     sign_off = {"action": "sign_sample_checked", "id": "S1", "revision": 1}
     assert reason_of(sara.sign(sign_off))[0] == "confirmation_needed"
     assert reason_of(sara.post("confirm", **sara.visit_provider())) == (REFUSED, "not_fresh")
-    assert reason_of(sara.post("confirm", **sara.visit_provider(fresh=True, login="other"))) == (REFUSED, "other_account")
+    of_other = sara.visit_provider(fresh=True, login="other")
+    assert reason_of(sara.post("confirm", **of_other)) == (REFUSED, "other_account")
     with provider.scripted(ignores_fresh=True):
         assert reason_of(sara.post("confirm", **sara.visit_provider(fresh=True))) == (REFUSED, "provider")
     confirmation = sara.post("confirm", **sara.visit_provider(fresh=True))[1]["confirmation"]

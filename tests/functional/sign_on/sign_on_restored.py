@@ -71,13 +71,14 @@ def test_a_restore_finds_those_who_came_after_the_backup() -> None:
     assert reason_of(barred.finish()) == ("sign_on_refused", "revoked")
     mirror.kill()
 
-    restore("--alone")
+    restore("--alone", "--only-member")
     assert count_wallets("late") == 0
     assert [Person(office, person.login).sign_in().id for person in (early, late)] == [early.id, late.id]
     late.sign_in().submit(sample("L1"))
 
 
 def test_an_unused_wallet_is_revoked_and_comes_back() -> None:
+    early.sign_in()
     node.kill()
     skip_time(2 * 24 * 60 * 60)
     office.start_again("--alone")
