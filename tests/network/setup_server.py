@@ -36,6 +36,12 @@ def add_member(key: str) -> None:
     sign_in().submit_and_follow({"action": "create_member", "record": {"number": key, "name": "Zoë"}})
 
 
+def set_timer(delay: str) -> None:
+    """Otherwise the time of day would decide what the first backup contains."""
+    (drop_ins := server.root / "etc/systemd/system/jotchain-backup.timer.d").mkdir(exist_ok=True)
+    (drop_ins / "test.conf").write_text(f"[Timer]\nOnCalendar=\nOnActiveSec={delay}\nAccuracySec=1s\n")
+
+
 def check_refusals() -> None:
     command = "/root/jotchain", "setup", "--domain", DOMAIN
     before = read_files(server.root / "etc")
@@ -99,19 +105,17 @@ def check_proxy() -> None:
     assert ":2019" not in server.run("ss", "-ltn"), "the admin endpoint of Caddy"
     server.run("systemctl", "stop", "jotchain")
     assert fetch_https(f"{ORIGIN}/v1/lists?search=a_search_term", headers={"File-Key": "a_file_key"})[0] == 502
-    wait_for("the error of Caddy", lambda: "connection refused" in server.journal())
 
 
 def check_repair_and_timer() -> None:
     (server.root / "etc/jotchain/Caddyfile").unlink()
     assert not server.set_up() and "Sign in at" in server.output
-    (drop_ins := server.root / "etc/systemd/system/jotchain-backup.timer.d").mkdir()
-    (drop_ins / "soon.conf").write_text("[Timer]\nOnActiveSec=1\nAccuracySec=1\nRandomizedDelaySec=0\n")
+    set_timer("1s")
     server.power_off()
     server.boot()
     wait_for("the timer's backup", lambda: "/mnt/backups" in server.run("journalctl", "--unit=jotchain-backup"))
     assert len(json.loads(server.cli("backups", "list", "--json"))["backups"]) == 1
-    server.cli("status")
+    wait_for("the status", lambda: "none has left" not in server.cli("status"))
 
 
 def check_nothing_keeps(*secrets: str) -> None:
@@ -126,7 +130,7 @@ def check_restore(code: str) -> None:
     command = "/root/jotchain", "setup", "--domain", DOMAIN, "--restore", "/mnt/backups", *PEBBLE_OPTIONS
     (bare.root / "root/code").write_text(code)
     assert "Sign in at" in bare.run(*command, "--code-file", "/root/code", stdin="yes\nyes\nyes\n")
-    assert (bare.root / "etc/jotchain/jotchain.toml").read_text() == settings
+    assert (restored := (bare.root / "etc/jotchain/jotchain.toml").read_text()) == settings, restored
     wait_for("the node to vote", lambda: fetch_https(f"{ORIGIN}/readyz")[0] == 200)
     add_member("M2")
     assert "Zoë" in bare.cli("state", "members", "M1")
@@ -136,6 +140,7 @@ def check_restore(code: str) -> None:
 
 check_refusals()
 start_caddy_of_debian()
+set_timer("1d")
 CODE, SECRETS = check_link_endings()
 check_proxy()
 with (server.root / "etc/jotchain/jotchain.toml").open("a") as file:

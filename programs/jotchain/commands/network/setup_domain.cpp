@@ -102,7 +102,7 @@ class ServerSetup {
         if (::flock(lock.descriptor(), LOCK_EX | LOCK_NB) != 0)
             throw RefusedError{"Another `jotchain setup` is running. Wait for it, or end it."};
         make_plan();  // a machine that cannot serve needs no questions
-        check_invitation();
+        choose_invitation();
         choose_place();
         make_plan();
         print("These steps make this machine the server for https://" + request_.domain + ":\n");
@@ -134,12 +134,18 @@ class ServerSetup {
         if (is_restore() && !machine.has_network) backup::require_empty_home(home_);
     }
 
-    void check_invitation() const {
-        if (page_.invitation.empty() || has_network() ||
-            std::filesystem::exists(home_ + '/' + setup::kJoiningFile))
-            return;
-        print("The invitation is for the network " +
-              setup::request_network_name(setup::parse_invitation(page_.invitation)) + '.');
+    void choose_invitation() {
+        invitation_ = page_.invitation;
+        if (has_network()) return;
+        if (std::filesystem::exists(home_ + '/' + setup::kJoiningFile)) {
+            // The admission can take days, and an upgrade meanwhile must not end the wait.
+            if (invitation_.empty())
+                invitation_ =
+                    hosting::read_pending_setup(home_).value_or(hosting::PendingSetup{}).invitation;
+        } else if (!invitation_.empty()) {
+            print("The invitation is for the network " +
+                  setup::request_network_name(setup::parse_invitation(invitation_)) + '.');
+        }
     }
 
     void choose_place() {
@@ -192,7 +198,9 @@ class ServerSetup {
 
     void perform(const hosting::Step& step) {
         using enum hosting::Step::Kind;
-        if (step.kind == start_unit || step.kind == wait_for_certificate) print(step.description);
+        const bool takes_time =
+            step.kind == wait_for_certificate || step.target == hosting::kNodeUnit;
+        if (takes_time) print(step.description);
         switch (step.kind) {
             case note:
             case restore: return;
@@ -234,9 +242,9 @@ class ServerSetup {
         const setup::SetupLink link{base::sha256(secret_),
                                     {now().seconds + setup::SetupLink::kPublicSeconds},
                                     request_.domain};
-        leave_for_service(hosting::kPendingSetupFile,
-                          hosting::write_pending_setup(
-                              {link, page_.invitation, page_.template_name, page_.network}));
+        leave_for_service(
+            hosting::kPendingSetupFile,
+            hosting::write_pending_setup({link, invitation_, page_.template_name, page_.network}));
     }
 
     /// Works from the restored files, so that a later run can finish what this one has begun.
@@ -301,7 +309,7 @@ class ServerSetup {
         if (has_network()) return print("The node runs. Sign in at " + origin + "/#sign-in");
         print("Open this link within an hour. Do not share it: the person who uses it becomes "
               "the " +
-              std::string{page_.invitation.empty() ? "admin" : "manager"} + ".\n  " +
+              std::string{invitation_.empty() ? "admin" : "manager"} + ".\n  " +
               setup::write_setup_link(origin, secret_));
     }
 
@@ -312,6 +320,7 @@ class ServerSetup {
     const std::string wallet_file_ = home_ + "/wallet.jwe";
     hosting::ServerRequest request_;
     hosting::Plan plan_;
+    std::string invitation_;
     backup::Place place_;
     std::optional<jose::Secret> code_;  // of the sheet, for a restore
     std::string secret_;                // of the link
