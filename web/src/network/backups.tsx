@@ -63,7 +63,7 @@ export function Backups({isQuiet}: {isQuiet?: boolean}): VNode | null {
       {last ? texts.last(formatTime(last)) : texts.none} {mayDownload && texts.about}{" "}
       <a href="docs/STORAGE.md" target="_blank">{texts.help}</a>
     </p>
-    {mayDownload && <div class="buttons">
+    {mayDownload && <div class="buttons after">
       <Button icon="export" disabled={outcome === "running"} onClick={download}>
         {outcome === "running" ? texts.downloading : texts.download}
       </Button>
