@@ -91,7 +91,7 @@ value = {"key": "S001", "digest": "x", "height": 3}
 assert post("/v1/disclosures", {"collection": "students", "values": [value]}, node.api_key())["items"]
 
 EXAMPLES = {"block": 1, "code": "seq_used", "collection": "students", "file": "blocks.txt", "function": "add_course",
-            "script": "main.js", "action": "add_course", "document": "OPERATIONS.md",
+            "script": "main.js", "action": "add_course", "document": "OPERATIONS.md", "request": "x",
             "key": "S001", "transaction": transaction, "wallet": alice.id, "contract": "ping", "organisation": "alpha"}
 # records_lost.py requests disclosures.  The stream of events does not end, and listeners.py checks it.
 EVENTS = ("GET", "/v1/events")
