@@ -111,7 +111,8 @@ class Machine:
         atexit.register(self.power_off)
 
     def _create_root(self) -> None:
-        for folder in "usr", "local/bin", "opt", "mnt", "root", "var/log/journal", "etc/ssl/certs", "etc/systemd/system":
+        for folder in ("usr", "local/bin", "opt", "mnt", "root", "var/log/journal", "etc/ssl/certs",
+                       "etc/systemd/system"):
             (self.root / folder).mkdir(parents=True)
         for name in "bin", "sbin", "lib", "lib64":
             (self.root / name).symlink_to(f"usr/{name}")
