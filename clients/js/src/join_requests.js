@@ -39,7 +39,8 @@ export async function readOrganisationRequest({name, manager: managerToken, node
   verify(manager.post === "first_manager" && !node.organisation && typeof name === "string",
     "The request is not that of a new organisation.");
   const {sub, aud} = readToken(managerToken, "wallet+jwt").payload;
-  const lines = [`${manager.wallet}.${manager.name}`, sub, `${node.wallet}.${node.name}`, name, aud];
+  const lines =
+    [`${manager.wallet}.${manager.name}`, sub, `${node.wallet}.${node.name}`, name, aud];
   return {...manager, code: writeCode(await sha256(lines.join("\n"))), organisation_name: name,
     node: {name: node.name, token, wallet: node.wallet}};
 }
@@ -60,7 +61,7 @@ export async function listJoinRequests(client) {
   /** @type {(JoinRequest & {received: number, expires: number})[]} */
   const requests = (await client.request("/v1/join-requests")).join_requests;
   /** @param {JoinRequest} request */
-  const read = ({token, node, organisation_name: name = ""}) =>
-    node ? readOrganisationRequest({name, manager: token, node: node.token}) : readJoinRequest(token);
+  const read = ({token, node, organisation_name: name = ""}) => node
+    ? readOrganisationRequest({name, manager: token, node: node.token}) : readJoinRequest(token);
   return Promise.all(requests.map(async (one) => ({...one, ...await read(one)})));
 }

@@ -30,11 +30,12 @@ class Login:
 class Setup(Node):
     """A node that waits for its network.  `address` is the part of its link from the # on."""
 
-    def __init__(self, name, *arguments, env=ENV):
+    def __init__(self, name, *arguments, env=ENV, joins=None):
         super().__init__(name)
+        network = ["--join", joins] if joins else ["--difficulty", "256", "--interval", "1"]
         self.log = open(FOLDER / f"setup-{uuid.uuid4()}.log", "w")
         self.process = subprocess.Popen(
-            [JOTCHAIN, "setup", "--home", self.home, "--port", "-1", "--difficulty", "256", "--interval", "1",
+            [JOTCHAIN, "setup", "--home", self.home, "--port", "-1", *network,
              "--api-rate", "0", "--json", *arguments], env=env, stdout=self.log, stderr=self.log)
         link = wait_for("the link", lambda: self.event("setup"))["link"]
         self.api, self.address = re.fullmatch(r"(.*)/(#.*)", link).groups()

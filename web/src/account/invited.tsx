@@ -17,7 +17,7 @@ export function InvitedOrganisation({network}: {network?: string}): JSX.Element 
   return <Card title={t.invitation.title}>
     <p>{t.invitation.run}</p>
     <Copyable text={`sudo jotchain setup --domain NAME --join '${link}'`}/>
-    <p>{t.invitation.then}</p>
+    <p>{t.invitation.next}</p>
     <p class="under">
       {t.invitation.trial} <a href="docs/ORGANISATIONS.md" target="_blank">{t.invitation.manual}</a>
     </p>

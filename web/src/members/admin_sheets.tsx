@@ -66,14 +66,14 @@ export function findCreationFault({post, organisation, organisation_name: name}:
   return isTaken ? t.invitation.takenName : undefined;
 }
 
-/** The new node does not run yet.  Until two others could do the work, the network would need it. */
+/** The new node does not run yet.  Until three others do, the network would depend on it. */
 function NodeRolesField() {
   const isSafe = status.value.survival?.gaps.every((gap) => gap !== "mining" && gap !== "finality");
   return <fieldset class="roles">
     <legend>{t.invitation.node}</legend>
     <label class="tickbox">
       <input type="checkbox" name="promote" defaultChecked={isSafe}/>
-      <span>{t.invitation.promote} <small>{isSafe ? t.invitation.safe : t.invitation.early}</small></span>
+      <span>{t.invitation.promote} <small>{t.invitation[isSafe ? "safe" : "early"]}</small></span>
     </label>
   </fieldset>;
 }

@@ -37,7 +37,7 @@ export function OrganisationFields({error}: ErrorProps): JSX.Element {
   }
   return <fieldset onInput={follow}>
     <legend>{t.setup.organisation}</legend>
-    <p class="hint">{t.setup.organisationHint}</p>
+    <p class="hint field">{t.setup.organisationHint}</p>
     <Input name="organisation" label={t.organisations.name} error={error}/>
     <Input name="short_id" label={t.organisations.id} hint={t.organisations.idHint} error={error}/>
   </fieldset>;
@@ -52,7 +52,7 @@ export function readOrganisation(data: FormData): Organisation {
 
 export const PersonFields = ({error}: ErrorProps): JSX.Element => <fieldset>
   <legend>{t.account.yourWallet}</legend>
-  <p class="hint">{t.account.makeIntro}</p>
+  <p class="hint field">{t.account.makeIntro}</p>
   <NameField error={error}/><PassphraseFields error={error}/>
 </fieldset>;
 

@@ -51,7 +51,8 @@ function useJoining({first, isPublic}: Props): [Joining, boolean, (join: Joining
       // The server answers an empty request when the node is ready.
       const addresses =
         now?.state === "admitted" && await callSetup({}, START_SECONDS).catch(() => undefined);
-      if (isPublic && (addresses || (!now && await hasNodeStarted()))) await finishAsManager(first.node);
+      const isReady = isPublic && (addresses || (!now && await hasNodeStarted()));
+      if (isReady) await finishAsManager(first.node);
       else if (addresses) linkToOffice(addresses, t.invitation.ready);
       else void pause().then(poll);
     }
@@ -102,7 +103,8 @@ function Apply({join, onSent}: {join: Joining; onSent: (join: Joining) => void})
 
 export function JoinNetwork(props: Props): JSX.Element {
   const [join, isCutOff, setJoin] = useJoining(props);
-  if (join.state === "new" || join.state === "declined") return <Apply join={join} onSent={setJoin}/>;
+  if (join.state === "new" || join.state === "declined")
+    return <Apply join={join} onSent={setJoin}/>;
   if (join.state === "admitted") return <Card title={t.account.admitted}>
     <p role="alert">{isCutOff && !props.isPublic ? t.setup.ended : t.invitation.starting}</p>
     <Loading/>

@@ -44,13 +44,15 @@ export const hasEnded = signal(false);
 /** The application has taken the place of this page. */
 export const isInOffice = signal(false);
 
-export const pause = (): Promise<void> => new Promise((resolve) => void setTimeout(resolve, POLL_MS));
+export const pause = (): Promise<void> =>
+  new Promise((resolve) => void setTimeout(resolve, POLL_MS));
 
 export const callSetup = (body?: object, timeoutSeconds = 60) =>
   client.transport.request("/setup", {body, token: secret.value, timeoutSeconds, retrySeconds: 0});
 
 export function explainRefusal(error: unknown): never {
-  const isGone = error instanceof NetworkError || (error instanceof ApiError && error.status === 401);
+  const isGone =
+    error instanceof NetworkError || (error instanceof ApiError && error.status === 401);
   throw isGone ? new Error(t.setup.ended) : error;
 }
 
@@ -59,7 +61,8 @@ async function signInWhenKnown(wallet: Wallet, attempts: number): Promise<void> 
   try {
     await client.signIn(wallet);
   } catch (error) {
-    const mayPass = isTemporary(error) || (error instanceof ApiError && error.code === "unknown_wallet");
+    const mayPass =
+      isTemporary(error) || (error instanceof ApiError && error.code === "unknown_wallet");
     if (mayPass && attempts > 1) await pause().then(() => signInWhenKnown(wallet, attempts - 1));
   }
 }
@@ -72,7 +75,9 @@ export async function enterOffice(wallet?: Wallet): Promise<void> {
   isInOffice.value = true;
 }
 
-const Ready = ({origin, link, title}: Addresses & {title: string}): JSX.Element => <Card title={title}>
+type ReadyProps = Addresses & {title: string};
+
+const Ready = ({origin, link, title}: ReadyProps): JSX.Element => <Card title={title}>
   <p>{t.setup.signIn}</p>
   <p><Button class="main" href={link}>{t.account.toOffice}</Button></p>
   {origin ? <><Invitation origin={origin}/><p class="under">{t.setup.certificate}</p></>

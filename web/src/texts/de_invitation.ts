@@ -10,8 +10,8 @@ const texts: InvitationTexts = {
     withoutNode: "Eine Organisation ohne eigenen Knoten",
     title: "Ihre Organisation ist eingeladen",
     run: "Führen Sie diesen Befehl auf Ihrem Server aus. Ersetzen Sie NAME durch seinen Hostnamen.",
-    then: "Er gibt einen Link zu einem Formular aus. Dort benennen Sie Ihre Organisation und legen " +
-      "Ihr Wallet an. Danach nennen Sie der Person, die Sie eingeladen hat, einen Code.",
+    next: "Er gibt einen Link zu einem Formular aus. Dort benennen Sie Ihre Organisation und " +
+      "legen Ihr Wallet an. Danach nennen Sie der Person, die Sie eingeladen hat, einen Code.",
     trial: "Zum Ausprobieren auf Ihrem Computer lassen Sie sudo und --domain NAME weg.",
     manual: "Handbuch lesen",
 
@@ -53,9 +53,10 @@ const texts: InvitationTexts = {
     twoWitnesses: "Mit zwei Zeugen wird nichts endgültig, solange einer ausfällt.",
     next: "Nächster Schritt:",
     steps: {
-      start: (names) =>
-        `Warten Sie auf ${names}. Jeder muss mit --mine laufen und mit diesem Knoten verbunden sein.`,
-      invite: () => "Laden Sie eine Organisation mit eigenem Knoten ein. Das Netzwerk braucht drei.",
+      start: (names) => `Warten Sie auf ${names}. Jeder muss mit --mine laufen und mit diesem ` +
+        "Knoten verbunden sein.",
+      invite: () =>
+        "Laden Sie eine Organisation mit eigenem Knoten ein. Das Netzwerk braucht drei.",
       promote: (names) => `Beteiligen Sie ${names} an der Arbeit des ersten Knotens.`,
       grant: (names) => `Erlauben Sie der Organisation von ${names}, die privaten Werte zu lesen, ` +
         "damit ihr Knoten sie aufbewahren kann.",

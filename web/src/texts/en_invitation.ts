@@ -9,7 +9,7 @@ const texts = {
     withoutNode: "An organisation without a node of its own",
     title: "Your organisation is invited",
     run: "Run this command on your server. Replace NAME with its host name.",
-    then: "It prints a link to a form, in which you name your organisation and make your wallet. " +
+    next: "It prints a link to a form, in which you name your organisation and make your wallet. " +
       "You then tell one code to the person who invited you.",
     trial: "To try it on your own computer, leave out sudo and --domain NAME.",
     manual: "Read the manual",
