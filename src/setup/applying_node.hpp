@@ -37,7 +37,7 @@ class ApplyingNode {
     /// ORGANISATION}.  Throws UsageError, RefusedError and http::ConnectionError.
     void send(const std::string& body);
 
-    /// Asks the inviting node.  Returns the link to the network once a final block has admitted
+    /// Asks the inviting node.  Returns the link to the network once a block has admitted
     /// this node.  If that node fails, `describe` has the problem.
     std::optional<wire::Magnet> check();
 

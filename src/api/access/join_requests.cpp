@@ -191,10 +191,11 @@ Response JoinRequests::add(const Request& request, const ledger::TxContext& cont
     return insert(added);
 }
 
-Response JoinRequests::find(const Request& request) const {
+Response JoinRequests::find(const Request& request, const ledger::State& state,
+                            base::Time now) const {
     const auto code = parse_join_code(request.path.substr(request.path.rfind('/') + 1));
     const bool is_waiting = std::ranges::any_of(entries_, [&](const Entry& entry) {
-        return entry.organisation && entry.applicant.code == code;
+        return entry.organisation && entry.applicant.code == code && entry.is_open(state, now);
     });
     return json_response(Json::object({{"waiting", is_waiting}}));
 }

@@ -41,8 +41,10 @@ class JoinRequests {
     Response add(const Request& request, const ledger::TxContext& context,
                  ledger::ValidationCache& cache);
     /// Answers GET /v1/organisation-requests/CODE.  Outsiders may ask, so it says only whether the
-    /// request still waits.
-    [[nodiscard]] Response find(const Request& request) const;
+    /// request still waits.  `state` is that of the tip: a block that makes the new node a miner
+    /// may become final only after that node has started.
+    [[nodiscard]] Response find(const Request& request, const ledger::State& state,
+                                base::Time now) const;
     /// Answers POST /v1/join-requests/decline.
     Response decline(const Request& request, const ledger::State& state);
     /// Removes expired requests, and those that the last final block has granted.  Until

@@ -82,7 +82,7 @@ api::Response ApiServices::answer(api::WorkerRequest what, const api::Request& r
             return api::json_response(base::Json::object({{"join_requests", list()}}));
         case add_join_request:
             return join_requests_.add(request, chain::next_block_context(tip, now), cache_);
-        case find_join_request: return join_requests_.find(request);
+        case find_join_request: return join_requests_.find(request, tip.state, now);
         case decline_join_requests: return join_requests_.decline(request, tip.state);
         case mail:
             return mail_ != nullptr ? mail_->answer(request, now)
