@@ -186,6 +186,7 @@ def keep_form_until_account_is_back() -> None:
     skip_time(700)
     page.skip_time(700)
     page.see("Example Login cannot be reached at the moment.", "dialog")
+    page.press(" ", "Enter", "Escape")  # Keys that were meant for the form neither sign out nor close it.
     provider.set(down=[])
     page.see("Example Login has ended your sign-in.", "dialog")
     page.check_accessibility("sign_on_paused")

@@ -111,6 +111,7 @@ async function interact(provider, ctx) {
     return isEnabled(accountId) ? finish({ login: { accountId } }) : deny('The account is disabled.');
   }
   ctx.status = 200;
+  ctx.set('Cross-Origin-Opener-Policy', 'same-origin');  // It cuts the link between a popup and its opener.
   ctx.body = `<!doctype html><html lang="en"><title>Test provider</title><link rel="icon" href="data:,">
     <form method="post"><label>Account <input name="account" autofocus></label> <button>Log in</button></form>`;
   return undefined;

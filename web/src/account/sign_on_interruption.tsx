@@ -31,7 +31,10 @@ export const isCancelled = (error: unknown): boolean =>
 function InterruptionDialog({error, signInAgain, leave}: Interruption): VNode {
   const dialog = useRef<HTMLDialogElement>(null);
   const [failure, setFailure] = useState("");
-  const show = (): void => dialog.current?.showModal();
+  function show(): void {
+    dialog.current?.showModal();
+    dialog.current?.focus();  // A person who is still typing must not press "Sign out".
+  }
   useLayoutEffect(() => {
     const element = dialog.current!;
     show();
@@ -42,7 +45,7 @@ function InterruptionDialog({error, signInAgain, leave}: Interruption): VNode {
     signInAgain!()
       .catch((cause: unknown) => isCancelled(cause) || setFailure(explainSignOn(cause)));
   }
-  return <dialog ref={dialog} style={STYLE} aria-label={t.signOn.interrupted}
+  return <dialog ref={dialog} style={STYLE} tabIndex={-1} aria-label={t.signOn.interrupted}
     onCancel={(event) => event.preventDefault()} onClose={show}>
     <h2>{t.signOn.interrupted}</h2>
     <p role="alert">{explainSignOn(error)}</p>
