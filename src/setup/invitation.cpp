@@ -48,11 +48,7 @@ Invitation parse_invitation(const std::string& text) {
         throw client::UsageError{"The link of --join is damaged or cut off. Copy all of it."};
     if (!origin->is_secure())
         throw client::UsageError{"The link of --join must begin with https://."};
-    // A login is signed for one address, and a node does not take `localhost` for its own.
-    auto address = origin->text;
-    if (constexpr std::string_view kLocal = "http://localhost"; address.starts_with(kLocal))
-        address.replace(0, kLocal.size(), "http://127.0.0.1");
-    return {address + url.substr(path), *network};
+    return {origin->text + url.substr(path), *network};
 }
 
 std::string request_network_name(const Invitation& invitation) {

@@ -17,8 +17,6 @@ TEST(Invitation, survives_a_mail) {
     for (const auto& text : {link, '<' + link + ">.", "'" + link + "'\r\n",
                              "> " + link.substr(0, 60) + "\n> " + link.substr(60)})
         EXPECT_EQ(write_invitation(parse_invitation(text)), link) << text;
-    EXPECT_EQ(parse_invitation("http://localhost:8001" + kInvitedPage).url,
-              "http://127.0.0.1:8001");
 }
 
 TEST(Invitation, is_refused_if_it_is_damaged_or_not_secure) {

@@ -109,9 +109,9 @@ TEST_F(SurvivalTest, the_last_step_is_to_drop_alone) {
     promote_both();
     const auto seq = ledger::last_seq(view.tip->state, id("founder")).seq + 1;
     const std::set<std::string> roles{"admin", "miner", "witness"};
-    view.tip = net.mine({net.tx("founder", seq,
-                                {net.set_roles("alice", roles), net.set_roles("bob", roles)})})
-                   .value();
+    const base::Json::Array actions{net.set_roles("alice", roles), net.set_roles("bob", roles)};
+    const auto change = base::Json::object({{"action", "propose_change"}, {"actions", actions}});
+    view.tip = net.mine({net.tx("founder", seq, {change})}).value();
     EXPECT_EQ(summarise(), ":  0");
     info.alone = view.may_mine = true;
     EXPECT_EQ(summarise(), ": alone 0");
