@@ -59,7 +59,7 @@ void require_other_disk(const std::string& home, const std::string& folder) {
                                             "another machine."};
 }
 
-void prepare_local_place(const std::string& home, const std::string& folder) {
+void check_local_place(const std::string& home, const std::string& folder) {
     // packaging/jotchain-backup.service has the same list.
     if (store::is_service_home(home) && !folder.starts_with("/mnt/") &&
         !folder.starts_with("/media/") && !folder.starts_with("/srv/"))
@@ -67,6 +67,10 @@ void prepare_local_place(const std::string& home, const std::string& folder) {
     require_other_disk(home, folder);
     if (!names_repository(folder))
         require_empty_folder(folder, {}, "Choose a new directory for the backups.");
+}
+
+void prepare_local_place(const std::string& home, const std::string& folder) {
+    check_local_place(home, folder);
     store::create_data_dir(folder);
     const auto owner = examine_nearest(home);
     if (::geteuid() != 0 || examine_nearest(folder).st_uid == owner.st_uid) return;

@@ -9,6 +9,8 @@ namespace backup {
 /// data directory.  That includes other partitions and logical volumes of this disk.
 void require_other_disk(const std::string& home, const std::string& folder);
 
+/// Throws RefusedError or UsageError if the node cannot use the directory.  Changes nothing.
+void check_local_place(const std::string& home, const std::string& folder);
 /// Checks and creates the directory.  If root calls this, the owner of the data directory gets it.
 /// So only the operator may have named it, and never a file of the node.
 void prepare_local_place(const std::string& home, const std::string& folder);

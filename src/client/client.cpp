@@ -15,6 +15,7 @@
 #include "http/http_client.hpp"
 #include "http/in_process.hpp"
 #include "log/notes.hpp"
+#include "store/config_location.hpp"
 
 namespace client {
 
@@ -109,7 +110,10 @@ static std::string find_node_url(const CommonOptions& common) {
     if (!std::filesystem::exists(common.home))
         throw UsageError{"The data directory " + common.home +
                          " does not exist. Choose another one with --home, or pass the address of "
-                         "a node with --node."};
+                         "a node with --node." +
+                         (std::filesystem::is_symlink(store::kServiceHome)
+                              ? " The service has " + std::string{store::kServiceHome} + '.'
+                              : "")};
     std::ifstream in{common.home + "/api.url"};
     std::string url;
     if (!std::getline(in, url))

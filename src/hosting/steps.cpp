@@ -39,7 +39,8 @@ std::string quote_caddy_error() {
     constexpr std::size_t kBytesMax = 800;
     std::string found;
     for (const auto& line : read_journal(kProxyUnit, 40))
-        if (line.contains("could not get certificate")) found = line;
+        if (const auto at = line.find("could not get certificate"); at != line.npos)
+            found = line.substr(at);  // the beginning has codes for colours
     return found.empty() ? "" : "\nCaddy has logged: " + found.substr(0, kBytesMax);
 }
 
@@ -91,7 +92,8 @@ void wait_for_certificate(const std::string& domain, const Plan& plan, int secon
         if (Clock::now() >= end)
             throw std::runtime_error{
                 "Caddy has no certificate for " + domain + " after " + std::to_string(seconds) +
-                " s. Check that:\n- the DNS has this name, and each of its A and AAAA records "
+                " s. Check that:\n- the name is spelled correctly, the DNS has it, and each of its "
+                "A and AAAA records "
                 "leads to this machine;\n- the authority can reach the ports 80 and 443 through "
                 "all firewalls;\n- this machine can reach " +
                 plan.authority + ".\n`journalctl -u " + kProxyUnit + "` has the details." +

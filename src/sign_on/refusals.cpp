@@ -50,10 +50,10 @@ constexpr auto kReasonRows = std::to_array<ReasonRow>({
     {Reason::full, "full", true, "Too many people are signed in, or wait for a manager."},
     {Reason::needs_manager, "needs_manager", true,
      "Single sign-on cannot admit people itself yet. A manager of the organisation must sign in "
-     "to this node's page with an own wallet, and accept the node's request."},
+     "to this node's page with their own wallet, and accept the node's request."},
     {Reason::no_backup, "no_backup", true,
      "Single sign-on admits nobody until a backup has left this machine, because the loss of its "
-     "disk would take their keys. See `jotchain backups --help`."},
+     "disk would take their keys. Run `jotchain backups run`, or download one from the page."},
     {Reason::second_node, "second_node", true,
      "Another node of this organisation seems to offer single sign-on, so a person could get two "
      "wallets. Offer it on one node only, and revoke the manager's wallet of the other."},

@@ -73,7 +73,7 @@ with socket.create_server(("127.0.0.1", 0)) as taken:
 # The page needs the link of this run.
 browser = Browser()
 page = Page(browser, node, first.address)
-page.see("open the link that “jotchain setup” has printed")
+page.see("This link has ended. For a new one, run the command again.")
 page.check_accessibility("setup_no_link")
 page.open(redirect.as_uri())
 page.click("Make it and save the file")

@@ -50,7 +50,8 @@ def check_refusals() -> None:
     assert "Run it with sudo" in server.run("setpriv", "--reuid=65534", *command, code=2)
     assert "needs a running systemd" in jotchain(*command[1:], "--dry-run", code=2)  # the test has an empty /run
     assert "Write /etc/jotchain/Caddyfile" in server.run(*command, "--dry-run")
-    assert "Make no backups" in server.run(*command, stdin="\nn\n", code=1)
+    answer = server.run(*command, stdin="/var/backups\n/srv/backups\n\nn\n", code=1)
+    assert "only below /mnt" in answer and "on the disk of the data" in answer and "Make no backups" in answer, answer
     assert read_files(server.root / "etc") == before and not list((server.root / "opt").iterdir())
 
 
@@ -63,11 +64,12 @@ def start_caddy_of_debian() -> None:
 def check_link_endings() -> tuple[str, list[str]]:
     """Creates the network.  Returns the code of the sheet, and the secrets of all links."""
     assert not server.set_up(*OPTIONS, "--acme-seconds", 1, code=3)
-    assert "Disable caddy.service" in server.output and "the DNS has this name" in server.output
+    assert "Disable caddy.service" in server.output and "the DNS has it" in server.output
     server.add_to_dns()
     first = server.set_up(*OPTIONS)
     (code,) = re.findall(r"Code +(\S+)", server.output)
     assert call_setup(first) == 200 and call_setup(first + "x") == 401
+    assert "The setup of this server is not finished." in server.cli("status", code=1)
 
     pending = json.loads((home / "setup.json").read_text())
     assert 3000 < pending["expires"] - (home / "setup.json").stat().st_mtime <= 3601

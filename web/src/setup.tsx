@@ -9,8 +9,9 @@ import {type Offer, callSetup, hasEnded, isInOffice, secret, step} from "./setup
 import {route} from "./state/router";
 import {chooseLanguage, t} from "./texts";
 
-const NeedsLink = () =>
-  <Card title={t.account.create}><p role="alert">{t.setup.needsLink}</p></Card>;
+const NeedsLink = () => <Card title={t.account.create}>
+  <p role="alert">{secret.value ? t.setup.oldLink : t.setup.needsLink}</p>
+</Card>;
 
 const begin = (offer: Offer) => offer.join
   ? <JoinNetwork key={secret.value} first={offer.join} isPublic={offer.public}/>

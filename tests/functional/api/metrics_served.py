@@ -59,6 +59,7 @@ for absent in ("rebuild_progress_ratio", "history_validated_height", "tls_certif
                "outsider_failing", "outsider_height",  # outsiders_vouch.py reads these, webhook_failures.py the next
                "webhook_failing", "webhook_height", "webhook_deliveries_total", "webhook_failures_total",
                "mail_failing", "mail_sent_total", "mail_failures_total",  # daily_mail.py reads these
+               "backup_timestamp_seconds",  # backups_restic.py reads this one
                "replication_height"):  # replicate_exactly_once.py reads this one
     del documented["jotchain_" + absent]
 assert dict(re.findall(r"^# TYPE (\w+) (\w+)$", text, re.M)) == documented

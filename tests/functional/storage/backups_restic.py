@@ -57,6 +57,9 @@ node.cli("backups", "run", "--if-due")
 def test_a_backup_counts_and_the_next_is_not_due() -> None:
     wait_for("the backup", lambda: "last" in node.status()["backups"])
     assert "the last one that has left this machine" in node.cli("status")
+    metrics = dict(line.split() for line in node.cli("metrics").splitlines() if line.startswith("jotchain_backup_"))
+    assert float(metrics["jotchain_backup_timestamp_seconds"]) == node.status()["backups"]["last"], metrics
+    assert metrics["jotchain_backup_failing"] == "0"
     assert node.cli("backups", "run", "--if-due") == ""
 
 

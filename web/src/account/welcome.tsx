@@ -152,6 +152,7 @@ export function WelcomePage({args: [step, id, post = "staff"]}: PageProps) {
     return <Card title={t.organisations.damagedLink}><Footer/></Card>;
   if (walletId.value)
     return invitation && me.value ? <Adopt invitation={invitation}/> : <SignInPage/>;
+  if (step === "setup") return <Card title={t.account.usedLink}><Footer/></Card>;
   if (step === "join") return <Join invitation={invitation}/>;
   return step === "lost" ? <Lost wallet={id}/> : <Start/>;
 }

@@ -34,7 +34,7 @@ export type NodeStatus = {
   listens_locally: boolean;
   organisation_copies?: "second_node" | "backup" | "once";
   backups?: {
-    has_key: boolean; last?: number;
+    has_key: boolean; has_place: boolean; last?: number;
     problem?: "missing" | "old" | "new_sheet" | "no_key" | "failed" | "damaged" | "shared";
   };
   mail?: {subscribers: number; sent: number; problem?: string};

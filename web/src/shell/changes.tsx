@@ -53,7 +53,10 @@ function AloneWarning() {
   const [isClosed, setClosed] = useState(false);
   const [hasLasted, setLasted] = useState(false);
   const {backup, only_here: onlyHere = 0} = status.value?.private ?? {};
-  const count = backup?.values_since ?? onlyHere;
+  const {backups} = status.value ?? {};
+  // While the daily backups work, the operator has done what this would ask for.
+  const isCovered = backups?.has_place && backups.last && !backups.problem;
+  const count = isCovered ? 0 : backup?.values_since ?? onlyHere;
   useEffect(() => {
     if (count === 0) setClosed(false);
     setLasted(false);

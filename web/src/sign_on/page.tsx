@@ -101,8 +101,9 @@ function Details({overview}: {overview: Overview}): VNode {
       <Facts rows={[[words.provider, <bdi>{overview.label}</bdi>],
         [words.mode, words.modes[overview.mode]], [words.people, formatNumber(overview.people)],
         [words.sessions, formatNumber(overview.sessions)],
-        [words.links, overview.links.map(({name, wallet}) =>
-          <div><bdi>{showInvisible(name)}</bdi>: <bdi>{nameMember(wallet)}</bdi></div>)]]}/>
+        [words.links, overview.links.length === 0 ? formatNumber(0)
+          : overview.links.map(({name, wallet}) =>
+            <div><bdi>{showInvisible(name)}</bdi>: <bdi>{nameMember(wallet)}</bdi></div>)]]}/>
     </section>
     {overview.problems.length > 0 && <section>
       <h2>{words.forOperator}</h2>

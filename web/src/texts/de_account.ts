@@ -67,6 +67,7 @@ const texts: AccountTexts = {
     join: "Diesem Netzwerk beitreten",
     joinHint: "Jemand hat Sie eingeladen.",
     create: "Ein Netzwerk anlegen",
+    usedLink: "Dieser Link wurde benutzt, und das Netzwerk besteht",
     createHint: "Sie beginnen und laden die anderen ein.",
     createIntro: "Ein neues Netzwerk braucht einen eigenen Knoten. Starten Sie dort diesen Befehl:",
     createNext: "Er öffnet eine Seite, auf der Sie das Netzwerk benennen und Ihr Wallet erstellen.",

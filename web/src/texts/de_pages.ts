@@ -222,6 +222,7 @@ const texts: PageTexts = {
 
   setup: {
     title: "jotchain einrichten",
+    oldLink: "Dieser Link gilt nicht mehr. Führen Sie den Befehl für einen neuen erneut aus.",
     needsLink: "Öffnen Sie zuerst den Link, den „jotchain setup“ ausgegeben hat. Jeder Start " +
       "erzeugt einen neuen Link.",
     name: "Name des Netzwerks",

@@ -168,7 +168,7 @@ const texts = {
     members: (count: number) => `${count} network ${count === 1 ? "member" : "members"}`,
     noRegister: "This network has no register yet",
     design: "Start from a spreadsheet",
-    designAdvice: "Each sheet becomes a collection with its table and forms. The rows are imported.",
+    designAdvice: "Each sheet of a workbook becomes a table with forms. Its rows are imported.",
     askForRegister: (admins: string) => `An admin can make one from a spreadsheet: ${admins}.`,
     activity: "Recent activity",
     didWith: {

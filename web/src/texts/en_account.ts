@@ -64,6 +64,7 @@ const texts = {
     join: "Join this network",
     joinHint: "A colleague has invited you.",
     create: "Create a network",
+    usedLink: "This link was used, and the network exists",
     createHint: "You are the first and invite the others.",
     createIntro: "A new network needs its own node. Run this command on its computer:",
     createNext: "It opens a page on which you name the network and make your wallet.",

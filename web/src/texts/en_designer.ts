@@ -138,7 +138,7 @@ const texts = {
     needsVersion3: "Running numbers, formulas, times of day, new lists and changes of a type " +
       "need protocol version 3. The admins can switch the network to it.",
     number: "Give each record a running number",
-    numberAdvice: "It is the key, so no column must tell the rows apart.",
+    numberAdvice: "It is the key, so no column has to tell the rows apart.",
     numberLabel: "No.",
     workbookFormulas: {
       formula_computed: () => "is computed at each change.",

@@ -202,6 +202,7 @@ const texts = {
 
   setup: {
     title: "Set up jotchain",
+    oldLink: "This link has ended. For a new one, run the command again.",
     needsLink:
       "To begin, open the link that “jotchain setup” has printed. Each run has a new link.",
     name: "Name of the network",

@@ -55,7 +55,7 @@ export const Facts = (props: {rows: [Children, Children][]; class?: string}) =>
   </dl>;
 
 export const Avatar = ({name}: {name: string}) => <i class="face" aria-hidden="true">
-  {name.split(" ", 2).map(([initial]) => initial).join("").toUpperCase()}
+  {name.match(/(?<!\S)[\p{L}\d]/gu)?.slice(0, 2).join("").toUpperCase()}
 </i>;
 
 export const Meter = (props: {count: number; max: number; children: Children}) =>

@@ -15,6 +15,7 @@
 
 #include "backup/backup_key.hpp"
 #include "backup/backup_manifest.hpp"
+#include "backup/local_place.hpp"
 #include "backup/own_files.hpp"
 #include "backup/place.hpp"
 #include "backup/restore.hpp"
@@ -79,6 +80,30 @@ std::string ask_for_line(const char* question) {
     return read_answer().value_or("");
 }
 
+backup::Place read_new_place(const std::string& text) {
+    auto place = backup::parse_place(text);
+    if (place.kind() == backup::Place::Kind::local)
+        backup::check_local_place(store::kServiceHome, place.location);
+    return place;
+}
+
+/// Asks until the answer is a usable place, or is empty.
+std::optional<backup::Place> ask_for_place() {
+    for (;;) {
+        const auto text = ask_for_line(
+            "Where should the daily backups go? Name a directory on another disk below /mnt,\n"
+            "sftp:USER@HOST:PATH, s3:HOST/BUCKET or rest:URL, or press Enter for none: ");
+        if (text.empty()) return std::nullopt;
+        try {
+            return read_new_place(text);
+        } catch (const UsageError& error) {
+            print_error(error.what());
+        } catch (const RefusedError& error) {
+            print_error(error.what());
+        }
+    }
+}
+
 class ServerSetup {
   public:
     ServerSetup(const cli::Command& command, const DomainOptions& options, const SetupOptions& page)
@@ -114,8 +139,9 @@ class ServerSetup {
         try {
             perform_steps();
         } catch (const std::exception&) {
-            print_error("The setup has stopped. When you have removed the cause, run the same "
-                        "command again. It continues from here.");
+            print_error(
+                "The setup has stopped with the following error. When you have removed its cause, "
+                "run the same command again. It continues from here.");
             throw;
         }
         print_result();
@@ -151,13 +177,12 @@ class ServerSetup {
     void choose_place() {
         const auto stored = backup::read_place(home_);
         const auto before = stored.value_or(backup::Place{});
-        auto text = options_.backup_place;
-        if (text.empty() && before.location.empty() && !is_restore() && !options_.yes &&
-            !options_.is_dry_run)
-            text = ask_for_line(
-                "Where should the daily backups go? Name a directory on another disk, "
-                "sftp:USER@HOST:PATH,\ns3:HOST/BUCKET or rest:URL, or press Enter for none: ");
-        place_ = text.empty() ? before : backup::parse_place(text);
+        const bool may_ask =
+            before.location.empty() && !is_restore() && !options_.yes && !options_.is_dry_run;
+        if (!options_.backup_place.empty())
+            place_ = read_new_place(options_.backup_place);
+        else
+            place_ = may_ask ? ask_for_place().value_or(before) : before;
         has_new_location_ = place_.location != before.location;
         if (!has_new_location_) place_ = before;  // with its login
         place_.domain = request_.domain;
@@ -201,6 +226,8 @@ class ServerSetup {
         const bool takes_time =
             step.kind == wait_for_certificate || step.target == hosting::kNodeUnit;
         if (takes_time) print(step.description);
+        if (step.kind == wait_for_certificate)
+            print("This can take " + std::to_string(options_.certificate_seconds) + " seconds.");
         switch (step.kind) {
             case note:
             case restore: return;

@@ -14,6 +14,7 @@
 #include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
+#include "hosting/pending_setup.hpp"
 #include "http/http_client.hpp"
 #include "ledger/protocol_version.hpp"
 #include "node/snapshot/admission.hpp"
@@ -316,10 +317,14 @@ std::string describe_sign_on(const Json& sign_on) {
 
 std::string describe_backups(const Json& backups) {
     const auto* problem = backups.find("problem");
+    const std::string advice =
+        flag_of(backups, "has_place")
+            ? "the timer makes the first within ten minutes, and `jotchain backups run` at once"
+            : "see `jotchain backups --help`";
     return (backups.find("last") != nullptr
                 ? "the last one that has left this machine is from " +
                       base::readable_minute({number_of(backups, "last")})
-                : "none has left this machine; see `jotchain backups --help`") +
+                : "none has left this machine; " + advice) +
            (problem != nullptr ? "; problem: " + text_of(backups, "problem") : "");
 }
 
@@ -419,6 +424,10 @@ Json request_status(const CommonOptions& common) {
         store::find_lock_owner(common.home))
         throw RefusedError{store::read_file(common.home + '/' + node::kAdmissionFile, 4'096)
                                .value_or("The node has just been admitted.")};
+    if (common.node_url.empty() && hosting::read_pending_setup(common.home))
+        throw RefusedError{
+            "The setup of this server is not finished. Open the link that `jotchain setup "
+            "--domain` has printed, or run that command again for a new one."};
     const auto url = node_url(common);
     try {
         return get(url, "/v1/status");

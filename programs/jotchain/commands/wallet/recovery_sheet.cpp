@@ -137,7 +137,8 @@ std::string RecoverySheet::make_text() const {
         describe_time_and_host() + "\n  Code     ");
     const auto tail = base::escape_invisible(
         "\n\n" + (is_of_node() ? backup::describe_restore(place_) : "") +
-        "If the passphrase is lost, this command asks for the code and sets a new one:\n\n"
+        "If the passphrase of this file is lost, this command asks for the code and sets\n"
+        "a new one. It does not work for a wallet that a browser has made.\n\n"
         "    jotchain wallet recover --home DIR" +
         (name == "wallet" ? "" : " --wallet " + name) + "\n\nIt needs the files " +
         key_file_.filename().string() + " and " + file +
