@@ -84,6 +84,9 @@ page.check_accessibility("setup_name")
 file = make_wallet(page, "Anna Lindqvist")
 page.see(file.name)
 page.check_accessibility("setup_confirm")
+page.click("Back")
+page.click("Continue")
+page.see(file.name)
 
 # The page loads nothing from the port of the node, which another user could take.  The command opens the office.
 opened.unlink()

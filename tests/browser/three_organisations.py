@@ -63,6 +63,7 @@ visitor.check_accessibility("invited")
 sawmill = run_setup("sawmill", invitation)
 ben = join(sawmill, "Holm Sawmill", "Ben Holm")
 assert forest.status()["survival"]["next"]["step"] == "invite", "a second witness would only add a risk"
+wait_for("a node that waits for its roles to have no problem", lambda: not sawmill.status()["advice"])
 trader = run_setup("trader", invitation)
 cem = join(trader, "Kaya Timber", "Cem Kaya")
 share_the_work(ada)

@@ -131,7 +131,8 @@ def check_restore(code: str) -> None:
     bare = Machine(DOMAIN)
     command = "/root/jotchain", "setup", "--domain", DOMAIN, "--restore", "/mnt/backups", *PEBBLE_OPTIONS
     (bare.root / "root/code").write_text(code)
-    assert "Sign in at" in bare.run(*command, "--code-file", "/root/code", stdin="yes\nyes\nyes\n")
+    output = bare.run(*command, "--code-file", "/root/code", stdin="yes\nyes\nno answer\nyes\n")
+    assert "The backup is from 2" in output and "Sign in at" in output and "Attach" not in output, output
     assert (restored := (bare.root / "etc/jotchain/jotchain.toml").read_text()) == settings, restored
     wait_for("the node to vote", lambda: fetch_https(f"{ORIGIN}/readyz")[0] == 200)
     add_member("M2")

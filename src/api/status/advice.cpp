@@ -92,6 +92,8 @@ std::string wallet_advice(const engine::View& view, const NodeInfo& info) {
                "wallet list` shows, first move wallet.jwe to previous.jwe and votes.json to "
                "previous_votes.json. Then start the node again.";
     if (needed.empty() || wallet->has_role(needed) || wallet->has_role("witness")) return {};
+    // The node of an organisation is ready for these roles long before the admins give them.
+    if (wallet->staff && !wallet->has_role("miner")) return {};
     std::string roles;
     for (const auto& role : wallet->roles) roles += role + ',';
     return problem + "its wallet does not have the role " + needed +

@@ -28,7 +28,7 @@ def read_log() -> str:
 
 def test_nobody_is_admitted_before_a_backup_and_a_manager() -> None:
     assert node.get("/v1/welcome")["sign_on"] == {"label": "Example Login"}
-    assert node.status()["sign_on"]["state"] == "needs_manager"
+    wait_for("the state", lambda: node.status()["sign_on"]["state"] == "needs_manager")
     first = office.person("first", "spies")
     assert reason_of(first.finish()) == ("sign_on_unavailable", "no_backup")
     office.back_up()
@@ -36,7 +36,7 @@ def test_nobody_is_admitted_before_a_backup_and_a_manager() -> None:
     own, _ = office.list_waiting()
     office.manage(*own["actions"])
     assert office.wallet(first.renew()[1]["wallet"])["roles"] == ["clerk"]
-    assert any("is not granted them: spy" in advice for advice in node.status()["advice"])
+    wait_for("the advice", lambda: any("is not granted them: spy" in advice for advice in node.status()["advice"]))
     assert "sign-on" in node.cli("status", code=1)
 
 

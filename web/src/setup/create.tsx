@@ -5,12 +5,11 @@ import {useState} from "preact/hooks";
 import {Card, CardForm, Input} from "../account/card";
 import {language, t} from "../texts";
 import {
-  Confirm, type Organisation, OrganisationFields, type Person, PersonFields, makePerson, readLabel,
-  readOrganisation,
+  type ConfirmProps, FormOrConfirm, type Organisation, OrganisationFields, type Person,
+  PersonFields, makePerson, readLabel, readOrganisation,
 } from "./fields";
 import {
   type ByLanguage, type Offer, type Template, callSetup, enterOffice, explainRefusal, linkToOffice,
-  step,
 } from "./steps";
 
 type Plan = {
@@ -49,14 +48,14 @@ async function createNetwork({person, template, ...choices}: Plan, offer: Offer)
   else linkToOffice(addresses, t.setup.created);
 }
 
-function showConfirmation(plan: Plan, offer: Offer): void {
+function describePlan(plan: Plan, offer: Offer, onBack: () => void): ConfirmProps {
   const {name, closed, template, organisation, person} = plan;
   const rows: [string, string][] = [[t.navigation.network, name],
     [t.setup.template, nameTemplate(template)],
     [t.closed.question, closed ? t.closed.closed : t.closed.open]];
   if (organisation) rows.push([t.organisations.one, `${organisation.name} (${organisation.id})`]);
-  step.value = <Confirm person={person} rows={rows} warning={t.setup.onlyAdmin}
-    action={t.setup.create} onSubmit={() => createNetwork(plan, offer)}/>;
+  return {person, rows, warning: t.setup.onlyAdmin, action: t.setup.create, onBack,
+    onSubmit: () => createNetwork(plan, offer)};
 }
 
 /** An office that sets up a server usually brings its own register. */
@@ -65,18 +64,28 @@ export function CreateNetwork(offer: Offer): JSX.Element {
   const [template, setTemplate] =
     useState(templates.find(({name}) => offer.public && name === "none") ?? templates[0]);
   const hasOrganisation = template.needs_organisation || (offer.public && hasVersion2);
-  const submit = async (data: FormData): Promise<void> => showConfirmation({
-    name: readLabel(data, "network"), closed: data.get("access") === "closed", template,
-    organisation: hasOrganisation ? readOrganisation(data) : undefined,
-    person: await makePerson(data),
-  }, offer);
-  return <Card title={t.account.create}>
-    <CardForm action={t.account.makeAndSave} onSubmit={submit}>{(error) => <>
-      <Input name="network" label={t.setup.name} hint={t.account.nameHint} error={error}/>
-      <TemplateField templates={templates} chosen={template} choose={setTemplate}/>
-      {hasOrganisation && <OrganisationFields error={error}/>}
-      {hasVersion2 && <AccessField/>}
-      <PersonFields error={error}/>
-    </>}</CardForm>
-  </Card>;
+  const [person, setPerson] = useState<Person>();
+  const [plan, setPlan] = useState<Plan>();
+  async function submit(data: FormData): Promise<void> {
+    const made = {
+      name: readLabel(data, "network"), closed: data.get("access") === "closed", template,
+      organisation: hasOrganisation ? readOrganisation(data) : undefined,
+      person: person ?? await makePerson(data),
+    };
+    setPerson(made.person);
+    setPlan(made);
+  }
+  return <FormOrConfirm confirm={plan && describePlan(plan, offer, () => setPlan(undefined))}>
+    <Card title={t.account.create}>
+      <CardForm action={person ? t.setup.next : t.account.makeAndSave} onSubmit={submit}>
+        {(error) => <>
+          <Input name="network" label={t.setup.name} hint={t.account.nameHint} error={error}/>
+          <TemplateField templates={templates} chosen={template} choose={setTemplate}/>
+          {hasOrganisation && <OrganisationFields error={error}/>}
+          {hasVersion2 && <AccessField/>}
+          {!person && <PersonFields error={error}/>}
+        </>}
+      </CardForm>
+    </Card>
+  </FormOrConfirm>;
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The parts that both forms have.
 import type {ComponentChildren as Children, JSX} from "preact";
-import {useRef} from "preact/hooks";
+import {useLayoutEffect, useRef} from "preact/hooks";
 import {Card, CardForm, Input} from "../account/card";
 import {FieldError} from "../account/failures";
 import {
@@ -61,17 +61,24 @@ export async function makePerson(data: FormData): Promise<Person> {
   return {name, ...await createWalletFile(name, readPassphrase(data))};
 }
 
-type ConfirmProps = {
+export type ConfirmProps = {
   person: Person; rows: [Children, Children][]; warning: string; action: string;
-  onSubmit: () => Promise<unknown>; children?: Children;
+  onSubmit: () => Promise<unknown>; onBack: () => void;
 };
 
 /** A browser can lose a download without notice, and nobody else has the rights of this wallet. */
-export const Confirm = ({person, rows, warning, children, ...form}: ConfirmProps): JSX.Element =>
+const Confirm = ({person, rows, warning, onBack, ...form}: ConfirmProps): JSX.Element =>
   <Card title={t.setup.findFile}>
     <Facts rows={[...rows, [t.account.name, person.name], [t.account.file, person.fileName]]}/>
     <Note kind="warn" title={warning}>{t.setup.checkDownloads}</Note>
     <Button icon="import" onClick={person.save}>{t.account.saveAgain}</Button>
     <CardForm {...form}>{() => null}</CardForm>
-    {children}
+    <Button class="quiet" onClick={onBack}>{t.common.back}</Button>
   </Card>;
+
+/** Shows the confirmation, if there is one.  The hidden form keeps its entries for the way back. */
+export function FormOrConfirm(props: {confirm?: ConfirmProps; children: Children}): JSX.Element {
+  const {confirm, children} = props;
+  useLayoutEffect(() => document.querySelector("main")?.focus(), [!confirm]);
+  return <>{confirm && <Confirm {...confirm}/>}<div hidden={!!confirm}>{children}</div></>;
+}

@@ -12,10 +12,10 @@ import {isLoaded} from "../state/network";
 import {client} from "../state/session";
 import {t} from "../texts";
 import {NodeText} from "../texts/node_text";
-import {Button, Loading, Note} from "../ui/basics";
+import {Loading, Note} from "../ui/basics";
 import {
-  Confirm, type Organisation, OrganisationFields, type Person, PersonFields, makePerson,
-  readOrganisation,
+  type ConfirmProps, FormOrConfirm, type Organisation, OrganisationFields, type Person,
+  PersonFields, makePerson, readOrganisation,
 } from "./fields";
 import {type Joining, callSetup, enterOffice, explainRefusal, linkToOffice, pause} from "./steps";
 
@@ -79,26 +79,26 @@ function Apply({join, onSent}: {join: Joining; onSent: (join: Joining) => void})
     manager.value = person;
     onSent(await callSetup({name, token}).catch(explainRefusal));
   }
-  if (plan) {
-    const {organisation: {id, name}, person} = plan;
-    return <Confirm person={person} warning={t.invitation.onlyManager} action={t.closed.askToJoin}
-      rows={[[t.navigation.network, join.name], [t.organisations.one, `${name} (${id})`]]}
-      onSubmit={send}>
-      <Button class="quiet" onClick={() => setPlan(undefined)}>{t.common.back}</Button>
-    </Confirm>;
-  }
-  return <Card title={t.invitation.join(join.name || join.url)}>
-    {join.state === "declined" && <div role="alert">
-      <Note kind="warn" title={`${t.account.declined}.`}>{t.invitation.declined}</Note>
-    </div>}
-    <Problem text={join.problem}/>
-    <CardForm action={manager.value ? t.setup.next : t.account.makeAndSave} onSubmit={prepare}>
-      {(error) => <>
-        <OrganisationFields error={error}/>
-        {!manager.value && <PersonFields error={error}/>}
-      </>}
-    </CardForm>
-  </Card>;
+  const confirm: ConfirmProps | undefined = plan && {
+    person: plan.person, warning: t.invitation.onlyManager, action: t.closed.askToJoin,
+    rows: [[t.navigation.network, join.name],
+      [t.organisations.one, `${plan.organisation.name} (${plan.organisation.id})`]],
+    onSubmit: send, onBack: () => setPlan(undefined),
+  };
+  return <FormOrConfirm confirm={confirm}>
+    <Card title={t.invitation.join(join.name || join.url)}>
+      {join.state === "declined" && <div role="alert">
+        <Note kind="warn" title={`${t.account.declined}.`}>{t.invitation.declined}</Note>
+      </div>}
+      <Problem text={join.problem}/>
+      <CardForm action={manager.value ? t.setup.next : t.account.makeAndSave} onSubmit={prepare}>
+        {(error) => <>
+          <OrganisationFields error={error}/>
+          {!manager.value && <PersonFields error={error}/>}
+        </>}
+      </CardForm>
+    </Card>
+  </FormOrConfirm>;
 }
 
 export function JoinNetwork(props: Props): JSX.Element {

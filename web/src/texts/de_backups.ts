@@ -7,7 +7,7 @@ const ASK_OPERATOR = `Laden Sie jetzt eine herunter. ${TELL_OPERATOR}`;
 const texts: BackupTexts = {
   backups: {
     title: "Sicherungen",
-    last: (time) => `Die letzte Sicherung außerhalb dieses Knotens ist vom ${time}.`,
+    last: (time) => `Letzte Sicherung außerhalb dieses Knotens: ${time}.`,
     none: "Noch hat keine Sicherung diesen Knoten verlassen.",
     about: "Eine heruntergeladene Sicherung enthält alle Daten und Schlüssel dieses Knotens. Nur " +
       "sein Wiederherstellungsblatt öffnet die Datei.",

@@ -69,7 +69,9 @@ function explainHidden({collection, isForOwners}: HiddenProps) {
   const own = me.value!.organisation;
   if (isForOwners && !own) return t.staff.onlyStaff;
   if (isForOwners && own !== status.value.organisation) return t.staff.otherNode;
-  if (!hasRole(`reads_${collection}`)) return askManager() ?? t.private.askAdmin(listAdmins());
+  const role = `reads_${collection}`;
+  const isGranted = isForOwners || findOrganisation(own)?.roles.includes(role);
+  if (!hasRole(role)) return isGranted && askManager() || t.private.askAdmin(listAdmins());
   if (own && own !== status.value.organisation) return t.staff.otherNode;
   return isConfirmedHere() ? t.private.nodeLacks : t.staff.needsConfirmation;
 }

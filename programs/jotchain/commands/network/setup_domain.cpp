@@ -21,6 +21,7 @@
 #include "backup/restore.hpp"
 #include "backup/scheduled.hpp"
 #include "backup/sheet_restore.hpp"
+#include "base/time_text.hpp"
 #include "cli/settings.hpp"
 #include "client/clock.hpp"
 #include "client/errors.hpp"
@@ -78,6 +79,15 @@ void refuse_unused_options(const cli::Command& command, const SetupOptions& page
 std::string ask_for_line(const char* question) {
     std::fputs(question, stderr);
     return read_answer().value_or("");
+}
+
+bool ask_whether_only_member() {
+    print_error("If the network has other nodes, this one must wait for their blocks and votes.");
+    for (;;) {
+        const auto answer = ask_for_line("Was it the only node of its network? (yes/no) ");
+        if (answer == "yes" || answer == "y") return true;
+        if (answer == "no" || answer == "n" || answer.empty()) return false;
+    }
 }
 
 backup::Place read_new_place(const std::string& text) {
@@ -204,10 +214,7 @@ class ServerSetup {
             require_yes("Two nodes must never use the same wallet. Is the old node stopped, and "
                         "can it never start again?",
                         "nothing has changed", "In a script, pass --old-node-is-gone.");
-        if (!is_only_member_ && !options_.yes)
-            is_only_member_ =
-                ask_for_line("If the network has other nodes, this one must wait for their blocks "
-                             "and votes.\nWas it the only node of its network? (yes/no) ") == "yes";
+        if (!is_only_member_ && !options_.yes) is_only_member_ = ask_whether_only_member();
         code_.emplace(read_recovery_code(options_.code_file));
     }
 
@@ -276,9 +283,14 @@ class ServerSetup {
 
     /// Works from the restored files, so that a later run can finish what this one has begun.
     void restore_node() const {
-        if (!has_network() &&
-            backup::restore_with_code(options_.restore_source, home_, code_->bytes).was_damaged)
-            print_error("warning: The node had damaged files when it made this backup.");
+        if (!has_network()) {
+            const auto restored =
+                backup::restore_with_code(options_.restore_source, home_, code_->bytes);
+            print("The backup is from " + base::readable_minute(restored.manifest.created) +
+                  ". Later changes return only from other nodes.");
+            if (restored.was_damaged)
+                print_error("warning: The node had damaged files when it made this backup.");
+        }
         auto opened = wallet::decrypt_passphrase(
             backup::read_own_file(home_, backup::kSheetFile).value_or(""), code_->bytes);
         if (!opened)
@@ -314,7 +326,7 @@ class ServerSetup {
         if (!code_ && !backup::read_backup_key(home_))
             code_.emplace(read_recovery_code(options_.code_file));
         backup::set_place(home_, place_, code_ ? std::string_view{code_->bytes} : "");
-        if (request_.changes_place)
+        if (has_new_location_ || (request_.changes_place && !is_restore()))
             print(
                 "\nThe code of your recovery sheet stays the same. Attach these lines to it:\n\n" +
                 backup::describe_restore(place_));
@@ -323,8 +335,9 @@ class ServerSetup {
     void print_result() const {
         const auto origin = "https://" + request_.domain;
         if (place_.location.empty())
-            print_error("\nwarning: No backup leaves this machine. To change that, run this "
-                        "command again with --backup-to.");
+            print_error("\nwarning: This server has no place for daily backups. To set one, run:\n"
+                        "  jotchain setup --domain " +
+                        request_.domain + " --backup-to PLACE");
         if (plan_.authority == hosting::kInternalAuthority)
             print("\nInstall this root certificate on each device that will use the server:\n  " +
                   std::string{hosting::kInternalRootFile});
