@@ -66,7 +66,8 @@ def assert_unharmed(where):
                        "style, [style*=url], script:not([src='app/main.js'])", "e.outerHTML")
     assert not strange, (where, strange)
     links = tab.each("a[href]", "e.getAttribute('href')")
-    assert all(link in ("docs/", "docs/MAIL.md") or link.startswith(("#", "https://ostervik.example/"))
+    manual = "docs/", "docs/MAIL.md", "docs/STORAGE.md"
+    assert all(link in manual or link.startswith(("#", "https://ostervik.example/"))
                for link in links), (where, links)
     handlers = tab.run("[...document.querySelectorAll('*')].flatMap((n) => n.getAttributeNames())"
                        ".filter((name) => name.startsWith('on'))")
