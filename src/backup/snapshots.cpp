@@ -80,7 +80,7 @@ Snapshot choose_snapshot(Snapshots all, const std::string& sheet, const std::str
     if (!day.empty() && day < day_of(all.front()))
         throw client::RefusedError{"The oldest backup is from " + day_of(all.front()) + '.'};
     std::erase_if(all, [&](const Snapshot& one) { return !day.empty() && day_of(one) > day; });
-    const auto newest = all.back();
+    auto newest = all.back();
     std::erase_if(all, [&](const Snapshot& one) { return one.sheet != sheet; });
     if (!day.empty())
         return !all.empty() && day_of(all.back()) == day_of(newest) ? all.back() : newest;

@@ -31,7 +31,7 @@ void copy_readable(const fs::path& from, const fs::path& to) {
     fs::create_directories(to.parent_path());
     fs::copy_file(from, to);
     const bool is_program = (fs::status(from).permissions() & fs::perms::owner_exec) != fs::perms{};
-    fs::permissions(to, static_cast<fs::perms>(is_program ? 0755 : 0644));
+    if (::chmod(to.c_str(), is_program ? 0755 : 0644) != 0) store::throw_errno(to);
 }
 
 /// Returns Caddy's last reason for having no certificate, as a paragraph, or an empty text.

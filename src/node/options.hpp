@@ -54,9 +54,9 @@ struct Options {
     std::vector<std::string> trackers;
     /// The origins for which the node accepts logins; empty: its own addresses.
     std::vector<std::string> api_origins;
-    bool is_behind_proxy = false;  // see http::HttpOptions
     /// Limit for incoming connections of peers that have not proved a wallet.
     std::size_t connections_per_address = 16;
+    bool is_behind_proxy = false;     // see http::HttpOptions
     bool dht = false;                 // publish the info-hash in the DHT (BEP 5)
     bool lsd = false;                 // announce the info-hash in the local network (BEP 14)
     bool no_lsd = false;              // do not search the local network if no saved peer answers
