@@ -34,10 +34,10 @@ def sample(key: str, **others: str) -> dict:
     return {"action": "create_sample", "record": {"id": key, "name": "Serum", "donor": f"Donor of {key}", **others}}
 
 
-def start_samples(*options: object, **settings: object) -> Node:
+def start_samples(*options: object, template: str = "none", **settings: object) -> Node:
     """Anna has all roles, and the node has her wallet.  Ivo is a clerk, and Ines a reviewer.  The options are for
     the node, and the settings for its network."""
-    node = create_office("Samples", template="none", organisation="alpha=Alpha Labs", **settings)
+    node = create_office("Samples", template=template, organisation="alpha=Alpha Labs", **settings)
     node.start("--alone", "--api-rate", 0, *options)
     register_contract(node, CONTRACT)
     anna = sign_in(node, ANNA)

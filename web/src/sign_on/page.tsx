@@ -85,7 +85,8 @@ function Details({overview}: {overview: Overview}): VNode {
   const {waiting, ungranted, organisation = ""} = overview;
   const words = t.signOn.manage;
   const state = Object.entries(words.states).find(([name]) => name === overview.state)?.[1];
-  const toGrants = <Button href={linkTo("organisations", organisation)}>{t.home.look}</Button>;
+  const toOrganisation = linkTo("organisations", organisation);
+  const toGrants = <Button href={toOrganisation}>{t.home.look}</Button>;
   return <>
     {state && <Note kind={overview.state === "ready" ? "good" : "warn"} title={state}/>}
     {ungranted.length > 0 && <Note kind="warn" title={words.ungranted(listRoles(ungranted))}
@@ -99,7 +100,8 @@ function Details({overview}: {overview: Overview}): VNode {
     </section>
     <section>
       <Facts rows={[[words.provider, <bdi>{overview.label}</bdi>],
-        [words.mode, words.modes[overview.mode]], [words.people, formatNumber(overview.people)],
+        [words.mode, words.modes[overview.mode]],
+        [words.people, <a href={toOrganisation}>{formatNumber(overview.people)}</a>],
         [words.sessions, formatNumber(overview.sessions)],
         [words.links, overview.links.length === 0 ? formatNumber(0)
           : overview.links.map(({name, wallet}) =>
