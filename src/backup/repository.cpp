@@ -56,6 +56,19 @@ std::string make_ssh_command(const Place& place) {
     return command + " sftp";
 }
 
+void make_ssh_key(const std::string& home) try {
+    ChildProcess{{find_program("ssh-keygen", "openssh-client"),
+                  {"-q", "-t", "ed25519", "-N", "", "-C", "jotchain", "-f", kSshKeyFile},
+                  list_harmless_variables(),
+                  home,
+                  kAnswerTimeMax}}
+        .finish();
+} catch (const ProgramError& error) {
+    if (!std::string_view{error.what()}.contains("No user exists")) throw;
+    throw RefusedError{"ssh cannot look up the account of the node. Install the package "
+                       "libnss-systemd, and make sure that jotchain.service runs."};
+}
+
 /// Before version 0.16, restic takes the login for its REST server only in the URL.
 std::string add_rest_login(const Place& place) {
     const auto part = [&place](const char* name) {
@@ -76,14 +89,8 @@ Repository::Repository(std::string home, Place place, std::string password,
       place_{std::move(place)},
       password_{std::move(password)},
       patience_{patience} {
-    if (place_.kind() != Place::Kind::sftp || std::filesystem::exists(home_ + '/' + kSshKeyFile))
-        return;
-    ChildProcess{{find_program("ssh-keygen", "openssh-client"),
-                  {"-q", "-t", "ed25519", "-N", "", "-C", "jotchain", "-f", kSshKeyFile},
-                  list_harmless_variables(),
-                  home_,
-                  kAnswerTimeMax}}
-        .finish();
+    if (place_.kind() == Place::Kind::sftp && !std::filesystem::exists(home_ + '/' + kSshKeyFile))
+        make_ssh_key(home_);
 }
 
 ChildProcess::Call Repository::make_call(std::vector<std::string> arguments,

@@ -119,7 +119,7 @@ class Machine:
         files = {"etc/machine-id": uuid.uuid4().hex + "\n",  # without it, systemd would enable all units
                  "etc/os-release": pathlib.Path("/etc/os-release").read_text(),
                  "etc/passwd": "root:x:0:0::/root:/bin/sh\n", "etc/group": "root:x:0:\n",
-                 "etc/nsswitch.conf": "passwd: files systemd\ngroup: files systemd\nhosts: files\n",
+                 "etc/nsswitch.conf": "passwd: files\ngroup: files\nhosts: files\n",  # a minimal system has no more
                  "etc/ssl/certs/ca-certificates.crt": root_text,
                  "root/pebble.crt": (FOLDER / "pebble.crt").read_text()}
         for path, text in files.items():

@@ -9,12 +9,13 @@ from auditing.verifiers import expect_report
 from browser.office import ANNA, WEN
 from cases import run_tests
 from deliveries import CONTRACT, find_readers, start_yard
-from harness import CLIENTS, ENV, FOLDER, JOTCHAIN, wait_for
+from harness import CLIENTS, ENV, FOLDER, JOTCHAIN, cache_passphrase_keys, wait_for
 from jotchain import NewReadersError, list_created_keys
 from laboratories import register_contract
 from libraries import fails, run
 from sheets import Sheet
 
+cache_passphrase_keys()
 node, anna = start_yard()
 
 

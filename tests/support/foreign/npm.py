@@ -6,6 +6,7 @@ import os
 import pathlib
 import shutil
 import subprocess
+import tempfile
 
 from harness import ENV, JOTCHAIN
 
@@ -33,8 +34,11 @@ def install():
 def node(script, **arguments):
     """Runs a script of this directory with the arguments as JSON on stdin.  Returns its JSON output."""
     install()
-    result = subprocess.run(["node", HERE / script], input=json.dumps(arguments), timeout=600,
-                            env={**ENV, "NODE_PATH": str(TREE / "node_modules")},
-                            capture_output=True, text=True)
+    with tempfile.TemporaryFile("w+") as stdin:  # readFileSync can fail on a pipe that is empty for a moment
+        json.dump(arguments, stdin)
+        stdin.seek(0)
+        result = subprocess.run(["node", HERE / script], stdin=stdin, timeout=600,
+                                env={**ENV, "NODE_PATH": str(TREE / "node_modules")},
+                                capture_output=True, text=True)
     assert result.returncode == 0, result.stdout + result.stderr
     return json.loads(result.stdout)

@@ -70,7 +70,7 @@ async function forge({address, credential, strangers}) {
   return cases.map(([forged]) => forged);
 }
 
-source("index").then(async (library) => {
+source("node").then(async (library) => {
   jot = library;
   process.stdout.write(JSON.stringify(await {issue, refuse, open, forge}[step](input)), () => process.exit());
 });
