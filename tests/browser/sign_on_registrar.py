@@ -1,5 +1,5 @@
-"""A registrar without a wallet file does all that needs more than a transaction: certificates, files, proofs, statements
-and the daily mail."""
+"""A registrar without a wallet file does all that needs more than a transaction: certificates, files, proofs,
+statements and the daily mail."""
 from auditing.verifiers import expect_report
 from browser.attachments import attach, write_pdf
 from browser.devtools import Browser
