@@ -319,7 +319,7 @@ std::string describe_backups(const Json& backups) {
     const auto* problem = backups.find("problem");
     const std::string advice =
         flag_of(backups, "has_place")
-            ? "the timer makes the first within ten minutes, and `jotchain backups run` at once"
+            ? "`jotchain backups run` makes the first, and the service runs it within ten minutes"
             : "see `jotchain backups --help`";
     return (backups.find("last") != nullptr
                 ? "the last one that has left this machine is from " +
