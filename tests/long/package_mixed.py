@@ -31,7 +31,8 @@ def check(label, first, second, *options):
 old = unpack_program("eab3a6f")
 check("old_1", old, NEW)
 check("new_1", NEW, old, "--protocol-version", 1)
-old = unpack_program("54274d0")
-for kind, *closed in ("open",), ("closed", "--closed"):
-    check(f"old_{kind}", old, NEW, *closed)
-    check(f"new_{kind}", NEW, old, "--protocol-version", 2, *closed)
+for release, protocol in ("54274d0", 2), ("62f6275", 3):
+    old = unpack_program(release)
+    for kind, *closed in ("open",), ("closed", "--closed"):
+        check(f"old_{kind}_{release}", old, NEW, *closed)
+        check(f"new_{kind}_{release}", NEW, old, "--protocol-version", protocol, *closed)

@@ -7,6 +7,7 @@ dpkg changes only overlays of /etc, /usr and /var in a private mount namespace.
 The test needs root, and the old commit in the history.  Otherwise it is skipped (exit code 77)."""
 import os
 import pathlib
+import re
 import signal
 import subprocess
 import sys
@@ -66,6 +67,7 @@ def check_upgrade(old, new):
     register(first, 1)
     keys = {path: path.read_bytes() for path in FOLDER.glob("*/*.jwe")}
     old_program = pathlib.Path(harness.JOTCHAIN).read_bytes()
+    old_version = re.search(r"\d+\.\d+\.\d+", harness.jotchain("--version"))[0].replace("0.1.0", "0.3.0 or older")
 
     install(new)
     assert pathlib.Path(harness.JOTCHAIN).read_bytes() != old_program
@@ -79,7 +81,7 @@ def check_upgrade(old, new):
     for number, node in enumerate(nodes, 2):
         assert os.readlink(f"/proc/{node.process.pid}/exe").endswith("(deleted)"), "the old program still runs"
         shown = subprocess.run([harness.JOTCHAIN, "status", "--home", node.home], capture_output=True, text=True)
-        assert "jotchain 0.3.0 or older" in shown.stdout, shown
+        assert f"jotchain {old_version}" in shown.stdout, shown
         restart(node)
         assert (node.home / "format_version").exists()
         register(node, number)  # `first` is the only witness, so its votes.json has survived

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // tests/contracts/sources_of_eab3a6f.jsonl has each source in the tree of that release which
 // compiles to an action: its .jot files, and the sources in its documents, tests and fuzz corpus.
-// The compiler of that release has written the lines, so never change them.
+// tests/released/62f6275/sources.jsonl has the templates of that release, and the sources in its
+// documents.  The compiler of each release has written its lines, so never change them.
 //
 //     file     where the release has the source
 //     sha256   of the payloads of all its functions, one after the other
@@ -18,10 +19,10 @@
 
 namespace {
 
-void expect_same_result(const base::Json& released) {
+void expect_same_result(const base::Json& released, int generation = lang::kGeneration) {
     const auto& source = *released.find("source")->string();
     SCOPED_TRACE(*released.find("file")->string() + ":\n" + source.substr(0, 400));
-    const auto contract = lang::compile(source);
+    const auto contract = lang::compile(source, generation);
     ASSERT_TRUE(contract) << lang::format_diagnostic(contract.error().front(), source, "source");
     std::string payloads;
     for (const auto& action : contract->actions)
@@ -40,6 +41,15 @@ TEST(ReleasedSources, compile_to_the_same_bytes_and_pass_the_same_tests) {
     for (std::string line; std::getline(lines, line); ++count)
         expect_same_result(*base::parse_json(line));
     EXPECT_EQ(count, 118);
+}
+
+// Networks of protocol version 3 have this code, and `contract verify` must reproduce it.
+TEST(ReleasedSources, generation_3_keeps_its_bytes) {
+    std::istringstream lines{source_tree::read("tests/released/62f6275/sources.jsonl")};
+    int count = 0;
+    for (std::string line; std::getline(lines, line); ++count)
+        expect_same_result(*base::parse_json(line), 3);
+    EXPECT_EQ(count, 18);
 }
 
 // Networks of protocol version 2 get this code, and `contract verify` must reproduce it.  The

@@ -1,5 +1,5 @@
 """The closed network that a release has written still opens: the data directories and backups of two organisations,
-with their private values, files, vouchers and webhook, and its proofs, certificate and contracts."""
+with their private values, files, vouchers and webhook, and its proofs, statement, certificate and contracts."""
 import json
 import os
 import signal
@@ -9,10 +9,10 @@ from archives import CERTIFICATE_SCRIPT, CLOSED_RELEASES, ROOT, unpack
 from harness import ENV, FOLDER, clock_ahead, fetch, jotchain, use_private_network, wait_for, wait_until_idle
 from jotchain import verify_proof
 from receivers import Receiver
-from releases.recorded import TEN_YEARS, WEBHOOK_ADDRESS, check_answers, make_node
+from releases.recorded import TEN_YEARS, VOUCHED, WEBHOOK_ADDRESS, check_answers, contains, make_node
+from verifypage import verify_in_page
 
 CUSTOMERS = {"alpha": "Zoë O'Neill", "beta": "Customer of Beta"}
-VOUCHED = "--authority-cert=root.pem", "--require-stamp", "--witness-policy=witnesses.policy", "--require-witnesses"
 
 
 def check_records(node, organisation, facts):
@@ -39,14 +39,25 @@ def check_proofs(files, facts):
     assert [verdict for verdict, _ in json.loads(verdicts)] == ["genuine"] * 2, verdicts
 
 
+def check_statement(files, facts):
+    verify = "verify", "statement.zip", "--network", facts["network"], "--json"
+    printed = jotchain(*verify, *VOUCHED, env=clock_ahead(TEN_YEARS))
+    assert contains(json.loads(printed), facts["report"]), printed
+    shown = verify_in_page(files / "statement.zip", facts["network"], authority=files / "root.pem")
+    assert shown["collections"] == json.loads(jotchain(*verify, "--authority-cert=root.pem"))["collections"], shown
+
+
 def check_data_directories(files, facts):
     alpha, beta = (make_node(files / name, facts).start("--member", "--alone", mine=False) for name in CUSTOMERS)
     for node in alpha, beta:
         check_records(node, node.home.name, facts)
     for contract in "calibration", "membership", "notary":
         beta.cli("contract", "verify", contract)
-    notices = " ".join(beta.get("/v1/network")["contract_notices"])
-    assert "Version 1 of the contract calibration has known faults" in notices and "ref(owner)" in notices, notices
+    notices = " ".join(beta.get("/v1/network").get("contract_notices", []))
+    if files.name == "54274d0":
+        assert "Version 1 of the contract calibration has known faults" in notices and "ref(owner)" in notices, notices
+    else:
+        assert not notices, notices
     alpha.cli("site", "site", "--no-record")
     alpha.cli("proof", "renew", "instrument.proof", "--vouchers", "--out", "renewed.proof")
     jotchain("verify", "renewed.proof", "--network", facts["network"], *VOUCHED)
@@ -82,6 +93,8 @@ for release in CLOSED_RELEASES:
     facts = json.loads((files / "facts.json").read_text())
     receiver.accepted.clear()
     check_proofs(files, facts)
+    if release != "54274d0":
+        check_statement(files, facts)
     check_data_directories(files, facts)
     check_proofs(files, facts)  # with the site that this program has updated
     check_backups(files, facts)

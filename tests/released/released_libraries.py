@@ -1,5 +1,5 @@
-"""The libraries of earlier releases work with a node of protocol version 2, in a closed network too.  They submit,
-wait, read and listen, and verify its proofs, also after all witnesses were replaced."""
+"""The libraries of earlier releases work with a node of protocol version 2 or 3, in a closed network too.  They
+submit, wait, read and listen, and verify its proofs, also after all witnesses were replaced."""
 import itertools
 import json
 import sys
@@ -11,10 +11,12 @@ from releases.old_clients import start_network
 from releases.packages import extract_old_sources
 
 PROGRAMS = TESTS / "support/releases"
+NETWORKS = [(RELEASES, 2, "open"), (CLOSED_RELEASES, 2, "closed", "--closed"),
+            (CLOSED_RELEASES, 3, "trails", "--closed")]
 clients = {release: extract_old_sources(release, FOLDER / release, "clients") / "clients" for release in RELEASES}
 keys = (f"S{number}" for number in itertools.count(100))
-for releases, name, *options in (RELEASES, "open"), (CLOSED_RELEASES, "closed", "--closed"):
-    founder, _, proofs = start_network(name, *options)
+for releases, protocol, name, *options in NETWORKS:
+    founder, _, proofs = start_network(name, *options, protocol=protocol)
     for old in map(clients.get, releases):
         for command in ((sys.executable, PROGRAMS / "old_client.py"),
                         ("node", PROGRAMS / "old_client.mjs", old / "js/src/node.js")):

@@ -8,11 +8,13 @@ HERE = ROOT / "tests/released"
 CERTIFICATE_SCRIPT = ROOT / "tests/support/releases/certificate.mjs"
 RELEASES = sorted(path.parent.name for path in HERE.glob("*/interface.txt"))
 CLOSED_RELEASES = sorted(path.parent.name for path in HERE.glob("*/closed.tar.xz"))
+REGISTER_RELEASES = sorted(path.parent.name for path in HERE.glob("*/register.tar.xz"))
 
 
 def pack(folder, release, name="files"):
-    subprocess.run(["tar", "--create", "--xz", "--sort=name", "--owner=0", "--group=0", "--numeric-owner",
-                    "--file", HERE / release / f"{name}.tar.xz", "--directory", folder, "."], check=True)
+    subprocess.run(["tar", "--create", "--use-compress-program=xz -8", "--sort=name", "--owner=0", "--group=0",
+                    "--numeric-owner", "--file", HERE / release / f"{name}.tar.xz", "--directory", folder, "."],
+                   check=True)
 
 
 def unpack(release, folder, name="files"):

@@ -1,13 +1,14 @@
-"""A network of protocol version 2 for the clients of earlier releases.  Its witness is replaced between two records."""
+"""A network for the clients of earlier releases.  Its witness is replaced between two records."""
 import json
 
 from harness import FOLDER, Node, fetch, student, wait_for, wait_for_peers, wait_until_idle
 
 
-def start_network(name, *options):
+def start_network(name, *options, protocol=2):
     """Returns the founder's node, the id of the first transaction, and the name that each file of a proof discloses."""
     founder, second = Node(f"{name}_founder"), Node(f"{name}_second")
-    founder.create_network(name, *second.new_wallet("miner"), *options, founder="founder", protocol=2).start("--alone")
+    founder.create_network(name, *second.new_wallet("miner"), *options, founder="founder", protocol=protocol)
+    founder.start("--alone")
     second.start("--vote", link=founder.magnet, mine=False)
     wait_for_peers(founder, second)
     first = json.loads(founder.cli("submit", "--final", "--json", student(1, "First")))

@@ -11,9 +11,12 @@ import time
 from archives import CERTIFICATE_SCRIPT, pack
 from attached import wait_for_files
 from harness import ENV, FOLDER, Node, wait_for, wait_until_idle
+from jotchain import Wallet
+from laboratories import sign_in
 from receivers import Receiver
-from releases.recorded import WEBHOOK_ADDRESS, ask
+from releases.recorded import VOUCHED, WEBHOOK_ADDRESS, ask
 from vouchers import Authority, Witness
+from wallets import Key
 
 sources, release = pathlib.Path(sys.argv[2]).resolve(), sys.argv[3]
 OUT = FOLDER / "out"
@@ -51,6 +54,11 @@ alpha.cli("submit", "update_instrument", "id=A1", "location=Hall 2")
 alpha.cli("submit", "erase_instrument", "id=A2", 'erased=["customer"]')
 alpha.cli("submit", "create_calibration", "id=C1", "instrument=A1", "valid_until=2099-01-01", "unit=g",
           'readings=[{"nominal":"100.000","measured":"100.002"}]', "report=@report.pdf")
+reviewer = Key("alice")
+sign_in(alpha, Wallet.open(alpha.home / "wallet.jwe", ENV["JOTCHAIN_PASSPHRASE"])).submit_and_follow(
+    {"action": "staff.add", "roles": ["reviewer"],
+     "token": reviewer.registration_request("Rita", alpha.network, organisation="alpha")})
+sign_in(alpha, reviewer).submit_and_follow({"action": "sign_calibration_checked", "id": "C1", "revision": 1})
 alpha.cli("submit", "issue", "calibration=C1")
 alpha.cli("submit", "set_calibration_site", "url=https://alpha.example", "name=Alpha Labs")
 with open("certificate.json", "w") as file:
@@ -66,6 +74,8 @@ wait_for_files(alpha, stored=1, only_here=0)
 height = alpha.get("/v1/records/instruments?key=A1")["records"][0]["height"]
 wait_for("both vouchers", lambda: all(one.get("height", 0) >= height for one in alpha.status()["outsiders"]))
 alpha.cli("proof", "instruments/A1", "--disclose", "customer", "--vouchers", "--at", height, "-o", "instrument.proof")
+alpha.cli("statement", "instruments", "calibrations", "--disclose-all", "--files", "--out", "statement.zip")
+report = json.loads(alpha.cli("verify", "statement.zip", "--json", *VOUCHED))
 
 # These commands give the same answers as long as nobody mines.  The restart drops the votes that are in no block.
 for node in nodes:
@@ -82,5 +92,5 @@ for node in nodes:
 for node in nodes:
     node.kill(signal.SIGTERM)
 (OUT / "facts.json").write_text(json.dumps(
-    {"time": int(time.time()), "network": alpha.network, "head": head, "answers": answers}))
+    {"time": int(time.time()), "network": alpha.network, "head": head, "answers": answers, "report": report}))
 pack(OUT, release, "closed")

@@ -5,6 +5,7 @@ import time
 from harness import FOLDER, Node, clock_ahead
 
 WEBHOOK_ADDRESS = ("127.0.54.1", 18054)  # of the recorded webhook; no other test uses it
+VOUCHED = "--authority-cert=root.pem", "--require-stamp", "--witness-policy=witnesses.policy", "--require-witnesses"
 TEN_YEARS = 10 * 365 * 86_400
 
 

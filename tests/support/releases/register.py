@@ -1,0 +1,81 @@
+"""The register of an association, which record_register.py writes: what its recording and its tests share."""
+import json
+import os
+import pathlib
+import time
+import zipfile
+
+from archives import REGISTER_RELEASES, unpack
+from harness import ENV, FOLDER, Node, clock_ahead, wait_for
+from releases.recorded import check_answers
+
+FIRST_DAY, SECOND_DAY = "2025-03-03", "2025-03-07"
+CORRECTED, ERASED, DELETED, SIGNED, WITH_FILE, BY_SIGN_ON = "M010", "M011", "M012", "M013", "M014", "M015"
+ERASED_NAME = "Erasmus Forgotten"
+READS = "reads_members,reads_payments"
+MAILBOX = "anna@example.org"
+real_time = time.time
+
+
+def set_clock(now):
+    """Sets the time of this script, and of the processes that it starts from now on."""
+    shift = int(now - real_time())
+    time.time = lambda: real_time() + shift
+    ENV.update({"CLOCK_AHEAD": str(shift)} if "CLOCK_AHEAD" in ENV else clock_ahead(shift), TZ="UTC")
+
+
+def open_registers(name):
+    """Yields the node and the facts of each release, in its folder and at the time of its recording."""
+    assert REGISTER_RELEASES
+    for release in REGISTER_RELEASES:
+        os.chdir(unpack(release, FOLDER / f"{release}_{name}", name))
+        facts = json.loads(pathlib.Path("facts.json").read_text())
+        set_clock(facts["time"] + 60)
+        yield Node(f"{release}_{name}/home"), facts
+
+
+def restore(node, backup, *options):
+    """Returns a new node beside this one."""
+    restored = Node(f"{node.name}_from_{backup}")
+    restored.cli("restore", pathlib.Path(backup).resolve(), "--old-node-is-gone", *options)
+    return restored
+
+
+def restore_with_sheet(node, backup):
+    """The code of the recovery sheet is the only secret that the command gets."""
+    passphrase, saved = ENV.pop("JOTCHAIN_PASSPHRASE"), pathlib.Path(f"{backup}.passphrase")
+    restored = restore(node, backup, "--code-file", "recovery_code", "--save-passphrase", saved)
+    ENV["JOTCHAIN_PASSPHRASE"] = passphrase
+    assert saved.read_text() == passphrase
+    return restored
+
+
+def wait_until_readable(node):
+    def is_readable():
+        status = node.status()
+        private = status.get("private", {})
+        return (private.get("is_current") and "members" in private["reads"]
+                and status.get("read_model", {}).get("height") == status["height"])
+    wait_for("the private values", is_readable)
+    return node
+
+
+def read_workbook(path):
+    """Returns the parts that have the cells."""
+    with zipfile.ZipFile(path) as workbook:
+        return {name: workbook.read(name) for name in workbook.namelist() if "sheet" in name or "Strings" in name}
+
+
+def check_register(node, facts):
+    """Starts the node without mining, and compares its answers and exports with those of the release."""
+    node.start("--member", "--alone", mine=False)
+    wait_for("the old blocks", lambda: node.status().get("read_model", {}).get("height") == facts["head"]["height"])
+    assert wait_until_readable(node).head() == facts["head"]
+    check_answers(node, facts["answers"])
+    for name, command in facts["exports"].items():
+        old, new = pathlib.Path(name), pathlib.Path(f"{node.home.name}_{name}")
+        node.cli(*command, "--out", new)
+        read = read_workbook if old.suffix == ".xlsx" else pathlib.Path.read_bytes
+        assert read(old) and read(new) == read(old), name
+    assert ERASED_NAME not in node.cli("history", "members", ERASED)
+    assert node.status()["storage"]["repairs"] == 0 and not node.event("damaged")
