@@ -1,9 +1,11 @@
-"""The libraries of earlier releases verify proofs that have the record of a wallet whose key a node holds."""
+"""The libraries of earlier releases verify proofs that have the record of a wallet whose key a node holds.  Those
+that know statements verify one with a change by this wallet."""
 import json
+import sys
 
-from archives import RELEASES
+from archives import REGISTER_RELEASES, RELEASES
 from browser.office import IVO
-from harness import FOLDER, jotchain
+from harness import FOLDER, jotchain, wait_until_idle
 from held_keys import start_held_keys
 from libraries import run
 from releases.packages import extract_old_sources
@@ -15,6 +17,11 @@ const jot = await import(library), read = (path) => readFileSync(path, "utf8").t
 const {records: [{value}]} = await jot.verifyProof(read(proof), {network});
 console.log(JSON.stringify([value.held, (await jot.verifyNotaryProof?.(read(notarised), {network}))?.name]));
 """
+VERIFY_STATEMENT = """
+import {readFileSync} from "node:fs";
+const [library, file, network] = process.argv.slice(1), jot = await import(library);
+console.log(JSON.stringify((await jot.verifyStatement(new Blob([readFileSync(file)]), {network})).report));
+"""
 
 node = start_held_keys()
 (FOLDER / "note.txt").write_text("Note")
@@ -25,3 +32,13 @@ for release in RELEASES:
     output = run("node", "--input-type=module", "-e", VERIFY, library, node.network, FOLDER / "wallet.jwt",
                  FOLDER / "note.proof")
     assert json.loads(output) == [True, None if release == "eab3a6f" else IVO.name], output
+
+IVO.submit(node, {"action": "create_lot", "record": {"id": "L1"}})
+wait_until_idle([node])
+node.cli("statement", "lots", "-o", FOLDER / "lots.zip")
+for release in REGISTER_RELEASES:
+    old = extract_old_sources(release, FOLDER / release, "verifiers")
+    for command in (("node", "--input-type=module", "-e", VERIFY_STATEMENT, old / "clients/js/src/node.js"),
+                    (sys.executable, old / "verifiers/verify_statement.py")):
+        lots = json.loads(run(*command, FOLDER / "lots.zip", node.network))["collections"]["lots"]
+        assert list(lots["rows"]) == ["L1"] and lots["held"]["changes"] == 1, lots
