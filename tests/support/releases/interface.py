@@ -32,6 +32,8 @@ def read_sections(page):
 def read_help_pages(*command):
     """Returns the help of a command and of all commands below it, by their words."""
     pages = {command: jotchain(*command, "--help")}
+    if not command and "jotchain help --all" in pages[command]:  # up to 0.4.0, --help has all commands
+        pages[command] = jotchain("help", "--all")
     for heading, text in read_sections(pages[command]).items():
         if heading not in ("Arguments", "Options", "Example"):
             for name in re.findall(r"^  ([a-z-]+) ", text, re.MULTILINE):
