@@ -9,7 +9,7 @@
 #include "client/files/file_arguments.hpp"
 #include "client/private_values.hpp"
 #include "client/sealing.hpp"
-#include "client/submitting/typed_actions.hpp"
+#include "client/submitting/transaction_list.hpp"
 #include "client/user_files.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "ledger/actions.hpp"
@@ -104,32 +104,36 @@ void submit(const SubmitOptions& options) {
     for (const auto& key : options.keys) AttemptLog::check_key(key);
     std::optional<tables::PartialUpdate> update;
     FileArguments files{options.dry_run};
-    const auto json = read_actions(options, update, files);
-    auto actions = json.array() != nullptr ? *json.array() : std::vector<Json>{json};
-    for (const Json& action : actions)
-        if (action.find("action") == nullptr)
-            throw UsageError{
-                "An action has no name. An action is a JSON object with the member `action`."};
+    TransactionList transactions{read_actions(options, update, files)};
     if (options.dry_run && !options.keys.empty())
         throw UsageError{
             "A dry run does not look for earlier attempts. Leave out --idempotency-key."};
-    if (!options.verbatim) prepare_typed_actions(node_url(options.common), actions);
-    const auto url =
-        node_url(options.common);  // if there is no node, do not ask for the passphrase
+    // If there is no node, do not ask for the passphrase.
+    const auto url = node_url(options.common);
+    if (!options.verbatim) transactions.normalise(url);
     const auto signer = open_wallet(options.common);
-    if (update) {
-        actions.front() = tables::complete_update(options.common, *signer, *update, actions.front(),
-                                                  !options.keys.empty());
-        // The readers that the user names replace those of the old values.
-        if (!options.readers.choice().further.empty())
-            actions.front().erase(contract::kReadersArgument);
+    transactions.edit([&](Json::Array& actions) {
+        if (update) {
+            actions.front() = tables::complete_update(options.common, *signer, *update,
+                                                      actions.front(), !options.keys.empty());
+            // The readers that the user names replace those of the old values.
+            if (!options.readers.choice().further.empty())
+                actions.front().erase(contract::kReadersArgument);
+        }
+        for (const auto& sentence : choose_readers(url, *signer, options.readers.choice(), actions))
+            print_error("note: " + sentence);
+    });
+    transactions.check(url);
+    if (options.dry_run) {
+        if (transactions.size() > 1)
+            print_error("note: A dry run executes the whole list as one transaction.");
+        return show_dry_run(options.common, *signer, transactions.join_for_dry_run());
     }
-    for (const auto& sentence : choose_readers(url, *signer, options.readers.choice(), actions))
-        print_error("note: " + sentence);
-    if (options.dry_run) return show_dry_run(options.common, *signer, actions);
-    for (Json& action : actions) action = files.upload(options.common, *signer, action);
-    submit_actions(options.common, *signer, actions, options.wait,
-                   options.keys.empty() ? "" : options.keys.front());
+    const auto send = [&](Json::Array actions, const std::string& key) {
+        for (Json& action : actions) action = files.upload(options.common, *signer, action);
+        return submit_actions(options.common, *signer, std::move(actions), options.wait, key);
+    };
+    transactions.send_each(options.keys.empty() ? "" : options.keys.front(), send);
 }
 
 }  // namespace
@@ -144,7 +148,9 @@ void add_submit(cli::CommandLine& line) {
              "FIELD=@PATH attaches a file, if the field takes one. You "
              "can also write an "
              "action as JSON, such as '{\"action\":\"erase_student\",\"student\":\"S001\"}', or a "
-             "list of them, of which all apply or none. Write private values, such as the name "
+             "list of them, of which all apply or none. '{\"actions\":[…]}' means the same. "
+             "A list of such objects is sent as one transaction each, in order, until one fails. "
+             "Write private values, such as the name "
              "of a student, like all others. The command signs only their digests, and gives the "
              "values to the node separately. It returns when the transaction is final. If that "
              "takes more than 2 s, or the network has protocol version 1, it returns when a block "
