@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
+#include <fmt/core.h>
+
 #include <limits>
+#include <optional>
 
 #include "cli/common_options.hpp"
 #include "client/client.hpp"
@@ -17,22 +20,41 @@ namespace {
 struct BlockExportOptions {
     CommonOptions common;
     std::int64_t from = 0;
-    std::int64_t to = 0;
+    std::optional<std::int64_t> to;
 };
 
+/// Only a torrent from the API names a tracker, and many clients read only version 1.
+void print_download_command(const std::string& origin) {
+    const auto torrent = origin + "/v1/torrents/blocks.v1.torrent";
+    print("torrent " + torrent);
+    print("While the node runs, a BitTorrent client can download the file into another folder:");
+    print("  aria2c --follow-torrent=mem --seed-time=0 --enable-dht=false '" + torrent + "'");
+}
+
 void export_blocks(const BlockExportOptions& options) {
-    if (options.from > options.to)
+    if (options.to && options.from > *options.to)
         throw UsageError{"The first height must not be greater than the last one."};
-    const auto url = node_url(options.common);
-    if (const auto head = number_of(get(url, "/v1/status"), "height"); options.to > head)
-        throw RefusedError{"The chain has only blocks 0 to " + std::to_string(head) + '.'};
+    const auto status = get(node_url(options.common), "/v1/status");
+    const auto head = number_of(status, "height");
+    const auto to =
+        options.to.value_or(number_of(member_of(member_of(status, "finality"), "final"), "height"));
+    if (to > head || options.from > head)
+        throw RefusedError{fmt::format("The chain has only blocks 0 to {}.", head)};
+    if (options.from > to)
+        throw RefusedError{fmt::format(
+            "Only blocks 0 to {} are final. To export later ones, also pass the last height.", to)};
+    const auto origin = login_origin(options.common);
     const auto exported =
-        operator_credential(options.common.home, login_origin(options.common))
-            .post("/v1/exports", Json::object({{"from", options.from}, {"to", options.to}}));
+        operator_credential(options.common.home, origin)
+            .post("/v1/exports", Json::object({{"from", options.from}, {"to", to}}));
     if (options.common.json) return print_json(exported);
-    print("The node has written blocks " + std::to_string(options.from) + " to " +
-          std::to_string(options.to) + " to " + text_of(exported, "name") +
-          " in its data directory.\ninfo-hash " + text_of(exported, "id"));
+    print(fmt::format("The node has written blocks {} to {} to {} in its data directory.",
+                      options.from, to, text_of(exported, "name")));
+    print("info-hash " + text_of(exported, "id"));
+    if (status.find("closed") == nullptr || !flag_of(status, "closed"))
+        return print_download_command(origin);
+    print("The network is closed, so BitTorrent clients get only an encrypted copy. To give "
+          "someone the blocks, copy the file. It is not encrypted.");
 }
 
 }  // namespace
@@ -42,12 +64,14 @@ void add_block_export(cli::CommandLine& line) {
         {.name = "block export",
          .summary = "Write blocks to a file that BitTorrent clients can download.",
          .details = "The node writes the file blocks.txt and its torrent files to its data "
-                    "directory. `jotchain verify` can verify the file if it begins with block 0.",
-         .example = "jotchain block export 0 100"});
+                    "directory. In an open network, the command prints how to download the file. "
+                    "`jotchain verify` can verify the file if it begins with block 0.",
+         .example = "jotchain block export"});
     auto& options = command.make_options<BlockExportOptions>();
     constexpr cli::Range kHeights{0, std::numeric_limits<std::int64_t>::max()};
-    command.add_number("from", options.from, kHeights, "height of the first block").required();
-    command.add_number("to", options.to, kHeights, "height of the last block").required();
+    command.add_number("from", options.from, kHeights, "height of the first block (default: 0)");
+    command.add_number("to", options.to, kHeights,
+                       "height of the last block (default: the last final block)");
     add_common_options(command, options.common, {.node = true});
     command.set_action([&options] { export_blocks(options); });
 }
