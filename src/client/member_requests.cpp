@@ -79,6 +79,8 @@ void remember_node(const std::string& url, const CommonOptions& common) {
     auto& [mutex, by_url, new_key] = known_nodes();
     const std::scoped_lock lock{mutex};
     auto& node = by_url[full_url(url, "/")];
+    // A function that knows only the address must not end the login of its command.
+    if (common.home.empty() && !node.common.home.empty()) return;
     if (node.common.home != common.home || node.common.wallet != common.wallet) node = {common};
     node.common = common;
     node.common.node_url = url;

@@ -3,6 +3,7 @@
 
 #include <fmt/core.h>
 
+#include "api/records/lists.hpp"
 #include "api/request.hpp"
 #include "base/percent.hpp"
 #include "client/errors.hpp"
@@ -67,6 +68,13 @@ std::string find_contradiction(const std::string& url, const chain::CheckedProof
     const auto height = proof.block.header.height.value;
     check_node(url, proof.proof.network, height);
     for (const auto& [name, record] : records_of(proof.proof)) {
+        // The node keeps no old values of these records, but the id of the block commits to them.
+        if (!api::is_in_read_model(record->key.collection)) {
+            if (text_of(get(url, "/v1/blocks/" + std::to_string(height)), "id") !=
+                proof.block.id.hex())
+                return "the block id";
+            continue;
+        }
         const auto proven = record->text ? *base::parse_json(*record->text) : Json{};
         if (find_value(url, record->key, height) != proven) return name;
     }

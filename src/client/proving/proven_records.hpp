@@ -20,7 +20,7 @@ base::Json find_newer_version(const std::string& url, const ledger::RecordKey& k
                               std::int64_t height);
 
 /// A forged trust file can lead to a forged block.  Returns the name of a record of which the node
-/// knows another value in this block, or an empty text.
+/// knows another value in this block, "the block id", or an empty text.
 std::string find_contradiction(const std::string& url, const chain::CheckedProof& proof);
 
 }  // namespace client

@@ -9,6 +9,7 @@
 #include "client/proving/final_block.hpp"
 #include "client/proving/proof_content.hpp"
 #include "client/proving/proof_renewal.hpp"
+#include "client/proving/proven_records.hpp"
 #include "client/proving/trusted_proof.hpp"
 #include "client/user_files.hpp"
 #include "tests/support/temporary_folder.hpp"
@@ -126,6 +127,19 @@ TEST_F(Proving, a_renewal_keeps_the_facts_and_begins_with_the_pin) {
     answer.set("records", base::Json::Array{});
     node.answers["/v1/succession?from=8&at=8"] = base::write_json(answer);
     EXPECT_EQ(request_renewal(node.url, old, parse_pin(pin(8))), payload(8));
+}
+
+TEST_F(Proving, a_node_confirms_a_record_without_history_by_the_block_id) {
+    trust.network = net.network().hex();
+    auto proof = check_trusted_proof(trust, home.path(), token()).value().proof;
+    std::get<std::vector<chain::RecordProof>>(proof.proof.facts).at(0).key.collection = "finality";
+    const auto with_id = [](const std::string& id) { return R"({"id":")" + id + R"("})"; };
+    node.answers["/v1/network"] = with_id(net.network().hex());
+    node.answers["/v1/status"] = R"({"height":13})";
+    node.answers["/v1/blocks/8"] = with_id(proof.block.id.hex());
+    EXPECT_EQ(find_contradiction(node.url, proof), "");
+    node.answers["/v1/blocks/8"] = with_id(other_id);
+    EXPECT_EQ(find_contradiction(node.url, proof), "the block id");
 }
 
 TEST_F(Proving, a_record_that_is_not_final_yet_is_not_proven_absent) {

@@ -15,6 +15,7 @@
 #include "client/clock.hpp"
 #include "client/errors.hpp"
 #include "client/files/certificate_hint.hpp"
+#include "client/node_reply.hpp"
 #include "client/private_values.hpp"
 #include "client/proofs.hpp"
 #include "client/proving/blocks_input.hpp"
@@ -330,6 +331,7 @@ void verify_file(const VerifyOptions& options) {
 }
 
 void verify(const VerifyOptions& options) {
+    if (!options.trust.node.empty()) remember_node(options.trust.node, options.common);
     if (!options.proof.empty()) return verify_notarised(options);
     try {
         verify_file(options);
@@ -399,9 +401,10 @@ void add_verify(cli::CommandLine& line) {
         .excludes(link)
         .excludes(network)
         .excludes(pin);
-    command.add_text("--node URL", options.trust.node,
-                     "also ask this node whether the records have changed since, for example "
-                     "http://127.0.0.1:8001");
+    command.add_text(
+        "--node URL", options.trust.node,
+        "also ask this node whether the records have changed since, for example "
+        "http://127.0.0.1:8001. A closed network needs the data directory of a member.");
     add_voucher_options(command, options.trust.vouchers);
     add_common_options(command, options.common);
     command.set_action([&options] { verify(options); });
