@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/loop.hpp"
 
+#include <unistd.h>
+
 #include <algorithm>
 #include <filesystem>
 #include <thread>
 
 #include "api/status/protocol_advice.hpp"
-#include "node/mining_log.hpp"
+#include "chain/genesis.hpp"
 #include "node/no_space.hpp"
 #include "store/file_names.hpp"
 
@@ -198,6 +200,7 @@ void Loop::serve() {
         refresh_info();
         node_.api.announce(network_.links());
         node_.manager.set_ready();
+        begin_action_log();
         handle_events();
     } catch (...) {
         keep_pending();
@@ -274,6 +277,8 @@ void Loop::tick() {
     set_pause(Pause::unvalidated_history, !has_whole_chain());
     resume_if_allowed();
     log_protocol_advice();
+    log_role();
+    if (action_log_) action_log_->tick(steady_ms());
     storage_.log_repairs();
     share_bases();
     if (history_) history_->tick(storage_.is_disk_low());
@@ -327,6 +332,23 @@ void Loop::log_protocol_advice() {
     const auto text = api::protocol_advice(*driver_.engine().chain().tip());
     if (std::exchange(logged_protocol_advice_, text) != text && !text.empty())
         node_.log.write("upgrade_needed", text, Json::object(), logging::Level::warning);
+}
+
+void Loop::log_role() {
+    api::NodeInfo info;
+    node_.signers.describe(info);
+    role_log_.update(*node_.api.view(), info, node_.log);
+}
+
+/// Events quote records, which must not reach a file or a log collector.  A container can record
+/// its terminal too, so the values of a closed network appear nowhere.
+void Loop::begin_action_log() {
+    const bool shows_events = node_.options.log == logging::Logger::Style::text &&
+                              ::isatty(STDOUT_FILENO) == 1 &&
+                              !chain::is_closed(*first_blocks_.genesis);
+    action_log_.emplace(shows_events ? ActionLog::Detail::events : ActionLog::Detail::names,
+                        [this](const std::string& line) { node_.log.write("executed", line); });
+    action_log_->tick(steady_ms());
 }
 
 void Loop::refresh_info() {
@@ -515,6 +537,7 @@ void Loop::apply(engine::PublishView what) {
     lost_file_.update(what.view->lost);
     abandoned_file_.update(what.view->lost);
     storage_.set_final(what.view->final);
+    if (action_log_) action_log_->report_blocks(*node_.api.view()->tip, *what.view->tip);
     node_.api.publish(std::move(what.view));
 }
 

@@ -7,6 +7,7 @@
 
 #include "engine/driver.hpp"
 #include "miner/miner.hpp"
+#include "node/action_log.hpp"
 #include "node/draft_budget.hpp"
 #include "node/files/abandoned_file.hpp"
 #include "node/files/clock_jump_file.hpp"
@@ -19,6 +20,7 @@
 #include "node/files/second_copy_file.hpp"
 #include "node/heartbeat.hpp"
 #include "node/miner_jobs.hpp"
+#include "node/mining_log.hpp"
 #include "node/peers/network.hpp"
 #include "node/resource_monitor.hpp"
 #include "node/serving/api_server.hpp"
@@ -117,6 +119,8 @@ class Loop final : engine::Host {
     void renew_link_token();
     void resume_if_allowed();
     void log_protocol_advice();
+    void log_role();
+    void begin_action_log();
     void refresh_info();
     [[nodiscard]] bool has_whole_chain() const { return !history_ && !replay_.lacks_blocks(); }
     [[nodiscard]] bool is_ending() const { return reopen_ || fork_ || node_.queue.is_stopped(); }
@@ -140,6 +144,8 @@ class Loop final : engine::Host {
     SecondCopyFile second_copy_{node_.options.home};
     ProtocolVersionFile protocol_version_{node_.options.home};
     std::string logged_protocol_advice_;
+    RoleLog role_log_;
+    std::optional<ActionLog> action_log_;  // set after the blocks of the disk were restored
     VerifierThreads verifiers_;
     ResourceMonitor resources_;
     miner::Miner miner_;

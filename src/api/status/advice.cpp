@@ -68,37 +68,8 @@ TaskWords words_for(NodeInfo::Task task) {
     std::unreachable();
 }
 
-/// Why the wallet of this node cannot do its task, and what to do about it.  Empty if it can, or if
-/// it only has to wait because of `miner_spacing`.
-std::string wallet_advice(const engine::View& view, const NodeInfo& info) {
-    if (info.wallet.empty() || view.may_mine) return {};
-    const auto [task, option, needed] = words_for(info.task);
-    const auto problem = "This node cannot " + task + ": ";
-    const auto key = base::id_from_text<base::KeyId>(info.wallet);
-    const auto wallet = key ? find_owner(view.tip->state, *key) : std::nullopt;
-    if (!wallet)
-        return problem +
-               "its wallet is not registered, and an admin must admit it. "
-               "Write the output of `jotchain wallet token --network " +
-               view.genesis->id().hex() + "` to a file. The admin runs `jotchain admit FILE" +
-               (needed.empty() ? "" : " --role " + needed) + "` with it.";
-    if (wallet->revoked)
-        return problem + "its wallet was revoked in block " + std::to_string(*wallet->revoked) +
-               ". Restart the node without " + option + '.';
-    if (wallet->key.id() != *key)
-        return problem + "its wallet " + wallet->name +
-               " has replaced the key that the node uses. Stop the node and move the new key to "
-               "wallet.jwe in its data directory. If the old key still votes, which `jotchain "
-               "wallet list` shows, first move wallet.jwe to previous.jwe and votes.json to "
-               "previous_votes.json. Then start the node again.";
-    if (needed.empty() || wallet->has_role(needed) || wallet->has_role("witness")) return {};
-    // The node of an organisation is ready for these roles long before the admins give them.
-    if (wallet->staff && !wallet->has_role("miner")) return {};
-    std::string roles;
-    for (const auto& role : wallet->roles) roles += role + ',';
-    return problem + "its wallet does not have the role " + needed +
-           ". An admin can run `jotchain roles " + base::text(wallet->id) + ' ' + roles + needed +
-           "`.";
+std::string begin_wallet_advice(NodeInfo::Task task) {
+    return "This node cannot " + words_for(task).verb + ": ";
 }
 
 std::string peer_advice(const engine::View& view, const NodeInfo& info) {
@@ -249,6 +220,42 @@ std::string approval_advice(const engine::View& view, const NodeInfo& info) {
 }
 
 }  // namespace
+
+bool is_role_advice(const std::string& text) {
+    return text.starts_with(begin_wallet_advice(NodeInfo::Task::mine)) ||
+           text.starts_with(begin_wallet_advice(NodeInfo::Task::vote));
+}
+
+std::string wallet_advice(const engine::View& view, const NodeInfo& info) {
+    if (info.wallet.empty() || view.may_mine) return {};
+    const auto [task, option, needed] = words_for(info.task);
+    const auto problem = begin_wallet_advice(info.task);
+    const auto key = base::id_from_text<base::KeyId>(info.wallet);
+    const auto wallet = key ? find_owner(view.tip->state, *key) : std::nullopt;
+    if (!wallet)
+        return problem +
+               "its wallet is not registered, and an admin must admit it. "
+               "Write the output of `jotchain wallet token --network " +
+               view.genesis->id().hex() + "` to a file. The admin runs `jotchain admit FILE" +
+               (needed.empty() ? "" : " --role " + needed) + "` with it.";
+    if (wallet->revoked)
+        return problem + "its wallet was revoked in block " + std::to_string(*wallet->revoked) +
+               ". Restart the node without " + option + '.';
+    if (wallet->key.id() != *key)
+        return problem + "its wallet " + wallet->name +
+               " has replaced the key that the node uses. Stop the node and move the new key to "
+               "wallet.jwe in its data directory. If the old key still votes, which `jotchain "
+               "wallet list` shows, first move wallet.jwe to previous.jwe and votes.json to "
+               "previous_votes.json. Then start the node again.";
+    if (needed.empty() || wallet->has_role(needed) || wallet->has_role("witness")) return {};
+    // The node of an organisation is ready for these roles long before the admins give them.
+    if (wallet->staff && !wallet->has_role("miner")) return {};
+    std::string roles;
+    for (const auto& role : wallet->roles) roles += role + ',';
+    return problem + "its wallet does not have the role " + needed +
+           ". An admin can run `jotchain roles " + base::text(wallet->id) + ' ' + roles + needed +
+           "`.";
+}
 
 std::int64_t missing_votes(const engine::View& view) {
     if (view.checkpoint->height().value == 0) return 0;  // there is no checkpoint yet

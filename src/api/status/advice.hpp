@@ -14,6 +14,12 @@ namespace api {
 /// says what is wrong and how to solve it.
 std::vector<std::string> advice(const engine::View& view, const NodeInfo& info);
 
+/// Why the wallet of this node cannot do its task, and what to do about it.  Empty if it can, or if
+/// it only has to wait because of `miner_spacing`.
+std::string wallet_advice(const engine::View& view, const NodeInfo& info);
+/// Returns true if this text of `advice` is from `wallet_advice`, and about mining or voting.
+bool is_role_advice(const std::string& text);
+
 /// Returns true if the members of a closed network seem to refuse this node.
 bool is_cut_off(const engine::View& view, const NodeInfo& info);
 

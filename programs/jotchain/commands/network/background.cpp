@@ -12,9 +12,12 @@
 #include <system_error>
 #include <thread>
 
+#include "api/status/advice.hpp"
 #include "client/client.hpp"
+#include "client/user_files.hpp"
 #include "programs/jotchain/cli/exit_code.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "store/api_key.hpp"
 
 namespace programs {
 
@@ -114,6 +117,15 @@ void wait_for_sync(const CommonOptions& common) {
         print("The node has " + std::to_string(height) + " of " + std::to_string(best) +
               " blocks. Press Control-C to stop waiting; the node continues.");
     }
+}
+
+void warn_of_missing_role(CommonOptions common) try {
+    common.node_url = read_first_line(common.home + "/api.url");  // not $JOTCHAIN_NODE
+    if (common.json || !store::find_api_key(common.home, common.node_url)) return;
+    for (const auto& text : texts_of(get(node_url(common), "/v1/status"), "advice"))
+        if (api::is_role_advice(text)) print_error("warning: " + text);
+} catch (const std::runtime_error&) {
+    return;  // the node has started, and its log gets the same warning
 }
 
 }  // namespace programs

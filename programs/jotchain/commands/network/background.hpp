@@ -18,4 +18,7 @@ void run_in_background(const std::function<void(std::function<void()> when_ready
 /// Waits until the node of the data directory has all blocks of its peers, or makes no progress.
 void wait_for_sync(const client::CommonOptions& common);
 
+/// Prints a warning if the node of the data directory was told to mine or vote, but may not.
+void warn_of_missing_role(client::CommonOptions common);
+
 }  // namespace programs

@@ -27,8 +27,9 @@ void join_network(JoinOptions options) {
     run_node(options.node, &magnet);
     const bool waits =
         std::filesystem::exists(options.node.common.home + '/' + node::kAdmissionFile);
-    if (options.node.detach && !options.node.node.only_join && !waits)
-        wait_for_sync(options.node.common);
+    if (!options.node.detach || options.node.node.only_join || waits) return;
+    wait_for_sync(options.node.common);
+    warn_of_missing_role(options.node.common);
 }
 
 }  // namespace

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/commands/network/background.hpp"
 #include "programs/jotchain/commands/network/setup.hpp"
 
 namespace programs {
@@ -14,7 +15,10 @@ void add_node(cli::CommandLine& line) {
          .example = "jotchain node --mine --detach"});
     auto& options = command.make_options<launch::NodeOptions>();
     launch::add_node_options(command, options);
-    command.set_action([&options] { finish_setup_and_run(options); });
+    command.set_action([&options] {
+        finish_setup_and_run(options);
+        if (options.detach) warn_of_missing_role(options.common);
+    });
 }
 
 }  // namespace programs
