@@ -3,7 +3,7 @@ include(GNUInstallDirs)
 set(CMAKE_SKIP_INSTALL_ALL_DEPENDENCY ON)  # scripts/package builds only the installed targets
 install(TARGETS jotchain RUNTIME DESTINATION bin)
 install(FILES packaging/jotchain.rules.yml packaging/jotchain.dashboard.json DESTINATION share/jotchain)
-install(DIRECTORY contracts DESTINATION share/jotchain PATTERN *.gas EXCLUDE)
+install(DIRECTORY contracts examples DESTINATION share/jotchain PATTERN *.gas EXCLUDE)
 install(FILES packaging/copyright DESTINATION share/doc/jotchain)
 set(documents ${CMAKE_BINARY_DIR}/installed/documents)
 install(CODE "file(REMOVE_RECURSE \"${documents}\")

@@ -38,6 +38,9 @@ void add_commands(cli::CommandLine& line) {
 #undef SECTION
 #undef GROUP
 #undef COMMAND
+    line.set_common_commands({"demo", "setup", "wallet", "network", "node", "join", "status",
+                              "stop", "actions", "submit", "state", "block", "proof", "verify",
+                              "contract"});
 }
 
 /// What `jotchain` prints without arguments.
@@ -57,7 +60,7 @@ Or create it in the terminal:
   jotchain network create --name NAME --single-admin
   jotchain node --mine --detach
 
-`jotchain --help` lists all commands. `jotchain COMMAND --help` explains one.)";
+`jotchain help --all` lists all commands. `jotchain help COMMAND` explains one.)";
 
 /// The loader calls this function before it initialises shared libraries.  `main` would be too
 /// late, because they have used OpenSSL by then.

@@ -118,6 +118,7 @@ std::vector<std::string> names_of_subcommands(const CLI::App& app) {
 }
 
 std::string see_help(const CLI::App& command) {
+    if (command.get_parent() == nullptr) return " See `" + command.get_name() + " help --all`.";
     return " See `" + full_name(command) + " --help`.";
 }
 
@@ -366,6 +367,27 @@ const Command& CommandLine::get(const std::string& name) const {
     return *found->command;
 }
 
+std::string CommandLine::write_short_help() const {
+    const HelpFormatter formatter;
+    const auto& program = app_->get_name();
+    auto text = formatter.make_description(app_.get()) + formatter.make_usage(app_.get(), program) +
+                "\nCommon commands:\n";
+    for (const auto& name : common_) text += formatter.make_subcommand(app_->get_subcommand(name));
+    return text + formatter.make_groups(app_.get(), CLI::AppFormatMode::Normal) + "\n`" + program +
+           " help --all` lists all commands. `" + program + " help COMMAND` explains one.\n";
+}
+
+std::string CommandLine::write_help(std::vector<std::string> words) const {
+    replace_old_names(words);
+    const CLI::App* command = app_.get();
+    for (const auto& word : words) {
+        if (std::ranges::count(names_of_subcommands(*command), word) == 0)
+            throw UsageError{describe_unknown(*command, word)};
+        command = command->get_subcommand(word);
+    }
+    return HelpFormatter{}.make_help(command, full_name(*command), CLI::AppFormatMode::Normal);
+}
+
 const Command* CommandLine::parse(int argc, const char* const* argv, std::ostream& out) {
     std::vector<std::string> words{argv + 1, argv + argc};
     replace_old_names(words);
@@ -376,7 +398,11 @@ const Command* CommandLine::parse(int argc, const char* const* argv, std::ostrea
     } catch (const CLI::ParseError& error) {
         if (error.get_exit_code() != 0)
             throw UsageError{unmark_arguments(describe_mistake(*app_, error))};
-        app_->exit(error, out, out);  // writes the help or the version
+        if (dynamic_cast<const CLI::CallForHelp*>(&error) != nullptr &&
+            app_->get_subcommands().empty())
+            out << write_short_help();
+        else
+            app_->exit(error, out, out);  // writes the help or the version
         return nullptr;
     }
     const auto& typed = typed_command(*app_);

@@ -164,12 +164,20 @@ class CommandLine {
     CommandLine(const CommandLine&) = delete;
     CommandLine& operator=(const CommandLine&) = delete;
 
-    /// `--help` lists the commands that are added from now on under this heading.
+    /// The full help lists the commands that are added from now on under this heading.
     void begin_section(std::string heading);
     /// Adds a command that does nothing itself, but has subcommands.
     void add_group(const CommandInfo& info);
     /// Requires: the parent of a subcommand has been added before.
     Command& add(const CommandInfo& info);
+    /// The program's own `--help` lists only these commands, in this order.
+    void set_common_commands(std::vector<std::string> names) { common_ = std::move(names); }
+
+    /// Returns what the program's own `--help` prints.
+    [[nodiscard]] std::string write_short_help() const;
+    /// Returns the help of the command with these words, or without words the list of all commands.
+    /// Throws UsageError.
+    [[nodiscard]] std::string write_help(std::vector<std::string> words) const;
 
     /// Returns the command that the user typed.  Returns null if the user asked for the help or the
     /// version, which this function writes to `out`.  Throws UsageError.
@@ -187,6 +195,7 @@ class CommandLine {
 
     std::unique_ptr<CLI::App> app_;
     std::string section_;
+    std::vector<std::string> common_;
     std::vector<std::unique_ptr<Command>> commands_;
     std::vector<CommandDescription> descriptions_;
 };

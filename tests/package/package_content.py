@@ -24,9 +24,11 @@ def check_documents():
     assert not broken, broken
     for name in ("jotchain.rules.yml", "jotchain.dashboard.json"):
         assert (USR / "share/jotchain" / name).read_bytes() == (ROOT / "packaging" / name).read_bytes()
+    for path in ROOT.glob("examples/*"):
+        assert (USR / "share/jotchain/examples" / path.name).read_bytes() == path.read_bytes(), path
     assert gzip.decompress((docs / "changelog.gz").read_bytes()) == (ROOT / "CHANGELOG.md").read_bytes()
     page = gzip.decompress((USR / "share/man/man1/jotchain.1.gz").read_bytes()).decode()
-    commands = re.findall(r"^  ([a-z]+) ", jotchain("--help"), re.M)
+    commands = re.findall(r"^  ([a-z]+) ", jotchain("help", "--all"), re.M)
     assert len(commands) > 9 and all(command in page for command in commands), commands
 
 

@@ -85,7 +85,8 @@ assert not re.search("@[A-Z]+@", page)
 
 def check_page(*path):
     """Checks that the page has the example and the options of a command and its subcommands."""
-    sections = dict(re.findall(r"^(\S.*):\n((?:  .*\n)+)", jotchain(*path, "--help") + "\n", re.M))
+    shown = jotchain(*path, "--help") if path else jotchain("help", "--all")
+    sections = dict(re.findall(r"^(\S.*):\n((?:  .*\n)+)", shown + "\n", re.M))
     options = re.findall(r"^  (?:-\w,)?--(?:\[no-\])?([a-z-]+)", sections["Options"], re.M)
     commands = [name for heading, text in sections.items() if heading not in ("Arguments", "Options", "Example")
                 for name in re.findall(r"^  ([a-z-]+) ", text, re.M)]

@@ -3,7 +3,7 @@ most similar command or option."""
 import re
 import subprocess
 
-from harness import ENV, JOTCHAIN
+from harness import ENV, JOTCHAIN, TESTS
 
 
 def run(*arguments):
@@ -13,7 +13,8 @@ def run(*arguments):
 
 def help_of(*path):
     """Sections of the help by their headings."""
-    result = run(*path, "--help")
+    result = run(*path, "--help") if path else run("help", "--all")
+    assert not path or run("help", *path).stdout == result.stdout, path
     assert result.returncode == 0, result
     sections = re.findall(r"^(\S.*):\n((?:  .*\n)+)", result.stdout, re.M)
     assert max(map(len, result.stdout.splitlines())) < 120, result.stdout
@@ -31,7 +32,15 @@ def check_help(*path):
 
 
 assert check_help() > 40
+short = run("--help").stdout
+assert short == run("help").stdout == run("-h").stdout and len(short.splitlines()) <= 30, short
+assert re.search(r"^  (\S+)", short, re.M)[1] == "demo" and "jotchain help --all" in short, short
+for path in ["oisc"], ["oisc", "run"]:
+    example = subprocess.run([JOTCHAIN, *help_of(*path)["Example"].split()[1:]], cwd=TESTS.parent, env=ENV,
+                             capture_output=True, text=True, timeout=30)
+    assert example.stdout == "Hello, world!\n", example
 for typed, meant in [(["sumbit"], "submit"), (["stauts"], "status"), (["wallet", "shwo"], "show"),
+                     (["help", "sumbit"], "submit"), (["help", "wallet", "shwo"], "show"),
                      (["chain", "pni", "1.ab"], "pin"),
                      (["network", "create", "--diffculty", "3"], "--difficulty"),
                      (["node", "--mien"], "--mine")]:

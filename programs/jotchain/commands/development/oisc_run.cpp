@@ -152,11 +152,13 @@ void run_program(const OiscRunOptions& options) {
 }  // namespace
 
 void add_oisc_run(cli::CommandLine& line) {
-    auto& command =
-        line.add({.name = "oisc run",
-                  .summary = "Run a subleq program on the one-instruction machine.",
-                  .details = "The program reads stdin and writes to stdout.",
-                  .example = "jotchain oisc run eforth.dec --word 16 --dialect howerj --stats"});
+    auto& command = line.add(
+        {.name = "oisc run",
+         .summary = "Run a subleq program on the one-instruction machine.",
+         .details =
+             "The program reads stdin and writes to stdout. The package has the folder of the "
+             "example in /usr/share/jotchain, and the archive in share/jotchain.",
+         .example = "jotchain oisc run examples/hello.dec --stats"});
     auto& options = command.make_options<OiscRunOptions>();
     constexpr std::int64_t kMax = std::numeric_limits<std::int64_t>::max();
     command
