@@ -25,6 +25,9 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     # The -Wno options switch off false alarms of g++ 12's optimiser inside libstdc++.
     add_compile_options(-fpch-preprocess -Wno-restrict -Wno-free-nonheap-object -Wno-array-bounds
         -Wno-stringop-overflow -Wno-stringop-overread -Wno-maybe-uninitialized)
+    if(CMAKE_CXX_COMPILER_VERSION VERSION_LESS 14.2)  # tests/modules/compiler_keeps_stores.cpp shows the fault
+        add_compile_options(-fno-tree-dse)
+    endif()
     if(CMAKE_UNITY_BUILD)  # g++ takes the sources that a unity file includes for headers
         add_compile_options(-Wno-subobject-linkage)
         add_compile_options(--param=ggc-min-heapsize=900000)  # KiB; collecting garbage earlier takes a tenth of the time

@@ -27,6 +27,9 @@ jot_test(register_versions_test unit SOURCES modules/register_versions_test.cpp 
 jot_test(json_schema_suite_test unit SOURCES modules/json_schema_suite_test.cpp USES contract)
 jot_test(released_sources_test unit SOURCES modules/released_sources_test.cpp modules/current_forms_test.cpp USES workbench)
 
+add_executable(compiler_keeps_stores modules/compiler_keeps_stores.cpp)  # optimised as the program is
+jot_check(compiler_keeps_stores compiler_keeps_stores)
+
 # Test vectors: the committed files are what the program computes, and a second client agrees with them.
 file(GLOB vector_sources CONFIGURE_DEPENDS vectors/generator/*.cpp)
 add_executable(jotchain_vectors ${vector_sources})

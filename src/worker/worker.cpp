@@ -22,14 +22,11 @@ void Worker::wake() {
 void Worker::run(const Task& task, const std::stop_token& stop) {
     pthread_setname_np(pthread_self(), task.name);
     for (std::string problem; !stop.stop_requested();) {
-        Pause pause;
+        Pause pause{task.retry_time};
         try {
             pause = task.round(stop);
             problem.clear();
         } catch (const std::exception& error) {
-            // With -O1, g++ 12 drops a value that is given before the call, as if it could not
-            // throw.
-            pause = {task.retry_time};
             if (std::exchange(problem, error.what()) != error.what() && task.report)
                 task.report(problem);
         }
