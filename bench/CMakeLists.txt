@@ -37,3 +37,6 @@ if(JOT_TESTS AND CMAKE_BUILD_TYPE STREQUAL Release)  # scripts/test only checks 
 endif()
 add_custom_target(benchmarks)
 add_dependencies(benchmarks ${programs})
+if(JOT_TESTS)
+    add_dependencies(second_tier benchmarks)
+endif()

@@ -11,7 +11,10 @@ set(hot $<$<CONFIG:Release>:-O3> $<$<CONFIG:RelWithDebInfo>:-O2>)
 # So ccache must compare those, and not the output of the preprocessor, which a changed comment leaves the same.
 function(jot_pch_target name)
     add_library(${name} OBJECT ${CMAKE_BINARY_DIR}/empty.cpp)
-    if(CCACHE)
+    if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")  # its result has absolute paths, so checkouts cannot share it
+        set_property(TARGET ${name} PROPERTY CXX_COMPILER_LAUNCHER "")
+        target_compile_options(${name} PRIVATE "SHELL:-Xclang -fno-pch-timestamp")
+    elseif(CCACHE)
         set_property(TARGET ${name} PROPERTY CXX_COMPILER_LAUNCHER
             ${CMAKE_COMMAND} -E env CCACHE_DEPEND=1 CCACHE_NAMESPACE=exact ${CMAKE_CXX_COMPILER_LAUNCHER})
     endif()
@@ -47,6 +50,10 @@ endfunction()
 # The compiler spends most of its time on templates of the standard library, again in each translation unit.  So the
 # preset `demo` makes one unit of all pure modules, and one of the others (docs/ARCHITECTURE.md).
 option(JOT_JOIN_MODULES "compile the modules as two libraries" OFF)
+find_program(MOLD mold)
+if(JOT_JOIN_MODULES AND MOLD)  # each of the many test programs links these large units, for which ld needs seconds
+    add_link_options(-fuse-ld=mold -Wl,--gc-sections)
+endif()
 
 # Tests, fuzz targets and benchmarks read their files with this library.
 add_library(source_tree STATIC EXCLUDE_FROM_ALL tests/source_tree.cpp)
@@ -90,6 +97,9 @@ function(jot_module name)
     set(tests ${sources})
     list(FILTER sources EXCLUDE REGEX "_test\\.cpp$")
     list(FILTER tests INCLUDE REGEX "_test\\.cpp$")
+    if(tests AND JOT_TESTS)
+        jot_test(${name}_test unit SOURCES ${tests} USES ${name} ${MODULE_TESTS_USE})
+    endif()
     if(JOT_JOIN_MODULES AND NOT MODULE_TESTING)
         jot_join_module(${name} ${MODULE_PURE} "${sources}" "${MODULE_LINKS}")
         return()
@@ -104,8 +114,5 @@ function(jot_module name)
     endif()
     if(JOT_PCH)
         target_precompile_headers(${name} REUSE_FROM ${pch})
-    endif()
-    if(tests AND JOT_TESTS)
-        jot_test(${name}_test unit SOURCES ${tests} USES ${name} ${MODULE_TESTS_USE})
     endif()
 endfunction()

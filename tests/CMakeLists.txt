@@ -16,6 +16,7 @@ jot_check(security_tables ${root}/scripts/security_tables.py --check)
 jot_check(reference_pages ${root}/scripts/reference_pages.py $<TARGET_FILE:jotchain> --check)
 jot_check(actions_listed ${python} ${root}/tests/modules/actions_listed.py ${root})
 jot_check(lint_catches ${python} -B ${root}/tests/modules/lint_catches.py)
+set_tests_properties(lint_catches PROPERTIES LABELS lint)  # it needs clang-tidy
 jot_check(translations ${python} -B ${root}/tests/modules/translations.py)
 jot_check(document_links ${python} -B ${root}/tests/modules/document_links.py)
 
@@ -73,6 +74,7 @@ jot_check(second_client_simulated ${python} ${root}/tests/second_client/validate
 set_tests_properties(second_client_simulated PROPERTIES FIXTURES_REQUIRED simulated)
 jot_check(sim_scenarios jotchain-sim --scenario all --seeds ${JOT_SEED_FACTOR})
 jot_check(sim_scenarios_version_1 jotchain-sim --scenario all --seeds ${JOT_SEED_FACTOR} --protocol-version 1)
+jot_check(sim_short jotchain-sim --seed 1 --nodes 4 --hours 1)
 
 # Strangers attack members.  Seeds take the 13 attacks in turn.
 math(EXPR seeds "13 * ${JOT_SEED_FACTOR}")
@@ -80,7 +82,7 @@ jot_check(sim_attacks jotchain-sim --attack all --seeds ${seeds})
 jot_check(sim_attacks_version_1 jotchain-sim --attack all --seeds 13 --protocol-version 1)
 math(EXPR seconds "3600 * ${JOT_SEED_FACTOR}")
 set_tests_properties(simulated_networks_first simulated_networks_second second_client_simulated sim_scenarios
-    sim_scenarios_version_1 sim_attacks PROPERTIES LABELS simulation TIMEOUT ${seconds})
+    sim_scenarios_version_1 sim_short sim_attacks PROPERTIES LABELS simulation TIMEOUT ${seconds})
 set_tests_properties(sim_attacks_version_1 PROPERTIES LABELS long)
 
 # Programs that the scripts below start.
@@ -114,17 +116,19 @@ foreach(label functional foreign browser network released package long)
             set_tests_properties(${name} PROPERTIES TIMEOUT 3600)
             set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT JOT_LONG_TESTS=1)
         endif()
+        if(label STREQUAL browser)  # Chromium keeps a core busy, and the pages have real deadlines
+            set_tests_properties(${name} PROPERTIES PROCESSORS 3)
+        endif()
         if(label MATCHES "package|long")
             set_tests_properties(${name} PROPERTIES FIXTURES_REQUIRED package TIMEOUT 7200)
         endif()
     endforeach()
 endforeach()
 
-# The package, the archive and the image contain the program of build/release, which scripts/test has built for all tests.
+# The package, the archive and the image contain the program of build/release, on which the other tests run too.
 add_test(NAME package_built COMMAND bash -c [[built=$(scripts/package) && scripts/image "$(tail -n 1 <<<"$built")"]]
     WORKING_DIRECTORY ${root})
 set_tests_properties(package_built PROPERTIES LABELS package FIXTURES_SETUP package COST 2000 TIMEOUT 3600)
-set_tests_properties(readme_commands PROPERTIES FIXTURES_REQUIRED package)  # scripts/demo uses that directory too
 
 # Each attack of scripts/pentest, without measurements.
 add_test(NAME pentest_brief COMMAND ${python} ${root}/tests/pentest/brief.py $<TARGET_FILE:jotchain>)
@@ -145,3 +149,5 @@ if(lacks_namespaces)
     set_tests_properties(contracts_tutorial demo_json demo_story readme_commands replicate_tutorial restore_guide
         first_register organisation_life second_client_files PROPERTIES RESOURCE_LOCK default_ports)
 endif()
+
+include(tiers.cmake)

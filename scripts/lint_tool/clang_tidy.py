@@ -3,6 +3,7 @@
 few large units, each with the text of many sources.  A unit does not just include them, because the analyzer and some
 checks look only at the main file.  It includes the headers, and their findings count too."""
 import bisect
+import functools
 import hashlib
 import itertools
 import re
@@ -41,7 +42,7 @@ def _form_units(paths: list[str]) -> list[list[str]]:
     return sorted(units, key=count_bytes, reverse=True)
 
 
-def _check_unit(paths: list[str]) -> str:
+def _check_unit(checks: str, paths: list[str]) -> str:
     headers = [path for path in paths if path.endswith((".h", ".hpp"))]
     sources = [path for path in paths if path not in headers]
     texts = [f"{(ROOT / path).read_text()}\n{SEPARATOR}" for path in sources]
@@ -62,13 +63,18 @@ def _check_unit(paths: list[str]) -> str:
 
     folders = dict.fromkeys(f"-iquote{ROOT / Path(path).parent}" for path in sources)
     shown = "|".join(path.replace(".", "[.]") for path in headers)
-    findings = run_unless_passed([PROGRAM, "--quiet", f"--header-filter=(^|/)({shown or '^'})$", str(unit), "--",
-                                  *find_flags(paths), *folders], keep)
+    findings = run_unless_passed([PROGRAM, "--quiet", f"--checks={checks}", f"--header-filter=(^|/)({shown or '^'})$",
+                                  str(unit), "--", *find_flags(paths), *folders], keep)
     unit.unlink()
     if "[clang-diagnostic-error]" in findings and len(paths) > 1:  # perhaps two files only use the same name
-        return _check_unit(paths[:len(paths) // 2]) + _check_unit(paths[len(paths) // 2:])
+        return _check_unit(checks, paths[:len(paths) // 2]) + _check_unit(checks, paths[len(paths) // 2:])
     return findings
 
 
 def check(paths: list[str]) -> str:
-    return check_each(_check_unit, _form_units(paths), paths)
+    """Runs the checks of .clang-tidy without the static analyzer, which takes longer than all others together."""
+    return check_each(functools.partial(_check_unit, "-clang-analyzer-*"), _form_units(paths), paths)
+
+
+def analyze(paths: list[str]) -> str:
+    return check_each(functools.partial(_check_unit, "-*,clang-analyzer-*"), _form_units(paths), paths)

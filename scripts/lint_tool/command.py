@@ -18,7 +18,10 @@ def _parse_options() -> argparse.Namespace:
                                      "alone, older ones too: those that PATH names, or else the uncommitted "
                                      "ones and those that were committed last.")
     parser.add_argument("paths", type=Path, nargs="*", metavar="PATH", help="check only these files or folders")
-    parser.add_argument("--only", action="append", choices=LINTERS, help="run only this linter; can be repeated")
+    choice = parser.add_mutually_exclusive_group()
+    choice.add_argument("--only", action="append", choices=LINTERS, help="run only this linter; can be repeated")
+    choice.add_argument("--fast", action="store_const", dest="only", help="leave out the linters for C++",
+                        const=[name for name, linter in LINTERS.items() if linter.is_fast])
     options = parser.parse_args()
     for path in options.paths:
         if not path.exists() or not path.resolve().is_relative_to(ROOT):
@@ -32,13 +35,14 @@ def main() -> int:
         print(f"These files do not exist. Update {LIST}: give a moved file its new path, and remove a deleted one.",
               *missing, sep="\n  ")
         return 2
-    if subprocess.run([ROOT / "scripts/setup", "--lint"]).returncode:
+    names, failed = options.only or list(LINTERS), 0
+    packages = "--fast-lint" if all(LINTERS[name].is_fast for name in names) else "--lint"
+    if subprocess.run([ROOT / "scripts/setup", packages]).returncode:
         return 3
     BUILD.mkdir(parents=True, exist_ok=True)
     chosen = [path.resolve() for path in options.paths] or [ROOT]
     languages = {path: language_of(path) for path in find_files() if any(map((ROOT / path).is_relative_to, chosen))}
     older = set(read_list(OLDER_FILES))
-    names, failed = options.only or list(LINTERS), 0
     for named in (path.relative_to(ROOT) for path in chosen if path.is_file()):
         is_exempt = str(named) in older and not all(LINTERS[name].checks_changes for name in names)
         if is_exempt or not languages.get(str(named)):

@@ -74,6 +74,11 @@ class Linter:
     checks_tests: bool = True
     checks_changes: bool = False  # It takes the changed files, older ones too, unless the user names paths.
 
+    @property
+    def is_fast(self) -> bool:
+        """The linters for C++ take minutes, and the others seconds."""
+        return self.language != "c"
+
 
 LINTERS = {
     "ruff": Linter("python", _run_ruff),
@@ -83,4 +88,5 @@ LINTERS = {
     "shellcheck": Linter("shell", _run_shellcheck),
     "includes": Linter("c", includes.check, checks_changes=True),
     "clang-tidy": Linter("c", clang_tidy.check),
+    "analyzer": Linter("c", clang_tidy.analyze),
 }

@@ -153,7 +153,7 @@ Cases run_file(const std::filesystem::path& file) {
 
 TEST(JsonSchemaSuite, gives_the_expected_result_for_all_cases_of_the_subset) {
     ASSERT_TRUE(std::filesystem::exists(kSuite))
-        << "Run scripts/setup --tests to install the suite.";
+        << "Run scripts/setup --first-tier to install the suite.";
     std::map<std::string, Cases> cases;
     for (const auto& file : std::filesystem::directory_iterator{kSuite})
         if (file.path().extension() == ".json") cases[file.path().stem()] = run_file(file.path());

@@ -24,7 +24,7 @@ FAULTS = [
     ("shellcheck", "-odd name.v2", "#!/bin/sh\nrm $1\n", "SC2086"),
     ("clang-tidy", "src/null.cpp", NULL, "modernize-use-nullptr"),
     ("clang-tidy", "src/null.hpp", "#pragma once\n" + NULL.replace("find", "search"), "modernize-use-nullptr"),
-    ("clang-tidy", "src/zero.cpp", "\nint divide(int by) { return by == 0 ? 1 / by : 0; }\n", "zero.cpp:2:41: error"),
+    ("analyzer", "src/zero.cpp", "\nint divide(int by) { return by == 0 ? 1 / by : 0; }\n", "zero.cpp:2:41: error"),
 ]
 # New files without a finding of their own.
 CLEAN = {
@@ -73,14 +73,15 @@ for path, text in [*CLEAN.items(), *(fault[1:3] for fault in FAULTS)]:
     write(path, text)
 
 lines = lint(status=1).splitlines()
-assert lines[-1] == "6 of 7 linters failed", lines
+assert lines[-1] == "7 of 8 linters failed", lines
 for linter, path, _, finding in FAULTS:
     assert any(path in line and finding in line for line in lines), (linter, path, lines)
     assert any(line.startswith(f"{linter}: FAILED") for line in lines), (linter, lines)
-assert lint("tests/unused.py", status=1).endswith("1 of 7 linters failed\n"), "one fault is enough"
+assert lint("tests/unused.py", status=1).endswith("1 of 8 linters failed\n"), "one fault is enough"
+assert lint("--fast", status=1).endswith("5 of 5 linters failed\n")
 
 OLDER_FILES.write_text("\n".join([*copied, *(fault[1] for fault in FAULTS)]))
-assert lint(status=0).endswith("0 of 7 linters failed\n")
+assert lint(status=0).endswith("0 of 8 linters failed\n")
 
 assert "tests/unused.py: skipped" in lint("tests/unused.py", status=0)
 

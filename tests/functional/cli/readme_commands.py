@@ -1,6 +1,6 @@
 """The commands that get the program in docs/GETTING_STARTED.md, and those for three nodes in docs/ORGANISATIONS.md,
 work when they are pasted into a terminal.  The test pastes each block twice: into a terminal with bracketed paste, and
-line by line into one without it.  It runs the program that scripts/demo takes from build/release.  The README has only
+line by line into one without it.  It runs the program that scripts/demo has built in build/demo.  The README has only
 the first of these commands, and scripts/test, which runs this test."""
 import codecs
 import hashlib
@@ -31,7 +31,7 @@ for language, text in fenced:
     is_command = re.search(r"^(\$ |export |jotchain |scripts/|sudo )", text, re.M)
     assert language == "bash" or not is_command, f"a block with commands must begin with ```bash:\n{text}"
 
-readme = "".join(re.findall(r"^```\w*\n(.*?)^```$", (ROOT / "README.md").read_text(), re.S | re.M))
+readme = "".join(re.findall(r"^```bash\n(.*?)^```$", (ROOT / "README.md").read_text(), re.S | re.M))
 in_readme = [line.partition("#")[0].strip() for line in readme.splitlines()]
 assert in_readme == [blocks[0].splitlines()[0], "scripts/test"], in_readme
 

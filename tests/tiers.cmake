@@ -1,0 +1,35 @@
+# Gives each test the label of its tier (docs/DEVELOPING.md).  Tests with the label `unit` are in the first tier, and
+# those with `long` in the third.  Any other test is in the second tier unless this file names it.
+
+# These run on the unoptimised program, without root, and with only the packages of `scripts/setup --first-tier`.
+set(first_tier
+    sim_short
+    # What a newcomer does first
+    demo_story readme_commands contracts_tutorial cli_usage cli_records oisc_run
+    # What releases have stored and offered
+    released_register released_files released_closed released_interface old_names format0_migrated
+    # Peers and consensus
+    node_join node_restart chain_final leader_replaced members_join closed_outsiders snapshot_private torrent_foreign
+    # Registers
+    import_export import_register register_queries contract_changed private_commands earlier_values statement_commands
+    # Keys, proofs, backups, the API and its libraries
+    wallet_recover proof_offline token_pyjwt backup_files api_described client_js client_python
+    # The web application
+    first_register office_week page_shows)
+
+# These run in the second tier again, because they show that the optimised code is right.
+set(both_tiers vectors compiler_keeps_stores)
+
+set_property(TEST ${first_tier} APPEND PROPERTY LABELS first)
+get_directory_property(tests TESTS)
+foreach(test ${tests})
+    get_test_property(${test} LABELS labels)
+    if(test IN_LIST both_tiers OR NOT labels MATCHES "unit|first|long")
+        set_property(TEST ${test} APPEND PROPERTY LABELS second)
+    endif()
+endforeach()
+
+# The second tier needs none of the programs with unit tests.
+add_custom_target(second_tier)
+add_dependencies(second_tier jotchain jotchain-sim jotchain_vectors jotchain_seeding_peer jotchain_history_writer
+    compiler_keeps_stores)
