@@ -26,7 +26,8 @@ jot_test(oisc_programs_test unit SOURCES oisc/programs_test.cpp USES lang oisc)
 jot_test(swarm_contract_test unit SOURCES modules/swarm_contract_test.cpp USES swarm wire)
 jot_test(register_versions_test unit SOURCES modules/register_versions_test.cpp USES registers workbench LINKS fmt::fmt)
 jot_test(json_schema_suite_test unit SOURCES modules/json_schema_suite_test.cpp USES contract)
-jot_test(released_sources_test unit SOURCES modules/released_sources_test.cpp modules/current_forms_test.cpp USES workbench)
+jot_test(released_sources_test unit SOURCES modules/released_sources_test.cpp modules/current_forms_test.cpp
+    USES api workbench)
 
 add_executable(compiler_keeps_stores modules/compiler_keeps_stores.cpp)  # optimised as the program is
 jot_check(compiler_keeps_stores compiler_keeps_stores)
@@ -147,7 +148,7 @@ set_tests_properties(pentest_brief second_client_simulated lint_catches PROPERTI
 execute_process(COMMAND unshare --net true RESULT_VARIABLE lacks_namespaces OUTPUT_QUIET ERROR_QUIET)
 if(lacks_namespaces)
     set_tests_properties(contracts_tutorial demo_json demo_story readme_commands replicate_tutorial restore_guide
-        first_register organisation_life second_client_files PROPERTIES RESOURCE_LOCK default_ports)
+        first_register organisation_life second_client_files three_peers PROPERTIES RESOURCE_LOCK default_ports)
 endif()
 
 include(tiers.cmake)

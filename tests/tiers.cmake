@@ -5,20 +5,20 @@
 set(first_tier
     sim_short
     # What a newcomer does first
-    demo_story readme_commands contracts_tutorial cli_usage cli_records oisc_run
+    demo_story readme_commands three_peers contracts_tutorial cli_usage submit_lists
     # What releases have stored and offered
-    released_register released_files released_closed released_interface old_names format0_migrated
+    released_register released_files released_closed released_interface format0_migrated
     # Peers and consensus
     node_join node_restart chain_final leader_replaced members_join closed_outsiders snapshot_private torrent_foreign
     # Registers
-    import_export import_register register_queries contract_changed private_commands earlier_values statement_commands
+    import_export register_queries contract_changed private_commands earlier_values statement_commands
     # Keys, proofs, backups, the API and its libraries
     wallet_recover proof_offline token_pyjwt backup_files api_described client_js client_python
     # The web application
     first_register office_week page_shows)
 
-# These run in the second tier again, because they show that the optimised code is right.
-set(both_tiers vectors compiler_keeps_stores)
+# These run in the second tier again, because they show that the compiler of the release gives the same results.
+set(both_tiers vectors compiler_keeps_stores released_files released_register)
 
 set_property(TEST ${first_tier} APPEND PROPERTY LABELS first)
 get_directory_property(tests TESTS)

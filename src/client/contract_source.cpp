@@ -31,10 +31,10 @@ std::string describe_failure(const Source& source, const workbench::TestResult& 
     return text + '\n';
 }
 
-std::string find_mismatch_in(int generation, const Json& function) {
+std::string find_mismatch_in(int generation, lang::OperandOrder order, const Json& function) {
     const Json* source = function.find("source");
     if (source == nullptr || source->string() == nullptr) return "its token contains no source";
-    const auto contract = lang::compile(*source->string(), generation);
+    const auto contract = lang::compile(*source->string(), generation, order);
     if (!contract) return "the source does not compile";
     const auto name = text_of(function, "name");
     const auto action = std::ranges::find(contract->actions, name, &lang::CompiledAction::name);
@@ -128,10 +128,14 @@ TestReport run_tests(const Source& source) {
 
 std::string find_source_mismatch(const Json& function) {
     // The token of a function does not say which generation has compiled it.
-    auto mismatch = find_mismatch_in(lang::kGeneration, function);
-    for (int older = 1; older < lang::kGeneration && !mismatch.empty(); ++older)
-        if (find_mismatch_in(older, function).empty()) mismatch.clear();
-    return mismatch;
+    std::string newest;
+    for (const auto order : lang::kOperandOrders)
+        for (int generation = lang::kGeneration; generation >= 1; --generation) {
+            auto mismatch = find_mismatch_in(generation, order, function);
+            if (mismatch.empty()) return {};
+            if (newest.empty()) newest = std::move(mismatch);
+        }
+    return newest;
 }
 
 std::string join(const std::vector<std::string>& words, const char* separator) {

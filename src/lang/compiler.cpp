@@ -176,6 +176,7 @@ void compile_actions(Contract& contract, const TypeTable& types, std::string_vie
 }
 
 std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source, int generation,
+                                                         OperandOrder order,
                                                          std::string_view only) {
     std::vector<Diagnostic> diagnostics;
     if (const int line = find_invalid_line(source))
@@ -186,6 +187,7 @@ std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source
     // After a syntax error the tree is incomplete, and the checker would report unknown names.
     if (!diagnostics.empty()) return std::unexpected{sorted(std::move(diagnostics))};
     contract.file.generation = generation;
+    contract.file.operand_order = order;
     check_generation(contract.file, diagnostics);
     TypeTable types{contract.file, diagnostics};
     resolve_collections(contract.file, types);
@@ -222,8 +224,9 @@ int line_at(const std::vector<int>& lines, std::int64_t pc) {
     return pc >= 0 && at < lines.size() ? lines[at] : 0;
 }
 
-std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source, int generation) {
-    auto contract = compile(source, generation, {});
+std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source, int generation,
+                                                         OperandOrder order) {
+    auto contract = compile(source, generation, order, {});
     if (!contract) return contract;
     auto& warnings = contract->warnings;
     std::ranges::move(find_uncleared_members(contract->file), std::back_inserter(warnings));
@@ -286,12 +289,13 @@ std::vector<int> source_lines(const Json& function_payload) {
     const Json* image = function_payload.find("image");
     if (source == nullptr || name == nullptr || image == nullptr) return {};
     // Only the record of the newest version of a contract says which generation has compiled it.
-    for (int generation = kGeneration; generation >= 1; --generation) {
-        auto contract = compile(*source->string(), generation, *name->string());
-        if (contract &&
-            base::base64url(oisc::encode(contract->actions.front().image)) == *image->string())
-            return std::move(contract->actions.front().lines);
-    }
+    for (const auto order : kOperandOrders)
+        for (int generation = kGeneration; generation >= 1; --generation) {
+            auto contract = compile(*source->string(), generation, order, *name->string());
+            if (contract &&
+                base::base64url(oisc::encode(contract->actions.front().image)) == *image->string())
+                return std::move(contract->actions.front().lines);
+        }
     return {};
 }
 

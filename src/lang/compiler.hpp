@@ -46,8 +46,9 @@ struct Contract {
 };
 
 /// Compiles a source (docs/CONTRACTS.md).  Returns the errors if it has any, sorted by position.
-std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source,
-                                                         int generation = kGeneration);
+std::expected<Contract, std::vector<Diagnostic>> compile(
+    std::string_view source, int generation = kGeneration,
+    OperandOrder order = OperandOrder::right_first);
 
 /// Returns the generation of the compiler that has made a contract, from its token or its record.
 /// It is above kGeneration if a newer program has made it.

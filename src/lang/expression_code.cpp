@@ -153,6 +153,21 @@ std::vector<Operand> ExpressionCode::operands_of(const std::vector<Part>& parts)
     return operands;
 }
 
+std::pair<Operand, Operand> ExpressionCode::generate_both(
+    const std::function<Operand()>& left, const std::function<Operand()>& right) const {
+    if (file_.operand_order == OperandOrder::left_first) {
+        const auto first = left();
+        return {first, right()};
+    }
+    const auto second = right();
+    return {left(), second};
+}
+
+std::pair<Operand, Operand> ExpressionCode::generate_member(const Expr& member) {
+    return generate_both([&] { return value(member.parts[0]); },
+                         [&] { return builder_.handle(Json{member.text}); });
+}
+
 Operand ExpressionCode::value(const Expr& expr) {
     switch (expr.kind) {
         case Expr::Kind::integer:
@@ -162,18 +177,23 @@ Operand ExpressionCode::value(const Expr& expr) {
         case Expr::Kind::port: return port(expr);
         case Expr::Kind::text: return builder_.handle(Json{expr.text});
         case Expr::Kind::name: return name(expr);
-        case Expr::Kind::member:
-            call_port(Port::FIELD, value(expr.parts[0]), builder_.handle(Json{expr.text}));
+        case Expr::Kind::member: {
+            const auto [whole, member] = generate_member(expr);
+            call_port(Port::FIELD, whole, member);
             return unboxed_result(expr.type);
+        }
         case Expr::Kind::index: return index(expr);
         case Expr::Kind::call:
             return find_builtin(expr.text) != nullptr ? builtin(expr) : call(expr);
         case Expr::Kind::object:
         case Expr::Kind::with: return object(expr);
         case Expr::Kind::list: return list(expr);
-        case Expr::Kind::unary:
-            return call_port(Port::SUB, builder_.number(expr.text == "-" ? 0 : 1),
-                             save(value(expr.parts[0])));
+        case Expr::Kind::unary: {
+            const auto [from, operand] =
+                generate_both([&] { return builder_.number(expr.text == "-" ? 0 : 1); },
+                              [&] { return save(value(expr.parts[0])); });
+            return call_port(Port::SUB, from, operand);
+        }
         case Expr::Kind::binary: break;
     }
     return binary(expr);
@@ -229,7 +249,8 @@ Operand ExpressionCode::exists(const Expr& what) {
         const auto key = record_key(what);
         return call_port(Port::HAS, collection(what), key);
     }
-    call_port(Port::FIELD, value(what.parts[0]), builder_.handle(Json{what.text}));
+    const auto [whole, member] = generate_member(what);
+    call_port(Port::FIELD, whole, member);
     return call_port(Port::LT, builder_.number(0), kResult);
 }
 
@@ -249,8 +270,11 @@ Operand ExpressionCode::builtin(const Expr& expr) {
         case BuiltinId::json: return call_port(Port::TEXT, boxed_value(parts[0]));
         case BuiltinId::to_int: return call_port(Port::INT, boxed_value(parts[0]));
         case BuiltinId::to_bool: return call_port(Port::BOOL, boxed_value(parts[0]));
-        case BuiltinId::to_string:  // CAT traps if the value is not a string
-            return call_port(Port::CAT, builder_.handle(Json{""}), boxed_value(parts[0]));
+        case BuiltinId::to_string: {  // CAT traps if the value is not a string
+            const auto [empty, operand] = generate_both([&] { return builder_.handle(Json{""}); },
+                                                        [&] { return boxed_value(parts[0]); });
+            return call_port(Port::CAT, empty, operand);
+        }
         case BuiltinId::push: {
             const auto operands = operands_of({{&parts[0], false}, {&parts[1], true}});
             return call_port(Port::PUSH, operands[0], operands[1]);
@@ -479,9 +503,8 @@ void ExpressionCode::put_into(const Expr& target, Operand result, const std::str
     }
     const Expr& base = target.parts[0];
     if (overwrites_result(base, false)) result = save(result);
-    const auto changed =
-        call_port(Port::SET, value(base), builder_.handle(Json{target.text}), result);
-    put_into(base, changed, writer);
+    const auto [whole, member] = generate_member(target);
+    put_into(base, call_port(Port::SET, whole, member, result), writer);
 }
 
 void ExpressionCode::delete_record(const Expr& record, const std::string& deleter) {

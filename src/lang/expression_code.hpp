@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "lang/builder.hpp"
@@ -57,6 +59,12 @@ class ExpressionCode {
     /// Like `value`, but always a handle.
     Operand boxed_value(const Expr& expr);
     std::vector<Operand> operands_of(const std::vector<Part>& parts);
+    /// Generates two operands.  They must not be arguments of one call, because C++ evaluates those
+    /// in any order.
+    std::pair<Operand, Operand> generate_both(const std::function<Operand()>& left,
+                                              const std::function<Operand()>& right) const;
+    /// Returns the object of `object.member`, and the name of the member.
+    std::pair<Operand, Operand> generate_member(const Expr& member);
     /// Copies R to a temporary cell.  Returns other operands unchanged.
     Operand save(const Operand& operand);
     Operand temporary();

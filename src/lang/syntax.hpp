@@ -3,6 +3,7 @@
 // numbers.  The generator reads it.  Expressions, statements and test steps are one struct each,
 // with a `kind` that says which of the members are used.
 #pragma once
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
@@ -24,6 +25,12 @@ struct Field;
 /// 1: jotchain 0.3.0 and earlier.  2: corrects what registers/faults.hpp lists, and prefers the
 /// newest of two former names.  3: all that only protocol version 3 has, such as sign-offs.
 inline constexpr int kGeneration = 3;
+
+/// Which of two operands of a port gets the addresses of its constants first.  Both orders give the
+/// same behaviour.  New code has `right_first`.  The other one reproduces the code of releases up
+/// to 0.4.0 that were built with clang, as by scripts/demo.
+enum class OperandOrder { right_first, left_first };
+inline constexpr std::array kOperandOrders{OperandOrder::right_first, OperandOrder::left_first};
 
 /// Returns the newest generation whose code a network of this protocol version accepts.
 constexpr int choose_generation(std::int64_t protocol_version) {
@@ -387,6 +394,7 @@ struct File {
     std::string name;  // of `contract NAME`; if it is empty, the actions are single functions
     std::int64_t version = 1;
     int generation = kGeneration;  // of the compiler whose code it gets
+    OperandOrder operand_order = OperandOrder::right_first;
     std::optional<UtcOffset> utc_offset = {};
     std::vector<TypeDeclaration> types;
     std::vector<Collection> collections;

@@ -12,6 +12,7 @@
 
 #include <sstream>
 
+#include "api/contracts/contract_reviews.hpp"
 #include "base/hash.hpp"
 #include "lang/compiler.hpp"
 #include "tests/source_tree.hpp"
@@ -68,6 +69,24 @@ TEST(ReleasedSources, generation_2_keeps_its_bytes) {
             payloads += base::write_json(lang::payload(action, {}));
         EXPECT_EQ(base::hex(base::sha256(payloads)), hash) << file;
     }
+}
+
+// The hash is from release 0.4.0, built with the preset `demo`.
+TEST(ReleasedSources, code_from_a_program_that_clang_has_built_matches_its_source) {
+    const auto source = source_tree::read("contracts/membership/protocol_2.jot");
+    const auto contract = lang::compile(source, 2, lang::OperandOrder::left_first).value();
+    registers::ContractDraft draft{lang::contract_payload(contract, source, {}), {}};
+    std::string payloads;
+    for (const auto& action : contract.actions) {
+        draft.functions.push_back(lang::payload(action, {}));
+        payloads += base::write_json(draft.functions.back());
+        EXPECT_EQ(lang::source_lines(lang::payload(action, source)), action.lines);
+    }
+    EXPECT_EQ(base::hex(base::sha256(payloads)),
+              "d140297ccde9d5cbf5171cb130c28ceb59b199b17adb7925641af70e75e64c90");
+    EXPECT_EQ(api::find_contract_mismatch(draft, source), "");
+    draft.functions.front().set("image", *draft.functions.back().find("image"));
+    EXPECT_NE(api::find_contract_mismatch(draft, source), "");
 }
 
 }  // namespace

@@ -50,11 +50,11 @@ Json warn_of_source(const std::string& name, const std::string& problem) {
 
 }  // namespace
 
-std::string find_contract_mismatch(const registers::ContractDraft& draft,
-                                   const std::string& source) {
+static std::string find_mismatch_in(lang::OperandOrder order, const registers::ContractDraft& draft,
+                                    const std::string& source) {
     const int generation = lang::read_generation(draft.payload);
     if (generation > lang::kGeneration) return "a newer version of jotchain has compiled it";
-    const auto compiled = lang::compile(source, generation);
+    const auto compiled = lang::compile(source, generation, order);
     if (!compiled) return "it does not compile";
     if (compiled->file.name.empty()) return "it declares no contract";
     const auto expected = lang::contract_payload(*compiled, source, {});
@@ -74,6 +74,15 @@ std::string find_contract_mismatch(const registers::ContractDraft& draft,
             return "it gives another function for the action " + action.name;
     }
     return {};
+}
+
+std::string find_contract_mismatch(const registers::ContractDraft& draft,
+                                   const std::string& source) {
+    auto mismatch = find_mismatch_in(lang::OperandOrder::right_first, draft, source);
+    if (!mismatch.empty() &&
+        find_mismatch_in(lang::OperandOrder::left_first, draft, source).empty())
+        mismatch.clear();
+    return mismatch;
 }
 
 registers::FunctionSources read_function_sources(const chain::ValidBlock& tip) {
