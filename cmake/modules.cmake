@@ -116,3 +116,20 @@ function(jot_module name)
         target_precompile_headers(${name} REUSE_FROM ${pch})
     endif()
 endfunction()
+
+# Sets the variable to the library that has the module.  A joined module is an alias, which takes no properties.
+function(jot_find_library variable module)
+    get_target_property(library ${module} ALIASED_TARGET)
+    if(NOT library)
+        set(library ${module})
+    endif()
+    set(${variable} ${library} PARENT_SCOPE)
+endfunction()
+
+# jot_source_properties(MODULE/FILE NAME VALUE…) sets properties of a source, wherever its library is declared.
+function(jot_source_properties path)
+    cmake_parse_arguments(PARSE_ARGV 1 SOURCE "" "" "")
+    string(REGEX MATCH "^[^/]+" module ${path})
+    jot_find_library(library ${module})
+    set_source_files_properties(${path} TARGET_DIRECTORY ${library} PROPERTIES ${SOURCE_UNPARSED_ARGUMENTS})
+endfunction()

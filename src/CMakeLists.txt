@@ -65,73 +65,58 @@ jot_module(design             USES base text sheets contract ledger lang api htt
 jot_module(node               USES base vouchers jose ledger chain wire private_data engine api read_model store swarm miner wallet
                               contract disk chain_store log worker http attachments webhooks mail sign_on tables design statement_files
                               backup
-                         TESTS_USE testnet LINKS Threads::Threads PkgConfig::prometheus jot_allocator jot_built_in)
+                         TESTS_USE testnet LINKS Threads::Threads PkgConfig::prometheus jot_allocator jot_version)
 jot_module(certificates       USES base jose text archive contract registers lang ledger api store wallet log client
-                         TESTS_USE chain testnet LINKS jot_built_in)
+                         TESTS_USE chain testnet)
 jot_module(setup              USES base jose wire text templates ledger chain chain_store lang api store miner wallet http client
                               node)
 jot_module(notary             USES base jose text ledger chain api wallet log client LINKS Threads::Threads)
-jot_module(cli                USES base wire text store client LINKS PkgConfig::toml)
+jot_module(cli                USES base wire text store client LINKS PkgConfig::toml jot_version)
 jot_module(launch             USES base wire text ledger chain api store wallet log http mail oidc client node backup setup
                               notary cli installation LINKS Threads::Threads)
 jot_module(hosting            USES base text store wallet installation http client setup cli launch)
 jot_module(devnet             USES base jose text templates contract ledger chain lang workbench store wallet log http
                               client tables setup cli launch installation)
 
-# The mining kernels need unrolled loops and variables in registers, so every build type optimises them.
-set_source_files_properties(miner/kernels.cpp PROPERTIES COMPILE_OPTIONS "-O3;-fno-sanitize=all" SKIP_PRECOMPILE_HEADERS ON)
-set_source_files_properties(ledger/protocol_version.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # a test replaces it
-set_source_files_properties(postgres/schema.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${PROJECT_SOURCE_DIR}"
-    OBJECT_DEPENDS ${PROJECT_SOURCE_DIR}/src/postgres/schema.sql SKIP_PRECOMPILE_HEADERS ON)
-set_source_files_properties(wallet/pkcs11.cpp PROPERTIES INCLUDE_DIRECTORIES "${p11kit_INCLUDE_DIRS}")
-if(JOT_TESTS)
-    target_link_libraries(swarm_test PRIVATE PkgConfig::libtorrent)
-    target_link_libraries(certificates_test PRIVATE PkgConfig::zlib)
-endif()
-# The web page is part of the program: page.cpp tells the assembler to include these files.
-set(web ${PROJECT_SOURCE_DIR}/web)
-add_library(jot_built_in INTERFACE)  # a module can be an alias, which takes no properties
-add_dependencies(jot_built_in web)
-target_compile_definitions(jot_built_in INTERFACE JOT_VERSION="${PROJECT_VERSION}")
-set_source_files_properties(node/serving/page.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${web};-Wa,-I${PROJECT_BINARY_DIR}/web"
-    OBJECT_DEPENDS "${web}/index.html;${PROJECT_BINARY_DIR}/web/app.pack;${PROJECT_BINARY_DIR}/web/docs.pack"
-    SKIP_UNITY_BUILD_INCLUSION ON)
-# The assembler includes the check page.  The file is compiled separately, because the page often changes.
-set_source_files_properties(certificates/check_page.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${PROJECT_BINARY_DIR}/web"
-    OBJECT_DEPENDS ${PROJECT_BINARY_DIR}/web/check.html SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
-# The same holds for the parts of the OpenAPI document and for the explanations of errors.
-file(GLOB openapi CONFIGURE_DEPENDS api/openapi/*.json)
-set_source_files_properties(api/embedded_files.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${PROJECT_SOURCE_DIR}"
-    OBJECT_DEPENDS "${openapi};${PROJECT_SOURCE_DIR}/docs/ERRORS.md" SKIP_PRECOMPILE_HEADERS ON)
-# And for the templates: the assembler gets a line for each of their files.
+jot_source_properties(ledger/protocol_version.cpp SKIP_UNITY_BUILD_INCLUSION ON)  # a test replaces it
+
 set(contracts ${PROJECT_SOURCE_DIR}/contracts)
 file(GLOB_RECURSE template_files CONFIGURE_DEPENDS ${contracts}/*.jot ${contracts}/*.json ${contracts}/*.csv)
-set(template_lines "")
-foreach(file ${template_files})
-    file(RELATIVE_PATH path ${contracts} ${file})
-    string(APPEND template_lines "jot_template_file \"${path}\"\n")
-endforeach()
-set(template_list ${CMAKE_CURRENT_BINARY_DIR}/template_files.s)
-file(CONFIGURE OUTPUT ${template_list} CONTENT "${template_lines}")
-set_source_files_properties(templates/files.cpp PROPERTIES
-    COMPILE_OPTIONS "-Wa,-I${PROJECT_SOURCE_DIR};-Wa,-I${CMAKE_CURRENT_BINARY_DIR}"
-    OBJECT_DEPENDS "${template_files};${template_list}" SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
-# CLI11 and toml++ are slow to compile, and must not meet the macros of other libraries in a joined unit.
-set_source_files_properties(cli/command_line.cpp cli/config_file.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-# The assembler includes the hand-written part of the man page.
-set_source_files_properties(cli/man_page.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${PROJECT_SOURCE_DIR}/packaging"
-    COMPILE_DEFINITIONS JOT_VERSION="${PROJECT_VERSION}"
-    OBJECT_DEPENDS ${PROJECT_SOURCE_DIR}/packaging/jotchain.1.in SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
-# And the units and the Caddyfile, which `jotchain setup --domain` installs.
-file(GLOB service_files CONFIGURE_DEPENDS ../packaging/*.service ../packaging/*.timer ../packaging/Caddyfile)
-set_source_files_properties(hosting/service_files.cpp PROPERTIES COMPILE_OPTIONS "-Wa,-I${PROJECT_SOURCE_DIR}/packaging"
-    OBJECT_DEPENDS "${service_files}" SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
+jot_embed(templates BELOW ${contracts} FILES ${template_files})
+
+file(GLOB openapi CONFIGURE_DEPENDS api/openapi/*.json)
+jot_embed(api FILES ${openapi} ${PROJECT_SOURCE_DIR}/docs/ERRORS.md)
+
+# The mining kernels need unrolled loops and variables in registers, so every build type optimises them.
+jot_source_properties(miner/kernels.cpp COMPILE_OPTIONS "-O3;-fno-sanitize=all" SKIP_PRECOMPILE_HEADERS ON)
+jot_source_properties(wallet/pkcs11.cpp INCLUDE_DIRECTORIES "${p11kit_INCLUDE_DIRS}")
+if(JOT_TESTS)
+    target_link_libraries(swarm_test PRIVATE PkgConfig::libtorrent)
+endif()
 if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=")
     # Boost frees the frames of its coroutines with the operator delete that belongs to their new.  With
     # a sanitizer's calls between them, g++ 12 no longer sees the pair.
-    set_source_files_properties(http/http_server.cpp PROPERTIES COMPILE_OPTIONS -Wno-mismatched-new-delete)
+    jot_source_properties(http/http_server.cpp COMPILE_OPTIONS -Wno-mismatched-new-delete)
 endif()
 if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=.*undefined")
     # This check needs the type information of libtorrent's internal classes, which the library does not export.
     target_compile_options(swarm PRIVATE -fno-sanitize=vptr)
 endif()
+
+jot_embed(postgres FILES postgres/schema.sql)
+
+jot_embed(certificates FILES ${PROJECT_BINARY_DIR}/web/check.html AFTER web)
+if(JOT_TESTS)
+    target_link_libraries(certificates_test PRIVATE PkgConfig::zlib)
+endif()
+
+set(packaging ${PROJECT_SOURCE_DIR}/packaging)
+file(GLOB units CONFIGURE_DEPENDS ${packaging}/*.service ${packaging}/*.timer)
+jot_embed(node FILES ${PROJECT_SOURCE_DIR}/web/index.html ${PROJECT_BINARY_DIR}/web/app.pack
+    ${PROJECT_BINARY_DIR}/web/docs.pack AFTER web)
+jot_embed(cli FILES ${packaging}/jotchain.1.in)
+jot_embed(hosting FILES ${units} ${packaging}/Caddyfile)
+
+# CLI11 and toml++ are slow to compile, and must not meet the macros of other libraries in a joined unit.
+jot_source_properties(cli/command_line.cpp SKIP_UNITY_BUILD_INCLUSION ON)
+jot_source_properties(cli/config_file.cpp SKIP_UNITY_BUILD_INCLUSION ON)

@@ -1,4 +1,4 @@
-# Bundles the web application.  src/node/serving/page.cpp makes the result a part of the program.
+# Bundles the web application.  The module `node` embeds the result.
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS src/* ../clients/js/src/*)
 add_custom_command(OUTPUT app.pack check.html verify.html
     DEPENDS bundle inline.js package-lock.json tsconfig.json ${sources}

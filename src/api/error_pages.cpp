@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/error_pages.hpp"
 
-#include "api/embedded_files.hpp"
+#include "api/built_in_files.hpp"
 
 namespace api {
 
@@ -21,7 +21,7 @@ std::map<std::string_view, std::string_view> split_error_pages(std::string_view 
 }  // namespace
 
 const std::map<std::string_view, std::string_view>& error_pages() {
-    static const auto pages = split_error_pages(jot_errors_md);
+    static const auto pages = split_error_pages(built_in_files().at("ERRORS.md"));
     return pages;
 }
 

@@ -17,7 +17,7 @@
 
 #include <utility>
 
-#include "api/embedded_files.hpp"
+#include "api/built_in_files.hpp"
 #include "api/endpoints.hpp"
 #include "api/problems.hpp"
 #include "base/assert.hpp"
@@ -115,7 +115,7 @@ class OpenApiOperation {
 };
 
 Json describe_paths() {
-    const auto entries = parse_embedded(jot_operations_json);
+    const auto entries = parse_embedded(built_in_files().at("operations.json"));
     auto paths = Json::object();
     for (const Endpoint& endpoint : endpoints()) {
         const std::string path{endpoint.path};
@@ -132,9 +132,9 @@ Json describe_paths() {
 Json describe_components() {
     Json::Array codes;
     for (const auto& type : list_problem_types()) codes.emplace_back(type.code);
-    auto schemas = parse_embedded(jot_schemas_json);
+    auto schemas = parse_embedded(built_in_files().at("schemas.json"));
     schemas.set("ErrorCode", Json::object({{"enum", std::move(codes)}, {"type", "string"}}));
-    auto components = parse_embedded(jot_components_json);
+    auto components = parse_embedded(built_in_files().at("components.json"));
     components.set("schemas", std::move(schemas));
     return components;
 }

@@ -6,7 +6,7 @@
 
 #include <set>
 
-#include "api/embedded_files.hpp"
+#include "api/built_in_files.hpp"
 #include "api/error_pages.hpp"
 #include "api/problems.hpp"
 
@@ -15,7 +15,7 @@ namespace api {
 using testing::HasSubstr;
 
 TEST(OpenApi, has_an_entry_for_each_endpoint_and_no_others) {
-    auto entries = *base::parse_json(jot_operations_json);
+    auto entries = *base::parse_json(built_in_files().at("operations.json"));
     for (const auto& endpoint : endpoints()) {
         const auto name = std::string{endpoint.method} + ' ' + std::string{endpoint.path};
         const auto* entry = entries.find(name);

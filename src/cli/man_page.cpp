@@ -3,19 +3,8 @@
 
 #include <algorithm>
 
+#include "cli/built_in_files.hpp"
 #include "cli/text_layout.hpp"
-
-// src/CMakeLists.txt adds the folder of this file to the search path of the assembler.
-asm(R"(
-    .pushsection .rodata
-    jot_man_page:
-    .incbin "jotchain.1.in"
-    .byte 0
-    .popsection
-    .globl jot_man_page
-    .hidden jot_man_page
-)");
-extern "C" const char jot_man_page[];
 
 namespace cli {
 
@@ -133,7 +122,8 @@ std::string write_roff_settings(const Command& node) {
 }  // namespace
 
 std::string write_man_page(const CommandLine& line) {
-    auto page = replace_texts(jot_man_page, "@VERSION@", JOT_VERSION);
+    auto page =
+        replace_texts(std::string{built_in_files().at("jotchain.1.in")}, "@VERSION@", JOT_VERSION);
     page = replace_texts(page, "@COMMANDS@\n", write_roff_commands(line));
     page = replace_texts(page, "@SETTINGS@\n", write_roff_settings(line.get("node")));
     page.pop_back();  // the last line break

@@ -6,26 +6,8 @@
 
 #include "base/hash.hpp"
 #include "cli/text_layout.hpp"
+#include "hosting/built_in_files.hpp"
 #include "hosting/server_request.hpp"
-
-asm(R"(
-    .macro jot_packaged_file name, file
-    .globl \name
-    .hidden \name
-    \name:
-    .incbin "\file"
-    .byte 0
-    .endm
-    .pushsection .rodata
-    jot_packaged_file jot_node_unit, "jotchain.service"
-    jot_packaged_file jot_proxy_unit, "jotchain-caddy.service"
-    jot_packaged_file jot_backup_unit, "jotchain-backup.service"
-    jot_packaged_file jot_backup_timer, "jotchain-backup.timer"
-    jot_packaged_file jot_caddyfile, "Caddyfile"
-    .popsection
-)");
-extern "C" const char jot_node_unit[], jot_proxy_unit[], jot_backup_unit[], jot_backup_timer[],
-    jot_caddyfile[];
 
 namespace hosting {
 
@@ -36,18 +18,20 @@ constexpr std::string_view kStamp =
 constexpr std::string_view kDirectoryLine = "\n\t\t\tdir ";
 constexpr std::string_view kRootLine = "\n\t\t\ttrusted_roots ";
 
+std::string read_packaged(std::string_view name) { return std::string{built_in_files().at(name)}; }
+
 }  // namespace
 
 std::vector<Unit> write_units(const std::string& program, const std::string& caddy) {
-    const auto with_program = [&](const char* text) {
-        return cli::replace_texts(text, "=/usr/bin/jotchain ", '=' + program + ' ');
+    const auto with_program = [&](std::string_view unit) {
+        return cli::replace_texts(read_packaged(unit), "=/usr/bin/jotchain ", '=' + program + ' ');
     };
-    std::vector<Unit> units{{kNodeUnit, with_program(jot_node_unit)},
-                            {kBackupUnit, with_program(jot_backup_unit)},
-                            {kBackupTimer, jot_backup_timer}};
+    std::vector<Unit> units{{kNodeUnit, with_program(kNodeUnit)},
+                            {kBackupUnit, with_program(kBackupUnit)},
+                            {kBackupTimer, read_packaged(kBackupTimer)}};
     if (!caddy.empty())
-        units.push_back({kProxyUnit, cli::replace_texts(jot_proxy_unit, "=/usr/bin/caddy ",
-                                                        '=' + caddy + ' ')});
+        units.push_back({kProxyUnit, cli::replace_texts(read_packaged(kProxyUnit),
+                                                        "=/usr/bin/caddy ", '=' + caddy + ' ')});
     return units;
 }
 
@@ -63,7 +47,7 @@ std::string write_caddyfile(const std::string& domain, int api_port, const Autho
         issuer = "acme {" + std::string{kDirectoryLine} + issuer +
                  (authority.has_root ? std::string{kRootLine} + kAuthorityRootFile : "") +
                  "\n\t\t}";
-    auto text = cli::replace_texts(jot_caddyfile, "{$JOTCHAIN_DOMAIN}", domain);
+    auto text = cli::replace_texts(read_packaged("Caddyfile"), "{$JOTCHAIN_DOMAIN}", domain);
     text = cli::replace_texts(std::move(text), "{$JOTCHAIN_ISSUER:acme}", issuer);
     return cli::replace_texts(std::move(text), "{$JOTCHAIN_API_PORT:8001}",
                               std::to_string(api_port));

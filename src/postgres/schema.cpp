@@ -7,19 +7,8 @@
 
 #include "base/assert.hpp"
 #include "ledger/limits.hpp"
+#include "postgres/built_in_files.hpp"
 #include "postgres/quoting.hpp"
-
-// src/CMakeLists.txt adds the root of the sources to the search path of the assembler.
-asm(R"(
-    .pushsection .rodata
-    .globl jot_schema_sql
-    .hidden jot_schema_sql
-    jot_schema_sql:
-    .incbin "src/postgres/schema.sql"
-    .byte 0
-    .popsection
-)");
-extern "C" const char jot_schema_sql[];
 
 namespace postgres {
 
@@ -41,7 +30,7 @@ const char* last_relation(SchemaPart part) {
 }
 
 std::string part_sql(SchemaPart part) {
-    const std::string_view all{jot_schema_sql};
+    const std::string_view all{built_in_files().at("schema.sql")};
     const auto begin = all.find(fmt::format("\n-- PART {}:", static_cast<int>(part)));
     JOT_ASSERT(begin != std::string_view::npos);
     return std::string{all.substr(begin, all.find("\n-- PART ", begin + 1) - begin)};

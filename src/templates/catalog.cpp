@@ -5,7 +5,7 @@
 #include <map>
 
 #include "base/loose_json.hpp"
-#include "templates/files.hpp"
+#include "templates/built_in_files.hpp"
 
 namespace templates {
 

@@ -6,22 +6,7 @@
 #include <string_view>
 
 #include "base/hash.hpp"
-
-// src/CMakeLists.txt adds the folders of these files to the search path of the assembler.
-asm(R"(
-    .pushsection .rodata
-    jot_page_html:
-    .incbin "index.html"
-    jot_page_pack:
-    .incbin "app.pack"
-    .incbin "docs.pack"
-    jot_page_end:
-    .byte 0
-    .popsection
-    .globl jot_page_html, jot_page_pack, jot_page_end
-    .hidden jot_page_html, jot_page_pack, jot_page_end
-)");
-extern "C" const char jot_page_html[], jot_page_pack[], jot_page_end[];
+#include "node/built_in_files.hpp"
 
 namespace node {
 
@@ -47,14 +32,15 @@ std::string type_of_page_file(std::string_view name) {
 /// The script web/bundle describes the format of the packs.
 std::map<std::string, File> read_page_files() {
     std::map<std::string, File> files{
-        {"index.html", {"text/html", {jot_page_html, jot_page_pack}, false}}};
-    for (std::string_view rest{jot_page_pack, jot_page_end}; !rest.empty();) {
-        const std::string line{rest.substr(0, rest.find('\n') + 1)};
-        const auto name = line.substr(0, line.find(' '));
-        const auto bytes = rest.substr(line.size(), std::stoul(line.substr(name.size())));
-        files.emplace(name, File{type_of_page_file(name), bytes});
-        rest.remove_prefix(line.size() + bytes.size());
-    }
+        {"index.html", {"text/html", built_in_files().at("index.html"), false}}};
+    for (const char* pack : {"app.pack", "docs.pack"})
+        for (auto rest = built_in_files().at(pack); !rest.empty();) {
+            const std::string line{rest.substr(0, rest.find('\n') + 1)};
+            const auto name = line.substr(0, line.find(' '));
+            const auto bytes = rest.substr(line.size(), std::stoul(line.substr(name.size())));
+            files.emplace(name, File{type_of_page_file(name), bytes});
+            rest.remove_prefix(line.size() + bytes.size());
+        }
     return files;
 }
 

@@ -1,0 +1,35 @@
+# jot_embed(MODULE [BELOW folder] FILES path… [AFTER target]) makes files a part of the program.
+#
+# The module includes "MODULE/built_in_files.hpp", and calls `built_in_files().at(NAME)`.  NAME is the name of the file,
+# or with BELOW its path in that folder.  AFTER is the target that generates files.  A change of a file compiles nothing
+# of the module again.
+function(jot_embed module)
+    cmake_parse_arguments(EMBED "" "BELOW;AFTER" "FILES" ${ARGN})
+    set(definitions "")
+    set(entries "")
+    set(paths "")
+    foreach(path ${EMBED_FILES})
+        cmake_path(ABSOLUTE_PATH path)
+        cmake_path(GET path FILENAME name)
+        if(EMBED_BELOW)
+            file(RELATIVE_PATH name ${EMBED_BELOW} ${path})
+        endif()
+        string(MAKE_C_IDENTIFIER jot_${module}_${name} symbol)
+        string(APPEND definitions "JOT_EMBED(${symbol}, \"${path}\");\n")
+        string(APPEND entries "        {\"${name}\", {${symbol}, ${symbol}_end}},\n")
+        list(APPEND paths ${path})
+    endforeach()
+    set(generated ${PROJECT_BINARY_DIR}/embedded/${module}/built_in_files)
+    configure_file(${CMAKE_CURRENT_FUNCTION_LIST_DIR}/built_in_files.hpp.in ${generated}.hpp @ONLY)
+    configure_file(${CMAKE_CURRENT_FUNCTION_LIST_DIR}/built_in_files.cpp.in ${generated}.cpp @ONLY)
+    set_source_files_properties(${generated}.cpp PROPERTIES OBJECT_DEPENDS "${paths}")
+    add_library(${module}_files STATIC ${generated}.cpp)
+    # ccache does not know what the assembler reads.
+    set_target_properties(${module}_files PROPERTIES CXX_COMPILER_LAUNCHER "" CXX_CLANG_TIDY "" UNITY_BUILD OFF)
+    target_include_directories(${module}_files PUBLIC ${PROJECT_BINARY_DIR}/embedded)
+    if(EMBED_AFTER)
+        add_dependencies(${module}_files ${EMBED_AFTER})
+    endif()
+    jot_find_library(library ${module})
+    target_link_libraries(${library} PUBLIC ${module}_files)
+endfunction()
