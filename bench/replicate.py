@@ -16,7 +16,7 @@ import harness
 from postgres import SERVER_ENV, Server, start_replicate, wait_for_event
 
 PER_BLOCK = 1_000_000  # positions
-SCHEMA = (harness.TESTS.parent / "src/postgres/schema.sql").read_text()
+SCHEMA = (harness.TESTS.parent / "src/services/postgres/schema.sql").read_text()
 QUERIES = {
     "blocks": f"SELECT * FROM jotchain.blocks WHERE height * {PER_BLOCK} BETWEEN {{}} AND {{}}",
     "transactions": "SELECT * FROM jotchain.transactions WHERE position BETWEEN {} AND {}",

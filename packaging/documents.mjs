@@ -6,7 +6,7 @@ import {basename, dirname, join} from "node:path";
 import {fileURLToPath} from "node:url";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
-const PATHS = ["README.md", "CHANGELOG.md", "src/postgres/schema.sql", "web/verify.html",
+const PATHS = ["README.md", "CHANGELOG.md", "src/services/postgres/schema.sql", "web/verify.html",
   ...["docs", "verifiers"].flatMap((folder) =>
     readdirSync(join(ROOT, folder), {withFileTypes: true})
       .filter((entry) => entry.isFile()).map(({name}) => `${folder}/${name}`))];

@@ -85,12 +85,12 @@ def write_configuration(program: str) -> str:
 
 def write_errors() -> str:
     """The test of `api` compares the result with the compiled tables."""
-    problems = "".join(path.read_text() for path in sorted((ROOT / "src/api").glob("problems.?pp")))
+    problems = "".join(path.read_text() for path in sorted((ROOT / "src/core/api").glob("problems.?pp")))
     statuses = dict(re.findall(r'ProblemType k\w+\{"(\w+)", (\d+),', problems))
     statuses |= {code: status for status, code in re.findall(r'\{(\d+), "(\w+)"\}', problems)}
     rules = {}
     for name, number, status, literals in re.findall(r'RULE\(\s*(\w+), "([\d.]+)", \w+, \w+, (\d+),((?:\s*".*?")+)\),',
-                                                     (ROOT / "src/base/fault.cpp").read_text()):
+                                                     (ROOT / "src/foundation/base/fault.cpp").read_text()):
         text = "".join(re.findall(r'"(.*?)"', literals)).removesuffix(".")
         rules[name] = f"Status {status}, rule {number}. {text}."
 

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Checks the C++ sources against the module declarations in src/CMakeLists.txt, and the layers of web/src.
+"""Checks the C++ sources against the module declarations of the layers in src/, and the layers of web/src.
 
 tidy.py ROOT          prints every violation; exit status 1 if there is one
 tidy.py --self-test   creates violations in a temporary directory and must find each
@@ -18,7 +18,8 @@ IMPURE = set(
     "atomic chrono condition_variable cstdio ctime filesystem format fstream future iostream mutex "
     "print random semaphore shared_mutex stop_token syncstream thread time.h stdio.h unistd.h "
     "pthread.h openssl/rand.h".split())
-EXEMPT = {"src/base/assert.cpp"}  # ends the process with a message
+PURE_LAYERS = {"foundation", "protocol", "language", "core"}
+EXEMPT = {"src/foundation/base/assert.cpp"}  # ends the process with a message
 # Pure code that starts no threads, but that several threads call.  It may include these headers.
 THREAD_SAFE = "chain_store ledger/checked_bytes base/latest"
 LOCKS = {"atomic", "mutex"}
@@ -32,7 +33,7 @@ FOREIGN = {"libtorrent/": "swarm", "boost/": "http", "jemalloc/": "node/storage/
            "unicode/": "text", "libpq-fe.h": "postgres/connection", "curl/": "http/outside_curl http/http_client",
            "zip.h": "sheets/zip_file", "expat.h": "sheets/xml_reader", "zlib.h": "archive/deflate"}
 # Inside these folders, a part may include only the parts before it.  Files that are not listed are free.
-LAYERS = {"src/node": "files auth peers storage vouching serving snapshot loop node",
+LAYERS = {"src/app/node": "files auth peers storage vouching serving snapshot loop node",
           "programs/jotchain": "cli commands"}
 # A folder of web/src may import only from those before it.  This includes types and dynamic imports.
 WEB_LAYERS = ("texts ui state widgets files registers forms records certificates members audit account sign_on import "
@@ -45,9 +46,9 @@ COLUMNS = 100
 STATE = re.compile(r"^\s*(thread_local|static(?!_assert)(?!\s+(const|constexpr|consteval|"
                    r"constinit const|inline const)\b)(?![^=;{]*\())")
 # Only these folders and files may name the collections, members and actions of a template (contracts/README.md).
-TEMPLATE_FOLDERS = ("src/certificates/", "src/sim/", "programs/sim/", "src/devnet/demo/",
+TEMPLATE_FOLDERS = ("src/tasks/certificates/", "src/testing/sim/", "programs/sim/", "src/app/devnet/demo/",
                     "programs/jotchain/commands/records/site.", "programs/jotchain/commands/access/browser_login.",
-                    "src/notary/")
+                    "src/tasks/notary/")
 # Names in templates that also have a general meaning.
 GENERAL_NAMES = set(
     "after amount block by certificate changed_by checked choice closed count credential day description due email "
@@ -67,16 +68,23 @@ def words_after(words, keyword):
 
 
 def read_modules(root, out):
-    """{name: (is pure, used modules, modules that only tests use)}"""
-    modules = {}
-    text = re.sub(r"#.*", "", (root / "src/CMakeLists.txt").read_text())
-    for declaration in MODULE.findall(text):
-        name, *words = declaration.split()
-        uses = words_after(words, "USES")
-        if late := uses - set(modules):
-            out.append(f"src/CMakeLists.txt: {name} uses {sorted(late)}, which must be declared before it")
-        modules[name] = ("PURE" in words, uses, words_after(words, "TESTS_USE"))
-    return modules
+    """Returns {name: (is pure, used modules, modules that only tests use)} and {name: layer}."""
+    layers = re.findall(r"^add_subdirectory\((\w+)\)", (root / "src/CMakeLists.txt").read_text(), re.M)
+    declared = [(layer, *declaration.split()) for layer in layers for declaration in
+                MODULE.findall(re.sub(r"#.*", "", (root / f"src/{layer}/CMakeLists.txt").read_text()))]
+    modules, layer_of = {}, {name: layer for layer, name, *_ in declared}
+    for layer, name, *words in declared:
+        at = f"src/{layer}/CMakeLists.txt: {name}"
+        uses, tests_use = words_after(words, "USES"), words_after(words, "TESTS_USE")
+        for used in sorted(uses | {one for one in tests_use if layer_of.get(one) != "testing"}):
+            if layers.index(layer_of.get(used, layer)) > layers.index(layer):
+                out.append(f"{at} cannot use {used}, because {layer_of[used]} is a higher layer")
+            elif used in uses and used not in modules:
+                out.append(f"{at} uses {used}, which must be declared before it")
+        if layer in PURE_LAYERS and "PURE" not in words:
+            out.append(f"{at} must be PURE, as its layer is")
+        modules[name] = ("PURE" in words, uses, tests_use)
+    return modules, layer_of
 
 
 def is_in(where, module, homes):
@@ -118,7 +126,7 @@ def check_include(where, module, line, modules, header, test, used):
 def check_layers(name, line):
     for folder, layers in LAYERS.items():
         own = re.match(rf"{folder}/(\w+)", name)
-        used = re.match(rf'#include "{folder.removeprefix("src/")}/(\w+)', line)
+        used = re.match(rf'#include "{re.sub("^src/[a-z]+/", "", folder)}/(\w+)', line)
         order = layers.split()
         if own and used and {own[1], used[1]} <= set(order) and order.index(used[1]) > order.index(own[1]):
             yield f"{own[1]} is below {used[1]} and cannot include it"
@@ -164,15 +172,15 @@ def sources(root):
 
 def check(root):
     out, used = [*check_folders(root), *check_web_layers(root)], set()
-    modules, reserved = read_modules(root, out), template_names(root)
+    (modules, layer_of), reserved = read_modules(root, out), template_names(root)
     for path in sources(root):
         name = str(path.relative_to(root))
-        module = name.split("/")[1] if name.startswith("src/") else "programs"
+        layer, module = f"{name}/".split("/")[1:3] if name.startswith("src/") else (None, "programs")
         test = path.stem.endswith(("_test", "_fixture")) or path.stem == "test_network"
         # The name of an internal header ends with _lt, _boost, _curl or _icu if it contains types of that library.
         header = path.suffix == ".hpp" and not path.stem.endswith(("_lt", "_boost", "_curl", "_icu"))
-        if module != "programs" and module not in modules:
-            out.append(f"{name}: src/CMakeLists.txt has no jot_module({module})")
+        if layer_of.get(module) != layer:
+            out.append(f"{name}: src/{layer}/CMakeLists.txt has no jot_module({module})")
             continue
         if path.stem in MEANINGLESS or module in MEANINGLESS:
             out.append(f"{name}: choose a name that says what the file contains")
@@ -195,7 +203,8 @@ def check(root):
                 out.append(f"{name}:{number}: {module} is pure and cannot keep state: {line.strip()}")
     for module, (_, uses, _) in modules.items():
         for unused in sorted(uses - {b for a, b in used if a == module}):
-            out.append(f"src/CMakeLists.txt: {module} declares that it uses {unused}, but no file does")
+            out.append(f"src/{layer_of[module]}/CMakeLists.txt: {module} declares that it uses {unused}, "
+                       "but no file does")
     return out
 
 
@@ -227,41 +236,45 @@ def print_longest(root):
 
 def self_test():
     planted = {
-        "src/rules/a.cpp": ["#include <chrono>", "rules is pure and cannot include <chrono>"],
-        "src/rules/b.cpp": ["static int calls = 0;", "cannot keep state"],
-        "src/base/c.cpp": ['#include "rules/a.hpp"', "base does not declare that it uses rules"],
-        "src/rules/util.cpp": ["int a;", "choose a name"],
-        "src/rules/d.cpp": ["#include <libtorrent/session.hpp>", "only swarm may include"],
-        "src/rules/e.cpp": ["thread_local int n;", "cannot keep state"],
-        "src/node/f.hpp": ["#include <boost/asio.hpp>", "in a public header"],
-        "src/rules/g.cpp": ["// " + "x" * 100, "columns"],
-        "src/rules/j.cpp": ['#include "j.hpp"', "write the module"],
-        "src/rules/k.cpp": ['#include "tests/keys.hpp"', "only tests may include"],
-        "src/node/k.cpp": ["#include <CLI/CLI.hpp>",
+        "src/protocol/rules/a.cpp": ["#include <chrono>", "rules is pure and cannot include <chrono>"],
+        "src/protocol/rules/b.cpp": ["static int calls = 0;", "cannot keep state"],
+        "src/foundation/base/c.cpp": ['#include "rules/a.hpp"', "base does not declare that it uses rules"],
+        "src/protocol/rules/util.cpp": ["int a;", "choose a name"],
+        "src/protocol/rules/d.cpp": ["#include <libtorrent/session.hpp>", "only swarm may include"],
+        "src/protocol/rules/e.cpp": ["thread_local int n;", "cannot keep state"],
+        "src/app/node/f.hpp": ["#include <boost/asio.hpp>", "in a public header"],
+        "src/protocol/rules/g.cpp": ["// " + "x" * 100, "columns"],
+        "src/protocol/rules/j.cpp": ['#include "j.hpp"', "write the module"],
+        "src/protocol/rules/k.cpp": ['#include "tests/keys.hpp"', "only tests may include"],
+        "src/app/node/k.cpp": ["#include <CLI/CLI.hpp>",
                            "only cli/command_line may include"],
-        "src/node/m.cpp": ["#include <openssl/ssl.h>", "only base jose"],
-        "src/rules/l.cpp": ['#include "node/f.hpp"', "does not declare that it uses node"],
-        "src/node/n.cpp": ['std::cerr << "hello";', "cannot print"],
-        "src/node/o.cpp": ['#include "programs/jotchain/cli/io.hpp"', "does not declare that it uses programs"],
-        "src/node/files/p.cpp": ['#include "node/loop.hpp"', "files is below loop"],
+        "src/app/node/m.cpp": ["#include <openssl/ssl.h>", "only base jose"],
+        "src/protocol/rules/l.cpp": ['#include "node/f.hpp"', "does not declare that it uses node"],
+        "src/app/node/n.cpp": ['std::cerr << "hello";', "cannot print"],
+        "src/app/node/o.cpp": ['#include "programs/jotchain/cli/io.hpp"', "does not declare that it uses programs"],
+        "src/app/node/files/p.cpp": ['#include "node/loop.hpp"', "files is below loop"],
         "programs/jotchain/cli/q.cpp": ['#include "programs/jotchain/commands/a.hpp"', "cli is below commands"],
-        "src/node/r.cpp": ['if (member == "isbn") return;', "only a template may know isbn"],
+        "src/app/node/r.cpp": ['if (member == "isbn") return;', "only a template may know isbn"],
         "web/src/ui/s.tsx": ['import type {Query} from "../state/query";', "ui is below state"],
         "web/src/state/deep/t.ts": ['await import("../../home/page");', "state is below home"],
         "web/src/unlisted/u.ts": ["export {};", "add the folder unlisted"],
-        "src/CMakeLists.txt": ["jot_module(base PURE)\njot_module(rules PURE USES base)\n"
-                               "jot_module(node USES base)\n", "node declares that it uses base"],
+        "src/foundation/CMakeLists.txt": ["jot_module(base PURE USES node)", "because app is a higher layer"],
+        "src/protocol/CMakeLists.txt": ["jot_module(rules PURE USES base)\njot_module(clock)", "clock must be PURE"],
+        "src/protocol/node/v.cpp": ["int a;", "has no jot_module(node)"],
+        "src/app/CMakeLists.txt": ["jot_module(node USES base)", "node declares that it uses base"],
     }
     with tempfile.TemporaryDirectory() as folder:
         root = pathlib.Path(folder)
         for name, (text, _) in planted.items():
             (root / name).parent.mkdir(parents=True, exist_ok=True)
             (root / name).write_text(text + "\n")
+        (root / "src/CMakeLists.txt").write_text(
+            "".join(f"add_subdirectory({layer})\n" for layer in ("foundation", "protocol", "app")))
         (root / "contracts").mkdir()
         (root / "contracts/library.jot").write_text("collection books: { isbn?: string; };")
         for number in range(TOPICS_MAX):
-            (root / f"src/base/topic{number}.cpp").touch()
-        planted["src/base/:"] = ["", "topics; the limit"]
+            (root / f"src/foundation/base/topic{number}.cpp").touch()
+        planted["src/foundation/base/:"] = ["", "topics; the limit"]
         found = check(root)
     missed = [n for n, (_, want) in planted.items() if not any(n in f and want in f for f in found)]
     if not missed:

@@ -35,7 +35,7 @@ def _form_units(paths: list[str]) -> list[list[str]]:
     units: list[list[str]] = []
     for _, of_kind in itertools.groupby(sorted(paths, key=_find_kind), _find_kind):
         units.append([])
-        for _, of_module in itertools.groupby(of_kind, lambda path: Path(path).parts[:2]):
+        for _, of_module in itertools.groupby(of_kind, lambda path: Path(path).parent.parts[:3]):
             if count_bytes(units[-1]) > UNIT_BYTES:
                 units.append([])
             units[-1] += of_module

@@ -17,14 +17,15 @@ jot_fuzz(compiler  USES workbench)
 # Uses single files of `http`, because the server needs neither libcurl nor the logger.
 set(http_sources http/http_server.cpp http/detached_connection.cpp http/http_tls.cpp
     http/addresses.cpp)
-list(TRANSFORM http_sources PREPEND ${PROJECT_SOURCE_DIR}/src/)
+list(TRANSFORM http_sources PREPEND ${PROJECT_SOURCE_DIR}/src/platform/)
 jot_fuzz(http      USES base api store OpenSSL::SSL SOURCES ${http_sources})
 jot_fuzz(image     USES lang contract)
 jot_fuzz(json      USES base contract)
 jot_fuzz(magnet    USES wire)
 jot_fuzz(message   USES wire)
 # Uses single files, because `client` depends on most other modules.
-jot_fuzz(saved_text USES wire text fmt::fmt SOURCES ${PROJECT_SOURCE_DIR}/src/client/links/pasted_link.cpp)
+jot_fuzz(saved_text USES wire text fmt::fmt SOURCES ${PROJECT_SOURCE_DIR}/src/tasks/client/links/pasted_link.cpp)
+target_include_directories(saved_text_fuzz PRIVATE ${PROJECT_SOURCE_DIR}/src/tasks)
 jot_fuzz(ods       USES sheets)
 jot_fuzz(sheet     USES sheets)
 jot_fuzz(statement USES statements)

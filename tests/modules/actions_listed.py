@@ -14,7 +14,7 @@ LISTS = {"clients/js/src/actions.js": r"isProtocolAction = .*?\]",
          "tests/functional/api/api_dry_run.py": r"for name, \*members in .*?\)\):",
          "docs/SPEC.md": r"\n## 5\b.*?\n## 6\b"}
 
-actions = set(re.findall(r'ProtocolAction\{"(\w+)"', (ROOT / "src/ledger/actions.cpp").read_text()))
+actions = set(re.findall(r'ProtocolAction\{"(\w+)"', (ROOT / "src/protocol/ledger/actions.cpp").read_text()))
 assert "set_roles" in actions, actions
 for name, pattern in LISTS.items():
     found = re.search(pattern, (ROOT / name).read_text(), re.S)

@@ -5,7 +5,8 @@ import re
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 LITERAL = r'"(?:[^"\\\n]|\\.)*"'
-DESCRIBING = [*ROOT.glob("src/registers/differences/*_difference.cpp"), ROOT / "src/design/corrections.cpp"]
+DESCRIBING = [*ROOT.glob("src/language/registers/differences/*_difference.cpp"),
+              ROOT / "src/tasks/design/corrections.cpp"]
 ENGLISH = re.compile(r"\b(the|is|are|has|of|and|with|for|not|this|you|your|can|must|cannot)\b ", re.IGNORECASE)
 
 

@@ -42,7 +42,7 @@ class ApiDescription:
     def check_value(self, schema, value, what):
         validator = jsonschema.Draft202012Validator(resolve(schema, self.document))
         error = jsonschema.exceptions.best_match(validator.iter_errors(value))
-        assert error is None, f"{what} does not match src/api/openapi/schemas.json at {error.json_path}: " \
+        assert error is None, f"{what} does not match src/core/api/openapi/schemas.json at {error.json_path}: " \
                               f"{error.message:.1000}\n{json.dumps(value):.4000}"
 
     def check_event(self, name, data):
@@ -50,7 +50,7 @@ class ApiDescription:
 
     def find_response(self, key, status, what):
         responses = self.operations[key]["responses"] if key else {}
-        assert str(status) in responses or status >= 400, f"{what} is missing in src/api/openapi/operations.json."
+        assert str(status) in responses or status >= 400, f"{what} is missing in src/core/api/openapi/operations.json."
         return resolve(responses.get(str(status), {"$ref": "#/components/responses/Problem"}), self.document)
 
     def check_answer(self, method, url, status, content_type, body):

@@ -1,5 +1,5 @@
 """What waits for a wallet, in the API and in the daily mail, with a real mail server.  A node gets to its next day by a
-start in another time zone.  The unit tests of src/mail have the rules of time and the limits."""
+start in another time zone.  The unit tests of src/services/mail have the rules of time and the limits."""
 # Threat: mail-leak
 import datetime
 import json

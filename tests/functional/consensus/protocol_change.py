@@ -22,14 +22,15 @@ ACTION = f'{{"action":"set_roles","wallet":"{FOUNDER.kid}","give":["registrar"],
 
 def link_next_version():
     source, count = re.subn(r"(kHighestProtocolVersion = \d+);", r"\1 + 1;",
-                            (TESTS.parent / "src/ledger/protocol_version.cpp").read_text())
+                            (TESTS.parent / "src/protocol/ledger/protocol_version.cpp").read_text())
     assert count == 1
     (FOLDER / "next.cpp").write_text(source)
     objects, lines = re.search(r"^build jotchain: \S+ ([^|\n]*).*\n((?:  .*\n)+)",
                                (OLD.parent / "build.ninja").read_text(), re.M).groups()
     flags = {name: shlex.split(value) for name, value in re.findall(r"(\w+) = (.*)", lines)}
     compiler = re.search(r"^CMAKE_CXX_COMPILER:\w+=(.*)", (OLD.parent / "CMakeCache.txt").read_text(), re.M)[1]
-    subprocess.run([compiler, "-std=c++2b", f"-I{TESTS.parent}/src", *flags.get("FLAGS", []),
+    include_roots = [f"-I{TESTS.parent}/src/{layer}" for layer in ("foundation", "protocol")]
+    subprocess.run([compiler, "-std=c++2b", *include_roots, *flags.get("FLAGS", []),
                     *flags.get("LINK_FLAGS", []), FOLDER / "next.cpp", *objects.split(), *flags["LINK_LIBRARIES"],
                     "-o", FOLDER / "next"], cwd=OLD.parent, check=True)
     return FOLDER / "next"

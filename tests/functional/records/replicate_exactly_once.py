@@ -46,7 +46,7 @@ assert "only reads" in run(seed.magnet, "--mine", code=2)
 assert "contains no ledger" in run("--rewind", 1, code=1)
 server.sql("CREATE DATABASE latin ENCODING LATIN1 LOCALE 'C' TEMPLATE template0; CREATE DATABASE by_hand")
 assert "not UTF8" in run(seed.magnet, url=server.url_of("latin"), code=1)
-server.sql((TESTS.parent / "src/postgres/schema.sql").read_text(), server.url_of("by_hand"))
+server.sql((TESTS.parent / "src/services/postgres/schema.sql").read_text(), server.url_of("by_hand"))
 
 # The backfill has one transaction for each segment, and builds the indexes last.
 copy.start("--full", link=seed.magnet, mine=False)

@@ -56,7 +56,7 @@ def raise_read_model_version():
 
 
 def page_checksum(page):
-    """See src/base/page_checksum.cpp."""
+    """See src/foundation/base/page_checksum.cpp."""
     def add(total, word):
         mixed = (total ^ word) * ODD_FACTOR % 2**64
         return (mixed << 29 | mixed >> 35) * ODD_FACTOR % 2**64

@@ -1,0 +1,24 @@
+jot_module(worker LINKS Threads::Threads)
+jot_module(installation)
+jot_module(store USES base disk engine api)
+jot_module(swarm USES base wire LINKS PkgConfig::libtorrent OpenSSL::SSL Threads::Threads)
+jot_module(miner HOT USES base LINKS Threads::Threads)
+jot_module(wallet USES base jose text TESTS_USE ledger LINKS OpenSSL::Crypto)
+jot_module(log USES base)
+jot_module(http USES base jose api store log installation LINKS OpenSSL::SSL Threads::Threads PkgConfig::libcurl)
+
+# The mining kernels need unrolled loops and variables in registers, so every build type optimises them.
+jot_source_properties(miner/kernels.cpp COMPILE_OPTIONS "-O3;-fno-sanitize=all" SKIP_PRECOMPILE_HEADERS ON)
+jot_source_properties(wallet/pkcs11.cpp INCLUDE_DIRECTORIES "${p11kit_INCLUDE_DIRS}")
+if(JOT_TESTS)
+    target_link_libraries(swarm_test PRIVATE PkgConfig::libtorrent)
+endif()
+if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=")
+    # Boost frees the frames of its coroutines with the operator delete that belongs to their new.  With
+    # a sanitizer's calls between them, g++ 12 no longer sees the pair.
+    jot_source_properties(http/http_server.cpp COMPILE_OPTIONS -Wno-mismatched-new-delete)
+endif()
+if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=.*undefined")
+    # This check needs the type information of libtorrent's internal classes, which the library does not export.
+    target_compile_options(swarm PRIVATE -fno-sanitize=vptr)
+endif()
