@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Proofs of notarised files (docs/SPEC.md).  src/notary/notary_proof.hpp does the same.
+// Proofs of notarised files (docs/SPEC.md).  src/tasks/notary/notary_proof.hpp does the same.
 /** @import {Proven, Trust} from "./types.js" */
 import {canonicalJson, isObject, parseJson, sha256, toBytes, toHex} from "./encoding.js";
 import {InputError, verify} from "./errors.js";

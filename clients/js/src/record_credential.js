@@ -3,7 +3,7 @@
 //
 // All of its claims follow from the proof.  A verifier writes them again and compares the texts, so
 // a signer can state nothing else.  Issued credentials must verify permanently: do not change what
-// `writeClaims` writes.  src/certificates/record_credential.cpp writes the same text.
+// `writeClaims` writes.  src/tasks/certificates/record_credential.cpp writes the same text.
 /** @import * as T from "./types.js" */
 import {readCertificateKind, textsIn} from "./certificate_kinds.js";
 import {isText, verifyFromPins} from "./credential.js";

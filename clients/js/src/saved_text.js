@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Undoes what editors and mail programs do to a token, as src/text/saved_text.hpp describes.  It is
+// Undoes what editors and mail programs do to a token, as src/foundation/text/saved_text.hpp describes.  It is
 // only for what a user passes: tokens from a node have one spelling.
 
 const ZERO_WIDTH = /[\n\r\u00ad\u200b-\u200f\u202a-\u202e\u2060-\u2069\ufeff]/;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a declared certificate shows of its records.  src/certificates/declared_certificate.cpp must
+// What a declared certificate shows of its records.  src/tasks/certificates/declared_certificate.cpp must
 // find the same values.
 /** @import * as T from "./types.js" */
 import {partOf, textsIn} from "./certificate_kinds.js";

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Checkpoints and their signatures (C2SP), as in src/vouchers/signed_note.cpp.
+// Checkpoints and their signatures (C2SP), as in src/protocol/vouchers/signed_note.cpp.
 import {fromBase64url, sha256, toBytes, toHex} from "./encoding.js";
 import {InputError, verify} from "./errors.js";
 

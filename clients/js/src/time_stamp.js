@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Checks a time stamp of RFC 3161 as src/vouchers/time_stamp.cpp does.
+// Checks a time stamp of RFC 3161 as src/protocol/vouchers/time_stamp.cpp does.
 import {DAMAGED, Der} from "./der.js";
 import {toBytes, toHex} from "./encoding.js";
 import {verify} from "./errors.js";

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Verifies a proof without a node (docs/SPEC.md, section 3, Proofs).  src/chain/succession.cpp
+// Verifies a proof without a node (docs/SPEC.md, section 3, Proofs).  src/protocol/chain/succession.cpp
 // explains which attack each check of a step stops.
 /** @import {Block, Json, Proof, Proven, PublicKey, Step, Trust} from "./types.js" */
 import {findDigests, reveal, splitSdJwt} from "./disclosures.js";

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A tlog-policy of C2SP, as in src/vouchers/witness_policy.cpp.
+// A tlog-policy of C2SP, as in src/protocol/vouchers/witness_policy.cpp.
 /** @import {NoteKey} from "./signed_note.js" */
 import {toHex} from "./encoding.js";
 import {InputError} from "./errors.js";

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Verifies a proof without a node (docs/SPEC.md, section 3, Proofs).  src/chain/succession.cpp explains which attack
-each check of a step stops."""
+"""Verifies a proof without a node (docs/SPEC.md, section 3, Proofs).  src/protocol/chain/succession.cpp explains
+which attack each check of a step stops."""
 from .disclosures import find_digests, reveal, split_sd_jwt
 from .encoding import canonical_json, sha256
 from .errors import verify

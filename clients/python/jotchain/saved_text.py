@@ -1,5 +1,5 @@
-"""Undoes what editors and mail programs do to a token, as src/text/saved_text.hpp describes.  It is only for what a
-user passes: tokens from a node have one spelling."""
+"""Undoes what editors and mail programs do to a token, as src/foundation/text/saved_text.hpp describes.
+It is only for what a user passes: tokens from a node have one spelling."""
 import re
 
 ZERO_WIDTH = "\n\r\u00ad\ufeff" + "".join(

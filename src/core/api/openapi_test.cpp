@@ -19,7 +19,7 @@ TEST(OpenApi, has_an_entry_for_each_endpoint_and_no_others) {
     for (const auto& endpoint : endpoints()) {
         const auto name = std::string{endpoint.method} + ' ' + std::string{endpoint.path};
         const auto* entry = entries.find(name);
-        ASSERT_NE(entry, nullptr) << "Add " << name << " to src/api/openapi/operations.json.";
+        ASSERT_NE(entry, nullptr) << "Add " << name << " to src/core/api/openapi/operations.json.";
         EXPECT_TRUE(base::has_members(*entry, {"id", "response"},
                                       {"body", "others", "parameters", "status", "type"}))
             << name;

@@ -11,8 +11,8 @@
 
 namespace client {
 
-/// A change that more than one admin must approve: a record changes/ID.  src/ledger/approvals.hpp
-/// explains the rules.
+/// A change that more than one admin must approve: a record changes/ID.
+/// src/protocol/ledger/approvals.hpp explains the rules.
 struct Change {
     std::string id;  // of the transaction that proposed it
     base::Json::Array actions;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The JSON of `POST /v1/design/…`.  Its schemas in src/api/openapi/ begin with `Design`.
+// The JSON of `POST /v1/design/…`.  Its schemas in src/core/api/openapi/ begin with `Design`.
 #pragma once
 #include <vector>
 

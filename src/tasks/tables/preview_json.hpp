@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The JSON of `POST /v1/import/ACTION`.  Its schemas in src/api/openapi/ begin with `Import`.
+// The JSON of `POST /v1/import/ACTION`.  Its schemas in src/core/api/openapi/ begin with `Import`.
 #pragma once
 #include <optional>
 #include <string>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Whether the network would survive the loss of the founder's node, and the next step.  The node
-// decides both (src/api/status/survival.hpp).
+// decides both (src/core/api/status/survival.hpp).
 import {setRoles} from "jotchain/actions";
 import type {Action} from "jotchain/types";
 import type {ComponentChildren as Children, JSX} from "preact";

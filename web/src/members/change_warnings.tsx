@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The node computes the warnings about a change (src/api/change_warnings.hpp).
+// The node computes the warnings about a change (src/core/api/change_warnings.hpp).
 import type {ChangeWarning, OpenChange} from "jotchain/types";
 import type {ComponentChildren as Children} from "preact";
 import {findChange, save} from "../state/changes";

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The node with which an organisation joins.  src/setup/applying_node.hpp describes the way.
+// The node with which an organisation joins.  src/app/setup/applying_node.hpp describes the way.
 import {readJoinRequest} from "jotchain";
 import type {Action, JoinRequest} from "jotchain/types";
 import {attention, me, network, status} from "../state/network";
