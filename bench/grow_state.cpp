@@ -13,6 +13,7 @@
 
 #include "bench/chain.hpp"
 #include "chain_store/chain_store.hpp"
+#include "os/whole_file.hpp"
 #include "store/data_dir.hpp"
 #include "store/system_disk.hpp"
 #include "testnet/testnet.hpp"
@@ -46,7 +47,7 @@ class GrowingChain {
   public:
     GrowingChain(const std::string& home, std::int64_t records)
         : disk_{home}, store_{disk_, "", network_.chain().genesis()}, records_{records} {
-        store::write_file(home + "/registration_blocks.txt", network_.genesis_file(), 0644);
+        os::write_file(home + "/registration_blocks.txt", network_.genesis_file(), 0644);
         if (const auto saved = store_.take_saved()) network_.resume_at(saved);
         while (auto block = store_.next_to_replay())
             if (block->token.header.height > network_.tip()->height())

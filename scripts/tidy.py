@@ -26,7 +26,7 @@ LOCKS = {"atomic", "mutex"}
 # The only places that may include the headers of a third-party library.
 FOREIGN = {"libtorrent/": "swarm", "boost/": "http", "jemalloc/": "node/storage/store_tasks",
            "sqlite3.h": "read_model/sqlite read_model/page_checksums",
-           "openssl/": "base jose wallet http/http_tls swarm/tls swarm/encrypted/file_cipher"
+           "openssl/": "base jose wallet os/random http/http_tls swarm/tls swarm/encrypted/file_cipher"
                        " vouchers/signed_note vouchers/time_stamp webhooks/signature oidc/signature",
            "CLI/": "cli/command_line", "nlohmann/": "oidc/provider_text", "p11-kit/": "wallet/pkcs11",
            "toml++/": "cli/config_file", "prometheus/": "node/serving/metrics_text",

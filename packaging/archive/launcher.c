@@ -5,7 +5,7 @@
 // A script would need a shell, and a program can name its loader only by an absolute path.  The
 // libraries are named in an argument, because the browser and systemctl would inherit a variable.
 // Each program has a copy of the loader with its own name, which `ps` and the journal then show.
-// src/platform/installation/own_program.cpp recognises the archive by the path of that copy.
+// src/platform/os/own_program.cpp recognises the archive by the path of that copy.
 #define _GNU_SOURCE  // NOLINT(bugprone-reserved-identifier): for vasprintf
 #include <err.h>
 #include <libgen.h>

@@ -6,8 +6,8 @@
 
 #include "cli/command_line.hpp"
 #include "client/errors.hpp"
-#include "installation/authorities.hpp"
 #include "log/notes.hpp"
+#include "os/authorities.hpp"
 #include "programs/jotchain/cli/exit_code.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/version.hpp"
@@ -125,7 +125,7 @@ int main(int argc, char** argv) {
     if (::getpid() == 1)
         for (const int number : {SIGINT, SIGTERM, SIGHUP})
             std::signal(number, [](int received) { std::_Exit(128 + received); });
-    installation::trust_system_authorities();
+    os::trust_system_authorities();
     logging::set_note_handler(programs::print_error);
     return programs::run_command_line(argc, argv);
 }

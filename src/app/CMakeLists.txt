@@ -1,19 +1,17 @@
 jot_module(node
     USES base vouchers jose ledger chain wire private_data engine api read_model store swarm miner wallet contract disk
-        chain_store log worker http attachments webhooks mail sign_on tables design statement_files backup
+        chain_store log http attachments webhooks mail sign_on tables design statement_files backup os
     TESTS_USE testnet
     LINKS Threads::Threads PkgConfig::prometheus jot_allocator jot_version)
-jot_module(setup
-    USES base jose wire text templates ledger chain chain_store lang api store miner wallet http client node)
+jot_module(setup USES base jose wire text templates ledger chain chain_store lang api store miner http client node os)
 jot_module(cli USES base wire text store client LINKS PkgConfig::toml jot_version)
 jot_module(launch
-    USES base wire text ledger chain api store wallet log http mail oidc client node backup setup notary cli
-        installation
+    USES base wire text ledger chain api store wallet log http mail oidc client node backup setup notary cli os
     LINKS Threads::Threads)
-jot_module(hosting USES base text store wallet installation http client setup cli launch)
+jot_module(hosting USES base text store http client setup cli launch os)
 jot_module(devnet
     USES base jose text templates contract ledger chain lang workbench store wallet log http client tables setup cli
-        launch installation)
+        launch os)
 
 set(packaging ${PROJECT_SOURCE_DIR}/packaging)
 file(GLOB units CONFIGURE_DEPENDS ${packaging}/*.service ${packaging}/*.timer)

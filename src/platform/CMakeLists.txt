@@ -1,11 +1,10 @@
-jot_module(worker LINKS Threads::Threads)
-jot_module(installation)
-jot_module(store USES base disk engine api)
+jot_module(os LINKS OpenSSL::Crypto Threads::Threads)
+jot_module(store USES base disk engine api os)
 jot_module(swarm USES base wire LINKS PkgConfig::libtorrent OpenSSL::SSL Threads::Threads)
 jot_module(miner HOT USES base LINKS Threads::Threads)
-jot_module(wallet USES base jose text TESTS_USE ledger LINKS OpenSSL::Crypto)
+jot_module(wallet USES base jose text os TESTS_USE ledger LINKS OpenSSL::Crypto)
 jot_module(log USES base)
-jot_module(http USES base jose api store log installation LINKS OpenSSL::SSL Threads::Threads PkgConfig::libcurl)
+jot_module(http USES base jose api store log os LINKS OpenSSL::SSL Threads::Threads PkgConfig::libcurl)
 
 # The mining kernels need unrolled loops and variables in registers, so every build type optimises them.
 jot_source_properties(miner/kernels.cpp COMPILE_OPTIONS "-O3;-fno-sanitize=all" SKIP_PRECOMPILE_HEADERS ON)

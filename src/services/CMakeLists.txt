@@ -6,16 +6,14 @@ jot_module(postgres HOT
     USES base contract registers ledger chain private_data engine api lang
     LINKS PkgConfig::libpq Threads::Threads)
 jot_module(attachments
-    USES base jose contract ledger chain wire private_data engine api read_model store swarm wallet log worker http
+    USES base jose contract ledger chain wire private_data engine api read_model store swarm log http os
     TESTS_USE testnet
     LINKS Threads::Threads)
-jot_module(webhooks USES base jose chain api store wallet log worker http LINKS OpenSSL::Crypto Threads::Threads)
-jot_module(mail
-    USES base text contract ledger chain registers api store read_model wallet log worker http
-    LINKS Threads::Threads)
-jot_module(oidc USES base jose text store http TESTS_USE api LINKS OpenSSL::Crypto nlohmann_json::nlohmann_json)
+jot_module(webhooks USES base jose chain api store log http os LINKS OpenSSL::Crypto Threads::Threads)
+jot_module(mail USES base text contract ledger chain registers api read_model log http os LINKS Threads::Threads)
+jot_module(oidc USES base jose text http os TESTS_USE api LINKS OpenSSL::Crypto nlohmann_json::nlohmann_json)
 jot_module(sign_on
-    USES base jose text ledger chain registers engine api store wallet log worker oidc
+    USES base jose text ledger chain registers engine api store wallet log oidc os
     TESTS_USE testnet
     LINKS Threads::Threads)
 

@@ -1,17 +1,17 @@
 jot_module(client
     USES base jose oisc wire text templates contract ledger chain vouchers lang registers workbench api store wallet
-        log http
+        log http os
     TESTS_USE testnet)
-jot_module(backup USES base jose text chain chain_store api store wallet log installation attachments webhooks client)
+jot_module(backup USES base jose text chain chain_store api store wallet log attachments webhooks client os)
 jot_module(tables
-    USES base jose text csv sheets contract registers ledger api store read_model wallet log http client templates lang)
+    USES base jose text csv sheets contract registers ledger api store read_model log http client templates lang os)
 jot_module(statement_files
     USES base jose archive sheets contract ledger chain lang registers statements api wallet http client tables)
 jot_module(design USES base text sheets contract ledger lang api http client tables TESTS_USE registers workbench)
 jot_module(certificates
-    USES base jose text archive contract registers lang ledger api store wallet log client
+    USES base jose text archive contract registers lang ledger api store log client os
     TESTS_USE chain testnet)
-jot_module(notary USES base jose text ledger chain api wallet log client LINKS Threads::Threads)
+jot_module(notary USES base jose text ledger chain api wallet log client os LINKS Threads::Threads)
 
 jot_embed(certificates FILES ${PROJECT_BINARY_DIR}/web/check.html AFTER web)
 if(JOT_TESTS)

@@ -14,6 +14,7 @@
 #include "client/transactions.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "contract/contract.hpp"
+#include "os/whole_file.hpp"
 #include "store/data_dir.hpp"
 
 namespace devnet {
@@ -133,7 +134,7 @@ void DevNetwork::add_wallet(const std::string& option) {
 }
 
 bool DevNetwork::start(const StopSignals& signals) {
-    store::write_file(common_.passphrase_file, std::string{kPassphrase} + '\n', 0600);
+    os::write_file(common_.passphrase_file, std::string{kPassphrase} + '\n', 0600);
     for (auto& wallet : wallets_) {
         if (signals.wait({})) return false;
         create_wallet(wallet);

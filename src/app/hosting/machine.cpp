@@ -14,11 +14,12 @@
 #include "client/errors.hpp"
 #include "hosting/service_files.hpp"
 #include "hosting/systemd.hpp"
-#include "installation/own_program.hpp"
+#include "os/file.hpp"
+#include "os/own_program.hpp"
+#include "os/whole_file.hpp"
 #include "store/config_location.hpp"
 #include "store/data_dir.hpp"
 #include "store/file_names.hpp"
-#include "wallet/file.hpp"
 
 namespace hosting {
 
@@ -36,14 +37,14 @@ bool can_serve_from(const std::string& path) {
 }
 
 std::string find_installed(const char* name) {
-    const auto found = installation::find_companion(name);
+    const auto found = os::find_companion(name);
     const auto path = found ? fs::canonical(*found).string() : "";
     return can_serve_from(path) ? path : "";
 }
 
 void survey_programs(Machine& machine) {
-    const auto archive = installation::archive_folder();
-    const auto source = fs::canonical(archive.value_or(installation::own_program())).string();
+    const auto archive = os::archive_folder();
+    const auto source = fs::canonical(archive.value_or(os::own_program())).string();
     const auto copies = std::string{kProgramFolder} + "/bin/";
     // An archive is always copied, because its files belong to the user who has unpacked it.
     const bool is_in_place = archive ? source == kProgramFolder : can_serve_from(source);
@@ -58,7 +59,7 @@ template <class Address>
 bool is_taken(int family, const Address& address) {
     const int descriptor = ::socket(family, SOCK_STREAM | SOCK_CLOEXEC, 0);
     if (descriptor < 0) return false;  // the machine has no IPv6
-    const wallet::File socket{descriptor};
+    const os::File socket{descriptor};
     const int yes = 1;
     ::setsockopt(descriptor, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes);
     return ::bind(descriptor, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0 &&
@@ -78,7 +79,7 @@ SettingsFile read_service_settings() {
     const auto path = store::find_config_file(store::kServiceHome);
     if (path.empty()) return {store::kServiceConfigFile, "", {}};
     auto entries = cli::read_config_file(path);
-    return {path, store::read_file(path, kSystemFileBytesMax).value_or(""), std::move(entries)};
+    return {path, os::read_file(path, kSystemFileBytesMax).value_or(""), std::move(entries)};
 }
 
 }  // namespace
@@ -104,7 +105,7 @@ Machine survey_machine() {
     for (const std::string unit : {kNodeUnit, kProxyUnit, kBackupUnit, kBackupTimer})
         paths.insert(paths.end(), {kOwnUnits + unit, kPackagedUnits + unit});
     for (const auto& path : paths)
-        if (auto text = store::read_file(path, kSystemFileBytesMax))
+        if (auto text = os::read_file(path, kSystemFileBytesMax))
             machine.files[path] = std::move(*text);
 
     for (const char* unit : {kNodeUnit, kProxyUnit, kDebianCaddyUnit}) {

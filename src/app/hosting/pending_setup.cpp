@@ -13,7 +13,7 @@
 #include "base/json.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
-#include "store/data_dir.hpp"
+#include "os/whole_file.hpp"
 #include "store/file_names.hpp"
 
 namespace hosting {
@@ -78,7 +78,7 @@ std::optional<PendingSetup> read_pending_setup(const std::string& home) {
     };
     if (!exists(kPendingSetupFile) || exists(store::kGenesisFile)) return std::nullopt;
     return parse_pending_setup(
-        store::read_file(home + '/' + kPendingSetupFile, kPendingBytesMax).value_or(""));
+        os::read_file(home + '/' + kPendingSetupFile, kPendingBytesMax).value_or(""));
 }
 
 void remove_finished_setup(const std::string& home) {

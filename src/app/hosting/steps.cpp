@@ -16,9 +16,9 @@
 #include "hosting/service_files.hpp"
 #include "hosting/systemd.hpp"
 #include "http/local_proxy.hpp"
+#include "os/file.hpp"
+#include "os/whole_file.hpp"
 #include "store/config_location.hpp"
-#include "store/data_dir.hpp"
-#include "wallet/file.hpp"
 
 namespace hosting {
 
@@ -31,7 +31,7 @@ void copy_readable(const fs::path& from, const fs::path& to) {
     fs::create_directories(to.parent_path());
     fs::copy_file(from, to);
     const bool is_program = (fs::status(from).permissions() & fs::perms::owner_exec) != fs::perms{};
-    if (::chmod(to.c_str(), is_program ? 0755 : 0644) != 0) store::throw_errno(to);
+    if (::chmod(to.c_str(), is_program ? 0755 : 0644) != 0) os::throw_errno(to);
 }
 
 /// Returns Caddy's last reason for having no certificate, as a paragraph, or an empty text.
@@ -58,12 +58,12 @@ void copy_program(const std::string& source) {
         for (const auto& entry : fs::recursive_directory_iterator{source})
             if (entry.is_regular_file())
                 copy_readable(entry, fresh / entry.path().lexically_relative(source));
-    store::write_file(fresh / fs::path{kCopyMark}.filename(), "", 0644);
-    if (::syncfs(wallet::File{fresh, O_RDONLY}.descriptor()) != 0) store::throw_errno(fresh);
+    os::write_file(fresh / fs::path{kCopyMark}.filename(), "", 0644);
+    if (::syncfs(os::File{fresh, O_RDONLY}.descriptor()) != 0) os::throw_errno(fresh);
     // A node that runs keeps the files that it has mapped.
     if (fs::exists(folder)) fs::rename(folder, old);
     fs::rename(fresh, folder);
-    store::sync_directory(folder.parent_path());
+    os::sync_directory(folder.parent_path());
     fs::remove_all(old);
     std::error_code has_another_program;
     fs::create_symlink(folder / "bin/jotchain", "/usr/local/bin/jotchain", has_another_program);
@@ -73,13 +73,13 @@ void write_system_file(const std::string& path, const std::string& text) {
     fs::create_directories(fs::path{path}.parent_path());
     struct stat old{};
     const bool exists = ::stat(path.c_str(), &old) == 0;
-    store::write_file(path, text, exists ? old.st_mode & 0666U : 0644U);
-    if (exists && ::lchown(path.c_str(), old.st_uid, old.st_gid) != 0) store::throw_errno(path);
+    os::write_file(path, text, exists ? old.st_mode & 0666U : 0644U);
+    if (exists && ::lchown(path.c_str(), old.st_uid, old.st_gid) != 0) os::throw_errno(path);
 }
 
 void install_restored_settings(const std::string& text) {
     const std::string path = store::kServiceConfigFile;
-    const auto present = store::read_file(path, kSystemFileBytesMax);
+    const auto present = os::read_file(path, kSystemFileBytesMax);
     if (text.empty() || (present && !cli::read_config_file(path).empty())) return;
     const auto comments = present.value_or("");
     write_system_file(path, text.starts_with(comments) ? text : comments + '\n' + text);

@@ -17,11 +17,13 @@
 #include "launch/process.hpp"
 #include "log/notes.hpp"
 #include "notary/batches.hpp"
+#include "os/file.hpp"
 #include "setup/new_network.hpp"
 #include "store/config_location.hpp"
 #include "store/data_dir.hpp"
 #include "store/file_names.hpp"
 #include "text/saved_text.hpp"
+#include "wallet/file.hpp"
 #include "wallet/key_file.hpp"
 
 namespace launch {
@@ -37,10 +39,10 @@ const std::string kRegisterPassphrase = std::string{"/"} + backup::kRegisterPass
 constexpr std::int64_t kRegisterDifficulty = 256;  // no other miner competes
 constexpr std::chrono::seconds kRegisterStartTime{600};
 
-void lock_register(const wallet::File& mark) {
+void lock_register(const os::File& mark) {
     if (::flock(mark.descriptor(), LOCK_EX | LOCK_NB) == 0) return;
     logging::write_note("note: Another command uses the register. This one waits for it.");
-    if (::flock(mark.descriptor(), LOCK_EX) != 0) store::throw_errno("cannot lock the register");
+    if (::flock(mark.descriptor(), LOCK_EX) != 0) os::throw_errno("cannot lock the register");
 }
 
 /// Uses the register's own passphrase, if it has one.
@@ -92,7 +94,7 @@ class InheritedSecret {
   public:
     explicit InheritedSecret(const std::string& text) : descriptor_{::memfd_create("secret", 0)} {
         if (descriptor_ < 0 || ::write(descriptor_, text.data(), text.size()) != std::ssize(text))
-            store::throw_errno("cannot pass the passphrase to the node");
+            os::throw_errno("cannot pass the passphrase to the node");
     }
     ~InheritedSecret() { ::close(descriptor_); }
     InheritedSecret(const InheritedSecret&) = delete;
@@ -112,7 +114,7 @@ bool create_private_register(const CommonOptions& common, const std::string& nam
     check_name(name);
     const auto& home = common.home;
     mark_as_register(home, name);
-    const wallet::File mark{home + kRegisterMark, O_RDONLY};
+    const os::File mark{home + kRegisterMark, O_RDONLY};
     lock_register(mark);
     if (fs::exists(home + '/' + store::kGenesisFile)) return false;
     const auto signer = create_register_wallet(common);

@@ -8,7 +8,7 @@
 
 #include "client/wallets/key_files.hpp"
 #include "launch/process.hpp"
-#include "wallet/file.hpp"
+#include "os/file.hpp"
 
 namespace launch {
 
@@ -31,7 +31,7 @@ class NodeSession {
     void start_register(const client::CommonOptions& common);
 
     client::UnlockedKey key_;
-    std::optional<wallet::File> lock_;
+    std::optional<os::File> lock_;
     std::unique_ptr<Process> node_;  // ends before the lock does
     std::string url_;
 };

@@ -15,7 +15,7 @@
 #include <system_error>
 #include <thread>
 
-#include "installation/own_program.hpp"
+#include "os/own_program.hpp"
 
 namespace launch {
 
@@ -40,8 +40,7 @@ Child spawn(const std::vector<std::string>& arguments, bool ends_with_parent,
     for (const auto& argument : arguments) argv.push_back(const_cast<char*>(argument.c_str()));
     argv.push_back(nullptr);
     // /proc/self/exe also works after root has become a user who cannot reach the program's path.
-    const std::string own =
-        installation::archive_folder() ? installation::own_program().string() : "/proc/self/exe";
+    const std::string own = os::archive_folder() ? os::own_program().string() : "/proc/self/exe";
     const auto& path = program.empty() ? own : program;
     const pid_t parent = ::getpid();
     const pid_t pid = ::fork();

@@ -13,15 +13,15 @@
 #include <vector>
 
 #include "log/notes.hpp"
-#include "store/data_dir.hpp"
+#include "os/whole_file.hpp"
 
 namespace launch {
 
 RedirectFile::RedirectFile(const std::string& path, const std::string& link)
     : path_{std::filesystem::absolute(path)} {
-    store::write_file(
-        path_, R"(<!doctype html><meta http-equiv="refresh" content="0;url=)" + link + "\">\n",
-        0600);
+    os::write_file(path_,
+                   R"(<!doctype html><meta http-equiv="refresh" content="0;url=)" + link + "\">\n",
+                   0600);
 }
 
 RedirectFile::~RedirectFile() { std::remove(path_.c_str()); }

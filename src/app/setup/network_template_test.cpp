@@ -9,7 +9,7 @@
 #include "client/changes/compared_contract.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
-#include "store/data_dir.hpp"
+#include "os/whole_file.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 namespace setup {
@@ -28,7 +28,7 @@ std::string_view source_of(const char* name) {
 
 NetworkTemplate load_source(const std::string& text) {
     const TemporaryFolder folder;
-    store::write_file(folder / "own.jot", text, 0600);
+    os::write_file(folder / "own.jot", text, 0600);
     return NetworkTemplate{folder / "own.jot"};
 }
 

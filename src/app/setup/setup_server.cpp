@@ -11,7 +11,7 @@
 #include "base/base64url.hpp"
 #include "client/clock.hpp"
 #include "node/serving/page.hpp"
-#include "wallet/random.hpp"
+#include "os/random.hpp"
 
 namespace setup {
 
@@ -39,14 +39,14 @@ api::Response find_setup_file(const api::Request& request) {
 
 std::string random_loopback_address() {
     std::string address = "127";
-    for (const char byte : wallet::random_bytes(3))
+    for (const char byte : os::random_bytes(3))
         address += '.' + std::to_string(1 + (static_cast<unsigned char>(byte) % 254));
     return address;
 }
 
 }  // namespace
 
-std::string make_link_secret() { return base::base64url(wallet::random_bytes(32)); }
+std::string make_link_secret() { return base::base64url(os::random_bytes(32)); }
 
 SetupServer::SetupServer(base::Json choices)
     : choices_{std::move(choices)},

@@ -13,6 +13,8 @@
 #include <system_error>
 
 #include "log/notes.hpp"
+#include "os/file.hpp"
+#include "os/whole_file.hpp"
 #include "store/data_dir.hpp"
 
 namespace http {
@@ -81,7 +83,7 @@ void CertificatePin::remember_authority() const {
 }
 
 std::string CertificatePin::load() const {
-    auto pin = store::read_file(path_, kPinFileBytesMax);
+    auto pin = os::read_file(path_, kPinFileBytesMax);
     if (!pin) return {};
     if (pin->ends_with('\n')) pin->pop_back();
     return pin->empty() ? "damaged" : *pin;
@@ -91,10 +93,9 @@ bool CertificatePin::save(const std::string& pin, SaveMode mode) const {
     try {
         store::create_data_dir(folder_);
         const std::unique_ptr<DIR, DirectoryCloser> lock{::opendir(folder_.c_str())};
-        if (lock == nullptr || ::flock(::dirfd(lock.get()), LOCK_EX) != 0)
-            store::throw_errno(folder_);
+        if (lock == nullptr || ::flock(::dirfd(lock.get()), LOCK_EX) != 0) os::throw_errno(folder_);
         if (mode == SaveMode::keep && std::filesystem::exists(path_)) return false;
-        store::write_file(path_, pin + '\n', 0600);
+        os::write_file(path_, pin + '\n', 0600);
         return true;
     } catch (const std::system_error& error) {
         throw ConnectionError{"The certificate of " + host_port_ + " cannot be pinned in " +

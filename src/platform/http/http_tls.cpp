@@ -14,7 +14,7 @@
 
 #include "http/http_client.hpp"
 #include "jose/openssl_call.hpp"
-#include "store/data_dir.hpp"
+#include "os/whole_file.hpp"
 
 namespace http {
 
@@ -112,10 +112,10 @@ void write_self_signed(const CertificateFiles& files, const std::vector<std::str
     check_openssl(
         PEM_write_bio_PrivateKey(pem.get(), key.get(), nullptr, nullptr, 0, nullptr, nullptr),
         "PEM_write_bio_PrivateKey");
-    store::write_file(files.key, content_of(pem.get()), 0600);
+    os::write_file(files.key, content_of(pem.get()), 0600);
     check_openssl(BIO_reset(pem.get()), "BIO_reset");
     check_openssl(PEM_write_bio_X509(pem.get(), x509), "PEM_write_bio_X509");
-    store::write_file(files.certificate, content_of(pem.get()), 0644);
+    os::write_file(files.certificate, content_of(pem.get()), 0644);
 }
 
 struct TlsIdentity::Impl {

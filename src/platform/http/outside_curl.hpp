@@ -9,7 +9,7 @@
 #include <string>
 
 #include "http/http_client.hpp"
-#include "installation/authorities.hpp"
+#include "os/authorities.hpp"
 
 namespace http {
 
@@ -34,7 +34,7 @@ inline std::string describe_outside_error(CURLcode result) {
     auto text = curl_easy_strerror(result) + std::string{"."};
     if (result != CURLE_PEER_FAILED_VERIFICATION && result != CURLE_SSL_CACERT_BADFILE) return text;
     const char* file = read_trust_variable("SSL_CERT_FILE");
-    return text + (file != nullptr && installation::find_system_authorities() != file
+    return text + (file != nullptr && os::find_system_authorities() != file
                        ? " Check the certificates in SSL_CERT_FILE."
                        : " To trust an authority of your own, set SSL_CERT_FILE or SSL_CERT_DIR.");
 }

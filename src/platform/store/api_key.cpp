@@ -6,6 +6,7 @@
 
 #include "api/access/credentials.hpp"
 #include "base/hash.hpp"
+#include "os/whole_file.hpp"
 #include "store/data_dir.hpp"
 
 namespace store {
@@ -15,7 +16,7 @@ ApiKey::ApiKey(const std::string& home, const std::string& random_bytes)
     remove_file();
 }
 
-void ApiKey::write_file() const { store::write_file(path_, text_ + '\n', 0600); }
+void ApiKey::write_file() const { os::write_file(path_, text_ + '\n', 0600); }
 
 void ApiKey::remove_file() const { std::remove(path_.c_str()); }
 

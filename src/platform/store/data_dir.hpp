@@ -6,10 +6,9 @@
 #include <string>
 #include <string_view>
 
-namespace store {
+#include "os/whole_file.hpp"
 
-/// Throws std::system_error with the current `errno`.
-[[noreturn]] void throw_errno(const std::string& what);
+namespace store {
 
 /// Creates the data directory of a node with mode 0700, regardless of the umask, so that only its
 /// owner has access.  Does not change the mode of an existing directory.  Throws std::system_error.
@@ -18,12 +17,6 @@ void create_data_dir(const std::string& folder);
 /// Returns whether the operator may give this name to something that becomes a file of the data
 /// directory.  It has 1 to 32 lower-case letters, digits and hyphens.
 bool is_entry_name(std::string_view text);
-
-/// Returns when the names in this directory are on the disk.  Throws std::system_error.
-void sync_directory(const std::string& folder);
-
-/// Returns the next part of a text, and an empty string at the end.
-using NextPart = std::function<std::string()>;
 
 /// The data directory of a node.  It is locked, so that only one process can use it.
 class DataDir {
@@ -40,7 +33,7 @@ class DataDir {
     /// is on the disk.  Throws std::system_error.
     void write_file(const std::string& name, std::string_view text, unsigned mode) const;
     /// Does the same for a text that is too large for one string.
-    void write_file(const std::string& name, const NextPart& next_part, unsigned mode) const;
+    void write_file(const std::string& name, const os::NextPart& next_part, unsigned mode) const;
     /// Removes a file if it exists.  Returns when that is on the disk.  Throws std::system_error.
     void remove_file(const std::string& name) const;
     /// Returns the content of a file, or nullopt if it does not exist.  Throws std::system_error,
@@ -56,16 +49,8 @@ class DataDir {
 /// Returns the id of the process that has locked this data directory, or nullopt if there is none.
 std::optional<int> find_lock_owner(const std::string& folder);
 
-/// Like DataDir::read_file, for any path.
-std::optional<std::string> read_file(const std::string& path, std::size_t bytes_max);
 /// The top of a new volume has this folder, so it does not count as content.
 inline constexpr std::string_view kLostAndFound = "lost+found";
 /// Returns true if the path does not exist, or is a folder without content.
 bool is_missing_or_empty(const std::string& path);
-/// Like DataDir::write_file, for any path.  It overwrites `temporary`, by default PATH.new.
-void write_file(const std::string& path, std::string_view text, unsigned mode,
-                const std::string& temporary = {});
-void write_file(const std::string& path, const NextPart& next_part, unsigned mode,
-                std::string temporary = {});
-
 }  // namespace store

@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <system_error>
 
-#include "store/data_dir.hpp"
+#include "os/whole_file.hpp"
 
 namespace store {
 
@@ -13,7 +13,7 @@ std::int64_t read_version_file(const std::string& path) {
     constexpr std::size_t kBytesMax = 4'096;
     std::error_code is_inaccessible;  // then this process cannot change the directory either
     if (!std::filesystem::exists(path, is_inaccessible)) return 1;
-    const auto text = read_file(path, kBytesMax).value_or("");
+    const auto text = os::read_file(path, kBytesMax).value_or("");
     std::int64_t version = 0;
     std::from_chars(text.data(), text.data() + text.size(), version);
     if (version < 1 || text != std::to_string(version) + '\n')
@@ -40,7 +40,7 @@ void check_data_format(const std::string& folder) {
 void write_data_format(const std::string& folder) {
     const auto path = folder + '/' + kDataFormatFile;
     if (!std::filesystem::exists(path) || read_version_file(path) < kDataFormat)
-        write_file(path, std::to_string(kDataFormat) + '\n', 0600);
+        os::write_file(path, std::to_string(kDataFormat) + '\n', 0600);
 }
 
 }  // namespace store

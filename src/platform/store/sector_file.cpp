@@ -8,14 +8,14 @@
 #include <cerrno>
 #include <system_error>
 
-#include "store/data_dir.hpp"
+#include "os/whole_file.hpp"
 
 namespace store {
 
 void SectorFile::write(std::string_view text) {
     // After an exception, the next call replaces the file.
     if (!std::exchange(is_name_synced_, false) || text.size() > kSectorBytes || !overwrite(text))
-        write_file(path_, text, 0600);
+        os::write_file(path_, text, 0600);
     is_name_synced_ = true;
 }
 

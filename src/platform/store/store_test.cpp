@@ -8,6 +8,7 @@
 #include <system_error>
 #include <vector>
 
+#include "os/whole_file.hpp"
 #include "store/data_dir.hpp"
 #include "store/sector_file.hpp"
 
@@ -35,10 +36,10 @@ TEST_F(Store, a_sector_file_is_overwritten_only_where_a_crash_cannot_tear_it) {
         std::filesystem::remove(old);
         std::filesystem::create_hard_link(path, old);
         file.write(text);
-        EXPECT_EQ(read_file(path, 1'000), text);
+        EXPECT_EQ(os::read_file(path, 1'000), text);
         return std::filesystem::equivalent(path, old);
     };
-    write_file(path, "1", 0600);
+    os::write_file(path, "1", 0600);
     EXPECT_FALSE(writes_in_place("2")) << "an earlier process may not have synced the name";
     EXPECT_TRUE(writes_in_place("3"));
     EXPECT_FALSE(writes_in_place("10"));
@@ -50,7 +51,7 @@ TEST_F(Store, a_sector_file_is_overwritten_only_where_a_crash_cannot_tear_it) {
     file.write("4");
     std::filesystem::remove(path);
     file.write("5");
-    EXPECT_EQ(read_file(path, 1), "5");
+    EXPECT_EQ(os::read_file(path, 1), "5");
 }
 
 TEST_F(Store, a_data_directory_cannot_be_locked_twice) {

@@ -5,7 +5,7 @@
 
 #include "base/base64url.hpp"
 #include "jose/openssl_call.hpp"
-#include "wallet/random.hpp"
+#include "os/random.hpp"
 #include "wallet/secret_json.hpp"
 
 namespace wallet {
@@ -41,8 +41,8 @@ std::string decode_key_member(const base::Json::Array& keys, const char* type, c
 }  // namespace
 
 std::string generate_data_keys() {
-    const jose::Secret store{random_bytes(kDataKeySize)};
-    const jose::Secret agreement{random_bytes(kDataKeySize)};
+    const jose::Secret store{os::random_bytes(kDataKeySize)};
+    const jose::Secret agreement{os::random_bytes(kDataKeySize)};
     std::string set;
     set.reserve(512);  // a reallocation would leave a copy in freed memory
     set += R"({"keys":[{"k":")";

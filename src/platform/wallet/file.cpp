@@ -9,19 +9,16 @@
 #include <system_error>
 
 #include "base/hash.hpp"
+#include "os/file.hpp"
+#include "os/random.hpp"
 #include "text/input_limits.hpp"
 #include "wallet/error.hpp"
-#include "wallet/random.hpp"
 
 namespace wallet {
 
 namespace {
 
 namespace fs = std::filesystem;
-
-[[noreturn]] void fail(const std::string& what) {
-    throw std::system_error{errno, std::generic_category(), what};
-}
 
 Error already_exists(const fs::path& path) {
     return Error{path.string() + " already exists. It was not overwritten."};
@@ -51,47 +48,15 @@ void rename_to(Temporary& file, const fs::path& path) {
     // either, and the temporary name is deleted afterwards.
     if ((errno == EINVAL || errno == ENOSYS) && link(from, path.c_str()) == 0) return;
     if (errno == EEXIST) throw already_exists(path);
-    fail(path.string());
+    os::throw_errno(path.string());
 }
 
 }  // namespace
 
-File::File(const fs::path& path, int flags, unsigned mode)
-    : descriptor_{::open(path.c_str(), flags | O_CLOEXEC, mode)} {
-    if (descriptor_ < 0) fail(path.string());
-}
-
-File::File(int descriptor) : descriptor_{descriptor} {
-    if (descriptor_ < 0) fail("Cannot open a descriptor");
-}
-
-File::~File() { close(descriptor_); }
-
-bool read_some(const File& file, std::size_t count, std::string& text) {
-    const std::size_t before = text.size();
-    text.resize(before + count);
-    ssize_t got = 0;
-    do {
-        got = read(file.descriptor(), text.data() + before, count);
-    } while (got < 0 && errno == EINTR);
-    text.resize(before + static_cast<std::size_t>(got < 0 ? 0 : got));
-    if (got < 0) fail("Cannot read a file");
-    return got > 0;
-}
-
-void write_all(const File& file, std::string_view text) {
-    while (!text.empty()) {
-        const ssize_t written = write(file.descriptor(), text.data(), text.size());
-        if (written < 0 && errno == EINTR) continue;
-        if (written < 0) fail("Cannot write a file");
-        text.remove_prefix(static_cast<std::size_t>(written));
-    }
-}
-
 std::string read_file(const fs::path& path, std::size_t bytes_max) {
-    const File file{path, O_RDONLY};
+    const os::File file{path, O_RDONLY};
     std::string text;
-    while (text.size() <= bytes_max && read_some(file, bytes_max + 1 - text.size(), text)) {
+    while (text.size() <= bytes_max && os::read_some(file, bytes_max + 1 - text.size(), text)) {
     }
     if (text.size() <= bytes_max) return text;
     auto limit = text::kKeyFileLimit;
@@ -105,15 +70,15 @@ std::string read_file(const fs::path& path, std::size_t bytes_max) {
 void write_new_file(const fs::path& path, std::string_view text) {
     const fs::path folder = path.has_parent_path() ? path.parent_path() : fs::path{"."};
     Temporary temporary{folder /
-                        ('.' + path.filename().string() + '.' + base::hex(random_bytes(8)))};
+                        ('.' + path.filename().string() + '.' + base::hex(os::random_bytes(8)))};
     {
-        const File file{temporary.path, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW, 0600};
-        write_all(file, text);
-        if (fsync(file.descriptor()) != 0) fail(path.string());
+        const os::File file{temporary.path, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW, 0600};
+        os::write_all(file, text);
+        if (fsync(file.descriptor()) != 0) os::throw_errno(path.string());
     }
     rename_to(temporary, path);
-    const File directory{folder, O_RDONLY | O_DIRECTORY};
-    if (fsync(directory.descriptor()) != 0 && errno != EINVAL) fail(folder.string());
+    const os::File directory{folder, O_RDONLY | O_DIRECTORY};
+    if (fsync(directory.descriptor()) != 0 && errno != EINVAL) os::throw_errno(folder.string());
 }
 
 }  // namespace wallet

@@ -7,26 +7,6 @@
 
 namespace wallet {
 
-/// An open file, which is closed by the destructor.
-class File {
-  public:
-    /// Throws std::system_error.
-    File(const std::filesystem::path& path, int flags, unsigned mode = 0);
-    /// Takes the result of a call such as `socket`.  Throws std::system_error if it is negative.
-    explicit File(int descriptor);
-    ~File();
-    File(const File&) = delete;
-    File& operator=(const File&) = delete;
-    [[nodiscard]] int descriptor() const { return descriptor_; }
-
-  private:
-    int descriptor_;
-};
-
-/// Reads at most `count` bytes and appends them to `text`.  Returns false at the end of the file.
-bool read_some(const File& file, std::size_t count, std::string& text);
-void write_all(const File& file, std::string_view text);
-
 /// Returns the content of a file, of which it leaves no copy in memory.  Throws std::system_error,
 /// and Error if the file has more than `bytes_max` bytes.
 std::string read_file(const std::filesystem::path& path, std::size_t bytes_max);

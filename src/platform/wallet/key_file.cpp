@@ -6,13 +6,13 @@
 
 #include "jose/jwe.hpp"
 #include "jose/secret.hpp"
+#include "os/random.hpp"
 #include "text/saved_text.hpp"
 #include "wallet/core_dumps.hpp"
 #include "wallet/error.hpp"
 #include "wallet/file.hpp"
 #include "wallet/passphrase.hpp"
 #include "wallet/private_key.hpp"
-#include "wallet/random.hpp"
 #include "wallet/replace_files.hpp"
 
 namespace wallet {
@@ -78,8 +78,9 @@ std::string encrypt_keys(std::string_view plaintext, std::string_view passphrase
                          std::string_view content_type) {
     if (plaintext.size() >= kKeyFileBytesMax / 2)
         throw Error{"The key is too large for a key file."};
-    jose::JweRandomness random{
-        .salt = random_bytes(16), .content_key = random_bytes(32), .iv = random_bytes(12)};
+    jose::JweRandomness random{.salt = os::random_bytes(16),
+                               .content_key = os::random_bytes(32),
+                               .iv = os::random_bytes(12)};
     std::string jwe = jose::encrypt_with_passphrase(
         plaintext, passphrase, jose::kPbes2IterationsMin, content_type, random);
     jose::wipe(random.content_key);

@@ -10,9 +10,9 @@
 #include <vector>
 
 #include "jose/jwe.hpp"
+#include "os/random.hpp"
 #include "tests/keys/test_keys.hpp"
 #include "wallet/error.hpp"
-#include "wallet/random.hpp"
 
 namespace {
 
@@ -126,11 +126,11 @@ TEST_F(KeyFile, refuses_a_malformed_key_in_a_valid_jwe) {
     };
     for (const auto& [plaintext, fault] :
          {Case{"no JSON", Fault::json_syntax}, Case{"{}", Fault::payload_members}}) {
-        std::ofstream{path_} << jose::encrypt_with_passphrase(
-            plaintext, "twelve chars", jose::kPbes2IterationsMin, "jwk+json",
-            {.salt = wallet::random_bytes(16),
-             .content_key = wallet::random_bytes(32),
-             .iv = wallet::random_bytes(12)});
+        std::ofstream{path_} << jose::encrypt_with_passphrase(plaintext, "twelve chars",
+                                                              jose::kPbes2IterationsMin, "jwk+json",
+                                                              {.salt = os::random_bytes(16),
+                                                               .content_key = os::random_bytes(32),
+                                                               .iv = os::random_bytes(12)});
         EXPECT_EQ(wallet::open_key_file(path_, "twelve chars").fault(), fault) << plaintext;
     }
 }

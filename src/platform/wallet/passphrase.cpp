@@ -12,11 +12,11 @@
 
 #include "base/json.hpp"
 #include "jose/secret.hpp"
+#include "os/file.hpp"
+#include "os/random.hpp"
 #include "text/saved_text.hpp"
 #include "wallet/core_dumps.hpp"
 #include "wallet/error.hpp"
-#include "wallet/file.hpp"
-#include "wallet/random.hpp"
 
 namespace wallet {
 
@@ -28,7 +28,7 @@ namespace fs = std::filesystem;
 /// character and not as a signal, so the destructor always runs and restores the echo.
 class NoEcho {
   public:
-    explicit NoEcho(const File& terminal) : terminal_{terminal} {
+    explicit NoEcho(const os::File& terminal) : terminal_{terminal} {
         if (tcgetattr(terminal.descriptor(), &before_) != 0)
             throw Error{"Cannot ask for the passphrase, because this is not a terminal."};
         termios no_echo_mode = before_;
@@ -47,7 +47,7 @@ class NoEcho {
     NoEcho& operator=(const NoEcho&) = delete;
 
   private:
-    const File& terminal_;
+    const os::File& terminal_;
     termios before_{};
 };
 
@@ -57,14 +57,14 @@ void erase_character(std::string& utf8) {
     if (!utf8.empty()) utf8.pop_back();
 }
 
-std::string read_typed_line(const File& terminal) {
+std::string read_typed_line(const os::File& terminal) {
     constexpr char kControlC = 0x03;
     constexpr char kControlD = 0x04;
     constexpr char kControlU = 0x15;
     constexpr char kDelete = 0x7F;
     jose::Secret typed{{}};
     typed.bytes.reserve(kPassphraseBytesMax + 1);  // a reallocation would leave a copy
-    while (read_some(terminal, 1, typed.bytes)) {
+    while (os::read_some(terminal, 1, typed.bytes)) {
         const char key = typed.bytes.back();
         const bool is_control = static_cast<unsigned char>(key) < ' ' || key == kDelete;
         if (is_control) typed.bytes.pop_back();
@@ -105,7 +105,7 @@ std::string generate_passphrase() {
         "0123456789abcdefghjkmnpqrstvwxyz";  // without i, l, o and u
     static_assert(256 % kSymbols.size() == 0);
     disable_core_dumps();
-    std::string text = random_bytes(29);
+    std::string text = os::random_bytes(29);
     for (std::size_t i = 0; i < text.size(); ++i)
         text[i] =
             i % 6 == 5 ? '-' : kSymbols[static_cast<unsigned char>(text[i]) % kSymbols.size()];
@@ -122,11 +122,11 @@ std::string copy_secret(std::string_view start, std::string_view end) {
 std::string passphrase_from_file(const fs::path& path, std::string* first_line) {
     constexpr std::size_t kReadBytesMax = 4 * (kPassphraseBytesMax + 4);  // even in UTF-32
     disable_core_dumps();
-    const File file{path, O_RDONLY | O_NOCTTY};
+    const os::File file{path, O_RDONLY | O_NOCTTY};
     jose::Secret saved{{}};
     saved.bytes.reserve(kReadBytesMax);
     while (saved.bytes.size() < kReadBytesMax && !ends_with_filled_line(saved.bytes) &&
-           read_some(file, 1, saved.bytes)) {
+           os::read_some(file, 1, saved.bytes)) {
     }
     const jose::Secret decoded{text::decode_saved_text(saved.bytes)};
     const auto [line, has_end] = find_filled_line(decoded.bytes);
@@ -153,7 +153,7 @@ void wipe_passphrase_variable() {
 }
 
 std::string passphrase_from_terminal(std::string_view prompt, const fs::path& path) {
-    std::optional<File> terminal;
+    std::optional<os::File> terminal;
     try {
         terminal.emplace(path, O_RDWR | O_NOCTTY);
     } catch (const std::system_error&) {
@@ -163,7 +163,7 @@ std::string passphrase_from_terminal(std::string_view prompt, const fs::path& pa
     }
     disable_core_dumps();
     const NoEcho no_echo{*terminal};
-    write_all(*terminal, prompt);
+    os::write_all(*terminal, prompt);
     return read_typed_line(*terminal);
 }
 
@@ -171,21 +171,22 @@ std::string new_passphrase_from_terminal(std::string_view key_file, const fs::pa
     const std::string prompt = "New passphrase for " + std::string{key_file} + ": ";
     for (;;) {
         jose::Secret first{passphrase_from_terminal(prompt, terminal)};
-        const File screen{terminal, O_WRONLY | O_NOCTTY};
+        const os::File screen{terminal, O_WRONLY | O_NOCTTY};
         if (first.bytes.empty()) {
             first.bytes = generate_passphrase();
-            write_all(screen, "This is a random passphrase. Keep it in a safe place.\n");
-            write_all(screen, first.bytes);
-            write_all(screen, "\n");
+            os::write_all(screen, "This is a random passphrase. Keep it in a safe place.\n");
+            os::write_all(screen, first.bytes);
+            os::write_all(screen, "\n");
         }
         if (!is_long_enough(first.bytes)) {
-            write_all(screen, "A passphrase needs at least 12 characters. Leave it empty to get a "
-                              "random one. Try again.\n");
+            os::write_all(screen,
+                          "A passphrase needs at least 12 characters. Leave it empty to get a "
+                          "random one. Try again.\n");
             continue;
         }
         const jose::Secret second{passphrase_from_terminal("Repeat the passphrase: ", terminal)};
         if (first.bytes == second.bytes) return std::move(first.bytes);
-        write_all(screen, "The two passphrases differ. Try again.\n");
+        os::write_all(screen, "The two passphrases differ. Try again.\n");
     }
 }
 

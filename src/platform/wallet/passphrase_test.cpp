@@ -13,8 +13,8 @@
 #include <string>
 #include <system_error>
 
+#include "os/file.hpp"
 #include "wallet/error.hpp"
-#include "wallet/file.hpp"
 
 namespace {
 
@@ -27,14 +27,14 @@ class Terminal {
         grantpt(keyboard_.descriptor());
         unlockpt(keyboard_.descriptor());
         path_ = ptsname(keyboard_.descriptor());
-        held_open_ = std::make_unique<wallet::File>(path_, O_RDWR | O_NOCTTY);
+        held_open_ = std::make_unique<os::File>(path_, O_RDWR | O_NOCTTY);
     }
     [[nodiscard]] const fs::path& path() const { return path_; }
-    void type(std::string_view keys) const { wallet::write_all(keyboard_, keys); }
+    void type(std::string_view keys) const { os::write_all(keyboard_, keys); }
     /// Returns what the terminal shows, up to and including `end`.
     [[nodiscard]] std::string shown_until(std::string_view end) const {
         std::string shown;
-        while (!shown.ends_with(end) && wallet::read_some(keyboard_, 1, shown)) {
+        while (!shown.ends_with(end) && os::read_some(keyboard_, 1, shown)) {
         }
         return shown;
     }
@@ -45,9 +45,9 @@ class Terminal {
     }
 
   private:
-    wallet::File keyboard_;
+    os::File keyboard_;
     fs::path path_;
-    std::unique_ptr<wallet::File> held_open_;
+    std::unique_ptr<os::File> held_open_;
 };
 
 std::string answer(const Terminal& terminal, std::string_view keys) {

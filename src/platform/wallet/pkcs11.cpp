@@ -13,7 +13,7 @@
 #include <optional>
 #include <vector>
 
-#include "wallet/random.hpp"
+#include "os/random.hpp"
 
 // This header comes last, because it defines macros with common names.
 #include <p11-kit/pkcs11.h>
@@ -269,7 +269,7 @@ void Pkcs11Session::generate_key(int bits) {
     CK_BBOOL no = CK_FALSE;
     auto size = static_cast<CK_ULONG>(bits);
     const auto label = impl_->uri.find("object").value_or("jotchain");
-    const auto id = impl_->uri.find("id").value_or(random_bytes(16));
+    const auto id = impl_->uri.find("id").value_or(os::random_bytes(16));
     std::array public_key{
         text_attribute(CKA_LABEL, label),         text_attribute(CKA_ID, id),
         number_attribute(CKA_TOKEN, yes),         number_attribute(CKA_VERIFY, yes),

@@ -8,9 +8,9 @@
 #include "base/hash.hpp"
 #include "jose/secret.hpp"
 #include "jose/value_jwe.hpp"
+#include "os/random.hpp"
 #include "text/saved_text.hpp"
 #include "wallet/core_dumps.hpp"
-#include "wallet/random.hpp"
 
 namespace wallet {
 
@@ -48,7 +48,7 @@ std::string derive_recovery_key(std::string_view code) {
 
 std::string generate_recovery_code() {
     disable_core_dumps();
-    jose::Secret symbols{random_bytes(kCodeRandomSymbols)};
+    jose::Secret symbols{os::random_bytes(kCodeRandomSymbols)};
     for (char& byte : symbols.bytes) byte = code_symbol_of(byte);
     return complete_code(symbols.bytes);
 }
@@ -71,7 +71,7 @@ std::optional<std::string> parse_recovery_code(std::string_view typed) {
 
 std::string encrypt_passphrase(std::string_view passphrase, std::string_view code) {
     return jose::encrypt_directly(passphrase, jose::Secret{derive_recovery_key(code)},
-                                  random_bytes);
+                                  os::random_bytes);
 }
 
 base::Result<std::string> decrypt_passphrase(std::string_view text, std::string_view code) {

@@ -12,6 +12,7 @@
 
 #include "base/hash.hpp"
 #include "base/json.hpp"
+#include "os/file.hpp"
 #include "wallet/error.hpp"
 #include "wallet/file.hpp"
 
@@ -86,14 +87,14 @@ class Journal {
     /// The file gets the owner of `model`, so that a service can read what root has changed.  If
     /// `model` does not exist, it gets the owner of the directory.
     void write(const std::string& name, std::string_view text, const std::string& model) const {
-        const File file{folder_ / kUnfinishedName, O_WRONLY | O_CREAT | O_EXCL, 0600};
+        const os::File file{folder_ / kUnfinishedName, O_WRONLY | O_CREAT | O_EXCL, 0600};
         if (geteuid() == 0) {
             struct stat old{};
             if (lstat((folder_ / model).c_str(), &old) != 0)
                 check(fstat(directory_.descriptor(), &old));
             check(fchown(file.descriptor(), old.st_uid, old.st_gid));
         }
-        write_all(file, text);
+        os::write_all(file, text);
         check(fsync(file.descriptor()));
         fs::rename(folder_ / kUnfinishedName, folder_ / name);
         check(fsync(directory_.descriptor()));
@@ -106,7 +107,7 @@ class Journal {
     }
 
     fs::path folder_;
-    File directory_;
+    os::File directory_;
 };
 
 }  // namespace

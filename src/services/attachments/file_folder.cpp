@@ -6,10 +6,11 @@
 #include <system_error>
 
 #include "base/torrent_root.hpp"
+#include "os/random.hpp"
+#include "os/whole_file.hpp"
 #include "store/data_dir.hpp"
 #include "store/system_disk.hpp"
 #include "swarm/encrypted/file_cipher.hpp"
-#include "wallet/random.hpp"
 
 namespace attachments {
 
@@ -93,7 +94,7 @@ void FileFolder::prepare() const {
 }
 
 std::string FileFolder::incoming_path() const {
-    return home_ + '/' + kAttachmentsFolder + "/incoming/" + base::hex(wallet::random_bytes(12));
+    return home_ + '/' + kAttachmentsFolder + "/incoming/" + base::hex(os::random_bytes(12));
 }
 
 void FileFolder::add(const std::string& from, const FileId& file) const {
@@ -147,7 +148,7 @@ std::optional<std::string> FileFolder::saved_torrent(const FileId& file,
                                                      TorrentVersion version) const {
     constexpr std::size_t kTorrentBytesMax = 1 << 20;
     if (file.bytes < kLargeFileBytes) return std::nullopt;
-    auto text = store::read_file(torrent_path(file, version), kTorrentBytesMax);
+    auto text = os::read_file(torrent_path(file, version), kTorrentBytesMax);
     if (!text) return std::nullopt;
     const auto facts = base::read_torrent(*text);
     const bool fits = facts && facts->name == file.name() && facts->length == file.bytes;
@@ -158,7 +159,7 @@ void FileFolder::save_torrent(const FileId& file, TorrentVersion version,
                               const std::string& text) const {
     try {
         if (file.bytes >= kLargeFileBytes && saved_torrent(file, version) != text)
-            store::write_file(torrent_path(file, version), text, 0600);
+            os::write_file(torrent_path(file, version), text, 0600);
     } catch (const std::system_error&) {
         return;  // the node hashes the file again when it needs the torrent
     }

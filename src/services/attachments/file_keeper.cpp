@@ -91,7 +91,7 @@ bool FileKeeper::use_parts(const std::function<void(const Parts&)>& use, bool ma
     return false;
 }
 
-worker::Worker::Pause FileKeeper::run_round() {
+os::Worker::Pause FileKeeper::run_round() {
     const bool is_busy = try_step();
     if (const auto listener = listener_.get()) (*listener)();
     if (is_busy) return {kBusyPause};

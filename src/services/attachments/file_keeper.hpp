@@ -14,7 +14,7 @@
 #include "attachments/copies.hpp"
 #include "base/latest.hpp"
 #include "engine/view.hpp"
-#include "worker/worker.hpp"
+#include "os/worker.hpp"
 
 namespace attachments {
 
@@ -58,7 +58,7 @@ class FileKeeper {
   private:
     using Clock = std::chrono::steady_clock;
 
-    worker::Worker::Pause run_round();
+    os::Worker::Pause run_round();
     bool try_step();
     bool step(const engine::View& view);
     void open_index(base::Time now);
@@ -78,7 +78,7 @@ class FileKeeper {
     base::Latest<api::AttachmentInfo> info_;
     base::Latest<std::function<void()>> listener_;
 
-    worker::Worker worker_;  // the destructor stops it first
+    os::Worker worker_;  // the destructor stops it first
 
     // Only the thread uses these.
     ChainScanner scanner_{std::nullopt};

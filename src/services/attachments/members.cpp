@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "wallet/random.hpp"
+#include "os/random.hpp"
 
 namespace attachments {
 
@@ -17,7 +17,7 @@ void Members::load() {
 }
 
 void Members::replace_store() {
-    store_ = wallet::random_bytes(kStoreIdBytes);
+    store_ = os::random_bytes(kStoreIdBytes);
     index_.set("store", store_);
     present_.clear();
 }

@@ -10,7 +10,7 @@
 #include "attachments/file_problems.hpp"
 #include "attachments/file_streams.hpp"
 #include "contract/file_schema.hpp"
-#include "wallet/random.hpp"
+#include "os/random.hpp"
 
 namespace attachments {
 
@@ -124,7 +124,7 @@ class RunningUpload {
         : keeper_{keeper}, request_{std::move(request)}, room_{std::move(room)} {
         attempt([this] {
             writer_.emplace(keeper_.folder(), request_.plain_bytes,
-                            request_.is_encrypted ? wallet::random_bytes(kFileKeyBytes) : "");
+                            request_.is_encrypted ? os::random_bytes(kFileKeyBytes) : "");
         });
     }
 

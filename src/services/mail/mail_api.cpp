@@ -11,8 +11,8 @@
 #include "base/loose_json.hpp"
 #include "mail/address.hpp"
 #include "mail/letters.hpp"
+#include "os/random.hpp"
 #include "text/saved_text.hpp"
-#include "wallet/random.hpp"
 
 namespace mail {
 
@@ -24,7 +24,7 @@ namespace {
 /// Returns eight digits.
 std::string make_code() {
     std::uint64_t number = 0;
-    for (const char byte : wallet::random_bytes(sizeof number))
+    for (const char byte : os::random_bytes(sizeof number))
         number = (number << 8U) | static_cast<unsigned char>(byte);
     return fmt::format("{:08}", number % 100'000'000);
 }

@@ -14,9 +14,9 @@
 #include "chain/genesis.hpp"
 #include "contract/formats.hpp"
 #include "mail/letters.hpp"
+#include "os/whole_file.hpp"
 #include "registers/collection_description.hpp"
 #include "registers/labels.hpp"
-#include "store/data_dir.hpp"
 
 namespace mail {
 
@@ -72,8 +72,8 @@ MailService::MailService(Settings settings, NodeAccess node)
     const auto path = node_.home + "/mail.txt";
     try {
         subscriptions_.emplace(
-            store::read_file(path, kSavedBytesMax).value_or(""),
-            [path](const std::string& text) { store::write_file(path, text, 0600); });
+            os::read_file(path, kSavedBytesMax).value_or(""),
+            [path](const std::string& text) { os::write_file(path, text, 0600); });
     } catch (const std::system_error& error) {
         const api::MailInfo info{.problem =
                                      "It cannot read its file mail.txt: " + error.code().message() +
@@ -102,7 +102,7 @@ api::Response MailService::answer(const api::Request& request, base::Time now) {
     return response;
 }
 
-worker::Worker::Pause MailService::run_round(const std::stop_token& stop) {
+os::Worker::Pause MailService::run_round(const std::stop_token& stop) {
     stop_ = stop;
     const bool has_more = mailer_->step(read_local_time());
     info_.set(std::make_shared<api::MailInfo>(mailer_->info()));

@@ -9,8 +9,8 @@
 #include "mail/mail_api.hpp"
 #include "mail/mailer.hpp"
 #include "mail/settings.hpp"
+#include "os/worker.hpp"
 #include "read_model/read_model.hpp"
-#include "worker/worker.hpp"
 
 namespace mail {
 
@@ -35,7 +35,7 @@ class MailService final : MailerHost {
     [[nodiscard]] api::MailInfo info() const { return *info_.get(); }
 
   private:
-    worker::Worker::Pause run_round(const std::stop_token& stop);
+    os::Worker::Pause run_round(const std::stop_token& stop);
     std::optional<api::Response> ask_read_model(const base::WalletId& wallet, std::int64_t day);
 
     bool is_current() override;
@@ -53,7 +53,7 @@ class MailService final : MailerHost {
     std::optional<Subscriptions> subscriptions_;  // empty if their file cannot be read
     std::optional<Mailer> mailer_;                // only the thread uses this and `stop_`
     std::stop_token stop_;
-    worker::Worker worker_;
+    os::Worker worker_;
 };
 
 }  // namespace mail

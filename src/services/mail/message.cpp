@@ -7,7 +7,7 @@
 
 #include "base/base64.hpp"
 #include "base/hash.hpp"
-#include "wallet/random.hpp"
+#include "os/random.hpp"
 
 namespace mail {
 
@@ -55,7 +55,7 @@ std::string write_message(const std::string& sender, const std::string& recipien
                        "Content-Transfer-Encoding: base64\r\n"
                        "\r\n{}",
                        fmt::gmtime(now.seconds), sender, recipient, encode_subject(letter.subject),
-                       base::hex(wallet::random_bytes(16)), sender.substr(sender.find('@')),
+                       base::hex(os::random_bytes(16)), sender.substr(sender.find('@')),
                        encode_body(letter.body));
 }
 

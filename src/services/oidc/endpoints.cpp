@@ -10,7 +10,7 @@
 #include "http/outside_request.hpp"
 #include "oidc/answers.hpp"
 #include "oidc/provider_text.hpp"
-#include "store/data_dir.hpp"
+#include "os/whole_file.hpp"
 #include "text/input_limits.hpp"
 #include "text/saved_text.hpp"
 
@@ -46,7 +46,7 @@ Result<base::Json> fetch_document(const std::string& url, const std::stop_token&
 /// Without the file, the node is a public client, which only PKCE protects.
 Result<std::string> read_client_secret(const std::string& path) {
     try {
-        const auto content = store::read_file(path, text::kLineLimit.bytes).value_or("");
+        const auto content = os::read_file(path, text::kLineLimit.bytes).value_or("");
         return std::string{text::trim_blanks(text::decode_saved_text(content))};
     } catch (const std::system_error& error) {
         return fail(Failure::Kind::misconfigured,

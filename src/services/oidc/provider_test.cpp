@@ -8,7 +8,7 @@
 
 #include "http/http_server.hpp"
 #include "oidc/oidc_fixture.hpp"
-#include "store/data_dir.hpp"
+#include "os/whole_file.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 namespace oidc {
@@ -55,7 +55,7 @@ class ProviderTest : public testing::Test {
         return provider.redeem({"https://n.example/", "s", "n", "v"}, "code", "", now);
     }
     void store_secret(std::string_view secret) {
-        store::write_file(folder_ / kSecretFile, secret, 0600);
+        os::write_file(folder_ / kSecretFile, secret, 0600);
     }
 
   private:

@@ -5,8 +5,8 @@
 
 #include "api/access/credentials.hpp"
 #include "api/handler_checks.hpp"
+#include "os/random.hpp"
 #include "wallet/derived_key.hpp"
-#include "wallet/random.hpp"
 
 namespace sign_on {
 
@@ -18,7 +18,7 @@ base::Time read_leading_time(std::string_view text) {
 
 }  // namespace
 
-Attempts::Attempts() : key_{wallet::random_bytes(32)} {}
+Attempts::Attempts() : key_{os::random_bytes(32)} {}
 
 std::string Attempts::sign(const std::string& text) const {
     return base::base64url(wallet::hmac_sha256(key_.bytes, text));
@@ -36,7 +36,7 @@ oidc::Login Attempts::make_login(const Browser& browser, const std::string& fact
 
 oidc::Login Attempts::begin(const Browser& browser, bool is_fresh, base::Time now) const {
     return make_login(browser, fmt::format("{}.{}.{}", now.seconds, is_fresh ? "fresh" : "any",
-                                           base::hex(wallet::random_bytes(8))));
+                                           base::hex(os::random_bytes(8))));
 }
 
 Result<oidc::Login> Attempts::take(const Browser& browser, const std::string& state,

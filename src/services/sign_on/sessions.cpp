@@ -7,8 +7,9 @@
 
 #include "base/loose_json.hpp"
 #include "jose/value_jwe.hpp"
+#include "os/random.hpp"
+#include "os/whole_file.hpp"
 #include "store/data_dir.hpp"
-#include "wallet/random.hpp"
 
 namespace sign_on {
 
@@ -23,7 +24,7 @@ Sessions::Sessions(std::filesystem::path folder, const jose::Secret& key)
 
 void Sessions::load(const std::filesystem::path& file) {
     constexpr std::size_t kBytesMax = std::size_t{1} << 20U;
-    const auto text = store::read_file(file, kBytesMax).value_or("");
+    const auto text = os::read_file(file, kBytesMax).value_or("");
     const auto saved =
         base::parse_json(jose::decrypt_directly(text, key_).value_or("")).value_or(Json{});
     const auto read_hash = [&](const char* name) {
@@ -53,9 +54,8 @@ void Sessions::save(const Session& session) {
                                      {"refresh_token", session.refresh_token},
                                      {"subject", session.subject.hex()},
                                      {"wallet", session.wallet.hex()}});
-    store::write_file(folder_ / session.id(),
-                      jose::encrypt_directly(base::write_json(saved), key_, wallet::random_bytes),
-                      0600);
+    os::write_file(folder_ / session.id(),
+                   jose::encrypt_directly(base::write_json(saved), key_, os::random_bytes), 0600);
 }
 
 bool Sessions::add(const Session& session, base::Time now) {
@@ -90,7 +90,7 @@ std::vector<std::string> Sessions::remove_if(const std::function<bool(const Sess
         for (const auto& id : removed) sessions_.erase(id);
     }
     for (const auto& id : removed) std::filesystem::remove(folder_ / id);
-    if (!removed.empty()) store::sync_directory(folder_);
+    if (!removed.empty()) os::sync_directory(folder_);
     return removed;
 }
 

@@ -11,7 +11,7 @@
 #include "api/handler_checks.hpp"
 #include "api/json_response.hpp"
 #include "base/loose_json.hpp"
-#include "wallet/random.hpp"
+#include "os/random.hpp"
 
 namespace sign_on {
 
@@ -142,7 +142,7 @@ Result<api::Response> SignIns::finish(const Call& call) {
     const auto now = node_.now();
     const auto claims = redeem(call, false);
     if (!claims) return std::unexpected{claims.error()};
-    const auto secret = base::hex(wallet::random_bytes(32));
+    const auto secret = base::hex(os::random_bytes(32));
     const auto subject = subject_of(claims->issuer, claims->id);
     Session session{base::sha256(secret),
                     subject,

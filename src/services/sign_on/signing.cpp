@@ -11,9 +11,9 @@
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/functions.hpp"
 #include "ledger/organisations/organisation.hpp"
+#include "os/random.hpp"
 #include "registers/action_description.hpp"
 #include "registers/collection_description.hpp"
-#include "wallet/random.hpp"
 
 namespace sign_on {
 
@@ -55,7 +55,7 @@ std::string sign_transaction(jose::Signer& key, const base::NetworkId& network, 
                                        {now.seconds + kHeldTransactionSeconds},
                                        std::move(actions)});
     // The payload has no member for a nonce, so random whitespace follows it.
-    for (const char byte : wallet::random_bytes(24)) payload += " \t\n\r"[byte & 3];
+    for (const char byte : os::random_bytes(24)) payload += " \t\n\r"[byte & 3];
     return jose::sign_token(key, jose::Typ::transaction, payload);
 }
 
@@ -108,7 +108,7 @@ Result<void> check_signing_input(std::string_view input, const ledger::Wallet& w
 }
 
 std::string make_ticket(std::string_view token, const jose::Secret& key) {
-    return jose::encrypt_directly(token, key, wallet::random_bytes);
+    return jose::encrypt_directly(token, key, os::random_bytes);
 }
 
 bool has_ticket(std::string_view submission) {

@@ -19,8 +19,8 @@
 #include "chain/next_block.hpp"
 #include "ledger/members.hpp"
 #include "ledger/organisations/record_lists.hpp"
+#include "os/whole_file.hpp"
 #include "sign_on/signing.hpp"
-#include "store/data_dir.hpp"
 
 namespace sign_on {
 
@@ -59,7 +59,7 @@ std::optional<api::Response> refuse_unless_manager(const api::Caller& caller,
 Staff::Staff(const NodeAccess& node, Keys& keys)
     : node_{node}, keys_{keys}, path_{node.home + "/sign_on.txt"} {
     accounts_.set(std::make_shared<Accounts>(
-        read_accounts(store::read_file(path_, kAccountsBytesMax).value_or(""))));
+        read_accounts(os::read_file(path_, kAccountsBytesMax).value_or(""))));
     api::SignOnInfo first;
     describe_obstacles(take_snapshot().decider, first);
     info_.set(std::make_shared<api::SignOnInfo>(std::move(first)));
@@ -82,7 +82,7 @@ Staff::Snapshot Staff::take_snapshot() const {
 
 void Staff::save(Accounts accounts) {
     if (accounts == *accounts_.get()) return;
-    store::write_file(path_, write_accounts(accounts), 0600);
+    os::write_file(path_, write_accounts(accounts), 0600);
     accounts_.set(std::make_shared<Accounts>(std::move(accounts)));
 }
 
@@ -271,7 +271,7 @@ api::Response Staff::describe(const Call& call, const api::SignOnInfo& info) con
 }
 
 /// A node that lacks blocks could restore a wallet that a person has revoked in one of them.
-worker::Worker::Pause Staff::run_round() {
+os::Worker::Pause Staff::run_round() {
     using std::chrono::milliseconds;
     bool has_more = false;
     if (api::is_current(*node_.view.get(), *node_.info.get())) {

@@ -13,9 +13,9 @@
 #include "api/status/sign_on_status.hpp"
 #include "base/latest.hpp"
 #include "oidc/account.hpp"
+#include "os/worker.hpp"
 #include "sign_on/decisions.hpp"
 #include "sign_on/node_access.hpp"
-#include "worker/worker.hpp"
 
 namespace sign_on {
 
@@ -70,7 +70,7 @@ class Staff {
     void schedule(const base::WalletId& wallet);
 
     // Only the thread calls these.
-    worker::Worker::Pause run_round();
+    os::Worker::Pause run_round();
     void tidy_up();
     bool make_due_changes();
     void make_change(const Change& change);
@@ -88,7 +88,7 @@ class Staff {
     std::set<base::WalletId> due_;  // that may need a change
     base::Time next_tidying_;       // only the thread uses this and `next_count_`
     base::Time next_count_;
-    worker::Worker worker_;
+    os::Worker worker_;
 };
 
 }  // namespace sign_on

@@ -7,7 +7,7 @@
 #include <ctime>
 
 #include "base/time_text.hpp"
-#include "wallet/random.hpp"
+#include "os/random.hpp"
 #include "webhooks/signature.hpp"
 
 namespace webhooks {
@@ -35,7 +35,7 @@ Event event_of(const api::Change& change) {
 }
 
 Event test_event(const Webhook& webhook) {
-    return {"test-" + base::hex(wallet::random_bytes(8)),
+    return {"test-" + base::hex(os::random_bytes(8)),
             event_body("webhook.test", time_of_attempt(), Json::object({{"name", webhook.name}}))};
 }
 

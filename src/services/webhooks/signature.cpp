@@ -6,7 +6,7 @@
 
 #include "base/base64.hpp"
 #include "jose/openssl_call.hpp"
-#include "wallet/random.hpp"
+#include "os/random.hpp"
 
 namespace webhooks {
 
@@ -22,9 +22,7 @@ std::string key_of_secret(std::string_view secret) {
 
 }  // namespace
 
-std::string new_secret() {
-    return std::string{kSecretPrefix} + base::base64(wallet::random_bytes(32));
-}
+std::string new_secret() { return std::string{kSecretPrefix} + base::base64(os::random_bytes(32)); }
 
 bool is_secret(std::string_view text) {
     const auto size = key_of_secret(text).size();

@@ -8,8 +8,9 @@
 #include <system_error>
 
 #include "base/loose_json.hpp"
+#include "os/random.hpp"
+#include "os/whole_file.hpp"
 #include "store/data_dir.hpp"
-#include "wallet/random.hpp"
 #include "webhooks/signature.hpp"
 
 namespace webhooks {
@@ -26,7 +27,7 @@ constexpr std::size_t kWebhookFileBytesMax = 16 << 10;
 /// Returns null if the file is missing, too large or not JSON.
 Json read_webhook_json(const std::string& path) {
     try {
-        return base::parse_json(store::read_file(path, kWebhookFileBytesMax).value_or(""))
+        return base::parse_json(os::read_file(path, kWebhookFileBytesMax).value_or(""))
             .value_or(Json{});
     } catch (const std::system_error& error) {
         if (error.code() != std::errc::file_too_large) throw;
@@ -90,17 +91,17 @@ void WebhookFiles::write(const Webhook& webhook) const {
         Json::object({{"actions", Json::Array(actions.begin(), actions.end())},
                       {"after", webhook.after.text()},
                       {"collections", Json::Array(collections.begin(), collections.end())},
-                      {"revision", base::hex(wallet::random_bytes(8))},
+                      {"revision", base::hex(os::random_bytes(8))},
                       {"secret", webhook.secret},
                       {"url", webhook.url}});
-    store::write_file(home_ + '/' + webhook.name + kWebhookEnding, base::write_json(json) + '\n',
-                      0600);
+    os::write_file(home_ + '/' + webhook.name + kWebhookEnding, base::write_json(json) + '\n',
+                   0600);
 }
 
 void WebhookFiles::remove(const std::string& name) const {
     std::filesystem::remove(home_ + '/' + name + kWebhookEnding);
     remove_progress(name);
-    store::sync_directory(home_);
+    os::sync_directory(home_);
 }
 
 Progress WebhookFiles::read_progress(const Webhook& webhook) const {
@@ -128,8 +129,8 @@ void WebhookFiles::write_progress(const Webhook& webhook, const Progress& progre
                                     {"problem", progress.problem},
                                     {"revision", webhook.revision},
                                     {"stopped", progress.is_stopped}});
-    store::write_file(home_ + '/' + webhook.name + kProgressEnding, base::write_json(json) + '\n',
-                      0600);
+    os::write_file(home_ + '/' + webhook.name + kProgressEnding, base::write_json(json) + '\n',
+                   0600);
 }
 
 void WebhookFiles::remove_progress(const std::string& name) const {

@@ -29,7 +29,7 @@ std::vector<api::WebhookInfo> WebhookService::info() const {
     return all;
 }
 
-worker::Worker::Pause WebhookService::read_files() {
+os::Worker::Pause WebhookService::read_files() {
     const auto names = files_.names();
     for (auto next = entries_.begin(); next != entries_.end();) {
         const auto name = (next++)->first;

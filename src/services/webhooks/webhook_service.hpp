@@ -2,8 +2,8 @@
 #pragma once
 #include <map>
 
+#include "os/worker.hpp"
 #include "webhooks/delivery.hpp"
-#include "worker/worker.hpp"
 
 namespace webhooks {
 
@@ -25,7 +25,7 @@ class WebhookService {
         std::string problem = {};
     };
 
-    worker::Worker::Pause read_files();
+    os::Worker::Pause read_files();
     void update(const std::string& name);
     void replace(const std::string& name, std::optional<Entry> entry);
 
@@ -34,7 +34,7 @@ class WebhookService {
     const logging::Logger& log_;
     mutable std::mutex mutex_;  // only the thread changes `entries_`, and reads it without a lock
     std::map<std::string, Entry> entries_;
-    worker::Worker worker_;
+    os::Worker worker_;
 };
 
 }  // namespace webhooks

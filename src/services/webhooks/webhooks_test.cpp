@@ -2,7 +2,7 @@
 // The delivery is tested with real nodes: see webhook_failures.py and webhook_outages.py.
 #include <gtest/gtest.h>
 
-#include "store/data_dir.hpp"
+#include "os/whole_file.hpp"
 #include "tests/support/temporary_folder.hpp"
 #include "webhooks/receiver.hpp"
 #include "webhooks/signature.hpp"
@@ -51,9 +51,9 @@ TEST_F(WebhookFilesTest, progress_counts_only_for_its_revision) {
 TEST_F(WebhookFilesTest, a_cut_file_never_leaves_out_a_change) {
     for (const std::string ending : {".progress", ".webhook"}) {
         const auto path = folder.path() + "/erp" + ending;
-        const auto text = store::read_file(path, 9'999).value();
+        const auto text = os::read_file(path, 9'999).value();
         for (std::size_t size = 0; size + 1 < text.size(); size += 13) {
-            store::write_file(path, text.substr(0, size), 0600);
+            os::write_file(path, text.substr(0, size), 0600);
             EXPECT_EQ(files.read_progress(webhook).position, webhook.after);
             EXPECT_TRUE(files.read_progress(webhook).problem.contains("damaged"));
             EXPECT_EQ(files.read("erp").has_value(), ending == ".progress");

@@ -9,7 +9,7 @@
 #include "client/errors.hpp"
 #include "client/wallets/key_files.hpp"
 #include "log/notes.hpp"
-#include "store/data_dir.hpp"
+#include "os/whole_file.hpp"
 #include "store/data_format.hpp"
 #include "store/file_names.hpp"
 
@@ -34,7 +34,7 @@ void require_keys_or_network(const std::string& home) {
 void note_backup_of_data_keys(const std::string& home, base::Time begun) {
     const auto path = home + '/' + store::kBackedUpFile;
     try {
-        store::write_file(path, std::to_string(begun.seconds) + '\n', 0600);
+        os::write_file(path, std::to_string(begun.seconds) + '\n', 0600);
     } catch (const std::system_error& error) {
         logging::write_note(std::string{"warning: The node does not learn of this backup: "} +
                             error.what());

@@ -10,8 +10,8 @@
 #include "attachments/file_folder.hpp"
 #include "base/blocks_file.hpp"
 #include "client/errors.hpp"
+#include "os/whole_file.hpp"
 #include "store/checked_json.hpp"
-#include "store/data_dir.hpp"
 #include "webhooks/webhook_files.hpp"
 
 namespace backup {
@@ -117,7 +117,7 @@ BackupManifest read_manifest(const std::string& folder) {
                            kManifestFile +
                            ". Pass a directory that `jotchain backup` has written."};
     if (fs::file_size(path) > kManifestBytesMax) return parse_manifest("", path);
-    return parse_manifest(store::read_file(path, kManifestBytesMax).value_or(""), path);
+    return parse_manifest(os::read_file(path, kManifestBytesMax).value_or(""), path);
 }
 
 BackupManifest parse_manifest(std::string_view text, const std::string& name) {

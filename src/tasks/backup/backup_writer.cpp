@@ -36,8 +36,8 @@
 #include "client/clock.hpp"
 #include "client/home_owner.hpp"
 #include "log/notes.hpp"
+#include "os/file.hpp"
 #include "store/config_location.hpp"
-#include "store/data_dir.hpp"
 #include "store/file_names.hpp"
 #include "store/system_disk.hpp"
 
@@ -78,9 +78,9 @@ class BackupWriter {
     void add(BackupFile file) { manifest_.files.push_back(std::move(file)); }
 
     /// Returns null if the file does not exist.
-    std::unique_ptr<wallet::File> open_if_exists(const std::string& path) const {
+    std::unique_ptr<os::File> open_if_exists(const std::string& path) const {
         try {
-            auto file = std::make_unique<wallet::File>(path, O_RDONLY | O_NONBLOCK);
+            auto file = std::make_unique<os::File>(path, O_RDONLY | O_NONBLOCK);
             if (path != store::kServiceConfigFile)
                 refuse_foreign_file(home_, file->descriptor(), path);
             return file;
@@ -172,7 +172,7 @@ class BackupWriter {
         const auto from = open_if_exists(home_ + "/private.log");
         if (!from) return;
         add(output_.write("private.log", [&](const Sink& to) {
-            for (std::string text; wallet::read_some(*from, kPartBytes, text);) {
+            for (std::string text; os::read_some(*from, kPartBytes, text);) {
                 std::string kept;
                 std::size_t at = 0;
                 for (std::size_t end = 0; (end = text.find('\n', at)) != text.npos; at = end + 1) {
@@ -187,10 +187,10 @@ class BackupWriter {
 
     /// The lock ends before the copying, which a slow download could make last.
     void copy_small_files() {
-        std::vector<std::pair<std::string, std::unique_ptr<wallet::File>>> files;
+        std::vector<std::pair<std::string, std::unique_ptr<os::File>>> files;
         {
-            const wallet::File folder{home_, O_RDONLY | O_DIRECTORY};
-            if (flock(folder.descriptor(), LOCK_SH) != 0) store::throw_errno(home_);
+            const os::File folder{home_, O_RDONLY | O_DIRECTORY};
+            if (flock(folder.descriptor(), LOCK_SH) != 0) os::throw_errno(home_);
             for (const auto& name : disk_.list(""))
                 if (is_copied_unchanged(name) ||
                     (name == kRegisterPassphraseFile && disk_.exists(kPrivateRegisterFile)))

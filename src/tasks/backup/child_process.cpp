@@ -16,7 +16,7 @@
 #include <utility>
 
 #include "base/time_text.hpp"
-#include "store/data_dir.hpp"
+#include "os/file.hpp"
 #include "text/saved_text.hpp"
 
 namespace backup {
@@ -58,13 +58,13 @@ std::vector<char*> list_pointers(std::vector<std::string>& texts) {
 }  // namespace
 
 ChildProcess::ChildProcess(Call call) : call_{std::move(call)} {
-    std::array<std::optional<wallet::File>, 3> theirs;
+    std::array<std::optional<os::File>, 3> theirs;
     std::array<int, 3> streams{};
     // Unlike a pipe, a socket can be written without the risk of SIGPIPE.
     for (std::size_t number = 0; auto* ours : {&input_, &output_, &errors_}) {
         std::array<int, 2> ends{};
         if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0)
-            store::throw_errno(call_.program);
+            os::throw_errno(call_.program);
         ours->emplace(ends[0]);
         streams.at(number) = theirs.at(number).emplace(ends[1]).descriptor();
         ++number;
@@ -74,7 +74,7 @@ ChildProcess::ChildProcess(Call call) : call_{std::move(call)} {
     const auto environment = list_pointers(call_.environment);
     const auto parent = ::getpid();
     process_ = ::fork();
-    if (process_ < 0) store::throw_errno(call_.program);
+    if (process_ < 0) os::throw_errno(call_.program);
     if (process_ == 0)
         execute(streams, call_.folder.c_str(), parent, arguments.data(), environment.data());
 }
@@ -109,7 +109,7 @@ std::string ChildProcess::finish() { return read(kChildOutputBytesMax + 1); }
 
 /// Messages do not extend the deadline, because restic reports each of its retries.
 void ChildProcess::exchange(std::string_view& unsent) {
-    const auto watch = [](const std::optional<wallet::File>& file, int events) {
+    const auto watch = [](const std::optional<os::File>& file, int events) {
         return pollfd{file && events != 0 ? file->descriptor() : -1, static_cast<short>(events), 0};
     };
     std::array files{watch(input_, unsent.empty() ? 0 : POLLOUT), watch(output_, POLLIN),
@@ -117,16 +117,16 @@ void ChildProcess::exchange(std::string_view& unsent) {
     if (SteadyClock::now() > deadline_)
         fail(" has made no progress for " + base::duration_text(call_.patience.count()));
     if (::poll(files.data(), files.size(), 200) < 0 && errno != EINTR)
-        store::throw_errno(call_.program);
+        os::throw_errno(call_.program);
     if (files[0].revents != 0) {
         const auto sent =
             ::send(files[0].fd, unsent.data(), unsent.size(), MSG_DONTWAIT | MSG_NOSIGNAL);
         if (sent > 0) unsent.remove_prefix(static_cast<std::size_t>(sent));
         if (sent < 0 && errno != EAGAIN && errno != EINTR) input_.reset();
     }
-    if (files[1].revents != 0 && !wallet::read_some(*output_, kPipePieceBytes, received_))
+    if (files[1].revents != 0 && !os::read_some(*output_, kPipePieceBytes, received_))
         output_.reset();
-    if (files[2].revents != 0 && !wallet::read_some(*errors_, kPipePieceBytes, messages_))
+    if (files[2].revents != 0 && !os::read_some(*errors_, kPipePieceBytes, messages_))
         errors_.reset();
     if (files[0].revents != 0 || files[1].revents != 0)
         deadline_ = SteadyClock::now() + call_.patience;
@@ -139,7 +139,7 @@ void ChildProcess::wait_for_exit() {
     if (process_ == 0) return;
     int status = 0;
     while (::waitpid(process_, &status, 0) < 0)
-        if (errno != EINTR) store::throw_errno(call_.program);
+        if (errno != EINTR) os::throw_errno(call_.program);
     process_ = 0;
     if (status != 0) fail(" has failed");
 }

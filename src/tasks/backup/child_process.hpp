@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "client/errors.hpp"
-#include "wallet/file.hpp"
+#include "os/file.hpp"
 
 namespace backup {
 
@@ -50,9 +50,9 @@ class ChildProcess {
 
     Call call_;
     int process_ = 0;  // 0 after its end
-    std::optional<wallet::File> input_;
-    std::optional<wallet::File> output_;
-    std::optional<wallet::File> errors_;
+    std::optional<os::File> input_;
+    std::optional<os::File> output_;
+    std::optional<os::File> errors_;
     std::string received_;
     std::string messages_;
     std::chrono::steady_clock::time_point deadline_;

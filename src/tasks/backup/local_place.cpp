@@ -14,6 +14,7 @@
 #include "backup/output_folder.hpp"
 #include "backup/place.hpp"
 #include "client/errors.hpp"
+#include "os/file.hpp"
 #include "store/config_location.hpp"
 #include "store/data_dir.hpp"
 
@@ -26,7 +27,7 @@ namespace {
 struct stat examine_nearest(fs::path path) {
     struct stat status{};
     for (; ::stat(path.c_str(), &status) != 0; path = path.parent_path())
-        if (path == path.parent_path()) store::throw_errno(path);
+        if (path == path.parent_path()) os::throw_errno(path);
     return status;
 }
 

@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "backup/backup_manifest.hpp"
-#include "wallet/file.hpp"
+#include "os/file.hpp"
 
 namespace backup {
 
@@ -34,7 +34,7 @@ class Output {
 
     BackupFile write_text(const std::string& name, std::string_view text);
     /// Copies at most `bytes_max` bytes.
-    BackupFile copy(const std::string& name, const wallet::File& from, std::int64_t bytes_max);
+    BackupFile copy(const std::string& name, const os::File& from, std::int64_t bytes_max);
 };
 
 }  // namespace backup

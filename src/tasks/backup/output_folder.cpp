@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "client/errors.hpp"
+#include "os/file.hpp"
 #include "store/data_dir.hpp"
 #include "store/system_disk.hpp"
 
@@ -37,14 +38,14 @@ BackupFile OutputFolder::write(const std::string& name, const Fill& fill) {
         store::create_data_dir(folder);
         written_.push_back(folder);
     }
-    const wallet::File file{path, O_WRONLY | O_CREAT | O_EXCL, 0600};
+    const os::File file{path, O_WRONLY | O_CREAT | O_EXCL, 0600};
     written_.push_back(path);
     try {
-        fill([&file](std::string_view bytes) { wallet::write_all(file, bytes); });
+        fill([&file](std::string_view bytes) { os::write_all(file, bytes); });
     } catch (const std::system_error& error) {
         throw std::system_error{error.code(), "Cannot copy to " + path.string()};
     }
-    if (fsync(file.descriptor()) != 0) store::throw_errno(path);
+    if (fsync(file.descriptor()) != 0) os::throw_errno(path);
     BackupFile result{name};
     read_mapped(path_, name, [&](std::string_view content) {
         result.bytes = std::ssize(content);
@@ -69,7 +70,7 @@ void read_mapped(const std::string& folder, const std::string& name,
                  const std::function<void(std::string_view)>& use) {
     store::SystemDisk disk{folder};
     const auto file = disk.open(name);
-    if (file == nullptr) store::throw_errno(folder + '/' + name);
+    if (file == nullptr) os::throw_errno(folder + '/' + name);
     if (file->size() == 0) return use("");
     const auto mapping = file->map(file->size(), disk::Access::sequential);
     use({mapping.get(), file->size()});

@@ -8,9 +8,9 @@
 #include <system_error>
 
 #include "base/hash.hpp"
-#include "store/data_dir.hpp"
+#include "os/file.hpp"
+#include "os/whole_file.hpp"
 #include "text/input_limits.hpp"
-#include "wallet/file.hpp"
 
 namespace backup {
 
@@ -26,9 +26,9 @@ std::optional<std::string> read_if_possible(const std::string& home, const char*
 
 std::optional<std::string> read_own_file(const std::string& home, const char* name) try {
     const auto path = home + '/' + name;
-    const wallet::File file{path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK};
+    const os::File file{path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK};
     std::string content;
-    while (wallet::read_some(file, 4'096, content))
+    while (os::read_some(file, 4'096, content))
         if (content.size() > text::kKeyFileLimit.bytes)
             throw std::runtime_error{path + " is too large, so it is damaged. Delete it."};
     return content;
@@ -44,8 +44,8 @@ base::Json read_own_json(const std::string& home, const char* name) {
 void write_own_json(const std::string& home, const char* name, const base::Json& json) {
     const auto path = home + '/' + name;
     // The node and a command can write at the same time.
-    store::write_file(path, base::write_json(json) + '\n', 0600,
-                      path + '.' + std::to_string(::getpid()));
+    os::write_file(path, base::write_json(json) + '\n', 0600,
+                   path + '.' + std::to_string(::getpid()));
 }
 
 std::string hash_own_file(const std::string& home, const char* name) {

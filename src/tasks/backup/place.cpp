@@ -14,9 +14,9 @@
 #include "base/hash.hpp"
 #include "base/loose_json.hpp"
 #include "client/errors.hpp"
+#include "os/random.hpp"
 #include "text/saved_text.hpp"
 #include "wallet/passphrase.hpp"
-#include "wallet/random.hpp"
 
 namespace backup {
 
@@ -187,7 +187,7 @@ Json write_place(const Place& place) {
 }
 
 std::string make_writer_name() {
-    return base::hex(base::sha256(wallet::random_bytes(16))).substr(0, 16);
+    return base::hex(base::sha256(os::random_bytes(16))).substr(0, 16);
 }
 
 std::string describe_restore(const Place& place) {

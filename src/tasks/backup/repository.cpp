@@ -8,7 +8,7 @@
 
 #include "base/loose_json.hpp"
 #include "base/percent.hpp"
-#include "installation/own_program.hpp"
+#include "os/own_program.hpp"
 #include "text/saved_text.hpp"
 
 namespace backup {
@@ -31,7 +31,7 @@ class WrongPasswordError : public RefusedError {
 };
 
 std::string find_program(const std::string& name, const std::string& package) {
-    const auto path = installation::find_companion(name);
+    const auto path = os::find_companion(name);
     if (!path) throw RefusedError{name + " is not installed. Install the package " + package + '.'};
     return *path;
 }

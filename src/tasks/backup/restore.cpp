@@ -12,6 +12,7 @@
 #include "base/blocks_file.hpp"
 #include "client/errors.hpp"
 #include "client/wallets/key_files.hpp"
+#include "os/file.hpp"
 #include "store/file_names.hpp"
 #include "store/restore_mark.hpp"
 #include "store/system_disk.hpp"
@@ -40,7 +41,7 @@ void restore_file(const std::string& folder, const BackupFile& listed, OutputFol
     if (!fs::is_regular_file(status)) throw refuse(" is not a regular file");
     for (fs::path parent{folder}; const auto& part : fs::path{listed.name}.parent_path())
         if (fs::is_symlink(parent /= part)) throw refuse(" is not a regular file");
-    const wallet::File file{path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK};
+    const os::File file{path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK};
     const auto copy = output.copy(listed.name, file, listed.bytes + 1);
     if (copy.bytes != listed.bytes || copy.sha256 != listed.sha256)
         throw refuse(" does not match its checksum");
@@ -50,10 +51,10 @@ void restore_file(const std::string& folder, const BackupFile& listed, OutputFol
 void give_files_to_owner(const std::string& home) {
     struct stat owner{};
     if (geteuid() != 0) return;
-    if (stat(home.c_str(), &owner) != 0) store::throw_errno(home);
+    if (stat(home.c_str(), &owner) != 0) os::throw_errno(home);
     for (const auto& entry : fs::recursive_directory_iterator{home})
         if (lchown(entry.path().c_str(), owner.st_uid, owner.st_gid) != 0)
-            store::throw_errno(entry.path());
+            os::throw_errno(entry.path());
 }
 
 /// A node cannot start without the genesis file or the segments, so these two come last.

@@ -17,6 +17,7 @@
 #include "client/clock.hpp"
 #include "client/errors.hpp"
 #include "client/home_owner.hpp"
+#include "os/file.hpp"
 #include "store/data_format.hpp"
 #include "store/file_names.hpp"
 
@@ -142,7 +143,7 @@ std::optional<RunResult> run_backup(const std::string& home, const RunOptions& o
         return std::nullopt;
     require_place(own);
     if (!has_network) throw UsageError{home + " has no network yet, so a backup would be empty."};
-    const wallet::File lock{own + '/' + kRunLockFile, O_RDWR | O_CREAT | O_NOFOLLOW, 0600};
+    const os::File lock{own + '/' + kRunLockFile, O_RDWR | O_CREAT | O_NOFOLLOW, 0600};
     const bool is_alone = ::flock(lock.descriptor(), LOCK_EX | LOCK_NB) == 0;
     const auto begun = client::now();
     if (options.only_if_due && (!is_alone || !is_run_due(own, begun))) return std::nullopt;

@@ -7,8 +7,8 @@
 #include "client/errors.hpp"
 #include "jose/gcm.hpp"
 #include "jose/value_jwe.hpp"
+#include "os/random.hpp"
 #include "wallet/passphrase.hpp"
-#include "wallet/random.hpp"
 
 namespace backup {
 
@@ -35,8 +35,8 @@ std::string derive_file_key(std::string_view seed, std::string_view password) {
 }  // namespace
 
 Sealer::Sealer(const BackupKey& key, Sink sink) : sink_{std::move(sink)} {
-    const jose::Secret seed{wallet::random_bytes(32)};
-    const auto jwe = jose::encrypt_for(seed.bytes, key.recipient, wallet::random_bytes);
+    const jose::Secret seed{os::random_bytes(32)};
+    const auto jwe = jose::encrypt_for(seed.bytes, key.recipient, os::random_bytes);
     if (!jwe) throw client::RefusedError{std::string{kKeyFile} + " is damaged."};
     key_.emplace(derive_file_key(seed.bytes, key.password));
     sink_(std::string{kFirstLine} + *jwe + '\n');

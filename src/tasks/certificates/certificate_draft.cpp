@@ -9,7 +9,7 @@
 #include "base/percent.hpp"
 #include "client/clock.hpp"
 #include "client/private_values.hpp"
-#include "wallet/random.hpp"
+#include "os/random.hpp"
 
 namespace certificates {
 
@@ -33,7 +33,7 @@ bool is_certificate_request(const Json& request) {
 
 /// Returns a random UUID (RFC 9562, version 4).
 std::string make_certificate_id() {
-    auto bytes = wallet::random_bytes(16);
+    auto bytes = os::random_bytes(16);
     bytes[6] = static_cast<char>((bytes[6] & 0x0f) | 0x40);
     bytes[8] = static_cast<char>((bytes[8] & 0x3f) | 0x80);
     auto text = base::hex(bytes);
@@ -220,8 +220,8 @@ std::vector<Json::Array> CertificateDraft::sign(jose::Signer& signer) {
 Json CertificateDraft::write_record(const std::string& credential, const SignedProof& proof) const {
     auto record = badge_.summarise(credential, student_, proof.content.block.header.height.value,
                                    proof.content.iss);
-    record.set("file", base::base64url(wallet::random_bytes(16)));
-    record.set("key", base::base64url(wallet::random_bytes(32)));
+    record.set("file", base::base64url(os::random_bytes(16)));
+    record.set("key", base::base64url(os::random_bytes(32)));
     if (!replaces_.empty()) record.set("replaces", replaces_);
     return record;
 }

@@ -5,9 +5,10 @@
 #include "base/hash.hpp"
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
+#include "os/random.hpp"
+#include "os/whole_file.hpp"
 #include "store/data_dir.hpp"
 #include "text/input_limits.hpp"
-#include "wallet/random.hpp"
 
 namespace certificates {
 
@@ -49,8 +50,8 @@ void SiteDirectory::write(const std::string& name, std::string_view text) {
     used_.insert(name);
     if (read(name) == text) return;
     std::filesystem::create_directories((path_ / name).parent_path());
-    const auto temporary = path_ / (".new-" + base::hex(wallet::random_bytes(8)));
-    store::write_file(path_ / name, text, 0644, temporary);
+    const auto temporary = path_ / (".new-" + base::hex(os::random_bytes(8)));
+    os::write_file(path_ / name, text, 0644, temporary);
     ++written_;
 }
 

@@ -12,7 +12,7 @@
 
 #include "base/assert.hpp"
 #include "client/errors.hpp"
-#include "store/data_dir.hpp"
+#include "os/file.hpp"
 
 namespace client {
 
@@ -34,7 +34,7 @@ std::string become_owner_of(const std::string& home) {
     // The user of the service may not enter /var/lib/private.
     if (::chdir(home.c_str()) != 0 || ::setgroups(0, nullptr) != 0 ||
         ::setgid(owner->st_gid) != 0 || ::setuid(owner->st_uid) != 0)
-        store::throw_errno(home);
+        os::throw_errno(home);
     return ".";
 }
 
@@ -48,7 +48,7 @@ ActingAsOwner::ActingAsOwner(std::string home) : home_{std::move(home)} {
         ::getgroups(static_cast<int>(earlier_groups_.size()), earlier_groups_.data()) < 0 ||
         ::chdir(home_.c_str()) != 0 || ::setgroups(0, nullptr) != 0 ||
         ::setegid(owner->st_gid) != 0 || ::seteuid(owner->st_uid) != 0)
-        store::throw_errno(home_);
+        os::throw_errno(home_);
     home_ = ".";
 }
 
@@ -65,7 +65,7 @@ void refuse_foreign_file(const std::string& home, int descriptor, const std::str
     const auto owner = find_other_owner(home);
     if (!owner) return;
     struct stat file{};
-    if (::fstat(descriptor, &file) != 0) store::throw_errno(path);
+    if (::fstat(descriptor, &file) != 0) os::throw_errno(path);
     if (file.st_uid == owner->st_uid) return;
     const auto opened =
         std::filesystem::read_symlink("/proc/self/fd/" + std::to_string(descriptor)).string();

@@ -8,7 +8,7 @@
 #include "client/errors.hpp"
 #include "client/organisations/value_readers.hpp"
 #include "ledger/actions.hpp"
-#include "wallet/random.hpp"
+#include "os/random.hpp"
 
 namespace client {
 
@@ -59,7 +59,7 @@ std::vector<std::string> seal_actions(const std::string& url, std::vector<Json>&
                                        : "Action " + std::to_string(i + 1) + ": " + *mistake);
         const auto& schema = functions.at(name).schema();
         add_declared_readers(url, schema.document(), action);
-        auto sealed = contract::seal(schema.document(), action, wallet::random_bytes, disclosures);
+        auto sealed = contract::seal(schema.document(), action, os::random_bytes, disclosures);
         if (!sealed) throw RefusedError{sealed.error()};
         if (const auto valid = schema.check(*sealed, "action"); !valid)
             throw RefusedError{valid.error()};

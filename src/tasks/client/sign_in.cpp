@@ -11,8 +11,8 @@
 #include "client/wallets/wallet_files.hpp"
 #include "http/in_process.hpp"
 #include "ledger/tokens/login_token.hpp"
+#include "os/whole_file.hpp"
 #include "store/api_key.hpp"
-#include "store/data_dir.hpp"
 
 namespace client {
 
@@ -97,10 +97,10 @@ SavedLogin::SavedLogin(const CommonOptions& common, std::string origin)
       path_{common.home + '/' + (common.wallet.empty() ? "wallet" : common.wallet) + '.' +
             base::hex(base::sha256(origin_)).substr(0, 16) + ".login"} {}
 
-void SavedLogin::save(const std::string& token) const { store::write_file(path_, token, 0600); }
+void SavedLogin::save(const std::string& token) const { os::write_file(path_, token, 0600); }
 
 std::optional<Credential> SavedLogin::find(const std::string& scope) const {
-    const auto text = store::read_file(path_, ledger::kLoginTokenBytesMax).value_or("");
+    const auto text = os::read_file(path_, ledger::kLoginTokenBytesMax).value_or("");
     const auto jws = jose::parse_jws(text, jose::Typ::access);
     if (!jws) return std::nullopt;
     // Whether the token has expired depends on the clock of the node, so it is not checked here.

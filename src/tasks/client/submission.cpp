@@ -25,7 +25,7 @@
 #include "ledger/limits.hpp"
 #include "ledger/tx.hpp"
 #include "log/notes.hpp"
-#include "wallet/random.hpp"
+#include "os/random.hpp"
 
 namespace client {
 
@@ -195,7 +195,7 @@ std::string sign_unique(jose::Signer& signer, const base::NetworkId& network, st
     const base::Time time{now().seconds - kBackdatedSeconds};
     auto payload = ledger::tx_payload(
         {network, seq, time, {time.seconds + ledger::kTxLifetimeMax}, std::move(sealed)});
-    for (const char byte : wallet::random_bytes(kNonceCharacters)) payload += " \t\n\r"[byte & 3];
+    for (const char byte : os::random_bytes(kNonceCharacters)) payload += " \t\n\r"[byte & 3];
     return jose::sign_token(signer, jose::Typ::transaction, payload);
 }
 

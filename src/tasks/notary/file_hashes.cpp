@@ -19,6 +19,7 @@
 #include "base/sha256_stream.hpp"
 #include "client/errors.hpp"
 #include "notary/notary_proof.hpp"
+#include "os/file.hpp"
 #include "text/input_limits.hpp"
 #include "wallet/file.hpp"
 
@@ -98,7 +99,7 @@ class FileLister {
 };
 
 /// Returns values that differ after each write.
-auto read_file_version(const wallet::File& file, const std::string& path) {
+auto read_file_version(const os::File& file, const std::string& path) {
     struct stat info{};
     if (::fstat(file.descriptor(), &info) != 0 || !S_ISREG(info.st_mode))
         refuse_path(path, "it is no longer a file");
@@ -107,7 +108,7 @@ auto read_file_version(const wallet::File& file, const std::string& path) {
 
 base::Hash hash_one_file(const std::string& path, std::string& buffer) try {
     // Without O_NONBLOCK, a pipe that has replaced the file would block the call.
-    const wallet::File file{path, O_RDONLY | O_NOCTTY | O_NONBLOCK};
+    const os::File file{path, O_RDONLY | O_NOCTTY | O_NONBLOCK};
     const auto version = read_file_version(file, path);
     base::Sha256Stream stream;
     while (const auto got = ::read(file.descriptor(), buffer.data(), buffer.size())) {

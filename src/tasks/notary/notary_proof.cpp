@@ -12,7 +12,7 @@
 #include "client/errors.hpp"
 #include "client/proving/proven_records.hpp"
 #include "ledger/organisations/held_keys.hpp"
-#include "wallet/random.hpp"
+#include "os/random.hpp"
 
 namespace notary {
 
@@ -114,7 +114,7 @@ std::optional<base::Hash> find_notary_root(const NotaryProof& proof, const std::
 std::vector<SaltedFile> add_salts(std::vector<base::Hash> hashes) {
     std::ranges::sort(hashes);
     hashes.erase(std::ranges::unique(hashes).begin(), hashes.end());
-    const auto salts = wallet::random_bytes(hashes.size() * kFileSaltBytes);
+    const auto salts = os::random_bytes(hashes.size() * kFileSaltBytes);
     std::vector<SaltedFile> files;
     files.reserve(hashes.size());
     for (const auto& hash : hashes)

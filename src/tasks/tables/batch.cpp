@@ -13,8 +13,8 @@
 #include "client/node_reply.hpp"
 #include "ledger/limits.hpp"
 #include "log/notes.hpp"
+#include "os/random.hpp"
 #include "tables/registers/correction.hpp"
-#include "wallet/random.hpp"
 
 namespace tables {
 
@@ -39,8 +39,7 @@ bool fits_into_transaction(std::size_t action_bytes, std::size_t disclosure_byte
 std::expected<SealedAction, std::string> SealedAction::seal(const contract::Schema& schema,
                                                             const base::Json& plain) {
     SealedAction sealed;
-    auto action =
-        contract::seal(schema.document(), plain, wallet::random_bytes, sealed.disclosures);
+    auto action = contract::seal(schema.document(), plain, os::random_bytes, sealed.disclosures);
     if (!action) return std::unexpected{std::string{RefusedError{action.error()}.what()}};
     sealed.action = std::move(*action);
     sealed.action_bytes = base::write_json(sealed.action).size() + 1;

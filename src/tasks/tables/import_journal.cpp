@@ -12,7 +12,8 @@
 
 #include "base/hash.hpp"
 #include "client/errors.hpp"
-#include "store/data_dir.hpp"
+#include "os/file.hpp"
+#include "os/whole_file.hpp"
 
 namespace tables {
 
@@ -38,7 +39,7 @@ ImportJournal::ImportJournal(std::string path, bool may_create) : path_{std::mov
         throw UsageError{path_ + " belongs to another user. Choose another place with --result."};
     if (::flock(descriptor, LOCK_EX | LOCK_NB) != 0)
         throw UsageError{"Another import is using " + path_ + ". Wait until it has ended."};
-    std::istringstream lines{store::read_file(path_, kJournalBytesMax).value_or("")};
+    std::istringstream lines{os::read_file(path_, kJournalBytesMax).value_or("")};
     for (std::string line; std::getline(lines, line);) read_line(line);
 }
 
@@ -76,12 +77,12 @@ void ImportJournal::keep_only(const std::vector<ImportRow>& rows) {
 void ImportJournal::append_line(const std::string& line) {
     if (!file_) return;
     // The line break comes first, because a crash may have left an incomplete line.
-    if (std::fputs(('\n' + line).c_str(), file_.get()) < 0) store::throw_errno(path_);
+    if (std::fputs(('\n' + line).c_str(), file_.get()) < 0) os::throw_errno(path_);
 }
 
 void ImportJournal::sync() {
     if (file_ && (std::fflush(file_.get()) != 0 || ::fsync(::fileno(file_.get())) != 0))
-        store::throw_errno(path_);
+        os::throw_errno(path_);
 }
 
 }  // namespace tables

@@ -5,8 +5,8 @@
 
 #include "base/hash.hpp"
 #include "client/errors.hpp"
-#include "store/data_dir.hpp"
-#include "wallet/random.hpp"
+#include "os/random.hpp"
+#include "os/whole_file.hpp"
 
 namespace tables {
 
@@ -16,9 +16,9 @@ void write_private_file(const std::string& path, std::string_view text) {
     const auto status = std::filesystem::symlink_status(path);
     if (std::filesystem::exists(status) && !std::filesystem::is_regular_file(status))
         throw UsageError{path + " exists and is not a regular file. Choose another name."};
-    const auto temporary = path + '.' + base::hex(wallet::random_bytes(8));
+    const auto temporary = path + '.' + base::hex(os::random_bytes(8));
     try {
-        store::write_file(path, text, 0600, temporary);
+        os::write_file(path, text, 0600, temporary);
     } catch (const std::system_error& error) {
         throw std::system_error{error.code(), path + " cannot be written"};
     }

@@ -8,8 +8,8 @@
 #include "client/user_files.hpp"
 #include "lang/format.hpp"
 #include "lang/parser.hpp"
+#include "os/whole_file.hpp"
 #include "programs/jotchain/cli/io.hpp"
-#include "store/data_dir.hpp"
 #include "text/saved_text.hpp"
 
 namespace programs {
@@ -46,7 +46,7 @@ std::string format_contract(const std::string& file, std::string_view bytes) {
 void replace_source(const std::string& file, std::string_view text) {
     const auto path = std::filesystem::canonical(file);
     const auto permissions = std::filesystem::status(path).permissions();
-    store::write_file(path.string(), text, static_cast<unsigned>(permissions));
+    os::write_file(path.string(), text, static_cast<unsigned>(permissions));
     std::filesystem::permissions(path, permissions);
 }
 

@@ -11,8 +11,8 @@
 #include "jose/secret.hpp"
 #include "oidc/provider_text.hpp"
 #include "oidc/settings.hpp"
+#include "os/whole_file.hpp"
 #include "programs/jotchain/cli/io.hpp"
-#include "store/data_dir.hpp"
 #include "store/data_format.hpp"
 #include "text/saved_text.hpp"
 #include "wallet/passphrase.hpp"
@@ -35,7 +35,7 @@ void store_client_secret(const client::CommonOptions& common) {
         throw client::UsageError{"The client secret must be one line of ASCII, and not empty. "
                                  "Nothing was changed."};
     const auto file = std::string{"/"} + oidc::kSecretFile;
-    store::write_file(client::become_owner_of(home) + file, secret, 0600);
+    os::write_file(client::become_owner_of(home) + file, secret, 0600);
     if (common.json) return print_json(base::Json::object({{"file", home + file}}));
     print("The secret is in " + home + file + ". Check it with `jotchain sign-on test`.");
 }

@@ -17,9 +17,9 @@
 #include "launch/node_options.hpp"
 #include "oidc/provider.hpp"
 #include "oidc/provider_text.hpp"
+#include "os/random.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "text/saved_text.hpp"
-#include "wallet/random.hpp"
 
 namespace programs {
 
@@ -35,7 +35,7 @@ oidc::Login make_test_login(const SignOnTestOptions& options, const std::string&
     const auto origin = origins.empty() ? client::read_first_line(home + "/api.url") : origins[0];
     if (origin.empty())
         throw client::UsageError{"The provider needs the node's address. Set api_origin."};
-    const auto make_random = [] { return base::hex(wallet::random_bytes(32)); };
+    const auto make_random = [] { return base::hex(os::random_bytes(32)); };
     // The web application leaves an address with such a state alone.
     oidc::Login login{origin + '/', "test." + make_random(), make_random(), make_random()};
     if (options.fresh) login.fresh_since = client::now().seconds;

@@ -9,10 +9,10 @@
 #include "launch/stopping.hpp"
 #include "log/log_text.hpp"
 #include "node/files/file_versions.hpp"
+#include "os/random.hpp"
 #include "programs/jotchain/cli/exit_code.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/network/background.hpp"
-#include "wallet/random.hpp"
 
 namespace programs {
 
@@ -54,7 +54,7 @@ void run_node(launch::NodeOptions options, const wire::Magnet* link) {
     const auto try_to_run = [&] {
         try {
             node::Node node{options.node, std::move(keys.signer), std::move(keys.previous_signer),
-                            wallet::random_bytes};
+                            os::random_bytes};
             launch::run_until_signal(node, link);
         } catch (const node::WalletNeeded&) {
             return false;

@@ -33,6 +33,8 @@
 #include "hosting/service_files.hpp"
 #include "hosting/steps.hpp"
 #include "hosting/systemd.hpp"
+#include "os/file.hpp"
+#include "os/whole_file.hpp"
 #include "programs/jotchain/cli/confirm.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "setup/applying_node.hpp"
@@ -133,7 +135,7 @@ class ServerSetup {
     void run() {
         hosting::require_root_and_systemd();
         // Two runs would undo the steps of each other.
-        const wallet::File lock{hosting::kOwnUnits, O_RDONLY};
+        const os::File lock{hosting::kOwnUnits, O_RDONLY};
         if (::flock(lock.descriptor(), LOCK_EX | LOCK_NB) != 0)
             throw RefusedError{"Another `jotchain setup` is running. Wait for it, or end it."};
         make_plan();  // a machine that cannot serve needs no questions
@@ -268,7 +270,7 @@ class ServerSetup {
 
     void leave_for_service(const char* name, const std::string& text) const {
         const ActingAsOwner owner{home_};
-        store::write_file(owner.home() + '/' + name, text, 0600);
+        os::write_file(owner.home() + '/' + name, text, 0600);
     }
 
     void write_link_file() {
@@ -306,8 +308,8 @@ class ServerSetup {
 
     [[nodiscard]] std::string read_restored_settings() const {
         const ActingAsOwner owner{home_};
-        return store::read_file(owner.home() + '/' + backup::kMachineConfigCopy,
-                                hosting::kSystemFileBytesMax)
+        return os::read_file(owner.home() + '/' + backup::kMachineConfigCopy,
+                             hosting::kSystemFileBytesMax)
             .value_or("");
     }
 

@@ -18,6 +18,7 @@
 #include "http/http_client.hpp"
 #include "ledger/protocol_version.hpp"
 #include "node/snapshot/admission.hpp"
+#include "os/whole_file.hpp"
 #include "programs/jotchain/cli/exit_code.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "store/data_dir.hpp"
@@ -422,7 +423,7 @@ Json request_status(const CommonOptions& common) {
     if (common.node_url.empty() &&
         std::filesystem::exists(common.home + '/' + node::kAdmissionFile) &&
         store::find_lock_owner(common.home))
-        throw RefusedError{store::read_file(common.home + '/' + node::kAdmissionFile, 4'096)
+        throw RefusedError{os::read_file(common.home + '/' + node::kAdmissionFile, 4'096)
                                .value_or("The node has just been admitted.")};
     if (common.node_url.empty() && hosting::read_pending_setup(common.home))
         throw RefusedError{

@@ -13,10 +13,10 @@
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "csv/table.hpp"
+#include "os/file.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/time_options.hpp"
 #include "read_model/tally.hpp"
-#include "store/data_dir.hpp"
 #include "tables/exports/export_selection.hpp"
 #include "tables/exports/export_table.hpp"
 #include "tables/exports/report.hpp"
@@ -83,7 +83,7 @@ void print_export(std::string text, bool is_private) {
         ::fchmod(STDOUT_FILENO, 0600) != 0)
         print_error("warning: Other users may be able to read the file. Write it with --out.");
     if (std::fwrite(text.data(), 1, text.size(), stdout) != text.size() || std::fflush(stdout) != 0)
-        if (errno != EPIPE) store::throw_errno("stdout");
+        if (errno != EPIPE) os::throw_errno("stdout");
 }
 
 void warn_of_changed_cells(const TableExportOptions& options, const tables::ExportSheet& sheet) {

@@ -14,10 +14,10 @@
 #include "cli/common_options.hpp"
 #include "client/errors.hpp"
 #include "client/wallets/key_files.hpp"
+#include "os/file.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/network/background.hpp"
 #include "programs/jotchain/commands/wallet/unlocked_output.hpp"
-#include "store/data_dir.hpp"
 #include "wallet/agent/agent.hpp"
 #include "wallet/key_file.hpp"
 #include "wallet/passphrase.hpp"
@@ -57,18 +57,18 @@ std::vector<int> list_inherited_descriptors() {
 /// Otherwise, a script would wait for the end of the output, or keep its lock file, until the agent
 /// ends.
 void release_descriptors(const std::vector<int>& descriptors) {
-    const wallet::File null{"/dev/null", O_RDWR};
+    const os::File null{"/dev/null", O_RDWR};
     for (const int number : descriptors)
-        if (::dup2(null.descriptor(), number) < 0) store::throw_errno("/dev/null");
+        if (::dup2(null.descriptor(), number) < 0) os::throw_errno("/dev/null");
 }
 
 /// Returns a descriptor that becomes readable when the process is told to end.
-wallet::File catch_stop_signals() {
+os::File catch_stop_signals() {
     sigset_t signals;
     ::sigemptyset(&signals);
     for (const int number : {SIGINT, SIGTERM, SIGHUP}) ::sigaddset(&signals, number);
     ::sigprocmask(SIG_BLOCK, &signals, nullptr);
-    return wallet::File{::signalfd(-1, &signals, SFD_CLOEXEC)};
+    return os::File{::signalfd(-1, &signals, SFD_CLOEXEC)};
 }
 
 /// The background process opens the wallet itself, because the session with an HSM does not survive

@@ -12,6 +12,7 @@
 #include "client/sign_in.hpp"
 #include "devnet/demo/peer.hpp"
 #include "http/http_client.hpp"
+#include "os/whole_file.hpp"
 #include "store/data_dir.hpp"
 #include "store/file_names.hpp"
 
@@ -50,15 +51,14 @@ void show_closed_network(const DemoOptions& demo,
     member.process->drain_output();
     client::operator_credential(member.home, member.api)
         .post("/v1/exports", base::Json::object({{"from", 0}, {"to", 2}}));
-    const auto plain = store::read_file(member.home + "/blocks.txt", kFileBytesMax).value();
+    const auto plain = os::read_file(member.home + "/blocks.txt", kFileBytesMax).value();
     line(fmt::format("   member   │ runs `network create --closed`, and exports 3 blocks: {}…",
                      plain.substr(0, 24)));
 
     const auto stranger = folder + "/stranger";
     launch::run(
         {"join", member.magnet, "--only", "--no-config", "--port", "-1", "--home", stranger});
-    const auto genesis =
-        store::read_file(stranger + '/' + store::kGenesisFile, kFileBytesMax).value();
+    const auto genesis = os::read_file(stranger + '/' + store::kGenesisFile, kFileBytesMax).value();
     const auto name = wait_for_encrypted_file(member);
     const auto copy = http::http_request("GET", member.api + "/v1/files/" + name).body;
     const auto refusal = http::http_request("GET", member.api + "/v1/blocks/1");

@@ -22,8 +22,8 @@
 #include "client/user_files.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "http/http_client.hpp"
-#include "installation/own_program.hpp"
 #include "ledger/tx.hpp"
+#include "os/own_program.hpp"
 
 #include "devnet/demo/actions.hpp"
 #include "devnet/demo/closed_step.hpp"
@@ -497,7 +497,7 @@ class Demo {
             peer.process->release();
         }
         const auto home = quote(peers_[1].home);
-        const auto program = quote(installation::own_program().string());
+        const auto program = quote(os::own_program().string());
         line("   Commands to try:");
         line("     " + program + " state students --home " + home);
         line("     " + program + " submit --home " + home + " --passphrase-file " + home +

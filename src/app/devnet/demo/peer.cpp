@@ -6,9 +6,10 @@
 #include "client/records.hpp"
 #include "client/transactions.hpp"
 #include "http/http_client.hpp"
+#include "os/random.hpp"
+#include "os/whole_file.hpp"
 #include "store/data_dir.hpp"
 #include "wallet/key_file.hpp"
-#include "wallet/random.hpp"
 
 namespace devnet {
 
@@ -25,8 +26,8 @@ DemoPeer::DemoPeer(int n, const std::string& folder)
 
 void DemoPeer::create_wallet() {
     store::create_data_dir(home);
-    const auto passphrase = base::hex(wallet::random_bytes(16));
-    store::write_file(home + "/passphrase", passphrase + '\n', 0600);
+    const auto passphrase = base::hex(os::random_bytes(16));
+    os::write_file(home + "/passphrase", passphrase + '\n', 0600);
     launch::run({"wallet", "new", "--home", home, "--passphrase-file", home + "/passphrase",
                  "--token", token_file, "--name", name, "--no-recovery-sheet"});
     auto opened = wallet::open_key_file(home + "/wallet.jwe", passphrase);

@@ -7,7 +7,7 @@
 
 #include "chain/valid_block.hpp"
 #include "jose/secret.hpp"
-#include "store/data_dir.hpp"
+#include "os/whole_file.hpp"
 #include "wallet/private_key.hpp"
 
 namespace node {
@@ -27,7 +27,7 @@ constexpr std::int64_t kUncheckedBlocksMax =
 /// Returns an empty text if the file cannot be read.
 std::string read_access_file(const std::string& path) {
     try {
-        return store::read_file(path, kAccessFileBytesMax).value_or("");
+        return os::read_file(path, kAccessFileBytesMax).value_or("");
     } catch (const std::system_error&) {
         return {};
     }
@@ -71,7 +71,7 @@ jose::Signer& AccessTokens::signer() {
     const jose::Secret created{wallet::generate_private_der(2'048)};
     // If the write fails, only this request fails.  The next one must not generate a key again.
     signer_ = jose::signer_from_der(created.bytes).value();
-    store::write_file(key_path_, created.bytes, 0600);
+    os::write_file(key_path_, created.bytes, 0600);
     return *signer_;
 }
 
@@ -168,7 +168,7 @@ void AccessTokens::save() const {
             items.push_back(Json::object({{"height", entry.checked.value},
                                           {"payload", ledger::access_payload(entry.claims)}}));
     try {
-        store::write_file(list_path_, base::write_json(std::move(items)) + '\n', 0600);
+        os::write_file(list_path_, base::write_json(std::move(items)) + '\n', 0600);
     } catch (const std::system_error&) {
         // The disk may be full.  The old list must not remain, because it may have revoked tokens.
         std::filesystem::remove(list_path_);

@@ -6,7 +6,7 @@
 #include "api/access/credentials.hpp"
 #include "api/respond.hpp"
 #include "chain/valid_block.hpp"
-#include "wallet/random.hpp"
+#include "os/random.hpp"
 
 namespace node {
 
@@ -78,7 +78,7 @@ Response ask_for_signature(api::SigningRequest& request, const Json& body) {
 
 Logins::Logins(const std::string& home, std::string api_key, std::int64_t rate)
     : api_key_{std::move(api_key)},
-      challenges_{wallet::random_bytes(32)},
+      challenges_{os::random_bytes(32)},
       tokens_{home},
       limits_{rate} {}
 
@@ -131,7 +131,7 @@ Response Logins::dispatch(api::LoginRequest what, const Call& call) {
     auto* own = browsers_.find_by_page(call.http.caller.token_id);
     switch (what) {
         case Kind::challenge: {
-            const auto random = wallet::random_bytes(api::Challenges::kRandomBytes);
+            const auto random = os::random_bytes(api::Challenges::kRandomBytes);
             return login_document(
                 Json::object({{"expires_in", api::Challenges::kSeconds},
                               {"nonce", challenges_.issue(random, call.context.now)}}));
@@ -181,7 +181,7 @@ Response Logins::log_in(const Call& call) {
 }
 
 Response Logins::issue(AccessClaims& claims, const Call& call) {
-    claims.id = base::hex(wallet::random_bytes(16));
+    claims.id = base::hex(os::random_bytes(16));
     claims.grant.iat = call.context.now;
     claims.grant.exp = {call.context.now.seconds + ledger::kLoginSecondsMax};
     const auto token = tokens_.issue(claims, call.tip.height());
@@ -236,8 +236,8 @@ Response Logins::log_out(const Call& call) {
 }
 
 Response Logins::open_browser(const Call& call) {
-    const api::BrowserSession session{.id = base::hex(wallet::random_bytes(32)),
-                                      .code = base::hex(wallet::random_bytes(32)),
+    const api::BrowserSession session{.id = base::hex(os::random_bytes(32)),
+                                      .code = base::hex(os::random_bytes(32)),
                                       .wallet = *call.http.caller.wallet,
                                       .opened = call.context.now,
                                       .polled = call.context.now,

@@ -6,8 +6,9 @@
 #include <system_error>
 
 #include "base/json.hpp"
+#include "os/random.hpp"
+#include "os/whole_file.hpp"
 #include "store/data_dir.hpp"
-#include "wallet/random.hpp"
 
 namespace node {
 
@@ -23,7 +24,7 @@ struct SavedMetricsToken {
 std::optional<SavedMetricsToken> read_metrics_token(const std::string& path) {
     constexpr std::size_t kBytesMax = 256;
     try {
-        const auto json = base::parse_json(store::read_file(path, kBytesMax).value_or(""));
+        const auto json = base::parse_json(os::read_file(path, kBytesMax).value_or(""));
         if (!json || !base::has_members(*json, {"created", "sha256"})) return std::nullopt;
         const auto* hash = json->find("sha256")->string();
         const auto* created = json->find("created")->integer();
@@ -53,18 +54,17 @@ std::optional<std::string> MetricsTokens::verify(std::string_view token) const {
 std::optional<std::string> MetricsTokens::create(const std::string& name, base::Time now) const {
     const auto path = folder_ + '/' + name;
     if (std::filesystem::exists(path)) return std::nullopt;
-    if (std::filesystem::create_directory(folder_)) store::sync_directory(folder_ + "/..");
-    auto token =
-        std::string{kMetricsTokenPrefix} + name + '_' + base::hex(wallet::random_bytes(32));
+    if (std::filesystem::create_directory(folder_)) os::sync_directory(folder_ + "/..");
+    auto token = std::string{kMetricsTokenPrefix} + name + '_' + base::hex(os::random_bytes(32));
     const auto saved =
         base::Json::object({{"created", now.seconds}, {"sha256", base::hex(base::sha256(token))}});
-    store::write_file(path, base::write_json(saved) + '\n', 0644);
+    os::write_file(path, base::write_json(saved) + '\n', 0644);
     return token;
 }
 
 bool MetricsTokens::revoke(const std::string& name) const {
     if (!store::is_entry_name(name) || !std::filesystem::remove(folder_ + '/' + name)) return false;
-    store::sync_directory(folder_);
+    os::sync_directory(folder_);
     return true;
 }
 

@@ -3,7 +3,7 @@
 
 #include <fstream>
 
-#include "store/data_dir.hpp"
+#include "os/whole_file.hpp"
 
 namespace node {
 
@@ -25,7 +25,7 @@ void add_dropped_blocks(const std::string& home, std::set<base::BlockId> ids) {
     ids.merge(read_dropped_blocks(home));
     std::string text;
     for (const auto& id : ids) text += id.hex() + '\n';
-    store::write_file(home + kDroppedBlocksFile, text, 0600);
+    os::write_file(home + kDroppedBlocksFile, text, 0600);
 }
 
 }  // namespace node

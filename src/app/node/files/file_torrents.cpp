@@ -6,7 +6,7 @@
 #include "base/torrent.hpp"
 #include "node/files/block_file.hpp"
 #include "node/no_space.hpp"
-#include "store/data_dir.hpp"
+#include "os/whole_file.hpp"
 #include "swarm/torrent_swarm.hpp"
 
 namespace node {
@@ -17,7 +17,7 @@ namespace {
 std::string read_beside(const std::string& path, const char* ending) {
     constexpr std::size_t kBytesMax = 4 << 20;
     try {
-        return store::read_file(with_ending(path, ending), kBytesMax).value_or("");
+        return os::read_file(with_ending(path, ending), kBytesMax).value_or("");
     } catch (const std::system_error&) {
         return {};
     }
@@ -25,7 +25,7 @@ std::string read_beside(const std::string& path, const char* ending) {
 
 void write_beside(const std::string& path, const char* ending, const std::string& text) {
     if (read_beside(path, ending) == text) return;
-    write_if_space([&] { store::write_file(with_ending(path, ending), text, 0644); });
+    write_if_space([&] { os::write_file(with_ending(path, ending), text, 0644); });
 }
 
 /// The checksum includes the id, so the torrents of another branch's segment do not match it.

@@ -5,9 +5,9 @@
 
 #include "chain_store/saved_format.hpp"
 #include "ledger/protocol_version.hpp"
+#include "os/whole_file.hpp"
 #include "read_model/page_checksums.hpp"
 #include "read_model/schema.hpp"
-#include "store/data_dir.hpp"
 #include "store/data_format.hpp"
 
 namespace node {
@@ -45,7 +45,7 @@ ProtocolVersionFile::ProtocolVersionFile(const std::string& home)
 
 void ProtocolVersionFile::raise_to(std::int64_t version) {
     if (version <= version_ || !ledger::supports_protocol(version)) return;
-    store::write_file(path_, std::to_string(version) + '\n', 0600);
+    os::write_file(path_, std::to_string(version) + '\n', 0600);
     version_ = version;
 }
 

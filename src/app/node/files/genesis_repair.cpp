@@ -5,7 +5,7 @@
 
 #include "chain/verify.hpp"
 #include "node/files/genesis_file.hpp"
-#include "store/data_dir.hpp"
+#include "os/whole_file.hpp"
 #include "store/file_names.hpp"
 
 namespace node {
@@ -32,7 +32,7 @@ bool repair_genesis_file(const std::string& home, base::Time now, logging::Logge
         const auto text = read_start_of_segment(home + '/' + segment);
         ledger::ValidationCache cache;
         if (text.empty() || !chain::verify_file(text, now, cache)) continue;
-        store::write_file(home + '/' + store::kGenesisFile, text, 0644);
+        os::write_file(home + '/' + store::kGenesisFile, text, 0644);
         log.write("damaged",
                   std::string{store::kGenesisFile} +
                       " was damaged or missing. The node has restored it from " + segment + '.',

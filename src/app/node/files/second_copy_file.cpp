@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "store/data_dir.hpp"
+#include "os/whole_file.hpp"
 
 namespace node {
 
@@ -21,7 +21,7 @@ std::string SecondCopyFile::read_address() const {
 }
 
 void SecondCopyFile::write(const std::string& address) const {
-    store::write_file(path_, address + '\n', 0600);
+    os::write_file(path_, address + '\n', 0600);
 }
 
 void SecondCopyFile::remove() const { std::filesystem::remove(path_); }

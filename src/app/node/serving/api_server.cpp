@@ -4,7 +4,7 @@
 #include "api/records/transaction_wait.hpp"
 #include "chain/genesis.hpp"
 #include "node/peers/network.hpp"
-#include "wallet/random.hpp"
+#include "os/random.hpp"
 
 namespace node {
 
@@ -18,7 +18,7 @@ ApiServer::ApiServer(const Options& options, const store::DataDir& dir, EventQue
       log_{log},
       heartbeat_{heartbeat},
       port_{options.api_port},
-      key_{options.home, wallet::random_bytes(32)},
+      key_{options.home, os::random_bytes(32)},
       certificate_{options, log} {}
 
 void ApiServer::open(Network& network, std::optional<base::KeyId> key) {

@@ -11,8 +11,8 @@
 #include "chain/next_block.hpp"
 #include "mail/mail_service.hpp"
 #include "node/tick.hpp"
-#include "store/data_dir.hpp"
-#include "wallet/random.hpp"
+#include "os/random.hpp"
+#include "os/whole_file.hpp"
 
 namespace node {
 
@@ -30,7 +30,7 @@ ApiServices::ApiServices(const std::string& home, std::int64_t rate, mail::MailS
 
 std::string ApiServices::load_join_requests() const {
     try {
-        return store::read_file(path_, api::JoinRequests::kSavedBytesMax).value_or("");
+        return os::read_file(path_, api::JoinRequests::kSavedBytesMax).value_or("");
     } catch (const std::system_error& error) {
         warn("The requests to join are lost", error);
         return {};
@@ -38,7 +38,7 @@ std::string ApiServices::load_join_requests() const {
 }
 
 void ApiServices::save_join_requests(const std::string& text) {
-    store::write_file(path_, text, 0600);
+    os::write_file(path_, text, 0600);
     ++join_revision_;
 }
 
@@ -74,7 +74,7 @@ api::Response ApiServices::answer(api::WorkerRequest what, const api::Request& r
     const auto list = [&] { return join_requests_.list(tip.state, now); };
     switch (what) {
         case dry_run:
-            return api::answer_dry_run(request.body, *view, now, wallet::random_bytes, cache_);
+            return api::answer_dry_run(request.body, *view, now, os::random_bytes, cache_);
         case attention:
             return api::answer_attention(request.query, *view, now, list(), cache_, refusals_,
                                          replacements_, contracts_, *info_.get());

@@ -6,9 +6,9 @@
 #include "mail/mail_service.hpp"
 #include "node/peers/network.hpp"
 #include "node/vouching/voucher_service.hpp"
+#include "os/worker.hpp"
 #include "read_model/read_model.hpp"
 #include "webhooks/webhook_service.hpp"
-#include "worker/worker.hpp"
 
 namespace node {
 
@@ -20,7 +20,7 @@ class BackupWatch {
     explicit BackupWatch(const std::string& home) {
         const auto read = [this, home](const std::stop_token&) {
             info_.set(std::make_shared<api::BackupInfo>(backup::read_backup_info(home)));
-            return worker::Worker::Pause{std::chrono::seconds{1}};
+            return os::Worker::Pause{std::chrono::seconds{1}};
         };
         read({});
         worker_.start({"backup_watch", read});
@@ -29,7 +29,7 @@ class BackupWatch {
 
   private:
     base::Latest<api::BackupInfo> info_;
-    worker::Worker worker_;
+    os::Worker worker_;
 };
 
 }  // namespace

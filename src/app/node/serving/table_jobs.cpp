@@ -16,9 +16,9 @@
 #include "ledger/functions.hpp"
 #include "node/serving/line_stream.hpp"
 #include "node/tick.hpp"
+#include "os/random.hpp"
 #include "statement_files/service.hpp"
 #include "tables/table_call.hpp"
-#include "wallet/random.hpp"
 
 namespace node {
 
@@ -140,7 +140,7 @@ class TableJobs::Job {
 
     api::Response dry_run() {
         const auto now = wall_clock();
-        return api::answer_dry_run(request_.body, *jobs_.view_.get(), now, wallet::random_bytes,
+        return api::answer_dry_run(request_.body, *jobs_.view_.get(), now, os::random_bytes,
                                    cache_);
     }
 

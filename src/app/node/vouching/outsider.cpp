@@ -5,9 +5,9 @@
 
 #include "base/base64.hpp"
 #include "http/outside_request.hpp"
+#include "os/random.hpp"
 #include "vouchers/consistency.hpp"
 #include "vouchers/time_stamp.hpp"
-#include "wallet/random.hpp"
 
 namespace node {
 
@@ -80,7 +80,7 @@ struct WitnessRequest {
 Outsider make_authority(const std::string& url) {
     const auto ask = [url](base::Height block, std::optional<base::Height>, const CurrentTip& tip,
                            const std::stop_token& stop) {
-        const auto nonce = wallet::random_bytes(8);
+        const auto nonce = os::random_bytes(8);
         const auto request = vouchers::write_stamp_request(tip()->id_at(block).hash, nonce);
         const auto reply = http::post_outside(url, {"application/timestamp-query", request}, stop);
         if (reply.status != 200) throw unexpected_status(reply);

@@ -67,7 +67,7 @@ std::shared_ptr<const api::VoucherInfo> VoucherService::info() const {
         api::VoucherInfo{outsiders_, interval_seconds_, find});
 }
 
-worker::Worker::Pause VoucherService::ask(Asked& asked, const std::stop_token& stop) {
+os::Worker::Pause VoucherService::ask(Asked& asked, const std::stop_token& stop) {
     auto& [outsider, index, last, pause_seconds] = asked;
     try {
         if (!last) {
@@ -129,7 +129,7 @@ void VoucherService::report(std::size_t index, const std::optional<Voucher>& las
     log_.write("outsider_fails", text, base::Json::object(), logging::Level::warning);
 }
 
-worker::Worker::Pause VoucherService::talk_to_members() {
+os::Worker::Pause VoucherService::talk_to_members() {
     const auto messages = channel_.take(kVoucherService);
     const auto members = channel_.members();
     const auto now = std::chrono::steady_clock::now();

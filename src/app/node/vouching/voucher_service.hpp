@@ -7,10 +7,10 @@
 #include "log/logger.hpp"
 #include "node/vouching/outsider.hpp"
 #include "node/vouching/voucher_settings.hpp"
+#include "os/worker.hpp"
 #include "store/system_disk.hpp"
 #include "swarm/service_channel.hpp"
 #include "vouchers/voucher_exchange.hpp"
-#include "worker/worker.hpp"
 
 namespace node {
 
@@ -47,13 +47,13 @@ class VoucherService {
         std::int64_t pause_seconds = 0;  // doubles with each failure
     };
 
-    worker::Worker::Pause ask(Asked& asked, const std::stop_token& stop);
+    os::Worker::Pause ask(Asked& asked, const std::stop_token& stop);
     vouchers::Voucher obtain(const Outsider& outsider, const std::optional<vouchers::Voucher>& last,
                              const std::stop_token& stop);
     [[nodiscard]] bool is_due(const std::optional<vouchers::Voucher>& last) const;
     void report(std::size_t index, const std::optional<vouchers::Voucher>& last,
                 const std::string& problem);
-    worker::Worker::Pause talk_to_members();
+    os::Worker::Pause talk_to_members();
 
     const std::int64_t interval_seconds_;
     const CurrentTip tip_;
@@ -63,8 +63,8 @@ class VoucherService {
     mutable std::mutex mutex_;  // for the next member
     std::vector<api::OutsiderInfo> outsiders_;
     std::map<wire::PeerId, Connection> connections_;  // only the thread of `exchange_` uses them
-    worker::Worker exchange_;
-    std::deque<worker::Worker> askers_;
+    os::Worker exchange_;
+    std::deque<os::Worker> askers_;
 };
 
 }  // namespace node

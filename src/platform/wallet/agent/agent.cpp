@@ -12,8 +12,10 @@
 #include <utility>
 
 #include "base/base64url.hpp"
+#include "os/file.hpp"
 #include "wallet/agent/signing_policy.hpp"
 #include "wallet/core_dumps.hpp"
+#include "wallet/file.hpp"
 #include "wallet/key_file.hpp"
 
 namespace wallet {
@@ -83,7 +85,7 @@ void Agent::receive(Connection& connection) {
     auto& request = connection.request;
     try {
         while (request.size() <= kAgentRequestBytesMax &&
-               read_some(*connection.socket, kReadBytes, request)) {
+               os::read_some(*connection.socket, kReadBytes, request)) {
         }
     } catch (const std::system_error& error) {
         if (error.code() != std::errc::resource_unavailable_try_again) connection.socket.reset();

@@ -10,8 +10,8 @@
 #include "base/hash.hpp"
 #include "base/json.hpp"
 #include "jose/jws.hpp"
+#include "os/file.hpp"
 #include "wallet/agent/agent_socket.hpp"
-#include "wallet/file.hpp"
 
 namespace wallet {
 
@@ -35,7 +35,7 @@ class Agent {
 
   private:
     struct Connection {
-        std::unique_ptr<File> socket;  // null when it is closed
+        std::unique_ptr<os::File> socket;  // null when it is closed
         std::chrono::nanoseconds deadline;
         std::string request;
     };

@@ -8,6 +8,7 @@
 #include "base/base64url.hpp"
 #include "base/json.hpp"
 #include "base/loose_json.hpp"
+#include "os/file.hpp"
 #include "wallet/agent/agent_socket.hpp"
 #include "wallet/error.hpp"
 #include "wallet/key_file.hpp"
@@ -19,13 +20,13 @@ namespace {
 namespace fs = std::filesystem;
 
 /// Returns JSON's null if the agent does not answer.
-base::Json exchange_messages(const File& connection, std::string_view request) {
+base::Json exchange_messages(const os::File& connection, std::string_view request) {
     constexpr std::size_t kAnswerBytesMax = 8'192;
     std::string answer;
     try {
         if (!send_message(connection, request)) return {};
         while (answer.size() < kAnswerBytesMax &&
-               read_some(connection, kAnswerBytesMax - answer.size(), answer)) {
+               os::read_some(connection, kAnswerBytesMax - answer.size(), answer)) {
         }
     } catch (const std::system_error&) {
         return {};

@@ -14,7 +14,8 @@
 #include <system_error>
 #include <utility>
 
-#include "wallet/random.hpp"
+#include "os/file.hpp"
+#include "os/random.hpp"
 
 namespace wallet {
 
@@ -25,14 +26,14 @@ namespace fs = std::filesystem;
 std::string socket_suffix() { return '.' + std::to_string(::geteuid()) + ".agent"; }
 
 /// An address has at most 107 bytes.  The path through an open file is always shorter.
-sockaddr_un address_through(const File& file, const std::string& rest = {}) {
+sockaddr_un address_through(const os::File& file, const std::string& rest = {}) {
     sockaddr_un address{.sun_family = AF_UNIX, .sun_path = {}};
     ("/proc/self/fd/" + std::to_string(file.descriptor()) + rest)
         .copy(address.sun_path, sizeof address.sun_path - 1);
     return address;
 }
 
-bool is_own_user(const File& connection) {
+bool is_own_user(const os::File& connection) {
     ucred peer{};
     socklen_t size = sizeof peer;
     return ::getsockopt(connection.descriptor(), SOL_SOCKET, SO_PEERCRED, &peer, &size) == 0 &&
@@ -58,9 +59,9 @@ std::vector<fs::path> list_wallets_with_socket(const fs::path& folder) {
 AgentListener::AgentListener(fs::path path)
     : path_{std::move(path)},
       socket_{::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0)} {
-    const File folder{path_.parent_path(), O_PATH | O_DIRECTORY};
+    const os::File folder{path_.parent_path(), O_PATH | O_DIRECTORY};
     const int at = folder.descriptor();
-    const auto temporary = ".agent." + base::hex(random_bytes(8));
+    const auto temporary = ".agent." + base::hex(os::random_bytes(8));
     const auto address = address_through(folder, '/' + temporary);
     struct stat file{};
     // `bind` gives the file the mode of the socket, so no other user can ever connect.
@@ -87,19 +88,19 @@ bool AgentListener::is_in_place() const {
     return ::lstat(path_.c_str(), &file) == 0 && file.st_dev == device_ && file.st_ino == inode_;
 }
 
-std::unique_ptr<File> AgentListener::accept() const {
+std::unique_ptr<os::File> AgentListener::accept() const {
     const int accepted = ::accept4(descriptor(), nullptr, nullptr, SOCK_CLOEXEC | SOCK_NONBLOCK);
     if (accepted < 0 && (errno == EAGAIN || errno == ECONNABORTED)) return nullptr;
-    auto connection = std::make_unique<File>(accepted);
+    auto connection = std::make_unique<os::File>(accepted);
     return is_own_user(*connection) ? std::move(connection) : nullptr;
 }
 
-std::unique_ptr<File> connect_to_agent(const fs::path& path) {
+std::unique_ptr<os::File> connect_to_agent(const fs::path& path) {
     const int opened = ::open(path.c_str(), O_PATH | O_NOFOLLOW | O_CLOEXEC);
     if (opened < 0) return nullptr;
-    const File file{opened};
+    const os::File file{opened};
     const auto address = address_through(file);
-    auto connection = std::make_unique<File>(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0));
+    auto connection = std::make_unique<os::File>(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0));
     const int socket = connection->descriptor();
     constexpr timeval kTimeout{.tv_sec = 30, .tv_usec = 0};
     const bool is_connected =
@@ -109,7 +110,7 @@ std::unique_ptr<File> connect_to_agent(const fs::path& path) {
     return is_connected && is_own_user(*connection) ? std::move(connection) : nullptr;
 }
 
-bool send_message(const File& connection, std::string_view message) {
+bool send_message(const os::File& connection, std::string_view message) {
     while (!message.empty()) {
         const auto sent =
             ::send(connection.descriptor(), message.data(), message.size(), MSG_NOSIGNAL);

@@ -20,7 +20,7 @@
 
 #include "base/hash.hpp"
 #include "jose/jws.hpp"
-#include "wallet/file.hpp"
+#include "os/file.hpp"
 
 namespace wallet {
 
@@ -46,20 +46,20 @@ class AgentListener {
     /// Returns false if the socket was removed or replaced.
     [[nodiscard]] bool is_in_place() const;
     /// Returns a connection that does not block, or null if none waits or it is another user's.
-    [[nodiscard]] std::unique_ptr<File> accept() const;
+    [[nodiscard]] std::unique_ptr<os::File> accept() const;
 
   private:
     std::filesystem::path path_;
-    File socket_;
+    os::File socket_;
     dev_t device_ = 0;
     ino_t inode_ = 0;
 };
 
 /// Returns null unless a process of this user listens there.  Each call on the connection fails
 /// after 30 seconds.  Throws std::system_error.
-std::unique_ptr<File> connect_to_agent(const std::filesystem::path& path);
+std::unique_ptr<os::File> connect_to_agent(const std::filesystem::path& path);
 
 /// Sends the message and the end of the stream.  Returns false if that fails.
-bool send_message(const File& connection, std::string_view message);
+bool send_message(const os::File& connection, std::string_view message);
 
 }  // namespace wallet

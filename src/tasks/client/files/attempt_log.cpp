@@ -12,8 +12,9 @@
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/files/file_arguments.hpp"
+#include "os/random.hpp"
+#include "os/whole_file.hpp"
 #include "store/data_dir.hpp"
-#include "wallet/random.hpp"
 
 namespace client {
 
@@ -63,7 +64,7 @@ void AttemptLog::check_key(const std::string& key) {
 }
 
 std::vector<SignedAttempt> AttemptLog::read() {
-    while (const auto text = store::read_file(next_path(), kAttemptFileBytesMax)) {
+    while (const auto text = os::read_file(next_path(), kAttemptFileBytesMax)) {
         const auto json = base::parse_json(*text).value_or(Json{});
         try {
             if (text_of(json, "actions") != actions_hash_)
@@ -82,20 +83,20 @@ std::vector<SignedAttempt> AttemptLog::read() {
 
 bool AttemptLog::add(const SignedAttempt& attempt) {
     store::create_data_dir(folder_);
-    const auto draft = folder_ + "/draft." + base::hex(wallet::random_bytes(16));
-    store::write_file(draft,
-                      base::write_json(Json::object({{"actions", actions_hash_},
-                                                     {"exp", attempt.exp},
-                                                     {"id", attempt.id},
-                                                     {"proposed", attempt.is_proposal},
-                                                     {"seq", attempt.seq}})),
-                      0600);
+    const auto draft = folder_ + "/draft." + base::hex(os::random_bytes(16));
+    os::write_file(draft,
+                   base::write_json(Json::object({{"actions", actions_hash_},
+                                                  {"exp", attempt.exp},
+                                                  {"id", attempt.id},
+                                                  {"proposed", attempt.is_proposal},
+                                                  {"seq", attempt.seq}})),
+                   0600);
     // Unlike `rename`, `link` does not replace the file of another process.
     const int error = ::link(draft.c_str(), next_path().c_str()) == 0 ? 0 : errno;
     ::unlink(draft.c_str());
     if (error == EEXIST) return false;
     if (error != 0) throw std::system_error{error, std::generic_category(), next_path()};
-    store::sync_directory(folder_);
+    os::sync_directory(folder_);
     attempts_.push_back(attempt);
     return true;
 }

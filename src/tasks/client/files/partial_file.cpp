@@ -12,7 +12,7 @@
 
 #include "base/hash.hpp"
 #include "client/errors.hpp"
-#include "wallet/random.hpp"
+#include "os/random.hpp"
 
 namespace client {
 
@@ -35,7 +35,7 @@ void refuse_existing_file(const std::string& path) {
 PartialFile::PartialFile(const std::string& path, mode_t mode)
     : path_{path},
       draft_{std::filesystem::path{path}.replace_filename(".download." +
-                                                          base::hex(wallet::random_bytes(8)))} {
+                                                          base::hex(os::random_bytes(8)))} {
     const auto existing = std::filesystem::symlink_status(path);
     if (std::filesystem::exists(existing) && !std::filesystem::is_regular_file(existing))
         throw UsageError{path + " exists and is not a regular file. Choose another name."};

@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "wallet/random.hpp"
+#include "os/random.hpp"
 
 #include <openssl/rand.h>
 
-#include "wallet/error.hpp"
+#include <stdexcept>
 
-namespace wallet {
+namespace os {
 
 std::string random_bytes(std::size_t count) {
     std::string bytes(count, '\0');
     auto* const data = reinterpret_cast<unsigned char*>(bytes.data());
     if (RAND_priv_bytes_ex(nullptr, data, count, 0) != 1)
-        throw Error{"Cannot get random numbers from the operating system."};
+        throw std::runtime_error{"Cannot get random numbers from the operating system."};
     return bytes;
 }
 
-}  // namespace wallet
+}  // namespace os

@@ -7,7 +7,7 @@
 #include <string>
 #include <thread>
 
-namespace worker {
+namespace os {
 
 /// A thread that does one round of work after another, and sleeps between them.
 class Worker {
@@ -42,4 +42,4 @@ class Worker {
     std::jthread thread_;
 };
 
-}  // namespace worker
+}  // namespace os

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "installation/authorities.hpp"
+#include "os/authorities.hpp"
 
 #include <array>
 #include <cstdlib>
 #include <system_error>
 
-namespace installation {
+namespace os {
 
 std::optional<std::filesystem::path> find_system_authorities(const std::filesystem::path& root) {
     constexpr std::array kPlaces{
@@ -27,4 +27,4 @@ void trust_system_authorities() {
     if (const auto file = find_system_authorities()) ::setenv("SSL_CERT_FILE", file->c_str(), 1);
 }
 
-}  // namespace installation
+}  // namespace os

@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <optional>
 
-namespace installation {
+namespace os {
 
 /// Returns the file in which the system below `root` keeps its certificate authorities.
 std::optional<std::filesystem::path> find_system_authorities(
@@ -15,4 +15,4 @@ std::optional<std::filesystem::path> find_system_authorities(
 /// value.  Requires: the process has no other thread yet.
 void trust_system_authorities();
 
-}  // namespace installation
+}  // namespace os

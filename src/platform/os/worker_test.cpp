@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "worker/worker.hpp"
+#include "os/worker.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -8,7 +8,7 @@
 #include <stdexcept>
 #include <vector>
 
-namespace worker {
+namespace os {
 
 using std::chrono::hours;
 
@@ -44,4 +44,4 @@ TEST(Worker, tries_again_and_reports_a_lasting_problem_once) {
     EXPECT_THAT(reported, testing::ElementsAre("full", "gone", "gone"));
 }
 
-}  // namespace worker
+}  // namespace os

@@ -8,11 +8,11 @@
 #include <optional>
 #include <string>
 
-#include "installation/authorities.hpp"
-#include "installation/own_program.hpp"
+#include "os/authorities.hpp"
+#include "os/own_program.hpp"
 #include "tests/support/temporary_folder.hpp"
 
-namespace installation {
+namespace os {
 
 namespace {
 
@@ -70,4 +70,4 @@ TEST(SystemAuthorities, are_not_a_link_whose_target_is_missing) {
     EXPECT_EQ(find_system_authorities(root.path()), file);
 }
 
-}  // namespace installation
+}  // namespace os

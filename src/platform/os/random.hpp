@@ -3,10 +3,10 @@
 #include <cstddef>
 #include <string>
 
-namespace wallet {
+namespace os {
 
 /// Returns cryptographically secure random bytes, for keys, salts and node ids.  Any thread may
-/// call it.  Throws Error.
+/// call it.  Throws std::runtime_error.
 std::string random_bytes(std::size_t count);
 
-}  // namespace wallet
+}  // namespace os

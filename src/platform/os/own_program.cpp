@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "installation/own_program.hpp"
+#include "os/own_program.hpp"
 
 #include <unistd.h>
 
@@ -8,7 +8,7 @@
 #include <string>
 #include <system_error>
 
-namespace installation {
+namespace os {
 
 namespace {
 
@@ -50,4 +50,4 @@ std::optional<std::filesystem::path> find_companion(std::string_view name) {
     return std::nullopt;
 }
 
-}  // namespace installation
+}  // namespace os

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "worker/worker.hpp"
+#include "os/worker.hpp"
 
 #include <pthread.h>
 
 #include <exception>
 #include <utility>
 
-namespace worker {
+namespace os {
 
 void Worker::start(Task task) {
     thread_ = std::jthread{
@@ -38,4 +38,4 @@ void Worker::run(const Task& task, const std::stop_token& stop) {
     }
 }
 
-}  // namespace worker
+}  // namespace os

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string_view>
 
-namespace installation {
+namespace os {
 
 /// Returns the absolute path that starts this program.  Throws std::system_error without /proc.
 std::filesystem::path own_program();
@@ -19,4 +19,4 @@ std::optional<std::filesystem::path> archive_folder();
 /// one in an absolute folder of PATH.
 std::optional<std::filesystem::path> find_companion(std::string_view name);
 
-}  // namespace installation
+}  // namespace os
