@@ -24,15 +24,18 @@ async function writeAndSync(path, text) {
 
 /** @type {AttemptStore} */
 export const attemptFiles = {
-  read: (name) => readFile(join(findFolder(), name), "utf8")
-    .catch((error) => error.code === "ENOENT" ? undefined : Promise.reject(error)),
+  read: (name) =>
+    readFile(join(findFolder(), name), "utf8").catch((error) =>
+      error.code === "ENOENT" ? undefined : Promise.reject(error),
+    ),
 
   async create(name, text) {
-    const folder = findFolder(), draft = join(folder, `draft.${randomUUID()}`);
+    const folder = findFolder(),
+      draft = join(folder, `draft.${randomUUID()}`);
     await mkdir(folder, {recursive: true, mode: 0o700});
     try {
       await writeAndSync(draft, text);
-      await link(draft, join(folder, name));  // Unlike a rename, this replaces no file.
+      await link(draft, join(folder, name)); // Unlike a rename, this replaces no file.
     } catch (error) {
       if (Object(error).code === "EEXIST") return false;
       throw error;

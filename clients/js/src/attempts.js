@@ -47,8 +47,11 @@ export class AttemptLog {
     if (seq !== undefined) throw new InputError("Pass either `seq` or `idempotencyKey`.");
     const owner = [await client.networkId(), (await client.member(wallet.keyId)).id];
     const name = await hashText(canonicalJson([...owner, key]));
-    return new AttemptLog(client, wallet,
-      {store, name, actions: await hashText(canonicalJson([key, actions]))});
+    return new AttemptLog(client, wallet, {
+      store,
+      name,
+      actions: await hashText(canonicalJson([key, actions])),
+    });
   }
 
   /**
@@ -81,11 +84,15 @@ export class AttemptLog {
   async #read() {
     for (let text; typeof (text = await this.#files.store.read(this.#nextName())) === "string";) {
       const stored = parseJson(toBytes(text));
-      verify(typeof stored?.id === "string" && [stored.seq, stored.exp].every(Number.isInteger),
-        `The stored attempt ${this.#nextName()} is damaged.`);
+      verify(
+        typeof stored?.id === "string" && [stored.seq, stored.exp].every(Number.isInteger),
+        `The stored attempt ${this.#nextName()} is damaged.`,
+      );
       if (stored.actions !== this.#files.actions)
-        throw new InputError("This idempotency key was used for other actions, which may have " +
-          "applied. Use a new key only for a new request.");
+        throw new InputError(
+          "This idempotency key was used for other actions, which may have " +
+            "applied. Use a new key only for a new request.",
+        );
       this.#attempts.push(stored);
     }
     return this.#attempts;
@@ -93,11 +100,11 @@ export class AttemptLog {
 
   /** @param {Attempt[]} attempts @returns {Promise<Accepted | undefined>} */
   async #findAccepted(attempts) {
-    let copy;  // of a lost attempt, which `jotchain resubmit` may have made
+    let copy; // of a lost attempt, which `jotchain resubmit` may have made
     for (const {id, proposed} of attempts) {
       const found = await findKnown(this.#client, id);
       if (found && found.status !== "lost")
-        return {id, private: found.private, ...proposed && {proposed}};
+        return {id, private: found.private, ...(proposed && {proposed})};
       if (!attempts.some((own) => own.id === found?.sent_again)) copy ??= found?.sent_again;
     }
     if (copy) throw new UnconfirmedError(copy);
@@ -111,7 +118,7 @@ export class AttemptLog {
   async #areExcluded(attempts, next, deadline) {
     for (const attempt of attempts) {
       if (attempt.seq === next || (attempt.seq > next && attempt.exp < nowSeconds())) continue;
-      const rival = attempt.seq < next && await findRival(this.#client, this.#wallet, attempt);
+      const rival = attempt.seq < next && (await findRival(this.#client, this.#wallet, attempt));
       if (!rival || (!rival.final && Date.now() > deadline)) throw new UnconfirmedError(attempt.id);
       if (!rival.final) return false;
       this.excluded.add(attempt.id);

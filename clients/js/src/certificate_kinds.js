@@ -4,8 +4,11 @@
 import {isObject} from "./encoding.js";
 
 /** Follows the names of members.  @param {unknown} value @param {string[]} path @returns {any} */
-export const partOf = (value, ...path) => path.reduce(
-  (outer, name) => isObject(outer) && Object.hasOwn(outer, name) ? outer[name] : undefined, value);
+export const partOf = (value, ...path) =>
+  path.reduce(
+    (outer, name) => (isObject(outer) && Object.hasOwn(outer, name) ? outer[name] : undefined),
+    value,
+  );
 
 /** @param {unknown} list @returns {string[]} */
 export const textsIn = (list) =>
@@ -21,12 +24,24 @@ export function readCertificateKind(contract, collection) {
   const one = partOf(entry, "singular");
   if (typeof title !== "string" || typeof one !== "string") return undefined;
   return {
-    contract, collection, title, members: textsIn(show), roles: textsIn(roles),
-    where: Array.isArray(where) ? where : [], until: textsIn([until])[0], isOwned: !!entry.owned,
-    issued: `${collection}_certificates`, sites: `${collection}_sites`,
+    contract,
+    collection,
+    title,
+    members: textsIn(show),
+    roles: textsIn(roles),
+    where: Array.isArray(where) ? where : [],
+    until: textsIn([until])[0],
+    isOwned: !!entry.owned,
+    issued: `${collection}_certificates`,
+    sites: `${collection}_sites`,
     logos: `${collection}_logos`,
-    actions: {issue: `certify_${one}`, withdraw: `withdraw_${one}_certificate`,
-      setSite: `set_${one}_site`, setLogo: `set_${one}_logo`, setPins: `set_${one}_pins`,
-      publish: `record_${one}_publication`},
+    actions: {
+      issue: `certify_${one}`,
+      withdraw: `withdraw_${one}_certificate`,
+      setSite: `set_${one}_site`,
+      setLogo: `set_${one}_logo`,
+      setPins: `set_${one}_pins`,
+      publish: `record_${one}_publication`,
+    },
   };
 }

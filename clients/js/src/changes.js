@@ -21,8 +21,10 @@ export async function* readChanges(client, {signal, follow, after, ...filter} = 
         if (!follow || !isKnown || !isTemporary(error)) throw error;
       });
       if (page) {
-        verify(page.next !== after || (!page.more && page.changes.length === 0),
-          "The node repeats its pages. Try again, or use another node.");
+        verify(
+          page.next !== after || (!page.more && page.changes.length === 0),
+          "The node repeats its pages. Try again, or use another node.",
+        );
         yield* page.changes;
         [after, isKnown] = [page.next, true];
         if (page.more) continue;

@@ -11,7 +11,7 @@ import {privateSchema} from "./schema.js";
 const YEAR_SECONDS = 31_557_600;
 
 /** @param {unknown} value @returns {[string, any][]} */
-const membersOf = (value) => isObject(value) ? Object.entries(value) : [];
+const membersOf = (value) => (isObject(value) ? Object.entries(value) : []);
 
 /** @param {unknown} entry of the collection in a contract */
 function readPeriod(entry) {
@@ -69,16 +69,20 @@ export class CollectionDescription {
     /** The record of the contract, which also has the labels. */
     this.contract = describing.sort((a, b) => a.height - b.height).at(-1);
     /** The longest that any version has declared, so that a later one cannot explain a gap. */
-    this.keepSeconds =
-      describing.reduce((most, one) => Math.max(most, readPeriod(entryIn(one))), 0);
+    this.keepSeconds = describing.reduce(
+      (most, one) => Math.max(most, readPeriod(entryIn(one))),
+      0,
+    );
     /** The description itself. */
     this.entry = entryIn(this.contract) ?? {};
     const {was, removed, defaults} = this.entry;
-    this.#storedNames = membersOf(was).sort(([a], [b]) => a < b ? -1 : 1)
+    this.#storedNames = membersOf(was)
+      .sort(([a], [b]) => (a < b ? -1 : 1))
       .map(([member, former]) => [member, [...textsIn(former), member]]);
     this.#removed = textsIn(removed);
-    this.#defaults =
-      membersOf(replaceDigests(structuredClone(defaults), (digest) => new PrivateValue(digest)));
+    this.#defaults = membersOf(
+      replaceDigests(structuredClone(defaults), (digest) => new PrivateValue(digest)),
+    );
   }
 
   /** Returns the members under their current names, also removed ones. @param {unknown} record */
@@ -106,10 +110,21 @@ export class CollectionDescription {
   addUpColumns(records) {
     const skipped = ["revision", ...textsIn(this.entry.key)];
     const schemas = membersOf(partOf(this.entry, "schema", "properties"));
-    return Object.fromEntries(schemas.flatMap(([member, schema]) => {
-      const decimals = skipped.includes(member) ? undefined : findDecimals(schema);
-      return decimals === undefined ? []
-        : [[member, addUp(records.map((record) => partOf(record, member)), decimals)]];
-    }));
+    return Object.fromEntries(
+      schemas.flatMap(([member, schema]) => {
+        const decimals = skipped.includes(member) ? undefined : findDecimals(schema);
+        return decimals === undefined
+          ? []
+          : [
+              [
+                member,
+                addUp(
+                  records.map((record) => partOf(record, member)),
+                  decimals,
+                ),
+              ],
+            ];
+      }),
+    );
   }
 }

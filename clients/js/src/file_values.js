@@ -31,8 +31,18 @@ export function fileLimits(schema) {
 }
 
 /** Many systems give no type for these images. */
-const IMAGE_TYPES = new Map(Object.entries({avif: "avif", heic: "heic", heif: "heif", hif: "heif",
-  jfif: "jpeg", jpe: "jpeg", jxl: "jxl", webp: "webp"}));
+const IMAGE_TYPES = new Map(
+  Object.entries({
+    avif: "avif",
+    heic: "heic",
+    heif: "heif",
+    hif: "heif",
+    jfif: "jpeg",
+    jpe: "jpeg",
+    jxl: "jxl",
+    webp: "webp",
+  }),
+);
 
 /** @param {{name?: string, type?: string}} file @returns {string} */
 export function findMediaType({name = "", type}) {
@@ -41,5 +51,6 @@ export function findMediaType({name = "", type}) {
 }
 
 /** @param {FileLimits} limits @param {string} type */
-export const allowsType = ({types}, type) => !types.length ||
-  types.some((one) => one.endsWith("/*") ? type.startsWith(one.slice(0, -1)) : one === type);
+export const allowsType = ({types}, type) =>
+  !types.length ||
+  types.some((one) => (one.endsWith("/*") ? type.startsWith(one.slice(0, -1)) : one === type));

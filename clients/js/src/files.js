@@ -5,9 +5,20 @@
 /** @import * as T from "./types.js" */
 import {toBytes, toHex} from "./encoding.js";
 import {
-  ArgumentError, InputError, SignedOutError, WrongOrganisationError, verify,
+  ArgumentError,
+  InputError,
+  SignedOutError,
+  WrongOrganisationError,
+  verify,
 } from "./errors.js";
-import {FILE_ROOT, allowsType, findMediaType, fileDetails, fileLimits, isFile} from "./file_values.js";
+import {
+  FILE_ROOT,
+  allowsType,
+  findMediaType,
+  fileDetails,
+  fileLimits,
+  isFile,
+} from "./file_values.js";
 import {isRestricted} from "./schema.js";
 import {apiPath} from "./transport.js";
 
@@ -33,8 +44,9 @@ async function checkOrganisation(client, readers) {
   const {organisation: own} = await client.member(client.login.wallet);
   const {organisation} = await client.request("/v1/status");
   if (!own || ![own, ...readers].includes(organisation))
-    throw new WrongOrganisationError("This node may not read the file, so it was not sent. " +
-      "Use a node of your organisation.");
+    throw new WrongOrganisationError(
+      "This node may not read the file, so it was not sent. " + "Use a node of your organisation.",
+    );
 }
 
 /**
@@ -64,18 +76,22 @@ async function checkArgument(client, {action, argument = "", readers = [], signa
  * Only XMLHttpRequest reports the progress of an upload.
  * @param {(bytes: number) => void} onProgress @returns {T.ClientOptions["fetch"]}
  */
-const fetchWithProgress = (onProgress) => (url, {headers, body, signal}) =>
-  new Promise((resolve, reject) => {
-    const request = new XMLHttpRequest();
-    request.open("POST", url);
-    for (const [name, value] of new Headers(headers)) request.setRequestHeader(name, value);
-    request.upload.addEventListener("progress", ({loaded}) => onProgress(loaded));
-    request.addEventListener("loadend", () => request.status
-      ? resolve(new Response(request.responseText || null, {status: request.status}))
-      : reject(new Error("The upload has failed.")));
-    signal?.addEventListener("abort", () => request.abort());
-    request.send(/** @type {XMLHttpRequestBodyInit} */ (body));
-  });
+const fetchWithProgress =
+  (onProgress) =>
+  (url, {headers, body, signal}) =>
+    new Promise((resolve, reject) => {
+      const request = new XMLHttpRequest();
+      request.open("POST", url);
+      for (const [name, value] of new Headers(headers)) request.setRequestHeader(name, value);
+      request.upload.addEventListener("progress", ({loaded}) => onProgress(loaded));
+      request.addEventListener("loadend", () =>
+        request.status
+          ? resolve(new Response(request.responseText || null, {status: request.status}))
+          : reject(new Error("The upload has failed.")),
+      );
+      signal?.addEventListener("abort", () => request.abort());
+      request.send(/** @type {XMLHttpRequestBodyInit} */ (body));
+    });
 
 /**
  * Throws the ApiError that an upload of this size would get now.
@@ -94,27 +110,35 @@ export const checkRoom = (client, size, {signal} = {}) =>
 export async function uploadFile(client, content, options) {
   const {name = Object(content).name, signal, onProgress} = options;
   const type = findMediaType({name, type: options.type || Object(content).type})
-    .split(";")[0].trim().toLowerCase();
+    .split(";")[0]
+    .trim()
+    .toLowerCase();
   const size = content instanceof Uint8Array ? content.length : content.size;
   if (!name || toBytes(name).length > NAME_BYTES_MAX || /\p{Cc}/u.test(name))
     throw new InputError("A file needs a name of 1 to 255 bytes without control characters.");
   if (!size) throw new InputError("An empty file cannot be attached.");
   if (!options.action && options.private === undefined)
     throw new InputError("Pass the options `action` and `argument`, or `private`.");
-  const isPrivate =
-    options.action ? await checkArgument(client, options, {size, type}) : options.private;
+  const isPrivate = options.action
+    ? await checkArgument(client, options, {size, type})
+    : options.private;
   checkMemory(size);
   await checkRoom(client, size, {signal});
-  const body = content instanceof Uint8Array ? content : new Uint8Array(await content.arrayBuffer());
+  const body =
+    content instanceof Uint8Array ? content : new Uint8Array(await content.arrayBuffer());
   const value = await client.request("/v1/files", {
-    query: {private: isPrivate ? 1 : undefined}, body, signal,
+    query: {private: isPrivate ? 1 : undefined},
+    body,
+    signal,
     timeoutSeconds: 60 + size / SLOWEST_BYTES_PER_SECOND,
     fetch: onProgress && "XMLHttpRequest" in globalThis ? fetchWithProgress(onProgress) : undefined,
   });
   const details = isFile(value) && value.size === size && fileDetails(value);
-  verify(details && details.sha256 === await hashBytes(body),
-    "The node has stored another content. Try again, or use another node.");
-  Object.assign(details, {name, type});  // A proxy could log them in a query.
+  verify(
+    details && details.sha256 === (await hashBytes(body)),
+    "The node has stored another content. Try again, or use another node.",
+  );
+  Object.assign(details, {name, type}); // A proxy could log them in a query.
   return /** @type {V} */ (value);
 }
 
@@ -142,8 +166,13 @@ export async function downloadFile(client, file, options = {}) {
     }
     return bytes.subarray(0, size);
   }
-  const bytes = await client.request(apiPath("files", file[FILE_ROOT]), {query: {size: file.size},
-    headers: details.key ? {"File-Key": details.key} : {}, read, signal, retrySeconds});
-  verify(bytes.length === file.size && await hashBytes(bytes) === details.sha256, mismatch);
+  const bytes = await client.request(apiPath("files", file[FILE_ROOT]), {
+    query: {size: file.size},
+    headers: details.key ? {"File-Key": details.key} : {},
+    read,
+    signal,
+    retrySeconds,
+  });
+  verify(bytes.length === file.size && (await hashBytes(bytes)) === details.sha256, mismatch);
   return bytes;
 }

@@ -18,8 +18,9 @@ import {apiPath} from "./transport.js";
  */
 export async function makeBatch(hashes, wallet) {
   if (hashes.length === 0) throw new InputError("A batch needs at least one file.");
-  const files = [...new Set(hashes)].map((sha256) => ({salt: toHex(randomBytes(16)), sha256}))
-    .sort((a, b) => a.salt < b.salt ? -1 : 1);
+  const files = [...new Set(hashes)]
+    .map((sha256) => ({salt: toHex(randomBytes(16)), sha256}))
+    .sort((a, b) => (a.salt < b.salt ? -1 : 1));
   return {wallet, root: (await hashBatch(files, wallet)).root, files};
 }
 
@@ -35,12 +36,15 @@ export async function proveBatch(client, signer, {wallet, root, files}) {
   const key = notarisationKey(root, wallet);
   const {block} = await client.request(apiPath("state", NOTARY_COLLECTION, key));
   const {organisation} = await client.request(apiPath("state", "wallets", wallet));
-  const records = [`${NOTARY_COLLECTION}/${key}`, `wallets/${wallet}`,
-    ...organisation ? [`roles/organisation.${organisation}`] : []];
+  const records = [
+    `${NOTARY_COLLECTION}/${key}`,
+    `wallets/${wallet}`,
+    ...(organisation ? [`roles/organisation.${organisation}`] : []),
+  ];
   // Long after an interruption, the state of that block is gone.
   const proof = await createProof(client, signer, {records, at: block}).catch((error) =>
-    hasStatus(error, 409, 410) ? createProof(client, signer, {records})
-      : Promise.reject(error));
+    hasStatus(error, 409, 410) ? createProof(client, signer, {records}) : Promise.reject(error),
+  );
   const position = files.length === 1 && {index: 0, count: 1, path: []};
   return `${canonicalJson({format: NOTARY_FORMAT, proof, files, ...position})}\n`;
 }

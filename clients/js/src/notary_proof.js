@@ -74,34 +74,54 @@ const isHex = (text, digits) =>
 
 /** @param {string | Uint8Array} saved @returns {NotaryProof} */
 function readNotaryProof(saved) {
-  verify(saved.length <= NOTARY_PROOF_BYTES_MAX,
-    "The file is too large for a proof of notarised files. The limit is 64 MiB.");
+  verify(
+    saved.length <= NOTARY_PROOF_BYTES_MAX,
+    "The file is too large for a proof of notarised files. The limit is 64 MiB.",
+  );
   verify(isNotaryProof(saved), "This is not a proof of notarised files.");
   const text = unwrapToken(saved).replace(/^json/, "");
   // A value of two characters can need a hundred bytes of memory.
-  verify(text.split(/[,[{]/, NOTARY_VALUES_MAX + 1).length <= NOTARY_VALUES_MAX,
-    "The proof has more values than a proof of notarised files can have.");
+  verify(
+    text.split(/[,[{]/, NOTARY_VALUES_MAX + 1).length <= NOTARY_VALUES_MAX,
+    "The proof has more values than a proof of notarised files can have.",
+  );
   const json = parseJson(toBytes(text));
   const {format, proof, files, index, count, path} = json;
   verify(format === NOTARY_FORMAT, "The proof has an unknown format. A newer version may read it.");
-  verify(proof !== undefined || !json.wallet,
-    "This batch is not finished. Pass it to `jotchain notarise --finish`.");
-  verify(typeof proof === "string" && Array.isArray(files) && files.length > 0 &&
-    files.length <= BATCH_FILES_MAX &&
-    files.every((file) => isObject(file) && isHex(file.salt, 32) && isHex(file.sha256, 64)),
-  "The proof is damaged: its token or its list of files is wrong.");
-  verify(path === undefined || (Array.isArray(path) && path.every((hash) => isHex(hash, 64)) &&
-    files.length === 1 && Number.isInteger(index) && Number.isInteger(count) && index >= 0),
-  "The proof is damaged: its path is wrong.");
+  verify(
+    proof !== undefined || !json.wallet,
+    "This batch is not finished. Pass it to `jotchain notarise --finish`.",
+  );
+  verify(
+    typeof proof === "string" &&
+      Array.isArray(files) &&
+      files.length > 0 &&
+      files.length <= BATCH_FILES_MAX &&
+      files.every((file) => isObject(file) && isHex(file.salt, 32) && isHex(file.sha256, 64)),
+    "The proof is damaged: its token or its list of files is wrong.",
+  );
+  verify(
+    path === undefined ||
+      (Array.isArray(path) &&
+        path.every((hash) => isHex(hash, 64)) &&
+        files.length === 1 &&
+        Number.isInteger(index) &&
+        Number.isInteger(count) &&
+        index >= 0),
+    "The proof is damaged: its path is wrong.",
+  );
   return json;
 }
 
 /** @param {Proven} proven @param {string} collection @param {string} [key] */
 function findRecord({records = []}, collection, key) {
-  const found =
-    records.find((one) => one.collection === collection && one.key === (key ?? one.key));
-  verify(found && isObject(found.value),
-    `The proof is damaged: it lacks a record of ${collection}.`);
+  const found = records.find(
+    (one) => one.collection === collection && one.key === (key ?? one.key),
+  );
+  verify(
+    found && isObject(found.value),
+    `The proof is damaged: it lacks a record of ${collection}.`,
+  );
   return {key: found.key, value: /** @type {Record<string, any>} */ (found.value)};
 }
 
@@ -113,19 +133,34 @@ function findRecord({records = []}, collection, key) {
 export async function verifyNotaryProof(saved, trust) {
   const proof = readNotaryProof(saved);
   const proven = await verifyProof(proof.proof, trust);
-  const {key, value: {wallet, time, block = 0}} = findRecord(proven, NOTARY_COLLECTION);
-  verify(typeof wallet === "string" && Number.isInteger(time) && time >= 0 && time <= proven.time,
-    "The proof is damaged: its record is impossible.");
+  const {
+    key,
+    value: {wallet, time, block = 0},
+  } = findRecord(proven, NOTARY_COLLECTION);
+  verify(
+    typeof wallet === "string" && Number.isInteger(time) && time >= 0 && time <= proven.time,
+    "The proof is damaged: its record is impossible.",
+  );
   const {files, index = 0, count = 0, path} = proof;
-  const root = path ? await listRoot(makeLeaf(files[0], wallet), index, count, path)
+  const root = path
+    ? await listRoot(makeLeaf(files[0], wallet), index, count, path)
     : (await hashBatch(files, wallet)).root;
-  verify(root && key === notarisationKey(root, wallet),
-    "The proof is damaged: its files do not lead to the recorded root.");
+  verify(
+    root && key === notarisationKey(root, wallet),
+    "The proof is damaged: its files do not lead to the recorded root.",
+  );
   const member = findRecord(proven, "wallets", wallet).value;
   const {name, organisation: id} = member;
   const organisation = id && findRecord(proven, "roles", `organisation.${id}`).value.name;
-  return {time, wallet, name, organisation, proven, proof,
-    ...wasKeyHeld(member, block) && {held: true}};
+  return {
+    time,
+    wallet,
+    name,
+    organisation,
+    proven,
+    proof,
+    ...(wasKeyHeld(member, block) && {held: true}),
+  };
 }
 
 /**
@@ -137,7 +172,15 @@ export async function extractFile({proof, wallet}, hash) {
   const {files} = proof;
   const index = files.findIndex((file) => file.sha256 === hash);
   if (index < 0) return undefined;
-  const single = proof.path ? proof : {format: NOTARY_FORMAT, proof: proof.proof, index,
-    files: [files[index]], count: files.length, path: (await hashBatch(files, wallet, index)).path};
+  const single = proof.path
+    ? proof
+    : {
+        format: NOTARY_FORMAT,
+        proof: proof.proof,
+        index,
+        files: [files[index]],
+        count: files.length,
+        path: (await hashBatch(files, wallet, index)).path,
+      };
   return `${canonicalJson(single)}\n`;
 }

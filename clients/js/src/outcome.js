@@ -19,6 +19,7 @@ export function decideOutcome({status, shared, final, receipt}) {
  * They can still change until the transaction is final.
  * @param {Pick<import("./types.js").Transaction, "receipt">} transaction @returns {string[]}
  */
-export const listCreatedKeys = ({receipt}) => (receipt?.events ?? [])
-  .filter(({text, data}) => text.startsWith("Created ") && Object(data).key !== undefined)
-  .map(({data}) => String(Object(data).key));
+export const listCreatedKeys = ({receipt}) =>
+  (receipt?.events ?? [])
+    .filter(({text, data}) => text.startsWith("Created ") && Object(data).key !== undefined)
+    .map(({data}) => String(Object(data).key));

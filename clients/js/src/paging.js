@@ -18,7 +18,9 @@ const IDLE_PAGES_MAX = 1000;
  * @returns {AsyncGenerator<Row<V>, boolean>}
  */
 async function* readPages(readPage, options, keys) {
-  const cursors = new Set(), heights = new Set(), listed = new Set();
+  const cursors = new Set(),
+    heights = new Set(),
+    listed = new Set();
   for (let idlePages = 1; ; idlePages++) {
     const page = await readPage(options);
     heights.add(page.height);
@@ -31,8 +33,10 @@ async function* readPages(readPage, options, keys) {
       yield record;
     }
     if (page.next === undefined) return heights.size > 1 || keys.size < (page.total ?? 0);
-    verify(!cursors.has(page.next) && idlePages < IDLE_PAGES_MAX,
-      "The node repeats its pages, so the list would never end. Try again, or use another node.");
+    verify(
+      !cursors.has(page.next) && idlePages < IDLE_PAGES_MAX,
+      "The node repeats its pages, so the list would never end. Try again, or use another node.",
+    );
     cursors.add(page.next);
     options = {...options, offset: undefined, after: page.next};
     // Today's last block can change between two pages.  A view needs the day.

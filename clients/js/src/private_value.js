@@ -57,7 +57,9 @@ export function visitParts(value, visit) {
 /** @param {unknown} value */
 export function countMissing(value) {
   let count = 0;
-  visitParts(value, (part) => { if (part instanceof PrivateValue && part.missing) count++; });
+  visitParts(value, (part) => {
+    if (part instanceof PrivateValue && part.missing) count++;
+  });
   return count;
 }
 
@@ -66,6 +68,8 @@ export function isSameValue(a, b) {
   if (a instanceof PrivateValue && b instanceof PrivateValue) return a.digest === b.digest;
   if (!(Array.isArray(a) && Array.isArray(b)) && !(isObject(a) && isObject(b))) return a === b;
   const parts = Object.entries(a);
-  return parts.length === Object.keys(b).length &&
-    parts.every(([name, part]) => Object.hasOwn(b, name) && isSameValue(part, Object(b)[name]));
+  return (
+    parts.length === Object.keys(b).length &&
+    parts.every(([name, part]) => Object.hasOwn(b, name) && isSameValue(part, Object(b)[name]))
+  );
 }

@@ -35,8 +35,12 @@ function hasPrivateValues(schema, value) {
   if (!schema || value === undefined) return false;
   if (schema.items?.properties?.["..."]) return !Array.isArray(value) || value.length > 0;
   if (Array.isArray(value)) return value.some((item) => hasPrivateValues(schema.items, item));
-  return isObject(value) &&
-    Object.entries(schema.properties ?? {}).some(([name, part]) => hasPrivateValues(part, value[name]));
+  return (
+    isObject(value) &&
+    Object.entries(schema.properties ?? {}).some(([name, part]) =>
+      hasPrivateValues(part, value[name]),
+    )
+  );
 }
 
 /**
@@ -47,11 +51,14 @@ export async function addDeclaredReaders(client, schema, call) {
   const sources = listReaderSources(schema);
   const given = call[READERS] ?? [];
   if (sources.length === 0 || !Array.isArray(given) || !hasPrivateValues(schema, call)) return call;
-  const found = await Promise.all(sources.map(async ({argument, collection, key, member}) => {
-    const [named, id] = [findArgument(call, argument), findArgument(call, key)];
-    if (named !== undefined || !collection || !["string", "number"].includes(typeof id)) return named;
-    return findArgument(await client.record(collection, String(id), {current: true}), member);
-  }));
+  const found = await Promise.all(
+    sources.map(async ({argument, collection, key, member}) => {
+      const [named, id] = [findArgument(call, argument), findArgument(call, key)];
+      if (named !== undefined || !collection || !["string", "number"].includes(typeof id))
+        return named;
+      return findArgument(await client.record(collection, String(id), {current: true}), member);
+    }),
+  );
   const declared = found.filter((id) => typeof id === "string" && id);
   return {...call, [READERS]: [...new Set([...given, ...declared])]};
 }
@@ -61,13 +68,25 @@ export async function addDeclaredReaders(client, schema, call) {
  * @param {Client} client @param {string} sender a wallet or its key @param {Action[]} actions
  */
 export async function prepareDryRun(client, sender, actions) {
-  if (!await findOrganisation(client, sender)) return actions;
-  const names = new Set(actions.map(({action}) => action).filter((name) => !isProtocolAction(name)));
+  if (!(await findOrganisation(client, sender))) return actions;
+  const names = new Set(
+    actions.map(({action}) => action).filter((name) => !isProtocolAction(name)),
+  );
   // The node explains an unknown function better.
-  const schemas = new Map(await Promise.all([...names].map(async (name) => /** @type {const} */ (
-    [name, (await client.request(apiPath("functions", name)).catch(ignoreAbsent))?.params]))));
+  const schemas = new Map(
+    await Promise.all(
+      [...names].map(
+        async (name) =>
+          /** @type {const} */ ([
+            name,
+            (await client.request(apiPath("functions", name)).catch(ignoreAbsent))?.params,
+          ]),
+      ),
+    ),
+  );
   const completed = await Promise.all(
-    actions.map((call) => addDeclaredReaders(client, schemas.get(call.action) ?? {}, call)));
+    actions.map((call) => addDeclaredReaders(client, schemas.get(call.action) ?? {}, call)),
+  );
   await checkReceiver(client, sender, completed);
   return completed;
 }
@@ -77,10 +96,12 @@ export async function prepareDryRun(client, sender, actions) {
  * @param {Client} client @param {string} sender @param {LedgerFunction} called
  */
 export async function checkReaders(client, sender, {name, opened}) {
-  if (opened?.restricted && await findOrganisation(client, sender))
-    throw new NewReadersError(`In version ${opened.version} of ${name}, only your organisation ` +
-      `and those that you named could read ${opened.arguments.join(", ")}. Now others can, so ` +
-      "nothing was sent. If you agree, pass `acceptNewReaders`.");
+  if (opened?.restricted && (await findOrganisation(client, sender)))
+    throw new NewReadersError(
+      `In version ${opened.version} of ${name}, only your organisation ` +
+        `and those that you named could read ${opened.arguments.join(", ")}. Now others can, so ` +
+        "nothing was sent. If you agree, pass `acceptNewReaders`.",
+    );
 }
 
 /**
@@ -91,12 +112,15 @@ export async function checkReceiver(client, sender, actions) {
   const own = await findOrganisation(client, sender);
   if (!own) return;
   const {organisation} = await client.request("/v1/status");
-  const elsewhere = actions.filter((call) =>
-    ![own, call[READERS] ?? []].flat().includes(organisation));
+  const elsewhere = actions.filter(
+    (call) => ![own, call[READERS] ?? []].flat().includes(organisation),
+  );
   for (const call of elsewhere) {
     // oxlint-disable-next-line no-await-in-loop -- the first such action ends the search
     if (await hasRestrictedValues(client, call))
-      throw new WrongOrganisationError(`This node may not read the private values of ` +
-        `${call.action}, so they were not sent. Use a node of ${own}.`);
+      throw new WrongOrganisationError(
+        `This node may not read the private values of ` +
+          `${call.action}, so they were not sent. Use a node of ${own}.`,
+      );
   }
 }

@@ -27,8 +27,10 @@ export const hasPrivateValues = ({contract}, collection) =>
 
 /** In a closed network, a file that is not private has its key in the record.
  * @param {unknown} value @returns {boolean} */
-const hasFileKey = (value) => (isObject(value) && "@file" in value) ? "key" in value
-  : typeof value === "object" && Object.values(value ?? {}).some(hasFileKey);
+const hasFileKey = (value) =>
+  isObject(value) && "@file" in value
+    ? "key" in value
+    : typeof value === "object" && Object.values(value ?? {}).some(hasFileKey);
 
 /** Returns the conditions of `while` as parameters of a list. @param {T.CertificateKind} kind */
 function writeConditions({where}) {
@@ -36,8 +38,9 @@ function writeConditions({where}) {
   const query = {};
   for (const {op, member, value, days = 0} of where.map(Object)) {
     const other = value ?? new Date((nowSeconds() + days * 86_400) * 1000).toJSON()?.slice(0, 10);
-    (query[`${op === "eq" ? "where" : op}.${member}`] ??= [])
-      .push(typeof other === "string" ? other : JSON.stringify(other));
+    (query[`${op === "eq" ? "where" : op}.${member}`] ??= []).push(
+      typeof other === "string" ? other : JSON.stringify(other),
+    );
   }
   return query;
 }
@@ -65,30 +68,61 @@ export async function readCertified(client, kind, requests) {
   /** @param {string} collection @param {string} key */
   const find = (collection, key) => rows.get(collection)?.get(key)?.value;
   /** @param {T.RecordName[]} names */
-  const read = (names) => Promise.all([...new Set(names.map((one) => one.collection))].map(
-    async (collection) => rows.set(collection, await readRows(client, collection,
-      names.flatMap((one) => one.collection === collection ? one.key : []),
-      hasPrivateValues(kind, collection)))));
+  const read = (names) =>
+    Promise.all(
+      [...new Set(names.map((one) => one.collection))].map(async (collection) =>
+        rows.set(
+          collection,
+          await readRows(
+            client,
+            collection,
+            names.flatMap((one) => (one.collection === collection ? one.key : [])),
+            hasPrivateValues(kind, collection),
+          ),
+        ),
+      ),
+    );
   /** @param {{record: string, members: string[]}} request */
-  const listSources = ({record, members}) => [{collection: kind.collection, key: record},
-    ...members.flatMap((path) => findSource(kind, record, resolveShown(kind, path), find) ?? [])];
+  const listSources = ({record, members}) => [
+    {collection: kind.collection, key: record},
+    ...members.flatMap((path) => findSource(kind, record, resolveShown(kind, path), find) ?? []),
+  ];
   await read(requests.flatMap(listSources));
-  await read(requests.flatMap(listSources));  // This finds the records that they refer to.
-  const certifiable = await selectCertifiable(client, kind, requests.map(({record}) => record));
+  await read(requests.flatMap(listSources)); // This finds the records that they refer to.
+  const certifiable = await selectCertifiable(
+    client,
+    kind,
+    requests.map(({record}) => record),
+  );
 
-  return Promise.all(requests.map(async (request) => {
-    const {record, members} = request;
-    const own = find(kind.collection, record);
-    const values = readShownValues(kind, request, find);
-    const expires = kind.until && partOf(own, kind.until);
-    /** @type {T.CertifiedContent["obstacle"]} */
-    const obstacle = !own ? "missing" : !certifiable.has(record) ? "condition"
-      : findDigests(values).length > 0 ? "hidden"
-      : listSources(request).some((one) => hasFileKey(find(one.collection, one.key))) ? "fileKey"
-      : (endOfDay(expires) ?? Infinity) <= nowSeconds() ? "expired" : undefined;
-    return {record, members, values, obstacle, shows: await hashShownValues(values),
-      owner: kind.isOwned ? partOf(own, "owner") : undefined};
-  }));
+  return Promise.all(
+    requests.map(async (request) => {
+      const {record, members} = request;
+      const own = find(kind.collection, record);
+      const values = readShownValues(kind, request, find);
+      const expires = kind.until && partOf(own, kind.until);
+      /** @type {T.CertifiedContent["obstacle"]} */
+      const obstacle = !own
+        ? "missing"
+        : !certifiable.has(record)
+          ? "condition"
+          : findDigests(values).length > 0
+            ? "hidden"
+            : listSources(request).some((one) => hasFileKey(find(one.collection, one.key)))
+              ? "fileKey"
+              : (endOfDay(expires) ?? Infinity) <= nowSeconds()
+                ? "expired"
+                : undefined;
+      return {
+        record,
+        members,
+        values,
+        obstacle,
+        shows: await hashShownValues(values),
+        owner: kind.isOwned ? partOf(own, "owner") : undefined,
+      };
+    }),
+  );
 }
 
 /**
@@ -96,7 +130,9 @@ export async function readCertified(client, kind, requests) {
  * @param {T.IssuedRecord} issued with its private values @param {T.CertifiedContent} content
  */
 export const isOutOfDate = (issued, {obstacle, owner, shows}) =>
-  obstacle === "missing" || obstacle === "condition" || owner !== issued.owner ||
+  obstacle === "missing" ||
+  obstacle === "condition" ||
+  owner !== issued.owner ||
   (typeof issued.shows === "string" && shows !== issued.shows);
 
 /** @param {{url: string}} site @param {string} id @param {string} link of the record */
@@ -118,14 +154,20 @@ export function certifyContent(kind, {record, shows, obstacle}) {
  * @param {Client} client @param {string} collection @param {string} record
  */
 export async function createRecordCertificate(client, collection, record) {
-  const kind = (await client.contracts()).filter(({retired}) => retired === undefined)
-    .map((contract) => readCertificateKind(contract, collection)).find(Boolean);
+  const kind = (await client.contracts())
+    .filter(({retired}) => retired === undefined)
+    .map((contract) => readCertificateKind(contract, collection))
+    .find(Boolean);
   if (!kind) throw new InputError(`No contract declares a certificate for ${collection}.`);
   const [content] = await readCertified(client, kind, [{record, members: kind.members}]);
   const action = certifyContent(kind, content);
   /** @type {T.CertificateSite | undefined} */
   const site = await client.record(kind.sites, content.owner ?? "site");
   if (!site) throw new InputError(`First set the website, with ${kind.actions.setSite}.`);
-  return {id: action.id, action, values: content.values,
-    link: writeRecordLink(site, action.id, action.link)};
+  return {
+    id: action.id,
+    action,
+    values: content.values,
+    link: writeRecordLink(site, action.id, action.link),
+  };
 }

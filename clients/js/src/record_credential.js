@@ -17,7 +17,7 @@ const SECONDS_PER_DAY = 86_400;
 const NETWORK_ROLES = ["admin", "miner", "witness"];
 
 /** Returns the first second after a day in UTC. @param {string | undefined} day */
-export const endOfDay = (day) => day ? Date.parse(day) / 1000 + SECONDS_PER_DAY : undefined;
+export const endOfDay = (day) => (day ? Date.parse(day) / 1000 + SECONDS_PER_DAY : undefined);
 
 class ProvenRecords {
   #records;
@@ -44,7 +44,8 @@ class ProvenRecords {
 
   /** @param {string} kid */
   async findWalletOfKey(kid) {
-    const wallets = this.#records.filter((one) => one.collection === "wallets" && one.value)
+    const wallets = this.#records
+      .filter((one) => one.collection === "wallets" && one.value)
       .map(({value}) => Object(value));
     const kids = await Promise.all(wallets.map(({jwk}) => thumbprint(jwk)));
     return wallets[kids.indexOf(kid)];
@@ -60,24 +61,37 @@ async function readSigner(records, kind, kid, owner) {
   const wallet = await records.findWalletOfKey(kid);
   const employer =
     wallet?.organisation && records.get("roles", `organisation.${wallet.organisation}`);
-  const roles = textsIn(wallet?.roles)
-    .filter((role) => !employer || [...NETWORK_ROLES, ...employer.roles].includes(role));
-  verify([...kind.roles, "publisher"].some((role) => roles.includes(role)) &&
-    wallet.revoked === undefined && employer?.suspended === undefined &&
-    (!kind.isOwned || (isText(owner) && wallet.organisation === owner)),
-  "The signer may not sign these certificates.");
-  return {signer: {name: wallet.name, jwk: wallet.jwk, ...wallet.held && {held: wallet.held}},
-    organisation: kind.isOwned ? {id: String(owner), name: employer.name} : undefined};
+  const roles = textsIn(wallet?.roles).filter(
+    (role) => !employer || [...NETWORK_ROLES, ...employer.roles].includes(role),
+  );
+  verify(
+    [...kind.roles, "publisher"].some((role) => roles.includes(role)) &&
+      wallet.revoked === undefined &&
+      employer?.suspended === undefined &&
+      (!kind.isOwned || (isText(owner) && wallet.organisation === owner)),
+    "The signer may not sign these certificates.",
+  );
+  return {
+    signer: {name: wallet.name, jwk: wallet.jwk, ...(wallet.held && {held: wallet.held})},
+    organisation: kind.isOwned ? {id: String(owner), name: employer.name} : undefined,
+  };
 }
 
 /** @param {T.RecordFacts} facts @param {number} idx @param {string} network
  * @param {string} proof */
 function writeClaims({id, time, expires, site, kind, record, values}, idx, network, proof) {
   return {
-    iss: site.url, vct: `urn:jotchain:${network}:${kind.collection}`, jti: id, iat: time,
+    iss: site.url,
+    vct: `urn:jotchain:${network}:${kind.collection}`,
+    jti: id,
+    iat: time,
     exp: endOfDay(expires),
     status: {status_list: {idx, uri: `${site.url}/status-${kind.collection}.jwt`}},
-    title: kind.title, issuer_name: site.name, record, values, ledger_proof: proof,
+    title: kind.title,
+    issuer_name: site.name,
+    record,
+    values,
+    ledger_proof: proof,
   };
 }
 
@@ -100,23 +114,40 @@ export async function verifyRecordCredential(credential, trust) {
   verify(kind, "The registered contract does not declare this certificate.");
 
   const issued = /** @type {T.IssuedRecord} */ (records.get(kind.issued, id));
-  verify(issued.state === "issued" && Array.isArray(issued.members),
-    "The certificate is not issued.");
+  verify(
+    issued.state === "issued" && Array.isArray(issued.members),
+    "The certificate is not issued.",
+  );
   const values = readShownValues(kind, issued, (...name) => records.find(...name), stated);
-  verify(findDigests(values).length === 0 && await hashShownValues(values) === issued.shows,
-    "The values are not those that were certified.");
+  verify(
+    findDigests(values).length === 0 && (await hashShownValues(values)) === issued.shows,
+    "The values are not those that were certified.",
+  );
   const {url, name} = records.get(kind.sites, kind.isOwned ? String(issued.owner) : "site");
   const issuer = records.get("wallets", issued.issued_by);
   const facts = {
-    id, kind, values, record: issued.record, members: issued.members, time: issued.issued_at,
-    expires: issued.expires, height: proven.height, site: {url, name},
-    issuedBy: issuer.name, ...issuer.held && {isIssuerHeld: true},
-    ...await readSigner(records, kind, kid, issued.owner),
+    id,
+    kind,
+    values,
+    record: issued.record,
+    members: issued.members,
+    time: issued.issued_at,
+    expires: issued.expires,
+    height: proven.height,
+    site: {url, name},
+    issuedBy: issuer.name,
+    ...(issuer.held && {isIssuerHeld: true}),
+    ...(await readSigner(records, kind, kid, issued.owner)),
   };
-  const input =
-    signingInput("dc+sd-jwt", kid, writeClaims(facts, issued.index, trust.network, proof));
+  const input = signingInput(
+    "dc+sd-jwt",
+    kid,
+    writeClaims(facts, issued.index, trust.network, proof),
+  );
   verify(input === `${parts[0]}.${parts[1]}`, "The credential differs from the ledger.");
-  verify(await isSignedBy(facts.signer.jwk, input, parts[2]),
-    "The signature is not that of the member whom the proof names.");
+  verify(
+    await isSignedBy(facts.signer.jwk, input, parts[2]),
+    "The signature is not that of the member whom the proof names.",
+  );
   return facts;
 }

@@ -6,8 +6,13 @@ import {partOf} from "./certificate_kinds.js";
 import {isObject} from "./encoding.js";
 import {verify} from "./errors.js";
 import {FILE_ROOT} from "./file_values.js";
-import {PrivateValue, countMissing, isSameValue, replaceDigests, visitParts}
-  from "./private_value.js";
+import {
+  PrivateValue,
+  countMissing,
+  isSameValue,
+  replaceDigests,
+  visitParts,
+} from "./private_value.js";
 import {HASH, matches} from "./proof_format.js";
 import {advanceSignOffs} from "./sign_offs.js";
 
@@ -95,9 +100,22 @@ export class Replay {
     const {key, height, transaction, wallet, proposer, approvals, erased, actions = []} = body;
     const row = this.#rows.get(key);
     /** @type {Change} */
-    const change = {number, time: label.iat, key, height, transaction, wallet, proposer, approvals,
-      actions, erased, ownerBefore: label.before, ownerAfter: label.after,
-      before: erased ? undefined : row?.record, after: undefined};
+    const change = {
+      number,
+      time: label.iat,
+      key,
+      height,
+      transaction,
+      wallet,
+      proposer,
+      approvals,
+      actions,
+      erased,
+      ownerBefore: label.before,
+      ownerAfter: label.after,
+      before: erased ? undefined : row?.record,
+      after: undefined,
+    };
     if (erased) this.#erase(change, isCovered ? row : undefined);
     const unused = new Set(disclosures.keys());
     /** @param {Held} held @param {boolean} isNew */
@@ -110,8 +128,11 @@ export class Replay {
       return value;
     };
     const expiry = label.iat + Math.max(WEEK_SECONDS, this.#description.keepSeconds);
-    for (const action of actions) if (action.reason) action.reason = replaceDigests(action.reason,
-      (digest) => open({value: new PrivateValue(digest), expiry}, true));
+    for (const action of actions)
+      if (action.reason)
+        action.reason = replaceDigests(action.reason, (digest) =>
+          open({value: new PrivateValue(digest), expiry}, true),
+        );
     const held = this.#openRecord(change, body.value, row, open);
     verify(unused.size === 0, "A disclosure matches no digest in its entry.");
     visitFiles(change.after, (hash, size) => this.#files.add(JSON.stringify([hash, size])));
@@ -131,14 +152,23 @@ export class Replay {
     for (const list of this.#unexplained.values())
       for (const {value, expiry = Infinity} of list)
         if (value.missing === "withheld" && expiry < now) value.missing = "expired";
-    return [...this.#rows].sort(([a], [b]) => compareKeys(a, b)).map(([key, {record, signOffs}]) =>
-      ({key, record: this.#description.currentForm(record), signOffs}));
+    return [...this.#rows]
+      .sort(([a], [b]) => compareKeys(a, b))
+      .map(([key, {record, signOffs}]) => ({
+        key,
+        record: this.#description.currentForm(record),
+        signOffs,
+      }));
   }
 
   /** @param {string | undefined} owner */
   #isOther(owner) {
-    return this.#description.entry.owned === true && !!this.#scope.owner && !!owner &&
-      owner !== this.#scope.owner;
+    return (
+      this.#description.entry.owned === true &&
+      !!this.#scope.owner &&
+      !!owner &&
+      owner !== this.#scope.owner
+    );
   }
 
   /** @param {string} key @param {Held} held */
@@ -155,13 +185,14 @@ export class Replay {
     /** @type {Map<string, Held>} */
     const all = new Map();
     /** @param {unknown} json @param {string} member */
-    const openMember = (json, member) => replaceDigests(json, (digest) => {
-      const known = row?.held.get(digest);
-      const held = known ?? {value: new PrivateValue(digest)};
-      held.member = member;
-      all.set(digest, held);
-      return open(held, !known);
-    });
+    const openMember = (json, member) =>
+      replaceDigests(json, (digest) => {
+        const known = row?.held.get(digest);
+        const held = known ?? {value: new PrivateValue(digest)};
+        held.member = member;
+        all.set(digest, held);
+        return open(held, !known);
+      });
     if (isObject(record))
       for (const name of Object.keys(record)) record[name] = openMember(record[name], name);
     change.after = isObject(record) ? record : openMember(record, "");
@@ -176,8 +207,8 @@ export class Replay {
     const left = [];
     for (const held of this.#unexplained.get(erasure.key) ?? []) {
       const {value, member} = held;
-      const isErased = member === undefined ||
-        (erasure.erased?.includes(member) && !row?.held.has(value.digest));
+      const isErased =
+        member === undefined || (erasure.erased?.includes(member) && !row?.held.has(value.digest));
       if (value.missing && isErased) Object.assign(value, {missing: "erased", erasure});
       else if (value.missing) left.push(held);
     }
@@ -191,8 +222,12 @@ export class Replay {
     // What the next owner does is withheld, so the record is unknown if it comes back.
     if (change.after === undefined || this.#isOther(change.ownerAfter))
       this.#rows.delete(change.key);
-    else this.#rows.set(change.key,
-      {record: change.after, held, signOffs: row ? this.#listSignOffs(change, row) : []});
+    else
+      this.#rows.set(change.key, {
+        record: change.after,
+        held,
+        signOffs: row ? this.#listSignOffs(change, row) : [],
+      });
   }
 
   /** @param {Change} change @param {StoredRow} row @returns {SignOff[]} */
@@ -200,8 +235,11 @@ export class Replay {
     const description = this.#description;
     if (!description.entry.signs) return [];
     const [before, after] = [row.record, change.after].map((one) => description.currentForm(one));
-    const names = advanceSignOffs(description.entry, row.signOffs.map(({name}) => name),
-      {before, after, wallet: change.wallet});
+    const names = advanceSignOffs(
+      description.entry,
+      row.signOffs.map(({name}) => name),
+      {before, after, wallet: change.wallet},
+    );
     return [...new Set(names)].sort(compareKeys).map((name) => {
       const isUnchanged = isSameValue(partOf(before, name), partOf(after, name));
       return row.signOffs.find((one) => isUnchanged && one.name === name) ?? {name, change};

@@ -23,8 +23,12 @@ export const findKnown = (client, name) =>
  */
 export async function findRival(client, wallet, {id, seq}) {
   const found = await findKnown(client, `${(await client.member(wallet.keyId)).id}@${seq}`);
-  if (!found || await hashText(found.token) === id) return;
+  if (!found || (await hashText(found.token)) === id) return;
   const {payload, input, signature} = readToken(found.token, "transaction+jwt");
-  if (payload.seq === seq && payload.aud === await client.networkId() &&
-    await isSignedBy(wallet.jwk, input, signature)) return found;
+  if (
+    payload.seq === seq &&
+    payload.aud === (await client.networkId()) &&
+    (await isSignedBy(wallet.jwk, input, signature))
+  )
+    return found;
 }

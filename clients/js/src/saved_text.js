@@ -20,8 +20,12 @@ function trimCharacters(text, character) {
 export function decodeSavedText(saved) {
   if (typeof saved === "string") return saved;
   const [first, second] = saved;
-  const encoding = (first === 0xff && second === 0xfe) || (first > 0 && second === 0) ? "utf-16le"
-    : (first === 0xfe && second === 0xff) || (first === 0 && second > 0) ? "utf-16be" : "utf-8";
+  const encoding =
+    (first === 0xff && second === 0xfe) || (first > 0 && second === 0)
+      ? "utf-16le"
+      : (first === 0xfe && second === 0xff) || (first === 0 && second > 0)
+        ? "utf-16be"
+        : "utf-8";
   return new TextDecoder(encoding).decode(saved);
 }
 
@@ -30,8 +34,14 @@ export function decodeSavedText(saved) {
  * and punctuation around it.  Typographic dashes become hyphens.
  * @param {string | Uint8Array} saved @returns {string}
  */
-export const unwrapToken = (saved) => trimCharacters(decodeSavedText(saved).replace(IGNORED, "")
-  .replace(/[\u2010-\u2013\u2212]/g, "-").replaceAll("\u2014", "--"), AROUND_TOKEN);
+export const unwrapToken = (saved) =>
+  trimCharacters(
+    decodeSavedText(saved)
+      .replace(IGNORED, "")
+      .replace(/[\u2010-\u2013\u2212]/g, "-")
+      .replaceAll("\u2014", "--"),
+    AROUND_TOKEN,
+  );
 
 /** Removes the invisible characters that an editor puts around a passphrase.  Spaces remain.
  * @param {string} passphrase @returns {string} */

@@ -21,7 +21,7 @@ const ROUND_CONSTANTS = /* @__PURE__ */ Int32Array.from([
 ]);
 
 /** @param {number} word @param {number} bits */
-const rotate = (word, bits) => word >>> bits | word << 32 - bits;
+const rotate = (word, bits) => (word >>> bits) | (word << (32 - bits));
 
 export class Sha256 {
   #state = Int32Array.from(INITIAL_STATE);
@@ -59,7 +59,7 @@ export class Sha256 {
       block[--at] = bits % 256;
     this.#compress(block, 0);
     for (let at = 0; at < HASH_BYTES; at++)
-      target[offset + at] = this.#state[at >> 2] >>> 24 - 8 * (at & 3);
+      target[offset + at] = this.#state[at >> 2] >>> (24 - 8 * (at & 3));
     this.#state.set(INITIAL_STATE);
     this.#length = 0;
     return target;
@@ -67,24 +67,53 @@ export class Sha256 {
 
   /** The variables have the names that the standard gives them. @param {Uint8Array} bytes */
   #compress(bytes, at = 0) {
-    const w = this.#schedule, state = this.#state;
+    const w = this.#schedule,
+      state = this.#state;
     for (let t = 0; t < 16; t++, at += 4)
-      w[t] = bytes[at] << 24 | bytes[at + 1] << 16 | bytes[at + 2] << 8 | bytes[at + 3];
+      w[t] = (bytes[at] << 24) | (bytes[at + 1] << 16) | (bytes[at + 2] << 8) | bytes[at + 3];
     for (let t = 16; t < 64; t++) {
-      const x = w[t - 15], y = w[t - 2];
-      w[t] = w[t - 16] + (rotate(x, 7) ^ rotate(x, 18) ^ x >>> 3) +
-        w[t - 7] + (rotate(y, 17) ^ rotate(y, 19) ^ y >>> 10);
+      const x = w[t - 15],
+        y = w[t - 2];
+      w[t] =
+        w[t - 16] +
+        (rotate(x, 7) ^ rotate(x, 18) ^ (x >>> 3)) +
+        w[t - 7] +
+        (rotate(y, 17) ^ rotate(y, 19) ^ (y >>> 10));
     }
-    let a = state[0], b = state[1], c = state[2], d = state[3];
-    let e = state[4], f = state[5], g = state[6], h = state[7];
+    let a = state[0],
+      b = state[1],
+      c = state[2],
+      d = state[3];
+    let e = state[4],
+      f = state[5],
+      g = state[6],
+      h = state[7];
     for (let t = 0; t < 64; t++) {
-      const t1 = h + (rotate(e, 6) ^ rotate(e, 11) ^ rotate(e, 25)) + (e & f ^ ~e & g) +
-        ROUND_CONSTANTS[t] + w[t] | 0;
-      const t2 = (rotate(a, 2) ^ rotate(a, 13) ^ rotate(a, 22)) + (a & b ^ a & c ^ b & c) | 0;
-      h = g; g = f; f = e; e = d + t1 | 0;
-      d = c; c = b; b = a; a = t1 + t2 | 0;
+      const t1 =
+        (h +
+          (rotate(e, 6) ^ rotate(e, 11) ^ rotate(e, 25)) +
+          ((e & f) ^ (~e & g)) +
+          ROUND_CONSTANTS[t] +
+          w[t]) |
+        0;
+      const t2 =
+        ((rotate(a, 2) ^ rotate(a, 13) ^ rotate(a, 22)) + ((a & b) ^ (a & c) ^ (b & c))) | 0;
+      h = g;
+      g = f;
+      f = e;
+      e = (d + t1) | 0;
+      d = c;
+      c = b;
+      b = a;
+      a = (t1 + t2) | 0;
     }
-    state[0] += a; state[1] += b; state[2] += c; state[3] += d;
-    state[4] += e; state[5] += f; state[6] += g; state[7] += h;
+    state[0] += a;
+    state[1] += b;
+    state[2] += c;
+    state[3] += d;
+    state[4] += e;
+    state[5] += f;
+    state[6] += g;
+    state[7] += h;
   }
 }

@@ -15,8 +15,9 @@ import {canonicalJson, hashText, isObject} from "./encoding.js";
  */
 function findMember({contract}, collection, issuedName) {
   const entry = partOf(contract, "collections", collection);
-  const [name] = Object.entries(Object(partOf(entry, "was")))
-    .find(([, former]) => textsIn(former).includes(issuedName)) ?? [issuedName];
+  const [name] = Object.entries(Object(partOf(entry, "was"))).find(([, former]) =>
+    textsIn(former).includes(issuedName),
+  ) ?? [issuedName];
   return {collection, name, schema: partOf(entry, "schema", "properties", name)};
 }
 
@@ -38,8 +39,9 @@ export function resolveShown(kind, path) {
 function readMember({contract}, {collection, name}, record) {
   const entry = partOf(contract, "collections", collection);
   if (!isObject(record) || textsIn(partOf(entry, "removed")).includes(name)) return undefined;
-  const stored =
-    [...textsIn(partOf(entry, "was", name)), name].find((one) => Object.hasOwn(record, one));
+  const stored = [...textsIn(partOf(entry, "was", name)), name].find((one) =>
+    Object.hasOwn(record, one),
+  );
   return stored ? record[stored] : partOf(entry, "defaults", name);
 }
 
@@ -61,9 +63,11 @@ export function findSource(kind, key, {collection, via}, find) {
 function showValue(value, stated) {
   if (Array.isArray(value)) return value.map((item, index) => showValue(item, stated?.[index]));
   if (!isObject(value)) return value;
-  if (!("@file" in value)) return Object.fromEntries(
-    Object.entries(value).map(([name, part]) => [name, showValue(part, partOf(stated, name))]));
-  const details = isSealed(value.secret) ? stated ?? value.secret : value.secret ?? value;
+  if (!("@file" in value))
+    return Object.fromEntries(
+      Object.entries(value).map(([name, part]) => [name, showValue(part, partOf(stated, name))]),
+    );
+  const details = isSealed(value.secret) ? (stated ?? value.secret) : (value.secret ?? value);
   if (isSealed(details)) return details;
   return details.name === undefined ? null : {name: details.name, sha256: details.sha256};
 }
@@ -75,13 +79,15 @@ function showValue(value, stated) {
  * @returns {Record<string, T.Json>}
  */
 export function readShownValues(kind, {record, members}, find, stated) {
-  return Object.fromEntries(members.flatMap((path) => {
-    const member = resolveShown(kind, path);
-    const source = findSource(kind, record, member, find);
-    const found = source && readMember(kind, member, find(source.collection, source.key));
-    const value = showValue(found, partOf(stated, path)) ?? [];
-    return Array.isArray(value) && value.length === 0 ? [] : [[path, value]];
-  }));
+  return Object.fromEntries(
+    members.flatMap((path) => {
+      const member = resolveShown(kind, path);
+      const source = findSource(kind, record, member, find);
+      const found = source && readMember(kind, member, find(source.collection, source.key));
+      const value = showValue(found, partOf(stated, path)) ?? [];
+      return Array.isArray(value) && value.length === 0 ? [] : [[path, value]];
+    }),
+  );
 }
 
 /** Returns the member `shows` of a certificate's record. @param {object} values */

@@ -13,13 +13,16 @@ export function listSignOffs(entry) {
   const signs = partOf(entry, "signs");
   return (Array.isArray(signs) ? signs : []).flatMap((sign) => {
     const [name, meaning] = [partOf(sign, "name"), partOf(sign, "meaning")];
-    return typeof name !== "string" ? []
+    return typeof name !== "string"
+      ? []
       : {name, meaning: textsIn([meaning])[0] ?? name, locks: partOf(sign, "locks") === true};
   });
 }
 
 /** Whether a sign-off covers this member. @param {unknown} entry @param {string} name */
-export const isSignedMember = (entry, name) => name !== "revision" && name !== "owner" &&
+export const isSignedMember = (entry, name) =>
+  name !== "revision" &&
+  name !== "owner" &&
   !textsIn(partOf(entry, "initial")).includes(name) &&
   !listSignOffs(entry).some((sign) => sign.name === name);
 
@@ -34,9 +37,15 @@ export const isSignedMember = (entry, name) => name !== "revision" && name !== "
 export function advanceSignOffs(entry, signed, {before, after, wallet}) {
   const signs = listSignOffs(entry);
   if (signs.length === 0 || !isObject(before) || !isObject(after)) return [];
-  const changed = [...new Set([...Object.keys(before), ...Object.keys(after)])]
-    .filter((name) => !isSameValue(partOf(before, name), partOf(after, name)));
+  const changed = [...new Set([...Object.keys(before), ...Object.keys(after)])].filter(
+    (name) => !isSameValue(partOf(before, name), partOf(after, name)),
+  );
   if (changed.some((name) => isSignedMember(entry, name))) return [];
-  return signs.map(({name}) => name).filter((name) => changed.includes(name)
-    ? wallet !== undefined && partOf(after, name, "by") === wallet : signed.includes(name));
+  return signs
+    .map(({name}) => name)
+    .filter((name) =>
+      changed.includes(name)
+        ? wallet !== undefined && partOf(after, name, "by") === wallet
+        : signed.includes(name),
+    );
 }

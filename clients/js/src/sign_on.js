@@ -43,8 +43,9 @@ export async function beginSignOn({transport, login}, {fresh} = {}) {
   /** With a token, strangers cannot hold the request up. @param {string} [token] */
   const begin = (token) =>
     transport.request("/v1/sign-on/begin", {body: {secret, fresh}, token, retrySeconds: 0});
-  const {url, state} = await begin(login?.access_token)
-    .catch((error) => hasStatus(error, 401) ? begin() : Promise.reject(error));
+  const {url, state} = await begin(login?.access_token).catch((error) =>
+    hasStatus(error, 401) ? begin() : Promise.reject(error),
+  );
   verify(/^https?:\/\//.test(url), "The address of the provider is not valid.");
   return {url, state, secret};
 }
@@ -55,7 +56,8 @@ function readReturn({attempt: {secret, state}, query}) {
   if (given.state !== state) throw new InputError("This answer belongs to another sign-in.");
   if (given.code && !given.error) return {secret, state, code: given.code, iss: given.iss};
   throw new ProviderError(
-    (given.error_description || given.error || "").slice(0, REASON_CHARACTERS_MAX));
+    (given.error_description || given.error || "").slice(0, REASON_CHARACTERS_MAX),
+  );
 }
 
 /** A code works once, so the request is not repeated. @param {T.SignOnReturn} returned */
@@ -123,12 +125,15 @@ export class SignOnSigner {
   async logIn(client) {
     const {transport} = client;
     // Other requests wait for this one, and the last token may still be valid.
-    const answer = await transport.request("/v1/sign-on/renew",
-      {body: {session: this.session}, retrySeconds: 0});
+    const answer = await transport.request("/v1/sign-on/renew", {
+      body: {session: this.session},
+      retrySeconds: 0,
+    });
     if (answer.waiting) throw new SignOnPendingError(answer);
     const {session: _, ...login} = answer;
-    const member = this.#owner?.member ??
-      await transport.request(apiPath("wallets", login.wallet), {token: login.access_token});
+    const member =
+      this.#owner?.member ??
+      (await transport.request(apiPath("wallets", login.wallet), {token: login.access_token}));
     if (member.id !== login.wallet) throw new SignedOutError("Another person has signed in.");
     this.#owner = {client, member};
     return /** @type {T.Login} */ (login);
@@ -157,9 +162,15 @@ export class SignOnSigner {
    * @param {Wallet} wallet @returns {Promise<string>}
    */
   async requestTakeOver(wallet) {
-    const {client, member: {id, name}} = this.#requireOwner();
-    const token =
-      await wallet.registrationRequest({name, network: await client.networkId(), replaces: id});
+    const {
+      client,
+      member: {id, name},
+    } = this.#requireOwner();
+    const token = await wallet.registrationRequest({
+      name,
+      network: await client.networkId(),
+      replaces: id,
+    });
     return (await this.#request("take-over", {body: {token}})).code;
   }
 
@@ -168,8 +179,13 @@ export class SignOnSigner {
    * @returns {Promise<T.SignedTransaction[]>}
    */
   async signTransactions(client, transactions) {
-    const answers = await Promise.all(splitIntoRequests(transactions).map((some) => client.request(
-      "/v1/sign-on/sign", {body: {transactions: some, confirmation: this.#confirmation}})));
+    const answers = await Promise.all(
+      splitIntoRequests(transactions).map((some) =>
+        client.request("/v1/sign-on/sign", {
+          body: {transactions: some, confirmation: this.#confirmation},
+        }),
+      ),
+    );
     const signed = answers.flatMap((answer) => answer.transactions);
     verify(signed.length === transactions.length, "The node has not signed all transactions.");
     return signed.map(({id, exp, ticket}) => ({id, exp, token: ticket}));

@@ -12,7 +12,12 @@ export const [LOG, WITNESS] = [1, 4];
 
 /** @param {string} text */
 export const fromBase64 = (text) =>
-  fromBase64url(text.replace(/={1,2}$/, "").replaceAll("+", "-").replaceAll("/", "_"));
+  fromBase64url(
+    text
+      .replace(/={1,2}$/, "")
+      .replaceAll("+", "-")
+      .replaceAll("/", "_"),
+  );
 
 /**
  * Some witnesses publish their key with the type of a log, and cosign with it nevertheless.
@@ -24,11 +29,14 @@ export async function readNoteKey(text, kind) {
   const typed = fromBase64(key);
   const [type, bytes] = [typed[0], typed.slice(1)];
   if (bytes.length > 32 && type !== LOG && type !== WITNESS)
-    throw new InputError(`The key of ${name} has a type that is not supported, such as ML-DSA or ` +
-      "ECDSA. Ask for its Ed25519 key.");
+    throw new InputError(
+      `The key of ${name} has a type that is not supported, such as ML-DSA or ` +
+        "ECDSA. Ask for its Ed25519 key.",
+    );
   /** @param {number} as */
-  const findId = async (as) => toHex(await sha256(name, "\n", Uint8Array.of(as), bytes)).slice(0, 8);
-  const isValid = bytes.length === 32 && [kind, LOG].includes(type) && await findId(type) === id;
+  const findId = async (as) =>
+    toHex(await sha256(name, "\n", Uint8Array.of(as), bytes)).slice(0, 8);
+  const isValid = bytes.length === 32 && [kind, LOG].includes(type) && (await findId(type)) === id;
   return isValid ? {name, kind, id: await findId(kind), bytes} : undefined;
 }
 
@@ -37,7 +45,10 @@ export function readNote(text) {
   const match = text.length <= NOTE_BYTES_MAX && NOTE.exec(text);
   verify(match, "A voucher is damaged.");
   const [, body, origin, size, root, lines = ""] = match;
-  const signatures = lines.split("\n").slice(0, -1).map((line) => line.split(" "))
+  const signatures = lines
+    .split("\n")
+    .slice(0, -1)
+    .map((line) => line.split(" "))
     .map(([, name, bytes]) => ({name, bytes: fromBase64(bytes)}));
   return {body, origin, size: Number(size), root: toHex(fromBase64(root)), signatures};
 }
@@ -48,17 +59,21 @@ export function readNote(text) {
  */
 export async function findSignature(note, key) {
   const isLog = key.kind === LOG;
-  const found = note.signatures.find(({name, bytes}) =>
-    name === key.name && toHex(bytes).startsWith(key.id));
+  const found = note.signatures.find(
+    ({name, bytes}) => name === key.name && toHex(bytes).startsWith(key.id),
+  );
   if (!found || (isLog && key.name !== note.origin)) return undefined;
   const time = isLog ? 0 : parseInt(toHex(found.bytes.subarray(4, 12)), 16);
   const message = toBytes(isLog ? "" : `cosignature/v1\ntime ${time}\n`, note.body);
   const signer = await crypto.subtle
-    .importKey("raw", key.bytes.slice(), "Ed25519", false, ["verify"]).catch(() => {
+    .importKey("raw", key.bytes.slice(), "Ed25519", false, ["verify"])
+    .catch(() => {
       throw new InputError("This program cannot check Ed25519. Use a newer browser.");
     });
-  verify(time <= SECONDS_MAX &&
-    await crypto.subtle.verify("Ed25519", signer, found.bytes.slice(isLog ? 4 : 12), message),
-  `The signature of ${key.name} on a checkpoint is wrong.`);
+  verify(
+    time <= SECONDS_MAX &&
+      (await crypto.subtle.verify("Ed25519", signer, found.bytes.slice(isLog ? 4 : 12), message)),
+    `The signature of ${key.name} on a checkpoint is wrong.`,
+  );
   return time;
 }

@@ -28,7 +28,8 @@ const integerIn = (lowest, highest) => (value) =>
   Number.isInteger(value) && value >= lowest && value <= highest;
 
 /** @param {any} names */
-const isListOfCollections = (names) => matches([NAME], names) &&
+const isListOfCollections = (names) =>
+  matches([NAME], names) &&
   integerIn(1, COLLECTIONS_MAX)(names.length) &&
   names.join() === [...new Set(names)].sort().join() &&
   !names.some((/** @type {string} */ name) => PROTOCOL_COLLECTION.test(name));
@@ -37,12 +38,22 @@ const isListOfCollections = (names) => matches([NAME], names) &&
 function parseScope(bytes) {
   const scope = parseJson(bytes);
   verify(!(scope?.statement > 1), "The statement has a newer format. Use a newer verifier.");
-  verify(matches({
-    statement: integerIn(1, 1), collections: isListOfCollections, at: integerIn(0, TIME_MAX),
-    from: integerIn(0, scope?.at), utc_offset: integerIn(-OFFSET_MINUTES_MAX, OFFSET_MINUTES_MAX),
-    language: /^/, "owner?": NAME, "workbook?": HASH,
-  }, scope) && toBytes(scope.language).length <= LANGUAGE_BYTES_MAX,
-  "The members of statement.json are not valid.");
+  verify(
+    matches(
+      {
+        statement: integerIn(1, 1),
+        collections: isListOfCollections,
+        at: integerIn(0, TIME_MAX),
+        from: integerIn(0, scope?.at),
+        utc_offset: integerIn(-OFFSET_MINUTES_MAX, OFFSET_MINUTES_MAX),
+        language: /^/,
+        "owner?": NAME,
+        "workbook?": HASH,
+      },
+      scope,
+    ) && toBytes(scope.language).length <= LANGUAGE_BYTES_MAX,
+    "The members of statement.json are not valid.",
+  );
   return scope;
 }
 
@@ -60,8 +71,10 @@ async function readParts(file) {
     verify(limit, `The statement has the unknown part ${quotePartName(name)}.`);
     verify(size <= limit, `The part ${name} is too large. The limit is ${limit / KIB} KiB.`);
   }
-  verify(sumSizes([...parts.values()]) <= 8 * GIB,
-    "The parts of the statement are too large. The limit is 8 GiB.");
+  verify(
+    sumSizes([...parts.values()]) <= 8 * GIB,
+    "The parts of the statement are too large. The limit is 8 GiB.",
+  );
   return parts;
 }
 
@@ -77,13 +90,19 @@ export async function openStatement(file) {
   /** @param {string} folder */
   const list = (folder) => [...parts.values()].filter(({name}) => name.startsWith(folder));
   const scope = parseScope(await need("statement.json").bytes());
-  const trails = new Map(["epochs", "wallets", ...scope.collections]
-    .map((name) => [name, need(`trails/${name}.txt`)]));
-  verify(list("trails/").length === trails.size,
-    "The statement has a trail that statement.json does not name.");
+  const trails = new Map(
+    ["epochs", "wallets", ...scope.collections].map((name) => [name, need(`trails/${name}.txt`)]),
+  );
+  verify(
+    list("trails/").length === trails.size,
+    "The statement has a trail that statement.json does not name.",
+  );
   const hasWorkbook = scope.workbook !== undefined || parts.has("statement.xlsx");
   return {
-    scope, trails, proof: need("proof.jwt"), heads: list("heads/"),
+    scope,
+    trails,
+    proof: need("proof.jwt"),
+    heads: list("heads/"),
     workbook: hasWorkbook ? need("statement.xlsx") : undefined,
     files: new Map(list("files/").map((part) => [part.name.slice("files/".length), part])),
   };

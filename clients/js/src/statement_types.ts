@@ -6,15 +6,29 @@ import type {Json, Proven} from "./types.js";
 
 /** The part statement.json.  The maker has chosen it, so show it with each result. */
 export interface Scope {
-  collections: string[]; at: number; from: number; owner?: string; utc_offset: number;
-  language: string; workbook?: string;
+  collections: string[];
+  at: number;
+  from: number;
+  owner?: string;
+  utc_offset: number;
+  language: string;
+  workbook?: string;
 }
-export interface Head { count: number; link: string }
+export interface Head {
+  count: number;
+  link: string;
+}
 export interface Label {
-  iat: number; before?: string; after?: string; erasure?: true; key?: string;
+  iat: number;
+  before?: string;
+  after?: string;
+  erasure?: true;
+  key?: string;
 }
 export interface Entry {
-  number: number; label: Label; body?: Record<string, any>;
+  number: number;
+  label: Label;
+  body?: Record<string, any>;
   /** The disclosed values by their digests. */
   disclosures: Map<string, Json>;
 }
@@ -23,28 +37,48 @@ export interface Entry {
 export interface Change {
   /** The number of the entry in its trail. */
   number: number;
-  time: number; height: number; transaction: string; key: string;
-  wallet: string; proposer?: string; approvals?: string[];
+  time: number;
+  height: number;
+  transaction: string;
+  key: string;
+  wallet: string;
+  proposer?: string;
+  approvals?: string[];
   actions: {name: string; reason?: string | PrivateValue}[];
   /** Only an erasure has it: the members whose earlier values it has removed. */
   erased?: string[];
   /** Each is absent if the record did not exist, and empty if it had no owner. */
-  ownerBefore?: string; ownerAfter?: string;
+  ownerBefore?: string;
+  ownerAfter?: string;
   /** It is also undefined for a record that has come from another owner. */
   before: any;
   after: any;
 }
 /** `change` is the entry of the signer. */
-export interface SignOff { name: string; change: Change }
+export interface SignOff {
+  name: string;
+  change: Change;
+}
 /** `record` has its current form, and a `PrivateValue` for each digest. */
-export interface TableRow { key: string; record: any; signOffs: SignOff[] }
+export interface TableRow {
+  key: string;
+  record: any;
+  signOffs: SignOff[];
+}
 export type Total = {sum: string; missing?: undefined} | {missing: number; sum?: undefined};
-export interface Sighting { time: number; by: string }
+export interface Sighting {
+  time: number;
+  by: string;
+}
 export interface Table {
-  name: string; description: CollectionDescription;
+  name: string;
+  description: CollectionDescription;
   /** The entries of the whole trail, and whether none of them concerns the time and the owner. */
-  entryCount: number; hasNoEntries: boolean;
-  rows: TableRow[]; totals: Record<string, Total>; changes: Change[];
+  entryCount: number;
+  hasNoEntries: boolean;
+  rows: TableRow[];
+  totals: Record<string, Total>;
+  changes: Change[];
   /** Those of a later time or of another owner.  They explain missing values. */
   otherErasures: Change[];
   /** When an outsider first saw the last entry that concerns the time and the owner. */
@@ -52,18 +86,27 @@ export interface Table {
   /** When an outsider first saw that no further entry is covered. */
   sealed?: Sighting;
   /** Whether a trusted authority, or the quorum of the policy, is among those who have seen it. */
-  hasStamp: boolean; hasQuorum: boolean;
+  hasStamp: boolean;
+  hasQuorum: boolean;
 }
 export interface Author {
-  id: string; name: string; organisation?: string;
+  id: string;
+  name: string;
+  organisation?: string;
   /** A node holds the key, or has held it up to this block. */
-  held?: true; held_until?: number;
+  held?: true;
+  held_until?: number;
 }
 
 export interface CollectionReport {
-  rows: Record<string, Json>; changes: number; totals: Record<string, Total>;
-  signed: Record<string, string[]>; undisclosed: number; undisclosed_changes: number;
-  seen?: number; sealed?: number;
+  rows: Record<string, Json>;
+  changes: number;
+  totals: Record<string, Total>;
+  signed: Record<string, string[]>;
+  undisclosed: number;
+  undisclosed_changes: number;
+  seen?: number;
+  sealed?: number;
   /** How many changes, and sign-offs of the rows, a node has signed for a person, if any. */
   held?: {changes: number; sign_offs: number};
 }
@@ -71,21 +114,32 @@ export interface StatementReport {
   /** A pin alone does not prove it. */
   network?: string;
   block: {height: number; iat: number; id: string};
-  at: number; from: number; owner?: string; begins: number; complete: number;
-  files: number; missing_files: number; workbook?: "unchecked";
+  at: number;
+  from: number;
+  owner?: string;
+  begins: number;
+  complete: number;
+  files: number;
+  missing_files: number;
+  workbook?: "unchecked";
   collections: Record<string, CollectionReport>;
 }
 export interface StatementOptions {
   /** An earlier statement, which this one must continue. */
   earlier?: Blob;
   /** As for `checkVouchers`. */
-  authorities?: string | Uint8Array; policy?: string | Uint8Array;
+  authorities?: string | Uint8Array;
+  policy?: string | Uint8Array;
 }
 export interface Statement {
-  report: StatementReport; scope: Scope; proven: Proven;
+  report: StatementReport;
+  scope: Scope;
+  proven: Proven;
   /** The proof of the earlier statement. */
   earlier?: Proven;
-  tables: Table[]; contractChanges: Change[]; walletChanges: Change[];
+  tables: Table[];
+  contractChanges: Change[];
+  walletChanges: Change[];
   /** Whether a time stamp does not count, because its authority is not trusted or not supported. */
   hasIgnoredStamps: boolean;
   /** The attached files by their SHA-256 hashes. */

@@ -15,8 +15,10 @@ const [TAB, NEWLINE, OPENING_BRACE] = [9, 10, 123];
 const HEX_DIGITS = "0123456789abcdef";
 
 /** @param {string} name @returns {Head} */
-export const emptyHead = (name) =>
-  ({count: 0, link: toHex(new Sha256().update(toBytes(name)).finish())});
+export const emptyHead = (name) => ({
+  count: 0,
+  link: toHex(new Sha256().update(toBytes(name)).finish()),
+});
 
 /** @param {ZipPart} part @param {(line: Uint8Array) => void} take gets it without its newline */
 async function readLines(part, take) {
@@ -46,7 +48,7 @@ async function readLines(part, take) {
 function decodeHash(text, target) {
   const digit = (/** @type {number} */ at) => HEX_DIGITS.indexOf(String.fromCharCode(text[at]));
   for (let at = 0; at < HASH_BYTES; at++) {
-    const byte = digit(2 * at) << 4 | digit(2 * at + 1);
+    const byte = (digit(2 * at) << 4) | digit(2 * at + 1);
     if (byte < 0) return false;
     target[at] = byte;
   }
@@ -60,8 +62,9 @@ function decodeHash(text, target) {
 export async function verifyTrail(name, part, head, counts) {
   const hasher = new Sha256();
   const input = new Uint8Array(3 * HASH_BYTES);
-  const [link, labelHash, bodyHash] =
-    [0, 1, 2].map((index) => input.subarray(index * HASH_BYTES, (index + 1) * HASH_BYTES));
+  const [link, labelHash, bodyHash] = [0, 1, 2].map((index) =>
+    input.subarray(index * HASH_BYTES, (index + 1) * HASH_BYTES),
+  );
   const links = new Map([[0, toHex(hasher.update(toBytes(name)).finish(link))]]);
   const tooMany = `The trail ${name} has more entries than the ${head.count} of the ledger.`;
   const damaged = `A line of the trail ${name} has neither a body nor its hash.`;
@@ -78,10 +81,14 @@ export async function verifyTrail(name, part, head, counts) {
     hasher.update(input).finish(link);
     if (counts.has(count)) links.set(count, toHex(link));
   });
-  verify(count === head.count,
-    `The trail ${name} has ${count} entries, but the ledger has ${head.count}.`);
-  verify(toHex(link) === head.link,
-    `The trail ${name} differs from that of the ledger: an entry was altered, moved or replaced.`);
+  verify(
+    count === head.count,
+    `The trail ${name} has ${count} entries, but the ledger has ${head.count}.`,
+  );
+  verify(
+    toHex(link) === head.link,
+    `The trail ${name} differs from that of the ledger: an entry was altered, moved or replaced.`,
+  );
   return links;
 }
 
@@ -101,7 +108,11 @@ export async function readEntries(part, take) {
       end -= text.length + 1;
     }
     verify(disclosures.size === texts.length, "A disclosure occurs twice.");
-    take({number: ++number, label: JSON.parse(label), disclosures,
-      body: body.startsWith("{") ? JSON.parse(body) : undefined});
+    take({
+      number: ++number,
+      label: JSON.parse(label),
+      disclosures,
+      body: body.startsWith("{") ? JSON.parse(body) : undefined,
+    });
   });
 }

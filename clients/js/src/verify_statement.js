@@ -44,13 +44,17 @@ async function readHeads(part, trust, outsiders) {
 
 /** @param {Blob} file @param {Trust} trust @param {S.Scope} scope */
 async function readEarlier(file, trust, scope) {
-  const earlier = await openStatement(file).then(({proof}) => readHeads(proof, trust))
+  const earlier = await openStatement(file)
+    .then(({proof}) => readHeads(proof, trust))
     .catch((error) => {
       throw error instanceof VerificationError
-        ? new VerificationError(`The earlier statement is not valid. ${error.message}`) : error;
+        ? new VerificationError(`The earlier statement is not valid. ${error.message}`)
+        : error;
     });
-  verify(scope.collections.some((name) => earlier.heads.has(name)),
-    "The earlier statement is about other collections.");
+  verify(
+    scope.collections.some((name) => earlier.heads.has(name)),
+    "The earlier statement is about other collections.",
+  );
   return earlier;
 }
 
@@ -69,8 +73,11 @@ async function verifyTrails(trails, present, vouched, earlier) {
     const links = await verifyTrail(name, part, head, new Set(older.map(({count}) => count)));
     for (const old of older) {
       const source = old === earlier?.heads.get(name) ? "the earlier statement" : "its older head";
-      verify(links.get(old.count) === old.link, `The trail ${name} does not continue ${source}. ` +
-        "Either the history was rewritten, or this statement is the older one.");
+      verify(
+        links.get(old.count) === old.link,
+        `The trail ${name} does not continue ${source}. ` +
+          "Either the history was rewritten, or this statement is the older one.",
+      );
     }
   }
 }
@@ -91,9 +98,11 @@ async function replayTrail(part, replay, authors, values) {
   await readEntries(part, (entry) => {
     const {number, label, body} = entry;
     if (!replay.allows(entry))
-      throw new VerificationError(`Entry ${number} of ${part.name} is ` + (body
-        ? "shown, but the statement is not about it." : "withheld, but it must be shown."));
-    for (const id of [body?.wallet, body?.proposer, ...body?.approvals ?? []])
+      throw new VerificationError(
+        `Entry ${number} of ${part.name} is ` +
+          (body ? "shown, but the statement is not about it." : "withheld, but it must be shown."),
+      );
+    for (const id of [body?.wallet, body?.proposer, ...(body?.approvals ?? [])])
       if (id && !replay.isForeign(label)) authors.add(id);
     if (body?.value) values?.push(structuredClone(body.value));
     replay.add(entry);
@@ -108,14 +117,26 @@ async function replayWallets(part, replay, authors) {
   /** A withheld wallet has no versions. @type {Map<string, (S.Author & {height: number})[]>} */
   const wallets = new Map();
   await readEntries(part, (entry) => {
-    const {label: {key: id = ""}, body} = entry;
+    const {
+      label: {key: id = ""},
+      body,
+    } = entry;
     const versions = wallets.get(id);
     const mustBeShown = versions ? versions.length > 0 : authors.has(id) || !!body;
     verify(mustBeShown === !!body, `The statement withholds an entry of the wallet ${id}.`);
     if (!versions) wallets.set(id, []);
     const {name, organisation, held, held_until} = body?.value ?? {};
-    if (body) wallets.get(id)?.push({id, name, organisation, height: body.height,
-      ...held && {held}, ...held_until && {held_until}});
+    if (body)
+      wallets
+        .get(id)
+        ?.push({
+          id,
+          name,
+          organisation,
+          height: body.height,
+          ...(held && {held}),
+          ...(held_until && {held_until}),
+        });
     replay.add(entry);
   });
   return {
@@ -129,9 +150,14 @@ async function replayWallets(part, replay, authors) {
 }
 
 /** @param {ProvenHeads[]} proofs @returns {S.Sighting | undefined} */
-const findFirstSighting = (proofs) => proofs
-  .flatMap(({vouchers}) => [...vouchers.stamps.filter((one) => one.trusted), ...vouchers.witnesses])
-  .sort((a, b) => a.time - b.time).map(({time, by}) => ({time, by}))[0];
+const findFirstSighting = (proofs) =>
+  proofs
+    .flatMap(({vouchers}) => [
+      ...vouchers.stamps.filter((one) => one.trusted),
+      ...vouchers.witnesses,
+    ])
+    .sort((a, b) => a.time - b.time)
+    .map(({time, by}) => ({time, by}))[0];
 
 /**
  * A head that ends with the last covered entry does not show that none was removed after it.
@@ -140,11 +166,14 @@ const findFirstSighting = (proofs) => proofs
  */
 function findOutsiders(name, {lastReplayed, coveredCount}, present, vouched) {
   /** @param {number} count */
-  const including = (count) =>
-    [present, ...vouched.filter(({heads}) => (heads.get(name)?.count ?? -1) >= count)];
+  const including = (count) => [
+    present,
+    ...vouched.filter(({heads}) => (heads.get(name)?.count ?? -1) >= count),
+  ];
   const seenIn = including(lastReplayed);
   return {
-    seen: findFirstSighting(seenIn), sealed: findFirstSighting(including(coveredCount + 1)),
+    seen: findFirstSighting(seenIn),
+    sealed: findFirstSighting(including(coveredCount + 1)),
     hasStamp: seenIn.some(({vouchers}) => vouchers.stamps.some(({trusted}) => trusted)),
     hasQuorum: seenIn.some(({vouchers}) => vouchers.hasQuorum),
   };
@@ -158,16 +187,20 @@ function reportTable({rows, changes, totals, seen, sealed}, replay, wasHeld) {
   const signed = rows.filter(({signOffs}) => signOffs.length > 0);
   /** @param {S.Change[]} list */
   const countHeld = (list) => list.filter(({wallet, height}) => wasHeld(wallet, height)).length;
-  const held = {changes: countHeld(changes),
-    sign_offs: countHeld(signed.flatMap(({signOffs}) => signOffs.map(({change}) => change)))};
+  const held = {
+    changes: countHeld(changes),
+    sign_offs: countHeld(signed.flatMap(({signOffs}) => signOffs.map(({change}) => change))),
+  };
   return {
     rows: JSON.parse(JSON.stringify(Object.fromEntries(rows.map((row) => [row.key, row.record])))),
-    changes: changes.length, totals,
+    changes: changes.length,
+    totals,
     signed: Object.fromEntries(signed.map(({key, signOffs}) => [key, signOffs.map((s) => s.name)])),
     undisclosed: countMissing(rows.map(({record}) => record)),
     undisclosed_changes: replay.undisclosedInChanges,
-    ...held.changes + held.sign_offs > 0 && {held},
-    ...seen && {seen: seen.time}, ...sealed && {sealed: sealed.time},
+    ...(held.changes + held.sign_offs > 0 && {held}),
+    ...(seen && {seen: seen.time}),
+    ...(sealed && {sealed: sealed.time}),
   };
 }
 
@@ -199,11 +232,13 @@ async function verifyHeads({scope, trails, proof, heads}, trust, options) {
   for (const part of heads) {
     const head = await readHeads(part, trust, options);
     verifyNetwork(head);
-    verify(head.proven.receipt && [...head.heads.keys()].some((name) => trails.has(name)),
-      `The part ${part.name} proves no receipt with the head of one of these trails.`);
+    verify(
+      head.proven.receipt && [...head.heads.keys()].some((name) => trails.has(name)),
+      `The part ${part.name} proves no receipt with the head of one of these trails.`,
+    );
     vouched.push(head);
   }
-  const earlier = options.earlier && await readEarlier(options.earlier, trust, scope);
+  const earlier = options.earlier && (await readEarlier(options.earlier, trust, scope));
   if (earlier) verifyNetwork(earlier);
   await verifyTrails(trails, present, vouched, earlier);
   return {present, begins, vouched, earlier};
@@ -217,9 +252,18 @@ async function verifyHeads({scope, trails, proof, heads}, trust, options) {
  */
 export async function verifyStatement(file, trust, options = {}) {
   const parts = await openStatement(file);
-  const {scope, scope: {at, from, owner}, trails, files, workbook} = parts;
-  if (sumSizes([...trails.values()]) > TRAIL_BYTES_MAX) throw new InputError("The trails of the " +
-    "statement are too large. The limit here is 512 MiB. Use the command jotchain verify.");
+  const {
+    scope,
+    scope: {at, from, owner},
+    trails,
+    files,
+    workbook,
+  } = parts;
+  if (sumSizes([...trails.values()]) > TRAIL_BYTES_MAX)
+    throw new InputError(
+      "The trails of the " +
+        "statement are too large. The limit here is 512 MiB. Use the command jotchain verify.",
+    );
   const {present, begins, vouched, earlier} = await verifyHeads(parts, trust, options);
   const {network, blockId, proven} = present;
   const partOf = (/** @type {string} */ name) => /** @type {ZipPart} */ (trails.get(name));
@@ -238,18 +282,28 @@ export async function verifyStatement(file, trust, options = {}) {
     await replayTrail(partOf(name), replay, authors);
     const {changes, otherErasures, lastReplayed} = replay;
     const rows = replay.finish(proven.time);
-    replayed.push([{
-      name, description, rows, changes, otherErasures, hasNoEntries: lastReplayed === 0,
-      entryCount: present.heads.get(name)?.count ?? 0,
-      totals: description.addUpColumns(rows.map(({record}) => record)),
-      ...findOutsiders(name, replay, present, vouched),
-    }, replay]);
+    replayed.push([
+      {
+        name,
+        description,
+        rows,
+        changes,
+        otherErasures,
+        hasNoEntries: lastReplayed === 0,
+        entryCount: present.heads.get(name)?.count ?? 0,
+        totals: description.addUpColumns(rows.map(({record}) => record)),
+        ...findOutsiders(name, replay, present, vouched),
+      },
+      replay,
+    ]);
   }
   const names = await replayWallets(partOf("wallets"), wallets, authors);
 
   for (const [hash, part] of files) {
-    verify(replayed.some(([, replay]) => replay.namesFile(hash, part.size)),
-      `No record of the statement names the part ${part.name} with its size.`);
+    verify(
+      replayed.some(([, replay]) => replay.namesFile(hash, part.size)),
+      `No record of the statement names the part ${part.name} with its size.`,
+    );
     await verifyHash(part, hash);
   }
   if (workbook) await verifyHash(workbook, scope.workbook);
@@ -257,16 +311,33 @@ export async function verifyStatement(file, trust, options = {}) {
   const tables = replayed.map(([table]) => table);
   return {
     report: {
-      ...(trust.network || proven.start === 0) && {network},
-      block: {height: proven.height, iat: proven.time, id: blockId}, at, from,
-      ...owner && {owner}, begins, complete: Math.min(at, proven.time - 1), files: files.size,
-      missing_files: countMissingFiles(tables, files), ...workbook && {workbook: "unchecked"},
-      collections: Object.fromEntries(replayed.map(([table, replay]) =>
-        [table.name, reportTable(table, replay, names.wasKeyHeld)])),
+      ...((trust.network || proven.start === 0) && {network}),
+      block: {height: proven.height, iat: proven.time, id: blockId},
+      at,
+      from,
+      ...(owner && {owner}),
+      begins,
+      complete: Math.min(at, proven.time - 1),
+      files: files.size,
+      missing_files: countMissingFiles(tables, files),
+      ...(workbook && {workbook: "unchecked"}),
+      collections: Object.fromEntries(
+        replayed.map(([table, replay]) => [
+          table.name,
+          reportTable(table, replay, names.wasKeyHeld),
+        ]),
+      ),
     },
-    scope, proven, earlier: earlier?.proven, tables, files, ...names,
-    contractChanges: epochs.changes, walletChanges: wallets.changes,
-    hasIgnoredStamps: [present, ...vouched]
-      .some(({vouchers}) => vouchers.stamps.some(({trusted}) => !trusted)),
+    scope,
+    proven,
+    earlier: earlier?.proven,
+    tables,
+    files,
+    ...names,
+    contractChanges: epochs.changes,
+    walletChanges: wallets.changes,
+    hasIgnoredStamps: [present, ...vouched].some(({vouchers}) =>
+      vouchers.stamps.some(({trusted}) => !trusted),
+    ),
   };
 }

@@ -22,8 +22,9 @@ function readAuthorities(pem) {
   const texts = pem.split("-----BEGIN CERTIFICATE-----").slice(1);
   try {
     verify(texts.length > 0, "");
-    return texts.map((text) =>
-      new Certificate(new Der(fromBase64(text.split("-----")[0].replace(/[\s>]/g, "")))));
+    return texts.map(
+      (text) => new Certificate(new Der(fromBase64(text.split("-----")[0].replace(/[\s>]/g, "")))),
+    );
   } catch {
     throw new InputError("The authority's certificate is damaged, or is not in the format PEM.");
   }
@@ -31,8 +32,10 @@ function readAuthorities(pem) {
 
 /** @param {Block} block @param {string[]} path @param {number} size @param {string} root */
 async function verifyInTree(block, path, size, root) {
-  verify(await listRoot(fromHex(block.id), block.height, size, path) === root,
-    "A voucher is about a history without this block.");
+  verify(
+    (await listRoot(fromHex(block.id), block.height, size, path)) === root,
+    "A voucher is about a history without this block.",
+  );
 }
 
 /** Returns the id of the block that was stamped. @param {any} voucher @param {Block} block */
@@ -74,20 +77,26 @@ export async function checkVouchers(text, {authorities = "", policy = ""} = {}) 
   if (Math.max(authorities.length, policy.length) > TRUST_BYTES_MAX)
     throw new InputError("The limit for certificates and for a witness policy is 1 MiB.");
   const roots = authorities.length ? readAuthorities(decodeSavedText(authorities)) : [];
-  const rules = policy.length ? await WitnessPolicy.read(decodeSavedText(policy))
+  const rules = policy.length
+    ? await WitnessPolicy.read(decodeSavedText(policy))
     : new WitnessPolicy();
   const {vouchers = [], history, final, start} = await readProof(unwrapToken(text).split("~")[0]);
-  verify(vouchers.length <= VOUCHERS_MAX &&
-    vouchers.every((one) => FORMS.some((form) => matches(form, one))), "A voucher is damaged.");
+  verify(
+    vouchers.length <= VOUCHERS_MAX &&
+      vouchers.every((one) => FORMS.some((form) => matches(form, one))),
+    "A voucher is damaged.",
+  );
   const block = await readBlock(history?.block ?? final ?? start.block);
   const [stamps, cosignatures] = /** @type {[Stamp[], Statement[]]} */ ([[], []]);
   for (const voucher of vouchers)
     if (voucher.stamp === undefined)
-      cosignatures.push(...await listCosignatures(voucher, block, rules));
+      cosignatures.push(...(await listCosignatures(voucher, block, rules)));
     else
       stamps.push(
-        await checkStamp(fromBase64url(voucher.stamp), await findStamped(voucher, block), roots));
-  const witnesses = cosignatures.sort(byTime)
+        await checkStamp(fromBase64url(voucher.stamp), await findStamped(voucher, block), roots),
+      );
+  const witnesses = cosignatures
+    .sort(byTime)
     .filter(({by}, index, all) => all.findIndex((one) => one.by === by) === index);
   const quorumTime = rules.quorumTime(new Map(witnesses.map(({by, time}) => [by, time])));
   return {stamps: stamps.sort(byTime), witnesses, hasQuorum: quorumTime !== undefined, quorumTime};

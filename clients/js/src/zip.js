@@ -47,9 +47,10 @@ export class ZipPart {
     this.#method = entry.getUint16(10, true);
     this.#storedSize = entry.getUint32(20, true);
     this.#gzipTrailer = toBytes(...[16, 24].map((at) => new Uint8Array(entry.buffer, at, 4)));
-    verify(!(entry.getUint16(8, true) & ENCRYPTED_FLAG) &&
-      [STORED, DEFLATED].includes(this.#method),
-    `The part ${quotePartName(this.name)} is encrypted, or compressed with an unknown method.`);
+    verify(
+      !(entry.getUint16(8, true) & ENCRYPTED_FLAG) && [STORED, DEFLATED].includes(this.#method),
+      `The part ${quotePartName(this.name)} is encrypted, or compressed with an unknown method.`,
+    );
   }
 
   /**
@@ -62,11 +63,13 @@ export class ZipPart {
     const {readable, writable} = new DecompressionStream("gzip");
     const [reader, writer] = [readable.getReader(), writable.getWriter()];
     const feeding = this.#feed(writer, start).catch((error) => writer.abort(error));
-    feeding.catch(() => {});  // The reader gets the same error.
+    feeding.catch(() => {}); // The reader gets the same error.
     let size = 0;
     try {
       for (;;) {
-        const {value} = await reader.read().catch(() => { throw this.#damaged(); });
+        const {value} = await reader.read().catch(() => {
+          throw this.#damaged();
+        });
         if (!value) break;
         size += value.length;
         if (size > this.size) break;
@@ -90,17 +93,23 @@ export class ZipPart {
   }
 
   #damaged() {
-    return new VerificationError(`The file is damaged: the part ${quotePartName(this.name)} ` +
-      "does not match the ZIP directory.");
+    return new VerificationError(
+      `The file is damaged: the part ${quotePartName(this.name)} ` +
+        "does not match the ZIP directory.",
+    );
   }
 
   /** Other programs take the name from the local header, so it must be the same. */
   async #findData() {
     const nameEnd = LOCAL_HEADER.bytes + toBytes(this.name).length;
     const header = await readRange(this.#file, this.offset, this.offset + nameEnd);
-    if (header.byteLength < nameEnd || header.getUint32(0, true) !== LOCAL_HEADER.signature ||
+    if (
+      header.byteLength < nameEnd ||
+      header.getUint32(0, true) !== LOCAL_HEADER.signature ||
       LOCAL_HEADER.bytes + header.getUint16(26, true) !== nameEnd ||
-      readName(header, LOCAL_HEADER.bytes, nameEnd) !== this.name) throw this.#damaged();
+      readName(header, LOCAL_HEADER.bytes, nameEnd) !== this.name
+    )
+      throw this.#damaged();
     const start = this.offset + nameEnd + header.getUint16(28, true);
     if (start + this.#storedSize > this.limit) throw this.#damaged();
     return start;
@@ -127,8 +136,10 @@ async function findDirectory(file) {
   const tail = await readRange(file, tailStart, file.size);
   let at = tail.byteLength - DIRECTORY_END.bytes;
   while (at >= 0 && tail.getUint32(at, true) !== DIRECTORY_END.signature) at--;
-  verify(at >= 0 && at + DIRECTORY_END.bytes + tail.getUint16(at + 20, true) === tail.byteLength,
-    "The file is cut, or is no ZIP file: it does not end with a ZIP directory.");
+  verify(
+    at >= 0 && at + DIRECTORY_END.bytes + tail.getUint16(at + 20, true) === tail.byteLength,
+    "The file is cut, or is no ZIP file: it does not end with a ZIP directory.",
+  );
   const [size, start] = [tail.getUint32(at + 12, true), tail.getUint32(at + 16, true)];
   verify(start + size === tailStart + at && size <= DIRECTORY_BYTES_MAX, DAMAGED_DIRECTORY);
   return {count: tail.getUint16(at + 10, true), start, size};
@@ -141,8 +152,12 @@ export async function readZip(file) {
   /** @type {Map<string, ZipPart>} */
   const parts = new Map();
   for (let at = 0; at < size;) {
-    verify(at + DIRECTORY_ENTRY.bytes <= size && parts.size < count &&
-      directory.getUint32(at, true) === DIRECTORY_ENTRY.signature, DAMAGED_DIRECTORY);
+    verify(
+      at + DIRECTORY_ENTRY.bytes <= size &&
+        parts.size < count &&
+        directory.getUint32(at, true) === DIRECTORY_ENTRY.signature,
+      DAMAGED_DIRECTORY,
+    );
     const [name, extra, comment] = [28, 30, 32].map((one) => directory.getUint16(at + one, true));
     const end = at + DIRECTORY_ENTRY.bytes + name + extra + comment;
     verify(end <= size, DAMAGED_DIRECTORY);

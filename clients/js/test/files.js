@@ -9,14 +9,22 @@ import * as jot from "../src/node.js";
 const {url, passphrase, ...files} = JSON.parse(process.argv[2]);
 const scan = await readFile(files.scan);
 let uploads = 0;
-const client = new jot.Client(url, {timeoutSeconds: 300, fetch: (address, options) => {
-  if (options.body instanceof Uint8Array) ++uploads;
-  return fetch(address, options);
-}});
+const client = new jot.Client(url, {
+  timeoutSeconds: 300,
+  fetch: (address, options) => {
+    if (options.body instanceof Uint8Array) ++uploads;
+    return fetch(address, options);
+  },
+});
 await client.signIn(await jot.openWallet(await readFile(files.wallet, "utf8"), passphrase));
 const read = (key) => client.record("inspections", key, {private: true});
-const upload = (content, argument, options) => jot.uploadFile(client, content,
-  {action: "create_inspection", argument, name: "scan.bin", ...options});
+const upload = (content, argument, options) =>
+  jot.uploadFile(client, content, {
+    action: "create_inspection",
+    argument,
+    name: "scan.bin",
+    ...options,
+  });
 
 await assert.rejects(upload(scan, "record.photo", {type: "image/png"}), /at most 200000 bytes/);
 await assert.rejects(upload(scan, "record.report"), /application\/pdf/);

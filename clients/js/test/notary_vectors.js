@@ -2,7 +2,12 @@
 import assert from "node:assert/strict";
 import {readFileSync} from "node:fs";
 import {
-  VerificationError, checkVouchers, extractFile, hashFile, verifyNotaryProof, verifyProof,
+  VerificationError,
+  checkVouchers,
+  extractFile,
+  hashFile,
+  verifyNotaryProof,
+  verifyProof,
 } from "jotchain";
 
 const read = (name) => JSON.parse(readFileSync(`${process.argv[2]}/${name}.json`));
@@ -13,7 +18,7 @@ function ignoreRefusal(error) {
 
 for (const {name, valid, network, content, proof, time, by} of read("files")) {
   const found = await verifyNotaryProof(JSON.stringify(proof), {network}).catch(ignoreRefusal);
-  const hasFile = found && await extractFile(found, await hashFile(new Blob([content])));
+  const hasFile = found && (await extractFile(found, await hashFile(new Blob([content]))));
   assert.equal(Boolean(hasFile), valid, name);
   if (valid) assert.deepEqual([found.time, found.name], [time, by], name);
 }
@@ -23,6 +28,9 @@ for (const {name, valid, network, token, authorities, policy, ...expected} of re
   const found = await checkVouchers(token, {authorities, policy}).catch(ignoreRefusal);
   assert.equal(Boolean(found), valid, name);
   if (valid)
-    assert.deepEqual([found.stamps, found.witnesses, found.quorumTime],
-      [expected.stamps, expected.witnesses, expected.quorum_time ?? undefined], name);
+    assert.deepEqual(
+      [found.stamps, found.witnesses, found.quorumTime],
+      [expected.stamps, expected.witnesses, expected.quorum_time ?? undefined],
+      name,
+    );
 }

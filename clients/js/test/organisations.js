@@ -10,10 +10,13 @@ const open = async (file) => jot.openWallet(await readFile(file, "utf8"), passph
 const [managerWallet, wallet] = await Promise.all([open(files.manager), open(files.newcomer)]);
 
 let bodies = [];
-const client = new jot.Client(url, {timeoutSeconds: 300, fetch: (address, options) => {
-  if (options.body) bodies.push(options.body);
-  return fetch(address, options);
-}});
+const client = new jot.Client(url, {
+  timeoutSeconds: 300,
+  fetch: (address, options) => {
+    if (options.body) bodies.push(options.body);
+    return fetch(address, options);
+  },
+});
 const manager = new jot.Client(url, {timeoutSeconds: 300});
 await manager.signIn(managerWallet);
 
@@ -27,13 +30,19 @@ await assert.rejects(client.signIn(wallet), {code: "unknown_wallet"});
 await assert.rejects(sign("owner"), jot.InputError);
 const request = await jot.requestToJoin(client, wallet, "Ines", {organisation: "alpha"});
 assert.deepEqual([request.organisation, request.post], ["alpha", "staff"]);
-assert.deepEqual((await manager.attention()).join_requests.map(({code}) => code), [request.code]);
+assert.deepEqual(
+  (await manager.attention()).join_requests.map(({code}) => code),
+  [request.code],
+);
 const asManager = await jot.readJoinRequest(await sign("manager"));
 assert.notEqual(asManager.code, request.code);
 await manager.submitAndFollow({action: "staff.add", token: request.token, roles: ["clerk"]});
 
 await client.signIn(wallet);
-assert.deepEqual((await client.organisations()).map(({id}) => id), ["beta", "alpha"]);
+assert.deepEqual(
+  (await client.organisations()).map(({id}) => id),
+  ["beta", "alpha"],
+);
 assert.equal((await client.organisation("alpha")).staff.length, 2);
 const contract = (await client.contracts()).find(({name}) => name === "lab");
 assert.ok(contract.collections.instruments.owned);
@@ -54,8 +63,10 @@ assert.equal((await client.dryRun(shared)).status, "applied");
 // Events arrive until the wallet is revoked.
 let events, first;
 await new Promise((resolve) => {
-  events = jot.watchEvents(client,
-    {collection: "instruments", onState: (state) => state === "open" && resolve()});
+  events = jot.watchEvents(client, {
+    collection: "instruments",
+    onState: (state) => state === "open" && resolve(),
+  });
   first = events.next();
 });
 const {id} = await client.submitAndFollow(shared);

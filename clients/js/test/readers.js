@@ -11,8 +11,9 @@ await client.signIn(await jot.openWallet(await readFile(file, "utf8"), passphras
 
 const record = {day: "2027-03-01", buyer: "trade", price: "1.00"};
 const created = await client.submitAndFollow({action: "create_delivery", record});
-assert.deepEqual(jot.readToken(created.token, "transaction+jwt").payload.actions[0]["@readers"],
-  ["trade"]);
+assert.deepEqual(jot.readToken(created.token, "transaction+jwt").payload.actions[0]["@readers"], [
+  "trade",
+]);
 const [key] = jot.listCreatedKeys(created);
 const reprice = {action: "reprice", delivery: key, price: "2.00"};
 assert.equal((await client.dryRun(reprice)).status, "applied");

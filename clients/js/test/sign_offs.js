@@ -7,31 +7,47 @@ import * as jot from "../src/node.js";
 import {advanceSignOffs} from "../src/sign_offs.js";
 
 const {url, passphrase, files} = JSON.parse(process.argv[2]);
-const [author, reviewer] = await Promise.all(files.map(async (file) => {
-  const client = new jot.Client(url, {timeoutSeconds: 300});
-  await client.signIn(await jot.openWallet(await readFile(file, "utf8"), passphrase));
-  return client;
-}));
+const [author, reviewer] = await Promise.all(
+  files.map(async (file) => {
+    const client = new jot.Client(url, {timeoutSeconds: 300});
+    await client.signIn(await jot.openWallet(await readFile(file, "utf8"), passphrase));
+    return client;
+  }),
+);
 
-const updates = ["J1", "J2"]
-  .map((id) => ({action: "update_sample", record: {id, name: "Plasma"}, revision: 1}));
+const updates = ["J1", "J2"].map((id) => ({
+  action: "update_sample",
+  record: {id, name: "Plasma"},
+  revision: 1,
+}));
 await assert.rejects(author.submit(updates), {path: ["reason"]});
 await author.submitAndFollow(updates.map((update) => ({...update, reason: "Wrong label"})));
 
 const before = await reviewer.record("samples", "J1");
-await reviewer.submitAndFollow(
-  {action: "sign_sample_checked", id: "J1", revision: before.revision});
+await reviewer.submitAndFollow({
+  action: "sign_sample_checked",
+  id: "J1",
+  revision: before.revision,
+});
 const after = await reviewer.record("samples", "J1");
-await reviewer.submitAndFollow(
-  {action: "unsign_sample_checked", id: "J1", revision: after.revision, reason: "Too early"});
+await reviewer.submitAndFollow({
+  action: "unsign_sample_checked",
+  id: "J1",
+  revision: after.revision,
+  reason: "Too early",
+});
 assert.equal((await reviewer.record("samples", "J1")).checked, undefined);
 
 // A sign-off counts only if its signer has set it, and while the signed members stay.
 const entry = {...(await author.contracts())[0].collections.samples, initial: ["state"]};
 const {wallet} = reviewer.login;
 assert.deepEqual(advanceSignOffs(entry, [], {before, after, wallet}), ["checked"]);
-for (const forged of [{before, after, wallet: author.login.wallet}, {before, after},
-  {after, wallet}, {before, after: {...after, name: "Blood"}, wallet}])
+for (const forged of [
+  {before, after, wallet: author.login.wallet},
+  {before, after},
+  {after, wallet},
+  {before, after: {...after, name: "Blood"}, wallet},
+])
   assert.deepEqual(advanceSignOffs(entry, [], forged), []);
 const change = (members, signed = ["checked"]) =>
   advanceSignOffs(entry, signed, {before: after, after: {...after, ...members}, wallet});

@@ -15,10 +15,15 @@ async function logIn(client, account, options) {
   const cookies = new Map();
   let [next, body] = [new URL(attempt.url), undefined];
   while (next.origin !== url) {
-    const response = await fetch(next, {...body && {method: "POST", body}, redirect: "manual",
-      headers: {cookie: [...cookies.values()].join("; ")}});
-    for (const [cookie, name] of (response.headers.get("set-cookie") ?? "")
-      .matchAll(/(_[\w.]+)=[^;]*/g)) cookies.set(name, cookie);
+    const response = await fetch(next, {
+      ...(body && {method: "POST", body}),
+      redirect: "manual",
+      headers: {cookie: [...cookies.values()].join("; ")},
+    });
+    for (const [cookie, name] of (response.headers.get("set-cookie") ?? "").matchAll(
+      /(_[\w.]+)=[^;]*/g,
+    ))
+      cookies.set(name, cookie);
     assert.ok(response.status < 400, await response.text());
     body = response.ok ? new URLSearchParams({account}) : undefined;
     next = new URL(response.headers.get("location") ?? next, next);
@@ -28,11 +33,17 @@ async function logIn(client, account, options) {
 
 /** `intercept` gets the path, and a function that sends the request to the real node. */
 async function connect(session, intercept = (_, send) => send()) {
-  const client = new jot.Client(url, {timeoutSeconds: 300,
-    fetch: (to, options) => intercept(new URL(to).pathname, () => fetch(to, options), options)});
-  const isIn = () => client.signIn(new jot.SignOnSigner(session)).catch((error) =>
-    error instanceof jot.SignOnPendingError ? sleep(0.2) : Promise.reject(error));
-  while (!await isIn());
+  const client = new jot.Client(url, {
+    timeoutSeconds: 300,
+    fetch: (to, options) => intercept(new URL(to).pathname, () => fetch(to, options), options),
+  });
+  const isIn = () =>
+    client
+      .signIn(new jot.SignOnSigner(session))
+      .catch((error) =>
+        error instanceof jot.SignOnPendingError ? sleep(0.2) : Promise.reject(error),
+      );
+  while (!(await isIn()));
   return client;
 }
 
@@ -48,8 +59,10 @@ await test("a foreign answer and an error never reach the node", async () => {
   await assert.rejects(finish("?state=other&code=1"), jot.InputError);
   await assert.rejects(finish("?error=denied&error_description=Call+us"), jot.InputError);
   await assert.rejects(finish("?state=own&code=1&error=denied"), {reason: "denied"});
-  await assert.rejects(finish(`?state=own&error=denied&error_description=${"x".repeat(999)}`),
-    (error) => error instanceof jot.ProviderError && error.reason.length === 300);
+  await assert.rejects(
+    finish(`?state=own&error=denied&error_description=${"x".repeat(999)}`),
+    (error) => error instanceof jot.ProviderError && error.reason.length === 300,
+  );
 });
 
 await test("a lost answer leads to the same ticket, which applies once", async () => {
@@ -63,7 +76,8 @@ await test("a lost answer leads to the same ticket, which applies once", async (
     return response;
   });
   let signedId;
-  const error = await client.submit(stock("lost"), {onSigned: (id) => signedId = id})
+  const error = await client
+    .submit(stock("lost"), {onSigned: (id) => (signedId = id)})
     .catch((thrown) => thrown);
   assert.ok(error instanceof jot.UnconfirmedError);
   isCut = false;
@@ -86,16 +100,20 @@ await test("another tab can take the number before or after the signature", asyn
 
 await test("an idempotency key returns the first transaction", async () => {
   const files = new Map();
-  const attemptStore = {read: async (name) => files.get(name),
-    create: async (name, text) => !files.has(name) && !!files.set(name, text)};
+  const attemptStore = {
+    read: async (name) => files.get(name),
+    create: async (name, text) => !files.has(name) && !!files.set(name, text),
+  };
   const submit = () => rita.submit(stock("key"), {idempotencyKey: "delivery 7", attemptStore});
   assert.equal((await submit()).id, (await submit()).id);
 });
 
 await test("many transactions are signed in several requests, in their order", async () => {
   const seq = (await rita.member(rita.signer.keyId)).next_seq;
-  const signed = await rita.signer.signTransactions(rita,
-    Array.from({length: 33}, (_, index) => ({actions: [stock("many")], seq: seq + index})));
+  const signed = await rita.signer.signTransactions(
+    rita,
+    Array.from({length: 33}, (_, index) => ({actions: [stock("many")], seq: seq + index})),
+  );
   assert.equal(new Set(signed.map(({id}) => id)).size, 33);
   assert.equal((await rita.request("/v1/tokens", {body: signed[0].token})).id, signed[0].id);
   await assert.rejects(rita.request("/v1/tokens", {body: signed[32].token}), {code: "seq_gap"});
@@ -107,8 +125,10 @@ await test("it signs proofs and journals, but no action of the protocol", async 
   const {input, signature} = jot.readToken(proof.split("~")[0], "proof+jwt");
   assert.ok(await isSignedBy(signer.jwk, input, signature));
   const claims = {aud: await rita.networkId(), action: "add_stock", file: "a.csv"};
-  assert.equal(await signer.signToken("import-journal+jwt", claims),
-    await signer.signToken("import-journal+jwt", claims));
+  assert.equal(
+    await signer.signToken("import-journal+jwt", claims),
+    await signer.signToken("import-journal+jwt", claims),
+  );
   await assert.rejects(rita.submit(jot.revokeWallet(signer.keyId)), {status: 403});
 });
 
@@ -136,6 +156,8 @@ await test("a refused token is renewed once, and only for the same wallet", asyn
 
 await test("a sign-out ends the session for all its users", async () => {
   await (await connect(session)).signOut();
-  await assert.rejects(rita.request("/v1/status"),
-    (error) => error instanceof jot.SignedOutError && error.cause.code === "session_ended");
+  await assert.rejects(
+    rita.request("/v1/status"),
+    (error) => error instanceof jot.SignedOutError && error.cause.code === "session_ended",
+  );
 });

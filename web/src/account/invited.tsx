@@ -12,15 +12,24 @@ import {Card, Footer} from "./card";
 
 export function InvitedOrganisation({network}: {network?: string}): JSX.Element {
   if (network !== welcome.value!.network)
-    return <Card title={t.organisations.damagedLink}><Footer/></Card>;
+    return (
+      <Card title={t.organisations.damagedLink}>
+        <Footer />
+      </Card>
+    );
   const link = `${nodeAddress}/${linkTo("welcome", "organisation", network)}`;
-  return <Card title={t.invitation.title}>
-    <p>{t.invitation.run}</p>
-    <Copyable text={`sudo jotchain setup --domain NAME --join '${link}'`}/>
-    <p>{t.invitation.next}</p>
-    <p class="under">
-      {t.invitation.trial} <a href="docs/ORGANISATIONS.md" target="_blank">{t.invitation.manual}</a>
-    </p>
-    <Footer/>
-  </Card>;
+  return (
+    <Card title={t.invitation.title}>
+      <p>{t.invitation.run}</p>
+      <Copyable text={`sudo jotchain setup --domain NAME --join '${link}'`} />
+      <p>{t.invitation.next}</p>
+      <p class="under">
+        {t.invitation.trial}{" "}
+        <a href="docs/ORGANISATIONS.md" target="_blank">
+          {t.invitation.manual}
+        </a>
+      </p>
+      <Footer />
+    </Card>
+  );
 }

@@ -13,7 +13,9 @@ import {createPreference} from "./preferences";
 const KEPT_WALLETS_MAX = 20;
 /** Kept wallets open only with this input, so it must never change. */
 const PRF = {prf: {eval: {first: toBytes("jotchain wallet")}}} as object;
-const ES256 = -7, EDDSA = -8, RS256 = -257;
+const ES256 = -7,
+  EDDSA = -8,
+  RS256 = -257;
 
 /** TypeScript 5.6 lacks the types of `prf`. */
 type PrfOutputs = {prf?: {enabled?: boolean; results?: {first: ArrayBuffer}}};
@@ -35,7 +37,7 @@ export const keptWallets = computed((): KeptWallet[] => {
   try {
     return JSON.parse(stored.value).filter(isKeptWallet);
   } catch {
-    return [];  // The wallet file still opens.
+    return []; // The wallet file still opens.
   }
 });
 
@@ -62,10 +64,16 @@ const prfOf = (credential: PublicKeyCredential) =>
   (credential.getClientExtensionResults() as PrfOutputs).prf;
 
 async function requestSecret(credential: string) {
-  const assertion = await navigator.credentials.get({publicKey: {
-    challenge: randomBytes(32), userVerification: "required", extensions: PRF,
-    allowCredentials: [{type: "public-key", id: fromBase64url(credential)}],
-  }}).catch(explainRefusal);
+  const assertion = await navigator.credentials
+    .get({
+      publicKey: {
+        challenge: randomBytes(32),
+        userVerification: "required",
+        extensions: PRF,
+        allowCredentials: [{type: "public-key", id: fromBase64url(credential)}],
+      },
+    })
+    .catch(explainRefusal);
   const secret = prfOf(assertion as PublicKeyCredential)?.results?.first;
   if (!secret) throw new PasskeyError("device");
   return toBase64url(new Uint8Array(secret));
@@ -73,12 +81,18 @@ async function requestSecret(credential: string) {
 
 /** The id of the user is random.  An equal one would replace the passkey of another browser. */
 async function createPasskey(name: string) {
-  const made = await navigator.credentials.create({publicKey: {
-    challenge: randomBytes(32), rp: {name: "jotchain"}, extensions: PRF,
-    user: {id: randomBytes(16), name, displayName: name},
-    pubKeyCredParams: [ES256, EDDSA, RS256].map((alg) => ({type: "public-key", alg})),
-    authenticatorSelection: {residentKey: "preferred", userVerification: "required"},
-  }}).catch(explainRefusal) as PublicKeyCredential;
+  const made = (await navigator.credentials
+    .create({
+      publicKey: {
+        challenge: randomBytes(32),
+        rp: {name: "jotchain"},
+        extensions: PRF,
+        user: {id: randomBytes(16), name, displayName: name},
+        pubKeyCredParams: [ES256, EDDSA, RS256].map((alg) => ({type: "public-key", alg})),
+        authenticatorSelection: {residentKey: "preferred", userVerification: "required"},
+      },
+    })
+    .catch(explainRefusal)) as PublicKeyCredential;
   if (prfOf(made)?.enabled === false) throw new PasskeyError("device");
   // Some authenticators give the secret only at a sign-in, and some give it only now.
   return {credential: made.id, secret: await requestSecret(made.id)};
@@ -86,7 +100,10 @@ async function createPasskey(name: string) {
 
 /** Makes a passkey, and keeps a copy of the file that it unlocks.  Throws PasskeyError. */
 export async function keepWallet(
-  {wallet, name}: {wallet: string; name: string}, text: string, passphrase: string) {
+  {wallet, name}: {wallet: string; name: string},
+  text: string,
+  passphrase: string,
+) {
   if (othersThan(wallet).length >= KEPT_WALLETS_MAX) throw new PasskeyError("tooMany");
   const {credential, secret} = await createPasskey(name);
   const file = await copyWalletFile(text, passphrase, secret);

@@ -14,14 +14,20 @@ export const nameProvider = (): string => welcome.value?.sign_on?.label ?? t.sig
 
 /** Returns the reason of a problem with this code, or "". */
 export const reasonOf = (error: unknown, code: string): string =>
-  error instanceof ApiError && error.code === code ? error.problem.reason ?? "" : "";
+  error instanceof ApiError && error.code === code ? (error.problem.reason ?? "") : "";
 
 function findSentence(error: unknown): ((provider: string) => string) | undefined {
   const {refused, ended, unavailable} = t.signOn;
-  const tables = {sign_on_refused: refused, session_ended: {...refused, ...ended},
-    sign_on_unavailable: unavailable};
-  return Object.entries(tables).flatMap(([code, table]) =>
-    Object.entries(table).filter(([reason]) => reason === reasonOf(error, code))).at(0)?.[1];
+  const tables = {
+    sign_on_refused: refused,
+    session_ended: {...refused, ...ended},
+    sign_on_unavailable: unavailable,
+  };
+  return Object.entries(tables)
+    .flatMap(([code, table]) =>
+      Object.entries(table).filter(([reason]) => reason === reasonOf(error, code)),
+    )
+    .at(0)?.[1];
 }
 
 /** Says why the user is not signed in, and what to do. */

@@ -58,12 +58,12 @@ class TabSigner extends SignOnSigner {
     try {
       const login = await super.logIn(own);
       this.#validUntilMs = Date.now() + 1000 * login.expires_in;
-      showInterruption(obstacle.value = undefined);
+      showInterruption((obstacle.value = undefined));
       return login;
     } catch (error) {
       if (own.signer !== this) throw error;
       if (reasonOf(error, "session_ended")) forget(this.session);
-      const hasWaited = own.login && await this.#waitOut(error);
+      const hasWaited = own.login && (await this.#waitOut(error));
       if (own.signer !== this) throw error;
       if (hasWaited) return this.logIn(own);
       showInterruption(undefined);
@@ -91,18 +91,24 @@ class TabSigner extends SignOnSigner {
   logOut(own: Client): Promise<void> {
     storedSession.value = "";
     localStorage.setItem(USE_KEY, "0");
-    showInterruption(obstacle.value = undefined);
+    showInterruption((obstacle.value = undefined));
     return super.logOut(own);
   }
 }
 
-const ConfirmationPrompt = (): VNode =>
-  <><p class="after">{t.signOn.willAsk(nameProvider())}</p><WindowNote/></>;
+const ConfirmationPrompt = (): VNode => (
+  <>
+    <p class="after">{t.signOn.willAsk(nameProvider())}</p>
+    <WindowNote />
+  </>
+);
 
 function makeSigner(session: string): TabSigner {
   const signer = new TabSigner(session);
   const open = (): Promise<void> =>
-    logInInWindow().then((returned) => signer.confirm(returned)).catch(throwExplained);
+    logInInWindow()
+      .then((returned) => signer.confirm(returned))
+      .catch(throwExplained);
   reopeners.set(signer, {needsPassphrase: false, open, Prompt: ConfirmationPrompt});
   return signer;
 }
@@ -184,8 +190,14 @@ export async function signOn(): Promise<void> {
 /** This window shows only a sentence, and never starts the application. */
 async function showOnly(sentence: () => string): Promise<never> {
   await chooseLanguage();
-  render(<main><p class="welcome" role="alert">{sentence()}</p></main>,
-    document.getElementById("app")!);
+  render(
+    <main>
+      <p class="welcome" role="alert">
+        {sentence()}
+      </p>
+    </main>,
+    document.getElementById("app")!,
+  );
   return new Promise(() => {});
 }
 
@@ -194,14 +206,15 @@ async function acceptReturn(query: string): Promise<void> {
   // `jotchain sign-on test` redeems the code itself.
   if (state.startsWith("test.")) await showOnly(() => t.signOn.copyAddress);
   history.replaceState(null, "", location.pathname);
-  const begun: {attempt: SignOnAttempt; page: string} | null =
-    JSON.parse(sessionStorage.getItem(SIGN_ON_KEY) ?? "null");
+  const begun: {attempt: SignOnAttempt; page: string} | null = JSON.parse(
+    sessionStorage.getItem(SIGN_ON_KEY) ?? "null",
+  );
   const isOwn = begun?.attempt.state === state;
-  if (!isOwn && await handOver(query)) await showOnly(() => t.signOn.closeWindow);
+  if (!isOwn && (await handOver(query))) await showOnly(() => t.signOn.closeWindow);
   showSignInPage();
   if (!isOwn) throw new ForeignReturnError();
   sessionStorage.removeItem(SIGN_ON_KEY);
-  returnAddress.value = `#${begun.page.slice(1)}`;  // Only an address within this page results.
+  returnAddress.value = `#${begun.page.slice(1)}`; // Only an address within this page results.
   await finish({attempt: begun.attempt, query});
 }
 
@@ -210,7 +223,7 @@ export async function startSignOn(): Promise<void> {
   leaveIfIdle();
   if (notice.value) showSignInPage();
   if (readState(location.search))
-    await acceptReturn(location.search).catch((error: unknown) => obstacle.value = error);
+    await acceptReturn(location.search).catch((error: unknown) => (obstacle.value = error));
   noteUse();
   await connect();
 }

@@ -19,29 +19,39 @@ import {PendingCode, isCancelled} from "./sign_on_interruption";
 import {leave, obstacle, signOn, storedSession} from "./sign_on_session";
 import {WindowNote, logInInWindow} from "./sign_on_window";
 
-const Waiting = ({error}: {error: unknown}): VNode => <>
-  <div role="status">
-    <Note kind={error instanceof SignOnPendingError ? "lock" : "warn"} title={explainSignOn(error)}>
-      {t.signOn.continues}
-    </Note>
-  </div>
-  <PendingCode error={error}/>
-  <Button onClick={() => leave()}>{t.signOn.stopWaiting}</Button>
-</>;
+const Waiting = ({error}: {error: unknown}): VNode => (
+  <>
+    <div role="status">
+      <Note
+        kind={error instanceof SignOnPendingError ? "lock" : "warn"}
+        title={explainSignOn(error)}
+      >
+        {t.signOn.continues}
+      </Note>
+    </div>
+    <PendingCode error={error} />
+    <Button onClick={() => leave()}>{t.signOn.stopWaiting}</Button>
+  </>
+);
 
 export function SignOnButton(): VNode {
   const error = obstacle.value;
   // The obstacle says more than the notice that the session has ended.
   useLayoutEffect(() => void (error && (notice.value = undefined)), [error]);
-  if (error && storedSession.value) return <Waiting error={error}/>;
+  if (error && storedSession.value) return <Waiting error={error} />;
   const start = (): unknown =>
     signOn().catch((cause: unknown) => isCancelled(cause) || (obstacle.value = cause));
-  return <>
-    {!!error && !(error instanceof SignOnPendingError) &&
-      <Note kind="bad" title={explainSignOn(error)}/>}
-    <Button class="main" icon="building" onClick={start}>{t.signOn.with(nameProvider())}</Button>
-    <WindowNote/>
-  </>;
+  return (
+    <>
+      {!!error && !(error instanceof SignOnPendingError) && (
+        <Note kind="bad" title={explainSignOn(error)} />
+      )}
+      <Button class="main" icon="building" onClick={start}>
+        {t.signOn.with(nameProvider())}
+      </Button>
+      <WindowNote />
+    </>
+  );
 }
 
 type MadeWallet = Awaited<ReturnType<typeof createWalletFile>>;
@@ -54,57 +64,84 @@ function TakeOver({signer}: {signer: SignOnSigner}): VNode {
   const words = t.signOn.takeOver;
   async function submit(data: FormData): Promise<void> {
     // After a failure, the file that is already saved must stay the right one.
-    const file = made ?? await createWalletFile(me.value!.name, readPassphrase(data));
+    const file = made ?? (await createWalletFile(me.value!.name, readPassphrase(data)));
     setMade(file);
     setCode(await signer.requestTakeOver(file.wallet).catch(throwExplained));
   }
-  if (code) return <>
-    <p role="alert" tabIndex={-1} ref={focus}>{words.tellCode}</p>
-    <p class="big"><code>{code}</code></p>
-    <p>{words.next(made!.fileName)}</p>
-    <div class="buttons">
-      <Button icon="import" onClick={made!.save}>{t.account.saveAgain}</Button>
-    </div>
-  </>;
-  return <details>
-    <summary>{words.title}</summary>
-    <ul class="sentences">{words.effects(nameProvider()).map((text) => <li>{text}</li>)}</ul>
-    <CardForm action={made ? t.account.tryAgain : t.account.makeAndSave} onSubmit={submit}>
-      {(error) => !made && <PassphraseFields error={error}/>}
-    </CardForm>
-  </details>;
+  if (code)
+    return (
+      <>
+        <p role="alert" tabIndex={-1} ref={focus}>
+          {words.tellCode}
+        </p>
+        <p class="big">
+          <code>{code}</code>
+        </p>
+        <p>{words.next(made!.fileName)}</p>
+        <div class="buttons">
+          <Button icon="import" onClick={made!.save}>
+            {t.account.saveAgain}
+          </Button>
+        </div>
+      </>
+    );
+  return (
+    <details>
+      <summary>{words.title}</summary>
+      <ul class="sentences">
+        {words.effects(nameProvider()).map((text) => (
+          <li>{text}</li>
+        ))}
+      </ul>
+      <CardForm action={made ? t.account.tryAgain : t.account.makeAndSave} onSubmit={submit}>
+        {(error) => !made && <PassphraseFields error={error} />}
+      </CardForm>
+    </details>
+  );
 }
 
 function LinkSheet(): VNode {
   const [isLinked, setLinked] = useState(false);
   const words = t.signOn.link;
   async function submit(): Promise<boolean> {
-    await logInInWindow().then((returned) => linkAccount(client, returned)).catch(throwExplained);
+    await logInInWindow()
+      .then((returned) => linkAccount(client, returned))
+      .catch(throwExplained);
     setLinked(true);
     return false;
   }
-  return <Sheet title={words.title} action={isLinked ? undefined : words.action} onSubmit={submit}>
-    <div role="status">{isLinked && <Note kind="good" title={words.done}/>}</div>
-    <p>{words.about(nameProvider())}</p>
-    <WindowNote/>
-  </Sheet>;
+  return (
+    <Sheet title={words.title} action={isLinked ? undefined : words.action} onSubmit={submit}>
+      <div role="status">{isLinked && <Note kind="good" title={words.done} />}</div>
+      <p>{words.about(nameProvider())}</p>
+      <WindowNote />
+    </Sheet>
+  );
 }
 
 export function KeySettings(): VNode {
   const {signer} = client;
   const own = me.value?.organisation;
-  return <section>
-    <h2>{t.signOn.yourKey}</h2>
-    <div class="key-settings">
-      {signer instanceof SignOnSigner ? <>
-        <p>{t.signOn.isHeld(showOrganisation(own ?? ""), nameProvider())}</p>
-        <TakeOver signer={signer}/>
-      </> : <>
-        <p>{t.signOn.isOwn}</p>
-        {own && own === status.value.organisation && <div class="buttons">
-          <Button onClick={() => showDialog(<LinkSheet/>)}>{t.signOn.link.title}…</Button>
-        </div>}
-      </>}
-    </div>
-  </section>;
+  return (
+    <section>
+      <h2>{t.signOn.yourKey}</h2>
+      <div class="key-settings">
+        {signer instanceof SignOnSigner ? (
+          <>
+            <p>{t.signOn.isHeld(showOrganisation(own ?? ""), nameProvider())}</p>
+            <TakeOver signer={signer} />
+          </>
+        ) : (
+          <>
+            <p>{t.signOn.isOwn}</p>
+            {own && own === status.value.organisation && (
+              <div class="buttons">
+                <Button onClick={() => showDialog(<LinkSheet />)}>{t.signOn.link.title}…</Button>
+              </div>
+            )}
+          </>
+        )}
+      </div>
+    </section>
+  );
 }

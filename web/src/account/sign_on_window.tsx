@@ -35,9 +35,9 @@ function awaitQuery(state: string, until: AbortSignal): Promise<string> {
 /** Call this while a click is handled, and show a `WindowNote`.  Removing that note cancels it. */
 export async function logInInWindow(): Promise<SignOnReturn> {
   controller.abort();
-  const own = controller = new AbortController();
+  const own = (controller = new AbortController());
   const popup = open("", "_blank", "popup,width=520,height=680");
-  if (popup) popup.opener = null;  // The provider must not navigate this tab.
+  if (popup) popup.opener = null; // The provider must not navigate this tab.
   try {
     const attempt = await beginSignOn(client, {fresh: true});
     return await navigator.locks.request(nameLock(attempt.state), async () => {
@@ -71,10 +71,22 @@ const reveal = (element: HTMLElement | null): void => element?.scrollIntoView({b
 export function WindowNote(): VNode {
   useLayoutEffect(() => () => controller.abort(), []);
   const {url, isBlocked} = openLogin.value ?? {};
-  const link =
-    <a class="button" href={url} target="_blank" rel="noopener">{t.signOn.openWindow}</a>;
-  return <div role="status" class="window-note">{url && <div ref={reveal}>
-    <Note kind={isBlocked ? "warn" : "lock"} buttons={link}
-      title={isBlocked ? t.signOn.blocked : t.signOn.inWindow(nameProvider())}/>
-  </div>}</div>;
+  const link = (
+    <a class="button" href={url} target="_blank" rel="noopener">
+      {t.signOn.openWindow}
+    </a>
+  );
+  return (
+    <div role="status" class="window-note">
+      {url && (
+        <div ref={reveal}>
+          <Note
+            kind={isBlocked ? "warn" : "lock"}
+            buttons={link}
+            title={isBlocked ? t.signOn.blocked : t.signOn.inWindow(nameProvider())}
+          />
+        </div>
+      )}
+    </div>
+  );
 }

@@ -29,7 +29,7 @@ async function checkRequest({request, isLost}: RequestProps): Promise<Progress> 
   const {wallet: keyId, code} = request;
   // A request leaves the list when it is admitted, so the list must be read first.
   const isOpen = isLost || (await listJoinRequests(client)).some((one) => one.code === code);
-  if (!await findOwner(keyId)) return {state: isOpen ? "open" : "declined"};
+  if (!(await findOwner(keyId))) return {state: isOpen ? "open" : "declined"};
   if (applicant.value?.keyId === keyId) await signIn(applicant.value);
   return {state: "admitted"};
 }
@@ -39,7 +39,7 @@ async function checkFromOutside({request}: RequestProps): Promise<Progress> {
   if (applicant.value?.keyId !== request.wallet)
     return {state: "open", failure: t.closed.forgotten};
   try {
-    return {state: await trySignIn(applicant.value) ? "admitted" : "open"};
+    return {state: (await trySignIn(applicant.value)) ? "admitted" : "open"};
   } catch (error) {
     return {state: "open", failure: isTemporary(error) ? undefined : await explainFailure(error)};
   }
@@ -49,34 +49,57 @@ const nameDecider = ({organisation}: JoinRequest) =>
   organisation ? t.organisations.inviter : listAdmins() || t.closed.anAdmin;
 
 export function RequestCode({request, isLost, children}: RequestProps & {children: Children}) {
-  const link = isLost ? linkTo("members", "key", request.token)
+  const link = isLost
+    ? linkTo("members", "key", request.token)
     : linkTo("members", "join", request.wallet);
   const advice = request.organisation ? t.organisations.maySendLink : t.account.maySendLink;
-  return <Card title={t.account.almost}>
-    <p role="alert">{t.account.tellCode(nameDecider(request))}</p>
-    <p class="big"><code>{request.code}</code></p>
-    <SharedLink link={link}>{isLost ? t.account.mustSendLink : advice}</SharedLink>
-    {children}
-  </Card>;
+  return (
+    <Card title={t.account.almost}>
+      <p role="alert">{t.account.tellCode(nameDecider(request))}</p>
+      <p class="big">
+        <code>{request.code}</code>
+      </p>
+      <SharedLink link={link}>{isLost ? t.account.mustSendLink : advice}</SharedLink>
+      {children}
+    </Card>
+  );
 }
 
 export function WaitForAdmin({saveFile, ...props}: RequestProps & {saveFile?: () => void}) {
-  const {state, failure} = useQuery(["wallets", ":attention", ":admission"],
-    () => isOutside.value ? checkFromOutside(props) : checkRequest(props)).data ?? {};
+  const {state, failure} =
+    useQuery(["wallets", ":attention", ":admission"], () =>
+      isOutside.value ? checkFromOutside(props) : checkRequest(props),
+    ).data ?? {};
   useEffect(() => {
     const timer = setInterval(() => isOutside.value && notify([":admission"]), POLL_MS);
     return () => clearInterval(timer);
   }, []);
   if (state === "admitted" || state === "declined")
-    return <Card title={t.account[state]}>
-      <p role="alert">
-        {state === "admitted" ? t.account.signInNow : t.account.ask(nameDecider(props.request))}
-      </p>
-      <Footer/>
-    </Card>;
-  return <RequestCode {...props}>
-    {failure ? <><Note kind="warn" title={failure}/><Footer/></>
-      : <p class="under">{t.account.continues} {isOutside.value && t.closed.noNews}</p>}
-    {saveFile && <Button icon="import" onClick={saveFile}>{t.account.saveAgain}</Button>}
-  </RequestCode>;
+    return (
+      <Card title={t.account[state]}>
+        <p role="alert">
+          {state === "admitted" ? t.account.signInNow : t.account.ask(nameDecider(props.request))}
+        </p>
+        <Footer />
+      </Card>
+    );
+  return (
+    <RequestCode {...props}>
+      {failure ? (
+        <>
+          <Note kind="warn" title={failure} />
+          <Footer />
+        </>
+      ) : (
+        <p class="under">
+          {t.account.continues} {isOutside.value && t.closed.noNews}
+        </p>
+      )}
+      {saveFile && (
+        <Button icon="import" onClick={saveFile}>
+          {t.account.saveAgain}
+        </Button>
+      )}
+    </RequestCode>
+  );
 }

@@ -36,18 +36,29 @@ type Found = Subject & {at: number; time: number; offset: number; members: Membe
 function Head({found, title}: {found: Found; title: string}): VNode {
   const {day, collection, id, at, time, offset, members} = found;
   const present = id === undefined ? linkToList(collection) : linkToRecord(collection, id);
-  return <>
-    <Heading title={title}
-      back={id === undefined ? undefined : [linkToDay(day, {collection}), labelOf(collection)]}>
-      <AsOfButton collection={collection} id={id} label={t.audit.otherDay}/>
-      <Button href={present}>{t.audit.present}</Button>
-    </Heading>
-    <Note kind="warn" title={t.audit.endOfDay(formatDate(day), nameZone(offset), formatNumber(at))}>
-      {time >= Date.now() / 1000 && t.audit.notOver}
-    </Note>
-    {members.some(({isPrivate}) => isPrivate) &&
-      <HiddenNote collection={collection} isForOwners={describeCollection(collection).isForOwners}/>}
-  </>;
+  return (
+    <>
+      <Heading
+        title={title}
+        back={id === undefined ? undefined : [linkToDay(day, {collection}), labelOf(collection)]}
+      >
+        <AsOfButton collection={collection} id={id} label={t.audit.otherDay} />
+        <Button href={present}>{t.audit.present}</Button>
+      </Heading>
+      <Note
+        kind="warn"
+        title={t.audit.endOfDay(formatDate(day), nameZone(offset), formatNumber(at))}
+      >
+        {time >= Date.now() / 1000 && t.audit.notOver}
+      </Note>
+      {members.some(({isPrivate}) => isPrivate) && (
+        <HiddenNote
+          collection={collection}
+          isForOwners={describeCollection(collection).isForOwners}
+        />
+      )}
+    </>
+  );
 }
 
 async function readFirstRows(collection: string, count: number, options: ListOptions) {
@@ -62,39 +73,61 @@ function EarlierList({found}: {found: Found}): VNode {
   const {day, collection, at, offset, members} = found;
   const [count, setCount] = useState(PAGE_SIZE);
   const [printout, setPrintout] = useState<VNode>();
-  const query = useQuery([], async (signal) => {
-    const {rows, hasMore} = await readFirstRows(collection, count, {at, signal});
-    return {rows: await addTitles(members, rows, signal, at), hasMore};
-  }, [count]);
-  const columns =
-    makeColumns(collection, members, {linkOf: (id) => linkToDay(day, {collection, id})});
+  const query = useQuery(
+    [],
+    async (signal) => {
+      const {rows, hasMore} = await readFirstRows(collection, count, {at, signal});
+      return {rows: await addTitles(members, rows, signal, at), hasMore};
+    },
+    [count],
+  );
+  const columns = makeColumns(collection, members, {
+    linkOf: (id) => linkToDay(day, {collection, id}),
+  });
   async function printAll(): Promise<void> {
     const rows = await readPrintedRows(collection, {at});
     const titled = await addTitles(members, rows, new AbortController().signal, at);
-    setPrintout(<Printout rows={titled} columns={columns}/>);
+    setPrintout(<Printout rows={titled} columns={columns} />);
   }
   const file = `${collection}-${day}-${nameZone(offset).replace(":", "")}`;
-  return <div class="register">
-    <Head found={found} title={labelOf(collection)}/>
-    <Loaded query={query}>{({rows, hasMore}) => rows.length === 0
-      ? <Empty icon="table" title={t.audit.noRecords}/>
-      : <div aria-busy={query.isLoading}>
-        <div class="tools counted">
-          <p role="status">{(hasMore ? t.audit.firstRecords : t.register.records)(rows.length)}</p>
-          <div class="exports">
-            <ExportButtons run={async (format) =>
-              (await import("../records/export")).exportRecords(collection, {at}, format, {file})}/>
-            <PrintButton run={printAll}/>
-          </div>
-        </div>
-        {printout}
-        {hasMore && <p class="printed">{t.register.onlyOnePage}</p>}
-        <Table rows={rows} columns={columns} scrolls/>
-        {hasMore &&
-          <Button class="after unprinted" onClick={() => setCount(2 * count)}>{t.audit.more}</Button>}
-      </div>}
-    </Loaded>
-  </div>;
+  return (
+    <div class="register">
+      <Head found={found} title={labelOf(collection)} />
+      <Loaded query={query}>
+        {({rows, hasMore}) =>
+          rows.length === 0 ? (
+            <Empty icon="table" title={t.audit.noRecords} />
+          ) : (
+            <div aria-busy={query.isLoading}>
+              <div class="tools counted">
+                <p role="status">
+                  {(hasMore ? t.audit.firstRecords : t.register.records)(rows.length)}
+                </p>
+                <div class="exports">
+                  <ExportButtons
+                    run={async (format) =>
+                      (await import("../records/export")).exportRecords(collection, {at}, format, {
+                        file,
+                      })
+                    }
+                  />
+                  <PrintButton run={printAll} />
+                </div>
+              </div>
+              {printout}
+              {hasMore && <p class="printed">{t.register.onlyOnePage}</p>}
+              <Table rows={rows} columns={columns} scrolls />
+              {hasMore && (
+                <Button class="after unprinted" onClick={() => setCount(2 * count)}>
+                  {t.audit.more}
+                </Button>
+              )}
+            </div>
+          )
+        }
+      </Loaded>
+    </div>
+  );
 }
 
 function EarlierRecord({found, id}: {found: Found; id: string}): VNode {
@@ -103,39 +136,81 @@ function EarlierRecord({found, id}: {found: Found; id: string}): VNode {
     const row = await readRecord(collection, id, {at, signal});
     return row && (await addTitles(members, [row], signal, at))[0];
   });
-  return <Loaded query={query}>{(row) => {
-    if (!row) return <>
-      <Head found={found} title={showKey(collection, id)}/>
-      <Empty icon="table" title={t.audit.noRecord}/>
-    </>;
-    const {value, titles, signatures} = row;
-    const record = {collection, key: id, stored: value, title: makeTitle(collection, id, value, titles)};
-    return <>
-      <Head found={found} title={record.title}/>
-      <section><MemberFacts {...{collection, members, value, titles}}/></section>
-      <SignOffs {...{record, members, value, titles, signatures}} offers={[]}/>
-    </>;
-  }}</Loaded>;
+  return (
+    <Loaded query={query}>
+      {(row) => {
+        if (!row)
+          return (
+            <>
+              <Head found={found} title={showKey(collection, id)} />
+              <Empty icon="table" title={t.audit.noRecord} />
+            </>
+          );
+        const {value, titles, signatures} = row;
+        const record = {
+          collection,
+          key: id,
+          stored: value,
+          title: makeTitle(collection, id, value, titles),
+        };
+        return (
+          <>
+            <Head found={found} title={record.title} />
+            <section>
+              <MemberFacts {...{collection, members, value, titles}} />
+            </section>
+            <SignOffs {...{record, members, value, titles, signatures}} offers={[]} />
+          </>
+        );
+      }}
+    </Loaded>
+  );
 }
 
 function EarlierDay({day, collection, id}: Subject): VNode {
   const utc_offset = findOffset(day);
-  const query = useQuery([collection], async (signal): Promise<Found> => {
-    const [{height, as_of}, listed] = await Promise.all(
-      [client.list(collection, {at: day, utc_offset, limit: 0, signal}), client.collections()]);
-    return {day, collection, id, at: height, time: as_of!.time, offset: as_of!.utc_offset,
-      members: listMembers(collection, listed)};
-  }, [utc_offset]);
-  return <>
-    {!!query.error && <Heading title={labelOf(collection)}>
-      <AsOfButton collection={collection} id={id} label={t.audit.otherDay}/>
-    </Heading>}
-    <Loaded query={query}>{(found) => id === undefined ? <EarlierList key={found.at} found={found}/>
-      : <EarlierRecord key={found.at} found={found} id={id}/>}
-    </Loaded>
-  </>;
+  const query = useQuery(
+    [collection],
+    async (signal): Promise<Found> => {
+      const [{height, as_of}, listed] = await Promise.all([
+        client.list(collection, {at: day, utc_offset, limit: 0, signal}),
+        client.collections(),
+      ]);
+      return {
+        day,
+        collection,
+        id,
+        at: height,
+        time: as_of!.time,
+        offset: as_of!.utc_offset,
+        members: listMembers(collection, listed),
+      };
+    },
+    [utc_offset],
+  );
+  return (
+    <>
+      {!!query.error && (
+        <Heading title={labelOf(collection)}>
+          <AsOfButton collection={collection} id={id} label={t.audit.otherDay} />
+        </Heading>
+      )}
+      <Loaded query={query}>
+        {(found) =>
+          id === undefined ? (
+            <EarlierList key={found.at} found={found} />
+          ) : (
+            <EarlierRecord key={found.at} found={found} id={id} />
+          )
+        }
+      </Loaded>
+    </>
+  );
 }
 
 export const AsOfPage = ({args: [day = "", collection, ...key]}: PageProps): VNode =>
-  !isExistingDay(day) || !collection ? <NotFound/>
-    : <EarlierDay day={day} collection={collection} id={key.length > 0 ? key.join("/") : undefined}/>;
+  !isExistingDay(day) || !collection ? (
+    <NotFound />
+  ) : (
+    <EarlierDay day={day} collection={collection} id={key.length > 0 ? key.join("/") : undefined} />
+  );

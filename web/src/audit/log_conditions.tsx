@@ -18,61 +18,108 @@ type Choice = [value: string, label: string];
 
 const DAYS = ["from", "until"] as const;
 const SELECTS = ["what", "person", "organisation", "action"] as const;
-type Texts = Record<typeof DAYS[number] | typeof SELECTS[number], string>;
+type Texts = Record<(typeof DAYS)[number] | (typeof SELECTS)[number], string>;
 
 const sortChoices = (choices: Choice[]): Choice[] =>
   choices.toSorted(([, a], [, b]) => compareTexts(a, b));
 
 /** `what` has the names of collections, with spaces between them. */
-function listChoices({what}: Texts): Record<typeof SELECTS[number], Choice[]> {
+function listChoices({what}: Texts): Record<(typeof SELECTS)[number], Choice[]> {
   const wallets = [...members.value.values()];
   const isTwice = (name: string): boolean => wallets.filter((one) => one.name === name).length > 1;
   const lists = new Set([...collections.value, ...listDescriptions().map(({name}) => name)]);
   return {
-    what: [...sortChoices([...lists].filter((name) => !isHiddenCollection(name))
-      .map((name) => [name, labelOf(name)])),
-    [RIGHTS.join(" "), t.audit.rights], [CONTRACTS.join(" "), t.audit.contracts]],
-    person: sortChoices(wallets.map(({id, name}) =>
-      [id, isTwice(name) ? `${name} (${id.slice(0, 8)})` : name])),
+    what: [
+      ...sortChoices(
+        [...lists].filter((name) => !isHiddenCollection(name)).map((name) => [name, labelOf(name)]),
+      ),
+      [RIGHTS.join(" "), t.audit.rights],
+      [CONTRACTS.join(" "), t.audit.contracts],
+    ],
+    person: sortChoices(
+      wallets.map(({id, name}) => [id, isTwice(name) ? `${name} (${id.slice(0, 8)})` : name]),
+    ),
     organisation: sortChoices([...organisations.value.values()].map(({id, name}) => [id, name])),
-    action: sortChoices(functions.value.filter((one) => !what || one.collections.includes(what))
-      .map(({name}) => [name, labelOf(name)])),
+    action: sortChoices(
+      functions.value
+        .filter((one) => !what || one.collections.includes(what))
+        .map(({name}) => [name, labelOf(name)]),
+    ),
   };
 }
 
 /** `options` is missing while a day is not valid, because a longer list would pass for the period. */
 export function useLogConditions(collection: string): {options?: ChangeLogOptions; fields: VNode} {
-  const [texts, setTexts] = useState<Texts>(
-    {from: "", until: "", what: collection, person: "", organisation: "", action: ""});
+  const [texts, setTexts] = useState<Texts>({
+    from: "",
+    until: "",
+    what: collection,
+    person: "",
+    organisation: "",
+    action: "",
+  });
   const change = (name: keyof Texts, text: string): void =>
-    setTexts((last) => ({...last, ...name === "what" && {action: ""}, [name]: text}));
+    setTexts((last) => ({...last, ...(name === "what" && {action: ""}), [name]: text}));
   const [from, until] = DAYS.map((name) =>
-    texts[name].trim() ? readDay(texts[name], t.audit[name]) : {day: undefined, fault: ""});
+    texts[name].trim() ? readDay(texts[name], t.audit[name]) : {day: undefined, fault: ""},
+  );
   const days = {from, until};
   const choices = listChoices(texts);
-  const chosen = [...DAYS.map((name) => [name, formatDate(days[name].day ?? "")] as const),
-    ...SELECTS.map((name) =>
-      [name, choices[name].find(([value]) => value === texts[name])?.[1] ?? texts[name]] as const)];
-  const fields = <>
-    <div class="conditions unprinted">
-      {DAYS.map((name) => <DayField label={t.audit[name]} text={texts[name]} error={days[name].fault}
-        onChange={(text) => change(name, text)}/>)}
-      {SELECTS.filter((name) => choices[name].length > 0).map((name) =>
-        <Field key={name} label={t.audit[name]}>{(control) =>
-          <select {...control} value={texts[name]}
-            onChange={(event) => change(name, event.currentTarget.value)}>
-            <option value="">{t.audit.all}</option>
-            {choices[name].map(([value, label]) =>
-              <option value={value}>{showDirections(label)}</option>)}
-          </select>}
-        </Field>)}
-      <ZoneField/>
-    </div>
-    <p class="printed">{chosen.filter(([, text]) => text)
-      .map(([name, text]) => `${t.audit[name]}: ${showDirections(text)}`).join(" · ")}</p>
-  </>;
+  const chosen = [
+    ...DAYS.map((name) => [name, formatDate(days[name].day ?? "")] as const),
+    ...SELECTS.map(
+      (name) =>
+        [name, choices[name].find(([value]) => value === texts[name])?.[1] ?? texts[name]] as const,
+    ),
+  ];
+  const fields = (
+    <>
+      <div class="conditions unprinted">
+        {DAYS.map((name) => (
+          <DayField
+            label={t.audit[name]}
+            text={texts[name]}
+            error={days[name].fault}
+            onChange={(text) => change(name, text)}
+          />
+        ))}
+        {SELECTS.filter((name) => choices[name].length > 0).map((name) => (
+          <Field key={name} label={t.audit[name]}>
+            {(control) => (
+              <select
+                {...control}
+                value={texts[name]}
+                onChange={(event) => change(name, event.currentTarget.value)}
+              >
+                <option value="">{t.audit.all}</option>
+                {choices[name].map(([value, label]) => (
+                  <option value={value}>{showDirections(label)}</option>
+                ))}
+              </select>
+            )}
+          </Field>
+        ))}
+        <ZoneField />
+      </div>
+      <p class="printed">
+        {chosen
+          .filter(([, text]) => text)
+          .map(([name, text]) => `${t.audit[name]}: ${showDirections(text)}`)
+          .join(" · ")}
+      </p>
+    </>
+  );
   if (from.fault || until.fault) return {fields};
-  return {fields, options: {from: from.day, until: until.day, utc_offset: findOffset(until.day),
-    collection: texts.what ? texts.what.split(" ") : undefined, wallet: texts.person || undefined,
-    organisation: texts.organisation || undefined, action: texts.action || undefined}};
+  return {
+    fields,
+    options: {
+      from: from.day,
+      until: until.day,
+      utc_offset: findOffset(until.day),
+      collection: texts.what ? texts.what.split(" ") : undefined,
+      wallet: texts.person || undefined,
+      organisation: texts.organisation || undefined,
+      action: texts.action || undefined,
+    },
+  };
 }

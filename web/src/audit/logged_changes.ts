@@ -14,7 +14,8 @@ import {t} from "../texts";
 import "../texts/en_audit";
 import {labelOf} from "../texts/format";
 
-export const RIGHTS = ["wallets", "roles"], CONTRACTS = ["epochs", "functions"];
+export const RIGHTS = ["wallets", "roles"],
+  CONTRACTS = ["epochs", "functions"];
 /** The node sends hashes in place of these members of the protocol.  Their beginning is enough. */
 const HASHED = new Set(["jwk", "collections", "description", "source"]);
 
@@ -31,8 +32,12 @@ export async function readLog(options: ChangeLogOptions, count: number): Promise
     changes.push(...page.changes);
     after = page.next;
     if (after === undefined || changes.length > count)
-      return {changes: changes.slice(0, count), hasMore: changes.length > count,
-        offset: page.utc_offset, beginsAt: page.begins_at};
+      return {
+        changes: changes.slice(0, count),
+        hasMore: changes.length > count,
+        offset: page.utc_offset,
+        beginsAt: page.begins_at,
+      };
     verify(!cursors.has(after), "The node repeats its pages. Try again, or use another node.");
     cursors.add(after);
   }
@@ -42,17 +47,33 @@ export const isOfProtocol = ({collection}: LoggedChange): boolean =>
   RIGHTS.includes(collection) || CONTRACTS.includes(collection);
 
 /** Returns the titles of the records to which the changes refer. */
-export async function readLogTitles(changes: LoggedChange[], signal?: AbortSignal): Promise<Titles> {
+export async function readLogTitles(
+  changes: LoggedChange[],
+  signal?: AbortSignal,
+): Promise<Titles> {
   const own = changes.filter((change) => !isOfProtocol(change));
-  const found = await Promise.all([...new Set(own.map((one) => one.collection))].map((name) =>
-    readTitles(listMembers(name), own.filter((one) => one.collection === name)
-      .flatMap(({before, after}) => [before, after].map((value) => renameMembers(name, value))),
-    {signal})));
+  const found = await Promise.all(
+    [...new Set(own.map((one) => one.collection))].map((name) =>
+      readTitles(
+        listMembers(name),
+        own
+          .filter((one) => one.collection === name)
+          .flatMap(({before, after}) => [before, after].map((value) => renameMembers(name, value))),
+        {signal},
+      ),
+    ),
+  );
   return new Map(found.flatMap((titles) => Array.from(titles)));
 }
 
 export const kindOf = ({erased, before, after}: LoggedChange): keyof typeof t.audit.kinds =>
-  erased ? "erased" : after === undefined ? "deleted" : before === undefined ? "created" : "changed";
+  erased
+    ? "erased"
+    : after === undefined
+      ? "deleted"
+      : before === undefined
+        ? "created"
+        : "changed";
 
 /** Returns the list or the kind of the record, and its title. */
 export function nameSubject(change: LoggedChange, titles: Titles): [string, string] {
@@ -61,7 +82,10 @@ export function nameSubject(change: LoggedChange, titles: Titles): [string, stri
   const {subjects} = t.audit;
   const name = key.slice(key.indexOf(".") + 1);
   if (!isOfProtocol(change))
-    return [labelOf(collection), makeTitle(collection, key, toCurrentForm(collection, value), titles)];
+    return [
+      labelOf(collection),
+      makeTitle(collection, key, toCurrentForm(collection, value), titles),
+    ];
   if (collection === "wallets") return [subjects.wallet, textOf(memberOf(value, "name"))];
   if (collection === "epochs") return [subjects.contract, name];
   if (collection === "functions") return [subjects.function, name];
@@ -69,15 +93,21 @@ export function nameSubject(change: LoggedChange, titles: Titles): [string, stri
   return key === "organisations" ? ["", subjects.organisations] : [subjects.role, name];
 }
 
-const shorten = (record: unknown): unknown => Object.fromEntries(entriesOf(record)
-  .filter(([name]) => name !== "token" && name !== "height")
-  .map(([name, value]) => [name, HASHED.has(name) ? `${textOf(value).slice(0, 8)}…` : value]));
+const shorten = (record: unknown): unknown =>
+  Object.fromEntries(
+    entriesOf(record)
+      .filter(([name]) => name !== "token" && name !== "height")
+      .map(([name, value]) => [name, HASHED.has(name) ? `${textOf(value).slice(0, 8)}…` : value]),
+  );
 
 export function listDifferences(change: LoggedChange): Difference[] {
   const {collection, before, after} = change;
   if (isOfProtocol(change))
-    return findDifferences(shorten(before), shorten(after)).map((one) => Object.assign(one,
-      {member: {...one.member, label: t.audit.parts[one.name] ?? one.member.label}}));
+    return findDifferences(shorten(before), shorten(after)).map((one) =>
+      Object.assign(one, {
+        member: {...one.member, label: t.audit.parts[one.name] ?? one.member.label},
+      }),
+    );
   if (kindOf(change) === "changed") return compareVersions(collection, before, after);
   const [from, to] = [before, after].map((value) => renameMembers(collection, value));
   return findDifferences(from, to, listMembers(collection)).filter(isContent);
@@ -87,8 +117,10 @@ export function listDifferences(change: LoggedChange): Difference[] {
 export function labelErased({collection, erased = []}: LoggedChange): string[] {
   const former = new Set([...describeCollection(collection).was.values()].flat());
   const present = erased.filter((name) => !former.has(name));
-  return (present.length > 0 ? present : erased).map((name) =>
-    findMember(listMembers(collection), scopeOfCollection(collection), [name || "value"]).label);
+  return (present.length > 0 ? present : erased).map(
+    (name) =>
+      findMember(listMembers(collection), scopeOfCollection(collection), [name || "value"]).label,
+  );
 }
 
 /** Returns a date whose fields in UTC are those of this time in the zone. */

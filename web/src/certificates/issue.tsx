@@ -12,10 +12,14 @@ import {NoSiteNote, type SitePlace} from "./site";
 
 /** The node has accepted the certificate.  Its page opens when `saved` is fulfilled. */
 export type Accepted = {id: string; saved?: Promise<unknown>};
-type ButtonProps =
-  {place: SitePlace; issue: () => Promise<Accepted>; disabled?: boolean; replaces?: boolean};
+type ButtonProps = {
+  place: SitePlace;
+  issue: () => Promise<Accepted>;
+  disabled?: boolean;
+  replaces?: boolean;
+};
 
-export const describeSigning = (): string => isInTerminal() ? t.changes.inTerminal : "";
+export const describeSigning = (): string => (isInTerminal() ? t.changes.inTerminal : "");
 
 export function IssueButton({place, issue, disabled, replaces}: ButtonProps): VNode {
   const {texts} = place;
@@ -36,24 +40,41 @@ export function IssueButton({place, issue, disabled, replaces}: ButtonProps): VN
       setStep(undefined);
     }
   }
-  return <div>
-    <button class="main" disabled={disabled} aria-disabled={!!step} onClick={start}>
-      {replaces ? texts.replace : texts.issue}
-    </button>
-    <p role="status">{step && texts.issuing} {step === "signing" && describeSigning()}</p>
-    <p class="error" role="alert">{refusal}</p>
-  </div>;
+  return (
+    <div>
+      <button class="main" disabled={disabled} aria-disabled={!!step} onClick={start}>
+        {replaces ? texts.replace : texts.issue}
+      </button>
+      <p role="status">
+        {step && texts.issuing} {step === "signing" && describeSigning()}
+      </p>
+      <p class="error" role="alert">
+        {refusal}
+      </p>
+    </div>
+  );
 }
 
 type DraftProps = {
-  place: SitePlace; hasSite: boolean; back: [link: string, label: string]; notes: Children;
+  place: SitePlace;
+  hasSite: boolean;
+  back: [link: string, label: string];
+  notes: Children;
   /** The children stand beside the paper, and are not shown without it. */
-  paper?: VNode | false; children: Children;
+  paper?: VNode | false;
+  children: Children;
 };
 
-export const DraftPage = ({place, hasSite, back, notes, paper, children}: DraftProps): VNode => <>
-  <Heading title={place.texts.new} back={back}/>
-  {!hasSite && <NoSiteNote place={place}/>}
-  {notes}
-  {paper && <div class="split">{paper}<aside>{children}</aside></div>}
-</>;
+export const DraftPage = ({place, hasSite, back, notes, paper, children}: DraftProps): VNode => (
+  <>
+    <Heading title={place.texts.new} back={back} />
+    {!hasSite && <NoSiteNote place={place} />}
+    {notes}
+    {paper && (
+      <div class="split">
+        {paper}
+        <aside>{children}</aside>
+      </div>
+    )}
+  </>
+);

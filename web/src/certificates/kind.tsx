@@ -10,12 +10,18 @@ export type Status = keyof CommonTexts["states"];
 
 /** The record of a certificate, with what lists show about it. */
 export type Listed = {
-  state: string; status: Status;
+  state: string;
+  status: Status;
   /** The key of the certified record, and its name for people. */
-  record: string; holder: string;
+  record: string;
+  holder: string;
   subject?: string;
-  issued_by: string; issued_at: number; withdrawn_by?: string; withdrawn_at?: number;
-  replaces?: string; replaced_by?: string;
+  issued_by: string;
+  issued_at: number;
+  withdrawn_by?: string;
+  withdrawn_at?: number;
+  replaces?: string;
+  replaced_by?: string;
 };
 
 export type Opened = Row<Listed> & {
@@ -23,26 +29,34 @@ export type Opened = Row<Listed> & {
   /** Whether the website knows the last change. */
   isOnSite: boolean;
   /** A certificate that does not verify has no paper.  `fault` can say why. */
-  paper?: VNode; fault?: string;
+  paper?: VNode;
+  fault?: string;
   /** Says what has changed if it is out of date, and offers to replace it. */
   correction?: VNode;
   /** These appear only beside a paper. */
-  buttons?: Children; aside?: Children;
+  buttons?: Children;
+  aside?: Children;
 };
 
 /** `R` is the type of the stored records. */
 export type Kind<R = unknown> = {
-  place: SitePlace; title: string; howToIssue: string;
+  place: SitePlace;
+  title: string;
+  howToIssue: string;
   /** The collections of the certificates and of the certified records. */
-  issued: string; certified: string;
+  issued: string;
+  certified: string;
   /** The collections that the pages read, and those whose private values they need. */
-  topics: string[]; privateTopics: string[];
+  topics: string[];
+  privateTopics: string[];
   /** Whether each organisation has its own certificates, and the user's organisation if so. */
-  isOwned?: boolean; owner?: string;
+  isOwned?: boolean;
+  owner?: string;
   /** The name of the action. */
   withdraw: string;
   /** The titles of the first columns, and the members by which the node sorts. */
-  labels: {holder: string; subject?: string}; sorts: {holder?: string; issued: string};
+  labels: {holder: string; subject?: string};
+  sorts: {holder?: string; issued: string};
   /** `addStatus` needs no private values in its rows. */
   hasPublicStatus?: boolean;
   addStatus(rows: Row<R>[]): Promise<Row<Listed>[]>;
@@ -53,8 +67,15 @@ export type Kind<R = unknown> = {
 export const linkWithin = ({page}: SitePlace, ...parts: string[]): string =>
   [page, ...parts.map(encodeURIComponent)].join("/");
 
-const TONES: Partial<Record<Status, string>> =
-  {issued: "good", outdated: "warn", rejected: "warn", incomplete: "warn"};
+const TONES: Partial<Record<Status, string>> = {
+  issued: "good",
+  outdated: "warn",
+  rejected: "warn",
+  incomplete: "warn",
+};
 
-export const StatusPill = ({status, texts}: {status: Status; texts: CommonTexts}): VNode =>
-  <span class="pill" data-kind={TONES[status]}>{texts.states[status]}</span>;
+export const StatusPill = ({status, texts}: {status: Status; texts: CommonTexts}): VNode => (
+  <span class="pill" data-kind={TONES[status]}>
+    {texts.states[status]}
+  </span>
+);

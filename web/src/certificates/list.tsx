@@ -25,41 +25,65 @@ const OUTDATED_SHOWN = 100;
 
 function listColumns({place, issued, labels, sorts}: Kind): Column<Listed>[] {
   const {texts} = place;
-  const subject: Column<Listed>[] = !labels.subject ? []
+  const subject: Column<Listed>[] = !labels.subject
+    ? []
     : [{title: labels.subject, class: "wide", cell: ({value}) => value.subject}];
   return [
-    {title: labels.holder, sort: sorts.holder, cell: ({key, value, height}) => <>
-      <a href={linkWithin(place, key)}>{value.holder}</a>{" "}
-      <RecordBadge collection={issued} id={key} height={height}/>
-      <small class="narrow">
-        {value.subject && `${value.subject} · `}{formatDay(value.issued_at)}
-      </small>
-    </>},
+    {
+      title: labels.holder,
+      sort: sorts.holder,
+      cell: ({key, value, height}) => (
+        <>
+          <a href={linkWithin(place, key)}>{value.holder}</a>{" "}
+          <RecordBadge collection={issued} id={key} height={height} />
+          <small class="narrow">
+            {value.subject && `${value.subject} · `}
+            {formatDay(value.issued_at)}
+          </small>
+        </>
+      ),
+    },
     ...subject,
     {title: texts.number, class: "under wide", cell: ({key}) => numberOf(key)},
-    {title: texts.issued, class: "under wide", sort: sorts.issued,
-      cell: ({value}) => formatDay(value.issued_at)},
-    {title: texts.state, sort: "state",
-      cell: ({value}) => <StatusPill status={value.status} texts={texts}/>},
+    {
+      title: texts.issued,
+      class: "under wide",
+      sort: sorts.issued,
+      cell: ({value}) => formatDay(value.issued_at),
+    },
+    {
+      title: texts.state,
+      sort: "state",
+      cell: ({value}) => <StatusPill status={value.status} texts={texts} />,
+    },
   ];
 }
 
-const toWhere = ({owner}: Kind, state?: string): Record<string, string> =>
-  ({...owner && {owner}, ...state && {state}});
+const toWhere = ({owner}: Kind, state?: string): Record<string, string> => ({
+  ...(owner && {owner}),
+  ...(state && {state}),
+});
 
 /** The node does not know which certificates are out of date, so this reads page after page. */
 async function searchOutdated(
-  kind: Kind, signal: AbortSignal, onProgress: (checked: number) => void,
+  kind: Kind,
+  signal: AbortSignal,
+  onProgress: (checked: number) => void,
 ): Promise<{rows: Row<Listed>[]; isComplete: boolean}> {
   const rows: Row<Listed>[] = [];
   let checked = 0;
   let after: string | undefined;
   do {
-    const page = await listRecords(kind.issued, {where: toWhere(kind, "issued"), limit: 200, after,
-      signal, ...kind.hasPublicStatus && {private: false}});
+    const page = await listRecords(kind.issued, {
+      where: toWhere(kind, "issued"),
+      limit: 200,
+      after,
+      signal,
+      ...(kind.hasPublicStatus && {private: false}),
+    });
     const listed = await kind.addStatus(page.records);
     rows.push(...listed.filter(({value}) => value.status === "outdated"));
-    onProgress(checked += page.records.length);
+    onProgress((checked += page.records.length));
     after = page.next;
   } while (after && rows.length < OUTDATED_SHOWN);
   return {rows, isComplete: !after};
@@ -69,26 +93,58 @@ function OutdatedList({kind}: {kind: Kind}): VNode {
   const {texts} = kind.place;
   const [checked, setChecked] = useState(0);
   const query = useQuery([], (signal) => searchOutdated(kind, signal, setChecked));
-  return <>
-    <p class="hint">{texts.checked(formatNumber(checked))}</p>
-    <Loaded query={query}>{({rows, isComplete}) => rows.length === 0
-      ? <Empty icon="check" title={texts.noneOutdated}/> : <>
-        <Table rows={rows} columns={listColumns(kind)}/>
-        {!isComplete && <p class="after">{texts.moreOutdated}</p>}
-      </>}
-    </Loaded>
-  </>;
+  return (
+    <>
+      <p class="hint">{texts.checked(formatNumber(checked))}</p>
+      <Loaded query={query}>
+        {({rows, isComplete}) =>
+          rows.length === 0 ? (
+            <Empty icon="check" title={texts.noneOutdated} />
+          ) : (
+            <>
+              <Table rows={rows} columns={listColumns(kind)} />
+              {!isComplete && <p class="after">{texts.moreOutdated}</p>}
+            </>
+          )
+        }
+      </Loaded>
+    </>
+  );
 }
 
 function List({kind, state}: {kind: Kind; state?: string}): VNode {
-  const {place, place: {texts}, certified} = kind;
-  const records = <Button class="main" href={linkToList(certified)}>{labelOf(certified)}</Button>;
-  const empty = state ? <Empty icon="paper" title={t.table.nothingFound}/>
-    : <Empty icon="paper" title={texts.empty} buttons={records}/>;
-  return <RecordTable collection={kind.issued} columns={listColumns(kind)} empty={empty}
-    sort={`-${kind.sorts.issued}`} where={toWhere(kind, state)} searchLabel={texts.search}
-    extend={kind.addStatus} topics={kind.topics} bulk={(ids) =>
-      <Button icon="print" href={linkWithin(place, ...ids)}>{texts.openAll}</Button>}/>;
+  const {
+    place,
+    place: {texts},
+    certified,
+  } = kind;
+  const records = (
+    <Button class="main" href={linkToList(certified)}>
+      {labelOf(certified)}
+    </Button>
+  );
+  const empty = state ? (
+    <Empty icon="paper" title={t.table.nothingFound} />
+  ) : (
+    <Empty icon="paper" title={texts.empty} buttons={records} />
+  );
+  return (
+    <RecordTable
+      collection={kind.issued}
+      columns={listColumns(kind)}
+      empty={empty}
+      sort={`-${kind.sorts.issued}`}
+      where={toWhere(kind, state)}
+      searchLabel={texts.search}
+      extend={kind.addStatus}
+      topics={kind.topics}
+      bulk={(ids) => (
+        <Button icon="print" href={linkWithin(place, ...ids)}>
+          {texts.openAll}
+        </Button>
+      )}
+    />
+  );
 }
 
 export const findHidden = (kind: Kind): string | undefined =>
@@ -99,29 +155,43 @@ type LockedProps = {kind: Kind; reason?: string; children?: Children};
 /** The page for a user who may not read these certificates, or who has another `reason`. */
 export function Locked({kind, reason, children}: LockedProps): VNode {
   const hidden = findHidden(kind);
-  return <>
-    <Heading title={kind.title}/>
-    {hidden && <HiddenNote collection={hidden} isForOwners={kind.isOwned}/>}
-    <Empty icon="lock" title={reason ?? kind.place.texts.locked}>{children}</Empty>
-  </>;
+  return (
+    <>
+      <Heading title={kind.title} />
+      {hidden && <HiddenNote collection={hidden} isForOwners={kind.isOwned} />}
+      <Empty icon="lock" title={reason ?? kind.place.texts.locked}>
+        {children}
+      </Empty>
+    </>
+  );
 }
 
 export function CertificatePages({kind, args}: {kind: Kind; args: string[]}): VNode {
-  const {place, place: {texts}} = kind;
-  if (findHidden(kind)) return <Locked kind={kind}/>;
+  const {
+    place,
+    place: {texts},
+  } = kind;
+  if (findHidden(kind)) return <Locked kind={kind} />;
   const view = VIEWS.find((name) => name === (args[0] || "all"));
-  if (!view) return <IssuedPage kind={kind} ids={[...new Set(args)]}/>;
-  return <>
-    <Heading title={kind.title} under={kind.howToIssue}/>
-    <section>
-      <div class="segments">{VIEWS.map((name) =>
-        <a href={linkWithin(place, name)} aria-current={name === view ? "page" : undefined}>
-          {name === "all" ? texts.all : texts.states[name]}
-        </a>)}
-      </div>
-      {view === "outdated" ? <OutdatedList kind={kind}/>
-        : <List kind={kind} state={view === "all" ? undefined : view}/>}
-    </section>
-    <SiteSection place={place}/>
-  </>;
+  if (!view) return <IssuedPage kind={kind} ids={[...new Set(args)]} />;
+  return (
+    <>
+      <Heading title={kind.title} under={kind.howToIssue} />
+      <section>
+        <div class="segments">
+          {VIEWS.map((name) => (
+            <a href={linkWithin(place, name)} aria-current={name === view ? "page" : undefined}>
+              {name === "all" ? texts.all : texts.states[name]}
+            </a>
+          ))}
+        </div>
+        {view === "outdated" ? (
+          <OutdatedList kind={kind} />
+        ) : (
+          <List kind={kind} state={view === "all" ? undefined : view} />
+        )}
+      </section>
+      <SiteSection place={place} />
+    </>
+  );
 }

@@ -2,12 +2,14 @@
 // A logo is what a user has uploaded, or any text that an action has stored.  Pages show it only as
 // a raster picture in <img>, so nothing in it can run or ask another server.
 const FILE_BYTES_MAX = 5_000_000;
-const CHARACTERS_MAX = 14_000;  // the limit of the contracts
+const CHARACTERS_MAX = 14_000; // the limit of the contracts
 const HEIGHTS = [240, 192, 160, 128, 96, 64, 32];
 const WIDTH_PER_HEIGHT = 3;
 
-export const isLogo = (text: unknown): text is string => typeof text === "string" &&
-  text.length <= CHARACTERS_MAX && /^data:image\/(png|jpeg|webp);base64,[\w+/]+=*$/.test(text);
+export const isLogo = (text: unknown): text is string =>
+  typeof text === "string" &&
+  text.length <= CHARACTERS_MAX &&
+  /^data:image\/(png|jpeg|webp);base64,[\w+/]+=*$/.test(text);
 
 function readAsUrl(file: File): Promise<string> {
   return new Promise((resolve, reject) => {
@@ -25,9 +27,10 @@ export async function shrinkLogo(file: File): Promise<string> {
   await image.decode();
   const canvas = document.createElement("canvas");
   for (const height of HEIGHTS) {
-    const scale = Math.min(height / image.height, WIDTH_PER_HEIGHT * height / image.width);
-    [canvas.width, canvas.height] =
-      [image.width, image.height].map((one) => Math.ceil(one * scale));
+    const scale = Math.min(height / image.height, (WIDTH_PER_HEIGHT * height) / image.width);
+    [canvas.width, canvas.height] = [image.width, image.height].map((one) =>
+      Math.ceil(one * scale),
+    );
     const context = Object.assign(canvas.getContext("2d")!, {imageSmoothingQuality: "high"});
     context.drawImage(image, 0, 0, canvas.width, canvas.height);
     const logo = [canvas.toDataURL(), canvas.toDataURL("image/webp", 0.85)].find(isLogo);

@@ -25,7 +25,13 @@ import {RecordPaper, wordingOf} from "./record_paper";
 import {numberOf} from "./rows";
 import {readSiteAt} from "./site";
 import {
-  type KindProps, addStatus, findIssuer, linkToCertified, listPrivateTopics, listTopics, placeOf,
+  type KindProps,
+  addStatus,
+  findIssuer,
+  linkToCertified,
+  listPrivateTopics,
+  listTopics,
+  placeOf,
 } from "./status";
 import english from "./texts/en";
 
@@ -37,42 +43,83 @@ function describeObstacle(kind: CertificateKind, {obstacle, owner}: CertifiedCon
 }
 
 async function issue(
-  kind: CertificateKind, content: CertifiedContent, old?: string,
+  kind: CertificateKind,
+  content: CertifiedContent,
+  old?: string,
 ): Promise<Accepted> {
   const action = certifyContent(kind, content);
-  await save([action, ...old ? [{action: kind.actions.withdraw, id: old}] : []],
-    {title: `${titleOfKind(kind)} ${numberOf(action.id)}`, link: linkToCertified(kind, action.id),
-      records: [{collection: kind.issued, key: action.id}]});
+  await save([action, ...(old ? [{action: kind.actions.withdraw, id: old}] : [])], {
+    title: `${titleOfKind(kind)} ${numberOf(action.id)}`,
+    link: linkToCertified(kind, action.id),
+    records: [{collection: kind.issued, key: action.id}],
+  });
   return {id: action.id};
 }
 
 function IssuePage({kind, record}: KindProps & {record: string}): VNode {
   const [texts, place] = [t.certified, placeOf(kind)];
-  const query = useQuery(listTopics(kind), async () => {
-    const owner = findIssuer(kind);
-    const where = {record, state: "issued", ...owner && {owner}};
-    const [[content], site, earlier] = await Promise.all([
-      readCertified(client, kind, [{record, members: kind.members}]), readSiteAt(place),
-      listAllRecords<IssuedRecord>(kind.issued, {where}).then((rows) => addStatus(kind, rows))]);
-    return {content, site: site?.value,
-      valid: earlier.find(({value}) => value.status === "issued")};
-  }, [kind.members]);
-  return <Loaded query={query}>{({content, site, valid}) => {
-    if (content.obstacle === "missing") return <NotFound/>;
-    const obstacle =
-      mayCall(kind.actions.issue) ? describeObstacle(kind, content) : texts.mayNotIssue;
-    const notes = <>
-      {obstacle && <Note kind="warn" title={texts.cannotIssue}>{obstacle}</Note>}
-      {valid && <Note kind="good" title={texts.existing}
-        buttons={<Button href={linkToCertified(kind, valid.key)}>{texts.show}</Button>}/>}
-    </>;
-    return <DraftPage place={place} hasSite={!!site} notes={notes}
-      back={[linkToRecord(kind.collection, record), wordingOf(kind).nameRecord(record)]}
-      paper={content.obstacle !== "hidden" && <RecordPaper {...{kind, site}} shown={content}/>}>
-      <p class="hint">{texts.reveals}</p>
-      <IssueButton place={place} issue={() => issue(kind, content)} disabled={!site || !!obstacle}/>
-    </DraftPage>;
-  }}</Loaded>;
+  const query = useQuery(
+    listTopics(kind),
+    async () => {
+      const owner = findIssuer(kind);
+      const where = {record, state: "issued", ...(owner && {owner})};
+      const [[content], site, earlier] = await Promise.all([
+        readCertified(client, kind, [{record, members: kind.members}]),
+        readSiteAt(place),
+        listAllRecords<IssuedRecord>(kind.issued, {where}).then((rows) => addStatus(kind, rows)),
+      ]);
+      return {
+        content,
+        site: site?.value,
+        valid: earlier.find(({value}) => value.status === "issued"),
+      };
+    },
+    [kind.members],
+  );
+  return (
+    <Loaded query={query}>
+      {({content, site, valid}) => {
+        if (content.obstacle === "missing") return <NotFound />;
+        const obstacle = mayCall(kind.actions.issue)
+          ? describeObstacle(kind, content)
+          : texts.mayNotIssue;
+        const notes = (
+          <>
+            {obstacle && (
+              <Note kind="warn" title={texts.cannotIssue}>
+                {obstacle}
+              </Note>
+            )}
+            {valid && (
+              <Note
+                kind="good"
+                title={texts.existing}
+                buttons={<Button href={linkToCertified(kind, valid.key)}>{texts.show}</Button>}
+              />
+            )}
+          </>
+        );
+        return (
+          <DraftPage
+            place={place}
+            hasSite={!!site}
+            notes={notes}
+            back={[linkToRecord(kind.collection, record), wordingOf(kind).nameRecord(record)]}
+            paper={
+              content.obstacle !== "hidden" && <RecordPaper {...{kind, site}} shown={content} />
+            }
+          >
+            <p class="hint">{texts.reveals}</p>
+            <IssueButton
+              place={place}
+              issue={() => issue(kind, content)}
+              disabled={!site || !!obstacle}
+            />
+          </DraftPage>
+        );
+      }}
+    </Loaded>
+  );
 }
 
 /** `successor` is what a new certificate would show. */
@@ -80,59 +127,108 @@ type CorrectionProps = KindProps & {id: string; successor: CertifiedContent};
 
 function Correction({kind, id, successor}: CorrectionProps): VNode {
   const obstacle = describeObstacle(kind, successor);
-  const replace = !obstacle && mayCall(kind.actions.issue) &&
-    <IssueButton place={placeOf(kind)} issue={() => issue(kind, successor, id)} replaces/>;
-  return <Note kind="warn" title={t.certified.outdated} buttons={replace}>
-    {obstacle || t.certified.changed} {t.certified.siteSaysSo}
-  </Note>;
+  const replace = !obstacle && mayCall(kind.actions.issue) && (
+    <IssueButton place={placeOf(kind)} issue={() => issue(kind, successor, id)} replaces />
+  );
+  return (
+    <Note kind="warn" title={t.certified.outdated} buttons={replace}>
+      {obstacle || t.certified.changed} {t.certified.siteSaysSo}
+    </Note>
+  );
 }
 
-const HolderLink = ({link}: {link: string}): VNode => <section>
-  <h2>{t.certified.link}</h2>
-  <p class="hint">{t.certified.linkHint}</p>
-  <p class="after"><CopyButton text={link}/></p>
-</section>;
+const HolderLink = ({link}: {link: string}): VNode => (
+  <section>
+    <h2>{t.certified.link}</h2>
+    <p class="hint">{t.certified.linkHint}</p>
+    <p class="after">
+      <CopyButton text={link} />
+    </p>
+  </section>
+);
 
 async function open(kind: CertificateKind, ids: string[]): Promise<Opened[]> {
-  const [found, site] =
-    await Promise.all([readRecords<IssuedRecord>(kind.issued, ids), readSiteAt(placeOf(kind))]);
-  const own =
-    ids.flatMap((id) => found.get(id) ?? []).filter(({value}) => value.owner === findIssuer(kind));
-  return !site ? [] : Promise.all((await addStatus(kind, own)).map(async (row) => {
-    const {key: id, value, value: {status, content, record}} = row;
-    const [successor] = await readCertified(client, kind,
-      status === "outdated" ? [{record, members: kind.members}] : []);
-    const isShown = (status === "issued" || status === "expired") && value.shows === content?.shows;
-    const link =
-      isShown && typeof value.link === "string" && writeRecordLink(site.value, id, value.link);
-    return {...row, value: {...value, holder: wordingOf(kind).nameRecord(record)},
-      title: `${titleOfKind(kind)} ${numberOf(id)}`, isOnSite: isPublished(site.value, row),
-      correction: successor && <Correction {...{kind, id, successor}}/>,
-      ...link && content && {aside: <HolderLink link={link}/>,
-        paper: <RecordPaper key={id} kind={kind} shown={content} site={site.value}
-          issue={{id, link, by: nameOf(value.issued_by), time: value.issued_at}}/>}};
-  }));
+  const [found, site] = await Promise.all([
+    readRecords<IssuedRecord>(kind.issued, ids),
+    readSiteAt(placeOf(kind)),
+  ]);
+  const own = ids
+    .flatMap((id) => found.get(id) ?? [])
+    .filter(({value}) => value.owner === findIssuer(kind));
+  return !site
+    ? []
+    : Promise.all(
+        (await addStatus(kind, own)).map(async (row) => {
+          const {
+            key: id,
+            value,
+            value: {status, content, record},
+          } = row;
+          const [successor] = await readCertified(
+            client,
+            kind,
+            status === "outdated" ? [{record, members: kind.members}] : [],
+          );
+          const isShown =
+            (status === "issued" || status === "expired") && value.shows === content?.shows;
+          const link =
+            isShown &&
+            typeof value.link === "string" &&
+            writeRecordLink(site.value, id, value.link);
+          return {
+            ...row,
+            value: {...value, holder: wordingOf(kind).nameRecord(record)},
+            title: `${titleOfKind(kind)} ${numberOf(id)}`,
+            isOnSite: isPublished(site.value, row),
+            correction: successor && <Correction {...{kind, id, successor}} />,
+            ...(link &&
+              content && {
+                aside: <HolderLink link={link} />,
+                paper: (
+                  <RecordPaper
+                    key={id}
+                    kind={kind}
+                    shown={content}
+                    site={site.value}
+                    issue={{id, link, by: nameOf(value.issued_by), time: value.issued_at}}
+                  />
+                ),
+              }),
+          };
+        }),
+      );
 }
 
 const describeKind = (kind: CertificateKind): Kind<IssuedRecord> => ({
-  place: placeOf(kind), title: titleOfKind(kind),
+  place: placeOf(kind),
+  title: titleOfKind(kind),
   howToIssue: t.certified.howToIssue(labelOf(kind.collection)),
-  issued: kind.issued, certified: kind.collection, withdraw: kind.actions.withdraw,
-  topics: listTopics(kind), privateTopics: listPrivateTopics(kind),
-  isOwned: kind.isOwned, owner: findIssuer(kind),
-  labels: {holder: singularOf(kind.collection)}, sorts: {holder: "record", issued: "index"},
-  addStatus: (rows) => addStatus(kind, rows), open: (ids) => open(kind, ids),
+  issued: kind.issued,
+  certified: kind.collection,
+  withdraw: kind.actions.withdraw,
+  topics: listTopics(kind),
+  privateTopics: listPrivateTopics(kind),
+  isOwned: kind.isOwned,
+  owner: findIssuer(kind),
+  labels: {holder: singularOf(kind.collection)},
+  sorts: {holder: "record", issued: "index"},
+  addStatus: (rows) => addStatus(kind, rows),
+  open: (ids) => open(kind, ids),
 });
 
 function CertifiedPage({args: [collection, ...args]}: PageProps): VNode {
   const declared = findCertificateKind(collection);
-  if (!declared) return <NotFound/>;
+  if (!declared) return <NotFound />;
   const kind = describeKind(declared);
   if (kind.isOwned && !kind.owner)
-    return <Locked kind={kind} reason={t.certified.onlyStaff}>{t.certified.signInAsStaff}</Locked>;
+    return (
+      <Locked kind={kind} reason={t.certified.onlyStaff}>
+        {t.certified.signInAsStaff}
+      </Locked>
+    );
   if (args[0] === "new" && args.length > 1 && !findHidden(kind))
-    return <IssuePage kind={declared} record={args.slice(1).join("/")}/>;
-  return <CertificatePages key={declared.members.join()} kind={kind} args={args}/>;
+    return <IssuePage kind={declared} record={args.slice(1).join("/")} />;
+  return <CertificatePages key={declared.members.join()} kind={kind} args={args} />;
 }
 
 const loadTexts = async (language: string): Promise<object> =>

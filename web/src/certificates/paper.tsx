@@ -9,7 +9,10 @@ import type {CommonTexts} from "./texts/en";
 
 export type Issue = {id: string; link: string; by: string; time: number};
 type Props = {
-  place: SitePlace; site: {name: string; url: string}; title: string; children: Children;
+  place: SitePlace;
+  site: {name: string; url: string};
+  title: string;
+  children: Children;
   /** Chooses the ornament. */
   seed: string;
   isLong: boolean;
@@ -17,29 +20,58 @@ type Props = {
   issue?: Issue;
 };
 
-const Code = ({id, link, by, time, url, texts}: Issue & {url: string; texts: CommonTexts}): VNode =>
+const Code = ({
+  id,
+  link,
+  by,
+  time,
+  url,
+  texts,
+}: Issue & {url: string; texts: CommonTexts}): VNode => (
   <footer>
-    <QrCode text={link}/>
+    <QrCode text={link} />
     <div>
-      <p><b>{texts.anyoneChecks}</b></p>
-      <p>{texts.scan(url.replace("https://", ""))}<br/>{texts.distrust}</p>
-      <p>{texts.issuedBy} <bdi>{by}</bdi>, {formatDay(time)}</p>
-      <p>{texts.number} {id.replace("urn:uuid:", "")}</p>
+      <p>
+        <b>{texts.anyoneChecks}</b>
+      </p>
+      <p>
+        {texts.scan(url.replace("https://", ""))}
+        <br />
+        {texts.distrust}
+      </p>
+      <p>
+        {texts.issuedBy} <bdi>{by}</bdi>, {formatDay(time)}
+      </p>
+      <p>
+        {texts.number} {id.replace("urn:uuid:", "")}
+      </p>
     </div>
-  </footer>;
+  </footer>
+);
 
 export function PaperFrame({place, site, title, seed, isLong, issue, children}: Props): VNode {
   const {texts} = place;
   const logo = useLogo(place);
-  return <div class="preview">
-    <article class="paper" data-long={isLong || undefined}>
-      <Rosette id={seed}/>
-      <header>{logo && <img src={logo} alt=""/>}<p dir="auto">{site.name}</p></header>
-      <h2>{title}</h2>
-      {children}
-      <p class="signature">{texts.signature}</p>
-      {issue ? <Code {...issue} url={site.url} texts={texts}/>
-        : <footer><i class="qr soon"/><p>{texts.codeLater}</p></footer>}
-    </article>
-  </div>;
+  return (
+    <div class="preview">
+      <article class="paper" data-long={isLong || undefined}>
+        <Rosette id={seed} />
+        <header>
+          {logo && <img src={logo} alt="" />}
+          <p dir="auto">{site.name}</p>
+        </header>
+        <h2>{title}</h2>
+        {children}
+        <p class="signature">{texts.signature}</p>
+        {issue ? (
+          <Code {...issue} url={site.url} texts={texts} />
+        ) : (
+          <footer>
+            <i class="qr soon" />
+            <p>{texts.codeLater}</p>
+          </footer>
+        )}
+      </article>
+    </div>
+  );
 }

@@ -10,30 +10,78 @@ type Props = KindProps & {shown: Shown; site?: {name: string; url: string}; issu
 
 const SHORT_LINES_MAX = 14;
 
-export const wordingOf = (kind: KindProps["kind"]): CertificateWording => new CertificateWording(
-  kind, {code: language.value, locale: t.locale, yes: t.common.yes, no: t.common.no});
+export const wordingOf = (kind: KindProps["kind"]): CertificateWording =>
+  new CertificateWording(kind, {
+    code: language.value,
+    locale: t.locale,
+    yes: t.common.yes,
+    no: t.common.no,
+  });
 
 function RowValue({text = "", files, table}: ShownRow): VNode {
-  if (files) return <>{files.map(({name, sha256}) =>
-    <p><bdi>{showDirections(name)}</bdi><small>SHA-256 {sha256}</small></p>)}</>;
+  if (files)
+    return (
+      <>
+        {files.map(({name, sha256}) => (
+          <p>
+            <bdi>{showDirections(name)}</bdi>
+            <small>SHA-256 {sha256}</small>
+          </p>
+        ))}
+      </>
+    );
   if (!table) return <bdi>{showDirections(text)}</bdi>;
   const [head, ...body] = table;
-  return <table>
-    <thead><tr>{head.map((label) => <th>{label}</th>)}</tr></thead>
-    <tbody>{body.map((cells) =>
-      <tr>{cells.map((cell) => <td><bdi>{showDirections(cell)}</bdi></td>)}</tr>)}</tbody>
-  </table>;
+  return (
+    <table>
+      <thead>
+        <tr>
+          {head.map((label) => (
+            <th>{label}</th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {body.map((cells) => (
+          <tr>
+            {cells.map((cell) => (
+              <td>
+                <bdi>{showDirections(cell)}</bdi>
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
 }
 
 export function RecordPaper({kind, shown, site, issue}: Props): VNode {
   const [place, wording] = [placeOf(kind), wordingOf(kind)];
   const rows = wording.listRows(shown);
   const lines = rows.reduce((sum, {table}) => sum + (table?.length ?? 1), 0);
-  return <PaperFrame place={place} site={site ?? {name: place.usualName, url: ""}} issue={issue}
-    title={wording.title} seed={shown.record} isLong={lines > SHORT_LINES_MAX}>
-    <p class="big"><bdi>{showDirections(wording.nameRecord(shown.record))}</bdi></p>
-    <dl class="shown">{rows.map((row) =>
-      <div><dt>{row.label}</dt><dd><RowValue {...row}/></dd></div>)}
-    </dl>
-  </PaperFrame>;
+  return (
+    <PaperFrame
+      place={place}
+      site={site ?? {name: place.usualName, url: ""}}
+      issue={issue}
+      title={wording.title}
+      seed={shown.record}
+      isLong={lines > SHORT_LINES_MAX}
+    >
+      <p class="big">
+        <bdi>{showDirections(wording.nameRecord(shown.record))}</bdi>
+      </p>
+      <dl class="shown">
+        {rows.map((row) => (
+          <div>
+            <dt>{row.label}</dt>
+            <dd>
+              <RowValue {...row} />
+            </dd>
+          </div>
+        ))}
+      </dl>
+    </PaperFrame>
+  );
 }

@@ -12,8 +12,12 @@ import {formatDateIn, formatDecimalIn, formatInstantIn} from "../texts/locale_sp
 export type Language = {code: string; locale: string; yes: string; no: string};
 export type Shown = Pick<CertifiedContent, "record" | "members" | "values">;
 /** A row has a text, or files, or a table whose first line is its head. */
-export type ShownRow =
-  {label: string; text?: string; files?: {name: string; sha256: string}[]; table?: string[][]};
+export type ShownRow = {
+  label: string;
+  text?: string;
+  files?: {name: string; sha256: string}[];
+  table?: string[][];
+};
 
 /** The beginning of the id, by which a list finds a certificate. */
 export const numberOf = (id: string): string => id.replace("urn:uuid:", "").slice(0, 8);
@@ -21,7 +25,10 @@ export const numberOf = (id: string): string => id.replace("urn:uuid:", "").slic
 const isFile = ({schema}: Place): boolean => propertiesOf(schema).has("@file");
 
 export class CertificateWording {
-  constructor(private kind: CertificateKind, private language: Language) {}
+  constructor(
+    private kind: CertificateKind,
+    private language: Language,
+  ) {}
 
   get title(): string {
     return this.findLabel(`singular:${this.kind.issued}`) ?? this.kind.title;
@@ -35,13 +42,17 @@ export class CertificateWording {
   }
 
   listRows({members, values}: Shown): ShownRow[] {
-    const placeOf = ({collection, name, schema}: ShownMember): Place =>
-      ({path: `${collection}.${name}`, schema});
-    return members.filter((path) => Object.hasOwn(values, path)).map((path) => {
-      const member = resolveShown(this.kind, path);
-      const label = [member.via ?? [], member].flat().map((one) => this.label(placeOf(one)));
-      return {label: label.join(": "), ...this.describe(placeOf(member), values[path])};
+    const placeOf = ({collection, name, schema}: ShownMember): Place => ({
+      path: `${collection}.${name}`,
+      schema,
     });
+    return members
+      .filter((path) => Object.hasOwn(values, path))
+      .map((path) => {
+        const member = resolveShown(this.kind, path);
+        const label = [member.via ?? [], member].flat().map((one) => this.label(placeOf(one)));
+        return {label: label.join(": "), ...this.describe(placeOf(member), values[path])};
+      });
   }
 
   private findLabel(name: string): string | undefined {
@@ -67,16 +78,24 @@ export class CertificateWording {
       return {files: objects.map(({name, sha256}) => ({name: `${name}`, sha256: `${sha256}`}))};
     if (!Array.isArray(value) || objects.length === 0) return {text: this.write(place, value)};
     const names = this.listNames(place, objects);
-    return {table: [names.map((name) => this.label(memberOf(item, name))),
-      ...objects.map((one) => names.map((name) => this.write(memberOf(item, name), one[name])))]};
+    return {
+      table: [
+        names.map((name) => this.label(memberOf(item, name))),
+        ...objects.map((one) => names.map((name) => this.write(memberOf(item, name), one[name]))),
+      ],
+    };
   }
 
   private write(place: Place, value: unknown): string {
     const {locale, yes, no} = this.language;
     if (Array.isArray(value)) return value.map((one) => this.write(itemOf(place), one)).join("; ");
-    if (isObject(value)) return this.listNames(place, [value]).map((name) =>
-      `${this.label(memberOf(place, name))}: ${this.write(memberOf(place, name), value[name])}`)
-      .join(", ");
+    if (isObject(value))
+      return this.listNames(place, [value])
+        .map(
+          (name) =>
+            `${this.label(memberOf(place, name))}: ${this.write(memberOf(place, name), value[name])}`,
+        )
+        .join(", ");
     if (typeof value === "boolean") return value ? yes : no;
     if (typeof value !== "string") return typeof value === "number" ? String(value) : "";
     const [format = ""] = textsIn([partOf(plainSchemaOf(place.schema), "format")]);

@@ -21,7 +21,10 @@ import type {CommonTexts} from "./texts/en";
 
 /** Where the ledger has a site.  `sites` and `logos` are collections, and both have `key`. */
 export type SitePlace = {
-  sites: string; logos: string; key: string; actions: {setSite: string; setLogo: string};
+  sites: string;
+  logos: string;
+  key: string;
+  actions: {setSite: string; setLogo: string};
   /** The address of the page that shows the site. */
   page: string;
   usualName: string;
@@ -37,8 +40,10 @@ export const readSiteAt = ({sites, key}: SitePlace): Promise<Row<CertificateSite
 export function useLogo({logos, key}: SitePlace): string {
   // A network from before logos lacks their collection.
   const exists = collections.value.includes(logos);
-  const {data} =
-    useQuery([logos], async () => exists ? readRecord(logos, key) : null, [key, exists]);
+  const {data} = useQuery([logos], async () => (exists ? readRecord(logos, key) : null), [
+    key,
+    exists,
+  ]);
   const logo = memberOf(data?.value, "logo");
   return isLogo(logo) ? logo : "";
 }
@@ -51,16 +56,26 @@ function LogoField({texts, logo, onChange}: LogoProps): VNode {
     setError("");
     if (file) shrinkLogo(file).then(onChange, () => setError(texts.badLogo));
   }
-  return <>
-    <Field label={texts.logo} hint={texts.logoHint} error={error}>{(control) =>
-      <input {...control} type="file" accept="image/*"
-        onChange={(event) => choose(event.currentTarget.files?.[0])}/>}
-    </Field>
-    {logo && <div class="buttons">
-      <img class="logo" src={logo} alt={texts.logo}/>
-      <Button onClick={() => onChange("")}>{texts.removeLogo}</Button>
-    </div>}
-  </>;
+  return (
+    <>
+      <Field label={texts.logo} hint={texts.logoHint} error={error}>
+        {(control) => (
+          <input
+            {...control}
+            type="file"
+            accept="image/*"
+            onChange={(event) => choose(event.currentTarget.files?.[0])}
+          />
+        )}
+      </Field>
+      {logo && (
+        <div class="buttons">
+          <img class="logo" src={logo} alt={texts.logo} />
+          <Button onClick={() => onChange("")}>{texts.removeLogo}</Button>
+        </div>
+      )}
+    </>
+  );
 }
 
 function SiteSheet({place, site}: SiteProps): VNode {
@@ -69,54 +84,84 @@ function SiteSheet({place, site}: SiteProps): VNode {
   const storedLogo = useLogo(place);
   const [logo, setLogo] = useState<string>();
   function submit(form: HTMLFormElement): unknown {
-    const [url, name] =
-      ["url", "name"].map((field) => cleanText(`${new FormData(form).get(field)}`));
+    const [url, name] = ["url", "name"].map((field) =>
+      cleanText(`${new FormData(form).get(field)}`),
+    );
     setErrors({url: isSiteUrl(url) ? "" : texts.badAddress, name: name ? "" : texts.noIssuer});
     if (!isSiteUrl(url) || !name) return false;
     const changes: Action[] = [{action: actions.setSite, url, name}];
     if (logo !== undefined) changes.push({action: actions.setLogo, logo});
-    return save(changes,
-      {title: texts.site, link: place.page, records: [{collection: sites, key}]});
+    return save(changes, {
+      title: texts.site,
+      link: place.page,
+      records: [{collection: sites, key}],
+    });
   }
-  return <Sheet title={texts.site} action={t.common.save} onSubmit={submit}>
-    {site && <Note kind="warn" title={texts.keepAddress}/>}
-    <Field label={texts.address} hint={texts.addressHint} error={errors.url}>{(control) =>
-      <input {...control} name="url" type="url" maxLength={200} defaultValue={site?.url}/>}
-    </Field>
-    <Field label={texts.issuer} error={errors.name}>{(control) =>
-      <input {...control} name="name" maxLength={200}
-        defaultValue={site?.name ?? place.usualName}/>}
-    </Field>
-    {mayCall(actions.setLogo) &&
-      <LogoField texts={texts} logo={logo ?? storedLogo} onChange={setLogo}/>}
-  </Sheet>;
+  return (
+    <Sheet title={texts.site} action={t.common.save} onSubmit={submit}>
+      {site && <Note kind="warn" title={texts.keepAddress} />}
+      <Field label={texts.address} hint={texts.addressHint} error={errors.url}>
+        {(control) => (
+          <input {...control} name="url" type="url" maxLength={200} defaultValue={site?.url} />
+        )}
+      </Field>
+      <Field label={texts.issuer} error={errors.name}>
+        {(control) => (
+          <input
+            {...control}
+            name="name"
+            maxLength={200}
+            defaultValue={site?.name ?? place.usualName}
+          />
+        )}
+      </Field>
+      {mayCall(actions.setLogo) && (
+        <LogoField texts={texts} logo={logo ?? storedLogo} onChange={setLogo} />
+      )}
+    </Sheet>
+  );
 }
 
-const SetButton = ({place, site}: SiteProps): VNode | null => !mayCall(place.actions.setSite) ? null
-  : <Button onClick={() => showDialog(<SiteSheet place={place} site={site}/>)}>
-    {site ? place.texts.changeSite : place.texts.setSite}
-  </Button>;
+const SetButton = ({place, site}: SiteProps): VNode | null =>
+  !mayCall(place.actions.setSite) ? null : (
+    <Button onClick={() => showDialog(<SiteSheet place={place} site={site} />)}>
+      {site ? place.texts.changeSite : place.texts.setSite}
+    </Button>
+  );
 
-export const NoSiteNote = ({place}: SiteProps): VNode =>
-  <Note kind="warn" title={place.texts.noSite} buttons={<SetButton place={place}/>}>
+export const NoSiteNote = ({place}: SiteProps): VNode => (
+  <Note kind="warn" title={place.texts.noSite} buttons={<SetButton place={place} />}>
     {place.texts.siteNeeded} {!mayCall(place.actions.setSite) && place.advice}
-  </Note>;
+  </Note>
+);
 
 export function SiteSection({place}: SiteProps): VNode | null {
   const {texts, sites, key} = place;
   const {data: row} = useQuery([sites], () => readSiteAt(place), [key]);
   const logo = useLogo(place);
   if (row === undefined) return null;
-  if (row === null) return <section><NoSiteNote place={place}/></section>;
+  if (row === null)
+    return (
+      <section>
+        <NoSiteNote place={place} />
+      </section>
+    );
   const {url, name, published} = row.value;
-  return <section>
-    <h2>{texts.site} <RecordBadge collection={sites} id={key} height={row.height}/></h2>
-    {logo && <img class="logo" src={logo} alt={texts.logo}/>}
-    <p><bdi>{name}</bdi> · <bdi>{url}</bdi></p>
-    <p class="hint">
-      {published && `${texts.publishedAt(formatTime(published.time))} `}{texts.howToPublish}
-    </p>
-    <Copyable text="jotchain site certificates"/>
-    <SetButton place={place} site={row.value}/>
-  </section>;
+  return (
+    <section>
+      <h2>
+        {texts.site} <RecordBadge collection={sites} id={key} height={row.height} />
+      </h2>
+      {logo && <img class="logo" src={logo} alt={texts.logo} />}
+      <p>
+        <bdi>{name}</bdi> · <bdi>{url}</bdi>
+      </p>
+      <p class="hint">
+        {published && `${texts.publishedAt(formatTime(published.time))} `}
+        {texts.howToPublish}
+      </p>
+      <Copyable text="jotchain site certificates" />
+      <SetButton place={place} site={row.value} />
+    </section>
+  );
 }

@@ -27,29 +27,53 @@ export const findIssuer = ({isOwned}: CertificateKind): string | undefined =>
 export function placeOf(kind: CertificateKind): SitePlace {
   const issuer = findIssuer(kind);
   const texts = t.certified;
-  return {...kind, texts, key: issuer ?? "site", page: linkToCertified(kind),
+  return {
+    ...kind,
+    texts,
+    key: issuer ?? "site",
+    page: linkToCertified(kind),
     usualName: issuer ? nameOrganisation(issuer) : network.value.name,
-    advice: issuer ? texts.askIssuer : texts.askForSite(listAdmins())};
+    advice: issuer ? texts.askIssuer : texts.askForSite(listAdmins()),
+  };
 }
 
 /** The collections that the pages read. */
-export const listTopics = (kind: CertificateKind): string[] => [...new Set([kind.issued, kind.sites,
-  kind.collection, ...kind.members.map((path) => resolveShown(kind, path).collection)])];
+export const listTopics = (kind: CertificateKind): string[] => [
+  ...new Set([
+    kind.issued,
+    kind.sites,
+    kind.collection,
+    ...kind.members.map((path) => resolveShown(kind, path).collection),
+  ]),
+];
 
 export const listPrivateTopics = (kind: CertificateKind): string[] =>
   listTopics(kind).filter((collection) => hasPrivateValues(kind, collection));
 
 export async function addStatus(
-  kind: CertificateKind, rows: Row<IssuedRecord>[],
+  kind: CertificateKind,
+  rows: Row<IssuedRecord>[],
 ): Promise<Row<Certificate>[]> {
   const issued = rows.filter(({value}) => value.state === "issued");
-  const [contents, site] = await Promise.all(
-    [readCertified(client, kind, issued.map(({value}) => value)), readSiteAt(placeOf(kind))]);
+  const [contents, site] = await Promise.all([
+    readCertified(
+      client,
+      kind,
+      issued.map(({value}) => value),
+    ),
+    readSiteAt(placeOf(kind)),
+  ]);
   return rows.map((row) => {
     const content: CertifiedContent | undefined = contents[issued.indexOf(row)];
-    const status = !content ? "withdrawn" : isOutOfDate(row.value, content) ? "outdated"
-      : site?.value.published?.left_out.includes(row.key) ? "rejected"
-      : (endOfDay(row.value.expires) ?? Infinity) <= nowSeconds() ? "expired" : "issued";
+    const status = !content
+      ? "withdrawn"
+      : isOutOfDate(row.value, content)
+        ? "outdated"
+        : site?.value.published?.left_out.includes(row.key)
+          ? "rejected"
+          : (endOfDay(row.value.expires) ?? Infinity) <= nowSeconds()
+            ? "expired"
+            : "issued";
     return {...row, value: {...row.value, status, content, holder: row.value.record}};
   });
 }

@@ -27,14 +27,23 @@ const listRights = (roles: Roles): Right[] =>
   (["write", "sign", "erase", "read"] as const).filter((right) => roles[right]?.length);
 
 function listParties(): Party[] {
-  const describe = (id: string): string => [id === me.value?.id && t.designer.you,
-    id === status.value.wallet && t.designer.thisNode].filter(Boolean).join(", ");
+  const describe = (id: string): string =>
+    [id === me.value?.id && t.designer.you, id === status.value.wallet && t.designer.thisNode]
+      .filter(Boolean)
+      .join(", ");
   return [
-    ...sortedMembers.value.filter(({organisation, revoked}) => !organisation && !revoked)
+    ...sortedMembers.value
+      .filter(({organisation, revoked}) => !organisation && !revoked)
       .map(({id, roles}) => ({id, roles, name: nameMember(id), hint: describe(id)})),
-    ...[...organisations.value.values()].filter(({suspended}) => !suspended).map(({id, roles}) =>
-      ({id, roles, name: showOrganisation(id), hint: t.designer.organisation,
-        isOrganisation: true})),
+    ...[...organisations.value.values()]
+      .filter(({suspended}) => !suspended)
+      .map(({id, roles}) => ({
+        id,
+        roles,
+        name: showOrganisation(id),
+        hint: t.designer.organisation,
+        isOrganisation: true,
+      })),
   ];
 }
 
@@ -51,18 +60,25 @@ function gets(party: Party, right: Right, roles: Roles, ticks: Ticks): boolean {
     write: () => !!party.isOrganisation || party.id === me.value?.id,
     sign: () => !!party.isOrganisation,
     erase: () => false,
-    read: () => party.id === status.value.wallet || has("write") ||
-      (!!roles.sign?.length && has("sign")),
+    read: () =>
+      party.id === status.value.wallet || has("write") || (!!roles.sign?.length && has("sign")),
   };
   return hasAll(party, roles[right]) || (ticks[`${right} ${party.id}`] ?? usual[right]());
 }
 
 const listNewRoles = (party: Party, roles: Roles, ticks: Ticks): string[] =>
-  [...new Set(listRights(roles).filter((right) => gets(party, right, roles, ticks))
-    .flatMap((right) => roles[right]!))].filter((role) => !party.roles.includes(role)).toSorted();
+  [
+    ...new Set(
+      listRights(roles)
+        .filter((right) => gets(party, right, roles, ticks))
+        .flatMap((right) => roles[right]!),
+    ),
+  ]
+    .filter((role) => !party.roles.includes(role))
+    .toSorted();
 
 /** A tick in a form must not make anybody an admin. */
-export const listGivenRole = (role?: string): string[] => role && role !== "admin" ? [role] : [];
+export const listGivenRole = (role?: string): string[] => (role && role !== "admin" ? [role] : []);
 
 /** A collection that gets its first private member has no readers yet. */
 export const listNewReadingRoles = (compiled?: Compiled): string[] =>
@@ -75,9 +91,11 @@ export function listGrants(roles: Roles, ticks: Ticks): Action[] {
   return listParties().flatMap((party): Action[] => {
     const give = listNewRoles(party, roles, ticks);
     if (give.length === 0) return [];
-    return [party.isOrganisation
-      ? {action: "organisation.grant", organisation: party.id, give, take: []}
-      : setRoles(party.id, {give, take: []})];
+    return [
+      party.isOrganisation
+        ? {action: "organisation.grant", organisation: party.id, give, take: []}
+        : setRoles(party.id, {give, take: []}),
+    ];
   });
 }
 
@@ -86,41 +104,72 @@ export function listOwnGrants({write, read}: Roles): Action[] {
   const own = me.value?.organisation;
   if (!isManager(own)) return [];
   const granted = organisations.value.get(own!)!.roles;
-  return [...new Map([[status.value.wallet, read], [me.value!.id, [...write, ...read]]])]
-    .flatMap(([wallet, roles]) => {
-      const member = members.value.get(wallet);
-      const give = roles.filter((role) => granted.includes(role) && !member?.roles.includes(role));
-      return member?.organisation === own && give.length > 0
-        ? [{action: "staff.set_roles", wallet, give: give.toSorted(), take: []}] : [];
-    });
+  return [
+    ...new Map([
+      [status.value.wallet, read],
+      [me.value!.id, [...write, ...read]],
+    ]),
+  ].flatMap(([wallet, roles]) => {
+    const member = members.value.get(wallet);
+    const give = roles.filter((role) => granted.includes(role) && !member?.roles.includes(role));
+    return member?.organisation === own && give.length > 0
+      ? [{action: "staff.set_roles", wallet, give: give.toSorted(), take: []}]
+      : [];
+  });
 }
 
 type Props = {roles: Roles; ticks: Ticks; onChange: (ticks: Ticks) => void; children?: Children};
 
 export function Access({roles, ticks, onChange, children}: Props): JSX.Element {
   const rights = listRights(roles);
-  const crowded = listParties().filter((party) => !party.isOrganisation &&
-    party.roles.length + listNewRoles(party, roles, ticks).length > ROLES_MAX).map(({name}) => name);
-  return <section>
-    <h2>{t.designer.access}</h2>
-    <p class="under">{t.designer.everyoneReads}</p>
-    {children}
-    <table class="grid access">
-      <thead><tr>
-        <th>{t.designer.who}</th>{rights.map((right) => <th>{t.designer.rights[right]}</th>)}
-      </tr></thead>
-      <tbody>{listParties().map((party) => <tr key={party.id}>
-        <th scope="row"><bdi>{party.name}</bdi> <small class="under">{party.hint}</small></th>
-        {rights.map((right) => <td>
-          <input type="checkbox" aria-label={`${t.designer.rights[right]}: ${party.name}`}
-            checked={gets(party, right, roles, ticks)} disabled={hasAll(party, roles[right])}
-            onChange={({currentTarget}) =>
-              onChange({...ticks, [`${right} ${party.id}`]: currentTarget.checked})}/>
-        </td>)}
-      </tr>)}</tbody>
-    </table>
-    {crowded.length > 0 &&
-      <Note kind="bad" title={t.designer.tooManyRoles(formatList(crowded), ROLES_MAX)}/>}
-    {organisations.value.size > 0 && <p class="under after">{t.designer.managersGive}</p>}
-  </section>;
+  const crowded = listParties()
+    .filter(
+      (party) =>
+        !party.isOrganisation &&
+        party.roles.length + listNewRoles(party, roles, ticks).length > ROLES_MAX,
+    )
+    .map(({name}) => name);
+  return (
+    <section>
+      <h2>{t.designer.access}</h2>
+      <p class="under">{t.designer.everyoneReads}</p>
+      {children}
+      <table class="grid access">
+        <thead>
+          <tr>
+            <th>{t.designer.who}</th>
+            {rights.map((right) => (
+              <th>{t.designer.rights[right]}</th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {listParties().map((party) => (
+            <tr key={party.id}>
+              <th scope="row">
+                <bdi>{party.name}</bdi> <small class="under">{party.hint}</small>
+              </th>
+              {rights.map((right) => (
+                <td>
+                  <input
+                    type="checkbox"
+                    aria-label={`${t.designer.rights[right]}: ${party.name}`}
+                    checked={gets(party, right, roles, ticks)}
+                    disabled={hasAll(party, roles[right])}
+                    onChange={({currentTarget}) =>
+                      onChange({...ticks, [`${right} ${party.id}`]: currentTarget.checked})
+                    }
+                  />
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {crowded.length > 0 && (
+        <Note kind="bad" title={t.designer.tooManyRoles(formatList(crowded), ROLES_MAX)} />
+      )}
+      {organisations.value.size > 0 && <p class="under after">{t.designer.managersGive}</p>}
+    </section>
+  );
 }

@@ -16,14 +16,18 @@ import {type Roles, listOwnGrants} from "./access";
  * Returns the id of the change that will register the next version of a contract, if there is one.
  * It may come from another browser.  The function notes one that this page has just sent.
  */
-export function useOpenChange(
-  {name, version}: Contract,
-): [string | undefined, (id: string) => void] {
+export function useOpenChange({
+  name,
+  version,
+}: Contract): [string | undefined, (id: string) => void] {
   const [sent, setSent] = useState<{id: string; version: number}>();
   const open = attention.value.changes.find(({contracts}) =>
-    contracts?.some((one) => one.name === name && (one.version ?? 0) > version));
-  return [open?.id ?? (sent?.version === version ? sent.id : undefined),
-    (id) => setSent({id, version})];
+    contracts?.some((one) => one.name === name && (one.version ?? 0) > version),
+  );
+  return [
+    open?.id ?? (sent?.version === version ? sent.id : undefined),
+    (id) => setSent({id, version}),
+  ];
 }
 
 /** Says what has become of a change whose contract is not registered. */
@@ -32,9 +36,16 @@ export function Approval({id, advice}: {id: string; advice?: string}): JSX.Eleme
   const ended = useQuery(["changes"], () => readEndedChange(id), [id]).data;
   const link = <Button href={linkTo("approvals", id)}>{t.designer.showChange}</Button>;
   if (open)
-    return <Note kind="lock" title={t.members.missing(open.missing)} buttons={link}>{advice}</Note>;
-  return ended && ended.end !== "applied"
-    ? <Note kind="warn" title={t.members.results[ended.end]} buttons={link}/> : <Loading/>;
+    return (
+      <Note kind="lock" title={t.members.missing(open.missing)} buttons={link}>
+        {advice}
+      </Note>
+    );
+  return ended && ended.end !== "applied" ? (
+    <Note kind="warn" title={t.members.results[ended.end]} buttons={link} />
+  ) : (
+    <Loading />
+  );
 }
 
 /** Gives a manager and this node the roles that the change has granted to their organisation. */
@@ -47,5 +58,5 @@ export function OwnGrants({roles}: {roles: Roles}): JSX.Element | null {
     first.isSent = true;
     save(actions, {title: t.designer.takeRoles}).catch((error) => setRefusal(describeError(error)));
   }, [actions.length]);
-  return refusal ? <Note kind="bad" title={refusal}/> : null;
+  return refusal ? <Note kind="bad" title={refusal} /> : null;
 }

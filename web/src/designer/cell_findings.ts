@@ -28,7 +28,9 @@ export type Findings = {
 
 /** A text means the record with this key, or else the only one with this title or name. */
 async function matchRecords(
-  target: string, texts: string[], signal: AbortSignal,
+  target: string,
+  texts: string[],
+  signal: AbortSignal,
 ): Promise<Findings> {
   const rows = await listAllRecords(target, {signal});
   const titles = await findTitles(target, rows, signal);
@@ -45,14 +47,21 @@ async function matchRecords(
   for (const text of texts) {
     const [key, other] = named.get(cleanText(text)) ?? [];
     if (key !== undefined && other === undefined) keys.set(text, key);
-    else remarks.set(text,
-      {text: (key ? words.severalRecords : words.noRecord)(labelOf(target)), isFault: true});
+    else
+      remarks.set(text, {
+        text: (key ? words.severalRecords : words.noRecord)(labelOf(target)),
+        isFault: true,
+      });
   }
   return {questions: [], remarks, keys, offers: titles.slice(0, OFFERED_TITLES_MAX)};
 }
 
 type Request = {
-  member: string; label: string; schema: Schema; texts: string[]; spellings: Spellings;
+  member: string;
+  label: string;
+  schema: Schema;
+  texts: string[];
+  spellings: Spellings;
   signal: AbortSignal;
 };
 
@@ -60,13 +69,24 @@ export async function findMisfits(request: Request): Promise<Findings> {
   const {member, label, schema, texts, spellings, signal} = request;
   const target = targetOf(schema);
   if (target) return matchRecords(target, texts, signal);
-  const {questions, remarks} =
-    await checkCells({member, schema, cells: texts, ...spellings}, signal);
+  const {questions, remarks} = await checkCells(
+    {member, schema, cells: texts, ...spellings},
+    signal,
+  );
   const words = t.designer.conversion;
   for (const {remark} of [...questions, ...remarks]) remark.params.label = label;
-  return {questions, offers: textsOf(schema.enum), remarks: new Map(remarks.map((one) => {
-    const text = !MISFIT_CODES.includes(one.remark.code) ? describeRemark(one.remark)
-      : schema.enum ? words.noChoice : words.misfit;
-    return [texts[one.index], {text, isFault: one.fault}];
-  }))};
+  return {
+    questions,
+    offers: textsOf(schema.enum),
+    remarks: new Map(
+      remarks.map((one) => {
+        const text = !MISFIT_CODES.includes(one.remark.code)
+          ? describeRemark(one.remark)
+          : schema.enum
+            ? words.noChoice
+            : words.misfit;
+        return [texts[one.index], {text, isFault: one.fault}];
+      }),
+    ),
+  };
 }

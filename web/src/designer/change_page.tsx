@@ -14,7 +14,12 @@ import {NodeText} from "../texts/node_text";
 import {Heading, NotFound, Note} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
 import {
-  Access, type Roles, type Ticks, listGivenRole, listGrants, listNewReadingRoles,
+  Access,
+  type Roles,
+  type Ticks,
+  listGivenRole,
+  listGrants,
+  listNewReadingRoles,
 } from "./access";
 import {Approval, OwnGrants, useOpenChange} from "./approval";
 import {CollectionForm, type Edits, NewCollections} from "./collection_form";
@@ -38,27 +43,39 @@ const isAboutProgram = (sentence: string): boolean =>
 /** The user thinks of columns and lists, so their sentences come first. */
 const rankSentence = (sentence: string): number => Number(sentence.startsWith("The action "));
 
-const toItem = (sentence: string): JSX.Element => <li><NodeText text={sentence}/></li>;
+const toItem = (sentence: string): JSX.Element => (
+  <li>
+    <NodeText text={sentence} />
+  </li>
+);
 
 function Differences({compiled}: {compiled?: Compiled}): JSX.Element {
   const {sentences = [], new_readers: readers = []} = compiled?.draft ?? {};
   const programs = sentences.filter(isAboutProgram);
-  return <section>
-    <h2>{t.designer.differences}</h2>
-    <ul class="sentences" aria-live="polite">
-      {compiled?.corrections?.map(toItem)}
-      {sentences.filter((one) => !isAboutProgram(one))
-        .toSorted((a, b) => rankSentence(a) - rankSentence(b)).map(toItem)}
-    </ul>
-    {readers.length > 0 &&
-      <Note kind="warn" title={t.contracts.warnings.contract_readers}>
-        <NodeText text={readers.join(" ")}/>
-      </Note>}
-    <p class="under after">{t.designer.recordsStay}</p>
-    {programs.length > 0 && <details>
-      <summary>{t.designer.programs}</summary><ul class="sentences">{programs.map(toItem)}</ul>
-    </details>}
-  </section>;
+  return (
+    <section>
+      <h2>{t.designer.differences}</h2>
+      <ul class="sentences" aria-live="polite">
+        {compiled?.corrections?.map(toItem)}
+        {sentences
+          .filter((one) => !isAboutProgram(one))
+          .toSorted((a, b) => rankSentence(a) - rankSentence(b))
+          .map(toItem)}
+      </ul>
+      {readers.length > 0 && (
+        <Note kind="warn" title={t.contracts.warnings.contract_readers}>
+          <NodeText text={readers.join(" ")} />
+        </Note>
+      )}
+      <p class="under after">{t.designer.recordsStay}</p>
+      {programs.length > 0 && (
+        <details>
+          <summary>{t.designer.programs}</summary>
+          <ul class="sentences">{programs.map(toItem)}</ul>
+        </details>
+      )}
+    </section>
+  );
 }
 
 function Form({contract, source, onSent}: Props): JSX.Element {
@@ -70,66 +87,116 @@ function Form({contract, source, onSent}: Props): JSX.Element {
   const isOld = !namesCompiler(contract);
   const sent = edits.length === 0 && isOld ? [{verb: "correct" as const}] : edits;
   const isComplete = sent.length > 0 && edits.every(isCompleteEdit);
-  const answer = useAnswer(edits, async (signal) =>
-    ({compiled: isComplete ? await compile(source, sent, signal) : undefined}));
+  const answer = useAnswer(edits, async (signal) => ({
+    compiled: isComplete ? await compile(source, sent, signal) : undefined,
+  }));
   const compiled = answer.data?.compiled;
-  const roles = {write: [], read: listNewReadingRoles(compiled),
-    sign: edits.flatMap(({sign}) => listGivenRole(sign?.role))};
+  const roles = {
+    write: [],
+    read: listNewReadingRoles(compiled),
+    sign: edits.flatMap(({sign}) => listGivenRole(sign?.role)),
+  };
   const names = Object.keys(contract.collections).filter(isDeclared);
   async function submit(version: Compiled): Promise<void> {
     const change = await register(version, listGrants(roles, ticks), titleChange(contract.name));
     onSent({change, sourceId: version.draft!.contract.source, roles});
   }
-  if (names.length === 0) return <Note kind="lock" title={t.designer.notDeclared}/>;
+  if (names.length === 0) return <Note kind="lock" title={t.designer.notDeclared} />;
   const shared = {edits: entered, onChange: setEntered};
-  return <>
-    {isOld && <Note kind="warn" title={t.designer.isOld}>{t.designer.correctOld}</Note>}
-    {names.map((name) =>
-      <CollectionForm key={name} collection={describeCollection(name)} {...shared}/>)}
-    <NewCollections collection={describeCollection(names[0])} {...shared}/>
-    {roles.read.length + roles.sign.length > 0 &&
-      <Access roles={roles} ticks={ticks} onChange={setTicks}/>}
-    <Differences compiled={compiled}/>
-    <Submit name={contract.name} compiled={compiled} error={answer.error} onSubmit={submit}
-      isReady={!answer.isLoading} labels={[t.designer.apply, t.designer.proposeChange]}
-      advice={t.designer.cannotChange}/>
-  </>;
+  return (
+    <>
+      {isOld && (
+        <Note kind="warn" title={t.designer.isOld}>
+          {t.designer.correctOld}
+        </Note>
+      )}
+      {names.map((name) => (
+        <CollectionForm key={name} collection={describeCollection(name)} {...shared} />
+      ))}
+      <NewCollections collection={describeCollection(names[0])} {...shared} />
+      {roles.read.length + roles.sign.length > 0 && (
+        <Access roles={roles} ticks={ticks} onChange={setTicks} />
+      )}
+      <Differences compiled={compiled} />
+      <Submit
+        name={contract.name}
+        compiled={compiled}
+        error={answer.error}
+        onSubmit={submit}
+        isReady={!answer.isLoading}
+        labels={[t.designer.apply, t.designer.proposeChange]}
+        advice={t.designer.cannotChange}
+      />
+    </>
+  );
 }
 
 function ChangeRegister({contract}: {contract: Contract}): JSX.Element {
   const [sent, setSent] = useState<Sent>();
   const [open] = useOpenChange(contract);
   const status = useRef<HTMLDivElement>(null);
-  const query = useQuery([], (): Promise<Contract & {source: string}> =>
-    client.request(apiPath("contracts", contract.name)), [contract.source_id]);
+  const query = useQuery(
+    [],
+    (): Promise<Contract & {source: string}> => client.request(apiPath("contracts", contract.name)),
+    [contract.source_id],
+  );
   const isApplied = sent?.sourceId === contract.source_id;
   const waiting = open ?? (isApplied ? undefined : sent?.change);
   // The button that has sent the change is gone.
   useEffect(() => void (sent && status.current?.focus()), [sent]);
-  return <div class="import designer">
-    <Heading title={titleChange(contract.name)} under={t.designer.version(contract.version)}>
-      {query.data && <SourceButton name={contract.name} source={query.data.source}/>}
-    </Heading>
-    <div role="status" ref={status} tabIndex={-1}>
-      {isApplied &&
-        <><Note kind="good" title={t.designer.changed}/><OwnGrants roles={sent.roles}/></>}
-      {waiting && <Approval id={waiting}/>}
-      {Object.keys(contract.collections).filter((name) => describeCollection(name).computed.size)
-        .map((name) => <Recomputation key={`${name} ${contract.version}`} collection={name}
-          startsAtOnce={isApplied}/>)}
+  return (
+    <div class="import designer">
+      <Heading title={titleChange(contract.name)} under={t.designer.version(contract.version)}>
+        {query.data && <SourceButton name={contract.name} source={query.data.source} />}
+      </Heading>
+      <div role="status" ref={status} tabIndex={-1}>
+        {isApplied && (
+          <>
+            <Note kind="good" title={t.designer.changed} />
+            <OwnGrants roles={sent.roles} />
+          </>
+        )}
+        {waiting && <Approval id={waiting} />}
+        {Object.keys(contract.collections)
+          .filter((name) => describeCollection(name).computed.size)
+          .map((name) => (
+            <Recomputation
+              key={`${name} ${contract.version}`}
+              collection={name}
+              startsAtOnce={isApplied}
+            />
+          ))}
+      </div>
+      {!waiting && (
+        <Loaded query={query}>
+          {({source, source_id: id}) => (
+            <Form key={id} contract={contract} source={source} onSent={setSent} />
+          )}
+        </Loaded>
+      )}
     </div>
-    {!waiting && <Loaded query={query}>{({source, source_id: id}) =>
-      <Form key={id} contract={contract} source={source} onSent={setSent}/>}
-    </Loaded>}
-  </div>;
+  );
 }
 
 export function ChangeRegisterPage({args: [name, collection, member]}: PageProps): JSX.Element {
   const contract = contracts.value.find((one) => one.name === name && !one.retired);
-  if (!contract) return <NotFound/>;
-  if (member) return <ConversionPage key={`${collection}.${member}`} contract={contract}
-    collection={collection} member={member}/>;
+  if (!contract) return <NotFound />;
+  if (member)
+    return (
+      <ConversionPage
+        key={`${collection}.${member}`}
+        contract={contract}
+        collection={collection}
+        member={member}
+      />
+    );
   const obstacle = findObstacle();
-  return obstacle ? <><Heading title={t.designer.change}/>{obstacle}</>
-    : <ChangeRegister contract={contract}/>;
+  return obstacle ? (
+    <>
+      <Heading title={t.designer.change} />
+      {obstacle}
+    </>
+  ) : (
+    <ChangeRegister contract={contract} />
+  );
 }

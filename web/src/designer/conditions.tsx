@@ -10,14 +10,21 @@ import {type Option, SelectField, TextField, ValueField} from "./controls";
 import type {Condition} from "./requests";
 
 type Props = {
-  columns: TypedColumn[]; isCheck: boolean;
-  value: Condition[]; onChange: (conditions: Condition[]) => void;
+  columns: TypedColumn[];
+  isCheck: boolean;
+  value: Condition[];
+  onChange: (conditions: Condition[]) => void;
 };
-type RowProps = Pick<Props, "columns" | "isCheck"> &
-  {condition: Condition; onChange: (condition: Condition) => void};
+type RowProps = Pick<Props, "columns" | "isCheck"> & {
+  condition: Condition;
+  onChange: (condition: Condition) => void;
+};
 
-const VARIABLES: Record<string, string> =
-  {date: "today", wallet: "caller", organisation: "organisation"};
+const VARIABLES: Record<string, string> = {
+  date: "today",
+  wallet: "caller",
+  organisation: "organisation",
+};
 
 const isAboutPresence = ({op}: Condition): boolean => op === "empty" || op === "not_empty";
 export const isCompleteCondition = (one: Condition): boolean =>
@@ -35,7 +42,10 @@ function startCondition(column: TypedColumn): Condition {
 }
 
 export const startConditions = (columns: TypedColumn[]): Condition[] =>
-  columns.filter(({isPrivate}) => !isPrivate).slice(-1).map(startCondition);
+  columns
+    .filter(({isPrivate}) => !isPrivate)
+    .slice(-1)
+    .map(startCondition);
 
 function ConditionFields({columns, isCheck, condition, onChange}: RowProps): JSX.Element {
   const {member, op, variable, other} = condition;
@@ -43,54 +53,101 @@ function ConditionFields({columns, isCheck, condition, onChange}: RowProps): JSX
   const column = columns.find(({name}) => name === member)!;
   const own = VARIABLES[column.kind];
   const names: Record<string, string> = words.variables;
-  const comparable = columns.filter((one) => isCheck && one !== column &&
-    (one.kind === column.kind || (isNumeric(one) && isNumeric(column))));
+  const comparable = columns.filter(
+    (one) =>
+      isCheck &&
+      one !== column &&
+      (one.kind === column.kind || (isNumeric(one) && isNumeric(column))),
+  );
   const operands: Option[] = [
-    ...own && own !== "today" ? [] : [["", words.aValue] as Option],
-    ...own ? [[own, names[own]] as Option] : [],
+    ...(own && own !== "today" ? [] : [["", words.aValue] as Option]),
+    ...(own ? [[own, names[own]] as Option] : []),
     ...comparable.map(({name, label}): Option => [`.${name}`, label]),
   ];
-  const choices = column.schema.enum && textsOf(column.schema.enum)
-    .map((one): Option => [one, labelChoice(column.scope, column.path, one)]);
+  const choices =
+    column.schema.enum &&
+    textsOf(column.schema.enum).map((one): Option => [
+      one,
+      labelChoice(column.scope, column.path, one),
+    ]);
   const compares = !isAboutPresence(condition);
-  return <>
-    <SelectField label={words.column} value={member}
-      options={columns.map(({name, label}) => [name, label])}
-      onChange={(name) => onChange(startCondition(columns.find((one) => one.name === name)!))}/>
-    <SelectField label={words.relation} value={op}
-      options={listRelations(column).map((one) => [one, words.relations[one]])}
-      onChange={(chosen) => onChange({...condition, op: chosen as Condition["op"]})}/>
-    {compares && (own || operands.length > 1) &&
-      <SelectField label={words.operand} value={other ? `.${other}` : variable} options={operands}
-        onChange={(chosen) => onChange({member, op,
-          ...chosen.startsWith(".") ? {other: chosen.slice(1)} : chosen && {variable: chosen}})}/>}
-    {compares && variable === "today" &&
-      <TextField label={words.days} type="number" placeholder="0"
-        value={condition.days ? String(condition.days) : ""}
-        onChange={(days) => onChange({...condition, days: Math.trunc(Number(days)) || 0})}/>}
-    {compares && !variable && !other &&
-      <ValueField label={words.value} kind={column.kind} choices={choices}
-        value={condition.values?.[0]}
-        onChange={(text) => onChange({...condition, values: [text]})}/>}
-  </>;
+  return (
+    <>
+      <SelectField
+        label={words.column}
+        value={member}
+        options={columns.map(({name, label}) => [name, label])}
+        onChange={(name) => onChange(startCondition(columns.find((one) => one.name === name)!))}
+      />
+      <SelectField
+        label={words.relation}
+        value={op}
+        options={listRelations(column).map((one) => [one, words.relations[one]])}
+        onChange={(chosen) => onChange({...condition, op: chosen as Condition["op"]})}
+      />
+      {compares && (own || operands.length > 1) && (
+        <SelectField
+          label={words.operand}
+          value={other ? `.${other}` : variable}
+          options={operands}
+          onChange={(chosen) =>
+            onChange({
+              member,
+              op,
+              ...(chosen.startsWith(".") ? {other: chosen.slice(1)} : chosen && {variable: chosen}),
+            })
+          }
+        />
+      )}
+      {compares && variable === "today" && (
+        <TextField
+          label={words.days}
+          type="number"
+          placeholder="0"
+          value={condition.days ? String(condition.days) : ""}
+          onChange={(days) => onChange({...condition, days: Math.trunc(Number(days)) || 0})}
+        />
+      )}
+      {compares && !variable && !other && (
+        <ValueField
+          label={words.value}
+          kind={column.kind}
+          choices={choices}
+          value={condition.values?.[0]}
+          onChange={(text) => onChange({...condition, values: [text]})}
+        />
+      )}
+    </>
+  );
 }
 
 export function Conditions({columns, isCheck, value, onChange}: Props): JSX.Element {
   const open = columns.filter(({isPrivate}) => !isPrivate);
   const words = t.designer.condition;
-  return <>
-    {value.map((condition, index) =>
-      <div class="row condition" role="group" aria-label={words.number(index + 1)}>
-        <ConditionFields columns={open} isCheck={isCheck} condition={condition}
-          onChange={(changed) => onChange(value.with(index, changed))}/>
-        <Button class="quiet" icon="close" label={words.remove(index + 1)}
-          onClick={() => onChange(value.toSpliced(index, 1))}/>
-      </div>)}
-    <p class="row">
-      <Button icon="plus" onClick={() => onChange([...value, ...startConditions(open)])}>
-        {words.add}
-      </Button>
-      <small class="under">{words.onlyPublic}</small>
-    </p>
-  </>;
+  return (
+    <>
+      {value.map((condition, index) => (
+        <div class="row condition" role="group" aria-label={words.number(index + 1)}>
+          <ConditionFields
+            columns={open}
+            isCheck={isCheck}
+            condition={condition}
+            onChange={(changed) => onChange(value.with(index, changed))}
+          />
+          <Button
+            class="quiet"
+            icon="close"
+            label={words.remove(index + 1)}
+            onClick={() => onChange(value.toSpliced(index, 1))}
+          />
+        </div>
+      ))}
+      <p class="row">
+        <Button icon="plus" onClick={() => onChange([...value, ...startConditions(open)])}>
+          {words.add}
+        </Button>
+        <small class="under">{words.onlyPublic}</small>
+      </p>
+    </>
+  );
 }

@@ -41,7 +41,10 @@ export class Conversion {
   #controller = new AbortController();
 
   /** `column` is the old member. */
-  constructor(readonly collection: string, readonly column: TypedColumn) {
+  constructor(
+    readonly collection: string,
+    readonly column: TypedColumn,
+  ) {
     if (isNumeric(column)) this.spellings.value = {decimal_mark: "point"};
   }
 
@@ -50,8 +53,10 @@ export class Conversion {
   }
 
   correct(cells: Cell[], text: string): void {
-    this.corrections.value =
-      new Map([...this.corrections.value, ...cells.map(({key}) => [key, text] as const)]);
+    this.corrections.value = new Map([
+      ...this.corrections.value,
+      ...cells.map(({key}) => [key, text] as const),
+    ]);
     const refusals = this.refusals.value;
     if (refusals.get(cells[0].key)) this.refusals.value = new Map(refusals).set(cells[0].key, "");
   }
@@ -62,17 +67,27 @@ export class Conversion {
 
   /** `next` is the schema of the new member. */
   async check(
-    cells: Cell[], next: Schema, isRequired: boolean, stop: AbortSignal,
+    cells: Cell[],
+    next: Schema,
+    isRequired: boolean,
+    stop: AbortSignal,
   ): Promise<CheckedTexts> {
     const {name, label} = this.column;
     const schema = plainSchema(next);
     const old = plainSchema(propertyOf(describeCollection(this.collection).schema, name));
     const texts = [...new Set(cells.map((cell) => this.textOf(cell)))];
     const filled = texts.filter((text) => text.trim());
-    const findings: Findings = JSON.stringify(old) === JSON.stringify(schema) || filled.length === 0
-      ? {questions: [], remarks: new Map(), offers: []}
-      : await findMisfits({member: name, label, schema, spellings: this.spellings.value,
-        texts: filled.slice(0, IMPORTED_ROWS_MAX), signal: stop});
+    const findings: Findings =
+      JSON.stringify(old) === JSON.stringify(schema) || filled.length === 0
+        ? {questions: [], remarks: new Map(), offers: []}
+        : await findMisfits({
+            member: name,
+            label,
+            schema,
+            spellings: this.spellings.value,
+            texts: filled.slice(0, IMPORTED_ROWS_MAX),
+            signal: stop,
+          });
     for (const text of texts.filter((one) => isRequired && !one.trim()))
       findings.remarks.set(text, {text: t.designer.conversion.needsValue, isFault: true});
     return {...findings, texts: new Set(texts)};
@@ -85,18 +100,29 @@ export class Conversion {
     const written = cells.filter((cell) => !isEmptied(cell)).slice(0, IMPORTED_ROWS_MAX);
     const converted = await this.#awaitList(await this.#import(written, keys), (one) => one.cells);
     const mayErase = mayChange(this.collection, "erase");
-    const rows = [...converted.erasable,
-      ...converted.cells.filter((cell) => isEmptied(cell) && mayErase(cell.value))];
+    const rows = [
+      ...converted.erasable,
+      ...converted.cells.filter((cell) => isEmptied(cell) && mayErase(cell.value)),
+    ];
     if (rows.length === 0) return converted;
     const title = t.designer.conversion.reason;
-    const refusals = await callForEach({collection: this.collection, verb: "erase", rows, title,
-      values: {erased: [this.column.name],
-        ...findReason(findAction(this.collection, "erase")!) && {[REASON]: title}},
+    const refusals = await callForEach({
+      collection: this.collection,
+      verb: "erase",
+      rows,
+      title,
+      values: {
+        erased: [this.column.name],
+        ...(findReason(findAction(this.collection, "erase")!) && {[REASON]: title}),
+      },
       signal: this.#controller.signal,
-      onProgress: (done) => this.erased.value = [done, rows.length]})
-      .finally(() => this.erased.value = undefined);
+      onProgress: (done) => (this.erased.value = [done, rows.length]),
+    }).finally(() => (this.erased.value = undefined));
     for (const why of refusals.values()) throw new Error(why);
-    return this.#awaitList(rows.map(({key}) => key), (one) => [...one.erasable, ...one.cells]);
+    return this.#awaitList(
+      rows.map(({key}) => key),
+      (one) => [...one.erasable, ...one.cells],
+    );
   }
 
   /** Transactions that were sent still take effect. */
@@ -126,11 +152,16 @@ export class Conversion {
     if (!isPrivate && propertiesOf(propertyOf(update.params, "record")).has(name))
       fields.set(`record.${name}`, () => "");
     const paths = [...fields.keys()];
-    const rows = [paths.map((_, index) => `column ${index + 1}`),
-      ...cells.map((cell) => [...fields.values()].map((read) => String(read(cell))))];
+    const rows = [
+      paths.map((_, index) => `column ${index + 1}`),
+      ...cells.map((cell) => [...fields.values()].map((read) => String(read(cell)))),
+    ];
     const file = new Blob(["\ufeff", ...rows.map((row) => `${row.map(writeCell).join()}\n`)]);
-    return new Source(update, t.designer.conversion.reason, file, {...this.spellings.value,
-      header_row: 1, maps: paths.map((path, index) => `#${index + 1}=${path}`)});
+    return new Source(update, t.designer.conversion.reason, file, {
+      ...this.spellings.value,
+      header_row: 1,
+      maps: paths.map((path, index) => `#${index + 1}=${path}`),
+    });
   }
 
   /** Returns the keys of the records that are saved. */
@@ -156,8 +187,11 @@ export class Conversion {
       this.job.value = undefined;
     }
     const keyOf = ({number}: {number: number}): string => cells[number - FIRST_ROW].key;
-    this.refusals.value = new Map(job.rows.value.filter(({status}) => status === "faulty")
-      .map((row) => [keyOf(row), row.remark?.text ?? ""]));
+    this.refusals.value = new Map(
+      job.rows.value
+        .filter(({status}) => status === "faulty")
+        .map((row) => [keyOf(row), row.remark?.text ?? ""]),
+    );
     return job.rows.value.filter(isChange).map(keyOf);
   }
 }

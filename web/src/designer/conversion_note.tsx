@@ -15,10 +15,18 @@ export const linkToConversion = ({contract, name}: Description, member: string):
 export function ConversionNote({collection}: {collection: string}): JSX.Element {
   const description = describeCollection(collection);
   const words = t.designer.conversion;
-  return <>{[...description.replaced].map(([member, successor]) =>
-    <Note key={member} kind="warn"
-      title={words.underWay(labelIn(scopeOfCollection(collection), [successor]))}
-      buttons={me.value &&
-        <Button href={linkToConversion(description, member)}>{words.resume}</Button>}/>)}
-  </>;
+  return (
+    <>
+      {[...description.replaced].map(([member, successor]) => (
+        <Note
+          key={member}
+          kind="warn"
+          title={words.underWay(labelIn(scopeOfCollection(collection), [successor]))}
+          buttons={
+            me.value && <Button href={linkToConversion(description, member)}>{words.resume}</Button>
+          }
+        />
+      ))}
+    </>
+  );
 }

@@ -32,31 +32,54 @@ function Running({conversion}: {conversion: Conversion}): JSX.Element {
   const erased = conversion.erased.value;
   const rows = job?.rows.value.filter(isChange) ?? [];
   const keepOpen = <p class="under after">{t.designer.conversion.keepOpen}</p>;
-  if (erased) return <Progress done={erased[0]} all={erased[1]}
-    describe={t.designer.conversion.erasing}>{keepOpen}</Progress>;
-  return job?.phase.value !== "sending" ? <>{keepOpen}<Loading/></>
-    : <Progress done={rows.length - rows.filter(isUnsaved).length} all={rows.length}
-      describe={t.import.saving}>{keepOpen}</Progress>;
+  if (erased)
+    return (
+      <Progress done={erased[0]} all={erased[1]} describe={t.designer.conversion.erasing}>
+        {keepOpen}
+      </Progress>
+    );
+  return job?.phase.value !== "sending" ? (
+    <>
+      {keepOpen}
+      <Loading />
+    </>
+  ) : (
+    <Progress
+      done={rows.length - rows.filter(isUnsaved).length}
+      all={rows.length}
+      describe={t.import.saving}
+    >
+      {keepOpen}
+    </Progress>
+  );
 }
 
 function OthersNote({survey: {others}}: {survey: Survey}): JSX.Element {
   const words = t.designer.conversion;
   const owners = [...new Set(others)].filter(Boolean).map(showOrganisation);
-  return <Note kind="lock" title={words.othersLeft(formatNumber(others.length))}>
-    {owners.length > 0 && words.owners(formatList(owners))} {words.othersAdvice}
-  </Note>;
+  return (
+    <Note kind="lock" title={words.othersLeft(formatNumber(others.length))}>
+      {owners.length > 0 && words.owners(formatList(owners))} {words.othersAdvice}
+    </Note>
+  );
 }
 
 type WorkProps = {
-  conversion: Conversion; survey: Survey; mayFinish: boolean;
+  conversion: Conversion;
+  survey: Survey;
+  mayFinish: boolean;
   onRun: (task: () => Promise<Survey>) => void;
 };
 
 function Work({conversion, survey, mayFinish, onRun}: WorkProps): JSX.Element {
   const {schema, replaced, entry} = describeCollection(conversion.collection);
   const successor = replaced.get(conversion.column.name)!;
-  const check = useCheck(conversion, survey, propertyOf(schema, successor),
-    textsOf(memberOf(entry, "checks")).includes(`exists(${successor})`));
+  const check = useCheck(
+    conversion,
+    survey,
+    propertyOf(schema, successor),
+    textsOf(memberOf(entry, "checks")).includes(`exists(${successor})`),
+  );
   function start(): void {
     if (check.isReady) onRun(() => conversion.run(survey, check.data!));
   }
@@ -68,17 +91,24 @@ function Work({conversion, survey, mayFinish, onRun}: WorkProps): JSX.Element {
   }, [check.data]);
   const words = t.designer.conversion;
   const own = countOwnWork(survey);
-  return <section>
-    <Misfits conversion={conversion} cells={survey.cells} check={check}/>
-    {survey.others.length > 0 && <OthersNote survey={survey}/>}
-    {isFinished(survey) &&
-      <Note kind="good" title={words.allConverted}>{!mayAdminister() && words.adminEnds}</Note>}
-    {(own > 0 || (isFinished(survey) && mayFinish)) && <p class="after">
-      <button class="main" aria-disabled={!check.isReady} onClick={start}>
-        {own > 0 ? words.convert(formatNumber(own)) : words.finish}
-      </button>
-    </p>}
-  </section>;
+  return (
+    <section>
+      <Misfits conversion={conversion} cells={survey.cells} check={check} />
+      {survey.others.length > 0 && <OthersNote survey={survey} />}
+      {isFinished(survey) && (
+        <Note kind="good" title={words.allConverted}>
+          {!mayAdminister() && words.adminEnds}
+        </Note>
+      )}
+      {(own > 0 || (isFinished(survey) && mayFinish)) && (
+        <p class="after">
+          <button class="main" aria-disabled={!check.isReady} onClick={start}>
+            {own > 0 ? words.convert(formatNumber(own)) : words.finish}
+          </button>
+        </p>
+      )}
+    </section>
+  );
 }
 
 function Change({contract, conversion}: {contract: Contract; conversion: Conversion}): JSX.Element {
@@ -90,8 +120,11 @@ function Change({contract, conversion}: {contract: Contract; conversion: Convers
   const [isRunning, setRunning] = useState(false);
   const [error, setError] = useState<unknown>();
   useLeaveWarning(hasBegun && isRunning && t.import.leaveRunning);
-  const query = useQuery(isRunning ? [] : [name], async (signal) =>
-    !isRunning && {hasBegun, survey: await conversion.survey(signal)}, [hasBegun, isRunning]);
+  const query = useQuery(
+    isRunning ? [] : [name],
+    async (signal) => !isRunning && {hasBegun, survey: await conversion.survey(signal)},
+    [hasBegun, isRunning],
+  );
   const mayFinish = mayAdminister() && !waiting;
   async function run(task: () => Promise<Survey>): Promise<void> {
     const last = {verb: "remove" as const, collection: name, member: column.name};
@@ -100,7 +133,9 @@ function Change({contract, conversion}: {contract: Contract; conversion: Convers
   function start(task: () => Promise<Survey>): void {
     setRunning(true);
     setError(undefined);
-    run(task).catch(setError).finally(() => setRunning(false));
+    run(task)
+      .catch(setError)
+      .finally(() => setRunning(false));
   }
   function begin(change: string, given: Roles): void {
     setSent(change);
@@ -108,22 +143,39 @@ function Change({contract, conversion}: {contract: Contract; conversion: Convers
   }
   const {steps, comeBack} = t.designer.conversion;
   const survey = query.data && query.data.hasBegun === hasBegun ? query.data.survey : undefined;
-  return <>
-    <Steps names={steps} current={!hasBegun ? 0 : survey && isFinished(survey) ? 2 : 1}/>
-    <div role="status">
-      {waiting && <Approval id={waiting} advice={comeBack}/>}
-      {hasBegun && roles && <OwnGrants roles={roles}/>}
-    </div>
-    {!!error && <Note kind="bad" title={describeFailure(error)}/>}
-    {isRunning ? <Running conversion={conversion}/> : <Loaded query={query}>{() => {
-      if (!survey) return <Loading/>;
-      if (hasBegun)
-        return <Work conversion={conversion} survey={survey} mayFinish={mayFinish} onRun={start}/>;
-      return !waiting &&
-        <ConversionStart contract={contract} conversion={conversion} survey={survey}
-          onSent={begin}/>;
-    }}</Loaded>}
-  </>;
+  return (
+    <>
+      <Steps names={steps} current={!hasBegun ? 0 : survey && isFinished(survey) ? 2 : 1} />
+      <div role="status">
+        {waiting && <Approval id={waiting} advice={comeBack} />}
+        {hasBegun && roles && <OwnGrants roles={roles} />}
+      </div>
+      {!!error && <Note kind="bad" title={describeFailure(error)} />}
+      {isRunning ? (
+        <Running conversion={conversion} />
+      ) : (
+        <Loaded query={query}>
+          {() => {
+            if (!survey) return <Loading />;
+            if (hasBegun)
+              return (
+                <Work conversion={conversion} survey={survey} mayFinish={mayFinish} onRun={start} />
+              );
+            return (
+              !waiting && (
+                <ConversionStart
+                  contract={contract}
+                  conversion={conversion}
+                  survey={survey}
+                  onSent={begin}
+                />
+              )
+            );
+          }}
+        </Loaded>
+      )}
+    </>
+  );
 }
 
 type Props = {contract: Contract; collection: string; member: string};
@@ -140,23 +192,45 @@ export function ConversionPage({contract, collection: name, member}: Props): JSX
   const words = t.designer.conversion;
   const isDone = collection.removed.includes(member);
   function showBody(): JSX.Element {
-    if (isDone) return <>
-      <Steps names={words.steps} current={words.steps.length}/>
-      <div role="status"><Note kind="good" title={words.done}
-        buttons={<Button href={linkToList(name)}>{t.import.showRecords}</Button>}/></div>
-    </>;
-    const change = <Change contract={contract} conversion={conversion!}/>;
+    if (isDone)
+      return (
+        <>
+          <Steps names={words.steps} current={words.steps.length} />
+          <div role="status">
+            <Note
+              kind="good"
+              title={words.done}
+              buttons={<Button href={linkToList(name)}>{t.import.showRecords}</Button>}
+            />
+          </div>
+        </>
+      );
+    const change = <Change contract={contract} conversion={conversion!} />;
     if (collection.replaced.has(member)) return change;
-    if (collection.replaced.size > 0) return <ConversionNote collection={name}/>;
-    if (!hasProtocol3()) return <Note kind="lock" title={t.designer.needsVersion3}/>;
-    return findObstacle() ?? (listNextTypes(collection, conversion!.column).length > 0
-      ? change : <Note kind="lock" title={words.isFixed}/>);
+    if (collection.replaced.size > 0) return <ConversionNote collection={name} />;
+    if (!hasProtocol3()) return <Note kind="lock" title={t.designer.needsVersion3} />;
+    return (
+      findObstacle() ??
+      (listNextTypes(collection, conversion!.column).length > 0 ? (
+        change
+      ) : (
+        <Note kind="lock" title={words.isFixed} />
+      ))
+    );
   }
-  if (collection.contract !== contract.name || !(conversion || isDone)) return <NotFound/>;
-  return <div class="import designer">
-    <Heading title={conversion ? `${words.title}: ${conversion.column.label}` : words.title}
-      back={mayAdminister() ? [linkTo("design", contract.name), t.designer.change]
-        : [linkToList(name), labelOf(name)]} under={<bdi>{labelOf(name)}</bdi>}/>
-    {showBody()}
-  </div>;
+  if (collection.contract !== contract.name || !(conversion || isDone)) return <NotFound />;
+  return (
+    <div class="import designer">
+      <Heading
+        title={conversion ? `${words.title}: ${conversion.column.label}` : words.title}
+        back={
+          mayAdminister()
+            ? [linkTo("design", contract.name), t.designer.change]
+            : [linkToList(name), labelOf(name)]
+        }
+        under={<bdi>{labelOf(name)}</bdi>}
+      />
+      {showBody()}
+    </div>
+  );
 }

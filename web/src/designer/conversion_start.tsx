@@ -23,7 +23,9 @@ import {Submit, titleChange} from "./submit";
 const PROPOSED_CHOICES_MAX = 20;
 
 type Props = {
-  contract: Contract; conversion: Conversion; survey: Survey;
+  contract: Contract;
+  conversion: Conversion;
+  survey: Survey;
   onSent: (change: string, roles: Roles) => void;
 };
 
@@ -31,23 +33,37 @@ type Props = {
 function proposeChoices(texts: string[]): string[] {
   const counts = new Map<string, number>();
   for (const text of texts.map(cleanText)) counts.set(text, (counts.get(text) ?? 0) + 1);
-  return [...counts].toSorted((a, b) => b[1] - a[1]).slice(0, PROPOSED_CHOICES_MAX)
-    .map(([text]) => text).toSorted(compareTexts);
+  return [...counts]
+    .toSorted((a, b) => b[1] - a[1])
+    .slice(0, PROPOSED_CHOICES_MAX)
+    .map(([text]) => text)
+    .toSorted(compareTexts);
 }
 
 function startEdit({collection, column}: Conversion, chosen: string, {texts}: Survey): Edit {
   const [type, target] = chosen.split(":");
   const words = t.designer.conversion;
   const keepsType = type === column.kind && (type !== "decimal" || column.decimals === 9);
-  return {verb: "convert", collection, member: column.name, type, target,
-    label: words.oldLabel(column.label), value: words.isRequired(column.label),
+  return {
+    verb: "convert",
+    collection,
+    member: column.name,
+    type,
+    target,
+    label: words.oldLabel(column.label),
+    value: words.isRequired(column.label),
     public: type === "ref" || (!column.isPrivate && !keepsType),
-    ...type === "decimal" && {decimals: Math.min(Math.max(column.decimals + 1, 2), 9)},
-    ...type === "choice" && !keepsType && {choices: proposeChoices(texts)}};
+    ...(type === "decimal" && {decimals: Math.min(Math.max(column.decimals + 1, 2), 9)}),
+    ...(type === "choice" && !keepsType && {choices: proposeChoices(texts)}),
+  };
 }
 
 function listConsequences(
-  collection: Description, column: TypedColumn, edit: Edit, survey: Survey, successor: string,
+  collection: Description,
+  column: TypedColumn,
+  edit: Edit,
+  survey: Survey,
+  successor: string,
 ): string[] {
   const words = t.designer.conversion.effects;
   const {name, isPrivate} = column;
@@ -73,7 +89,8 @@ export function ConversionStart({contract, conversion, survey, onSent}: Props): 
   const [confirmed, setConfirmed] = useState("");
   useLeaveWarning(conversion.corrections.value.size > 0 && t.designer.leave);
   const answer = useAnswer([edit, contract.source_id], async (signal) =>
-    compile(await requestSource(contract.name, signal), [edit], signal));
+    compile(await requestSource(contract.name, signal), [edit], signal),
+  );
   const entry = answer.data?.draft?.contract.collections[collection.name];
   const successor = textOf(memberOf(memberOf(entry, "replaced"), column.name));
   const schema = entry && propertyOf(memberOf(entry, "schema"), successor);
@@ -94,40 +111,73 @@ export function ConversionStart({contract, conversion, survey, onSent}: Props): 
   const change = (part: Partial<Edit>): void => setEdit({...edit, ...part});
   const words = t.designer.conversion;
   const keepsType = edit.type === column.kind && (edit.decimals ?? 0) === column.decimals;
-  return <>
-    <section>
-      <div class="row">
-        <SelectField label={words.newType} value={edit.target ? `ref:${edit.target}` : edit.type}
-          options={types.map((type) => [type, type === column.kind && type !== "decimal"
-            ? words.onlyPrivate(nameType(type)) : nameType(type)])}
-          onChange={(type) => setEdit(startEdit(conversion, type, survey))}/>
-        {edit.type === "decimal" && <DecimalsField value={edit.decimals}
-          min={Math.max(column.decimals + Number(column.isPrivate), 1)}
-          onChange={(decimals) =>
-            change({decimals, ...decimals === column.decimals && {public: false}})}/>}
-      </div>
-      {edit.choices &&
-        <ChoicesField value={edit.choices} onChange={(choices) => change({choices})}/>}
-      <Tick label={t.import.public} advice={t.import.publicAdvice} value={edit.public}
-        isFixed={edit.type === "ref" || keepsType || (column.isPrivate && edit.type !== "choice")}
-        onChange={(to) => change({public: to})}/>
-    </section>
-    <section>
-      {check.last && survey.texts.length > 0 && <h2>{words.values}</h2>}
-      <Misfits conversion={conversion} cells={survey.cells} check={check}/>
-      {survey.others.length > 0 &&
-        <p class="under after">{words.othersLater(formatNumber(survey.others.length))}</p>}
-      {survey.locked > 0 && <Note kind="bad" title={words.locked(formatNumber(survey.locked))}/>}
-    </section>
-    {roles.read.length > 0 && <Access roles={roles} ticks={ticks} onChange={setTicks}/>}
-    <section>
-      <h2>{words.cannotBeUndone}</h2>
-      <ul class="sentences">{consequences.map((text) => <li key={text}>{text}</li>)}</ul>
-      <Tick label={words.confirm} value={isConfirmed}
-        onChange={(to) => setConfirmed(to ? consequences.join() : "")}/>
-    </section>
-    <Submit name={contract.name} compiled={answer.data} error={answer.error} onSubmit={submit}
-      isReady={!answer.isLoading && check.isReady && isConfirmed && survey.locked === 0}
-      labels={[words.begin, t.designer.proposeChange]} advice={t.designer.cannotChange}/>
-  </>;
+  return (
+    <>
+      <section>
+        <div class="row">
+          <SelectField
+            label={words.newType}
+            value={edit.target ? `ref:${edit.target}` : edit.type}
+            options={types.map((type) => [
+              type,
+              type === column.kind && type !== "decimal"
+                ? words.onlyPrivate(nameType(type))
+                : nameType(type),
+            ])}
+            onChange={(type) => setEdit(startEdit(conversion, type, survey))}
+          />
+          {edit.type === "decimal" && (
+            <DecimalsField
+              value={edit.decimals}
+              min={Math.max(column.decimals + Number(column.isPrivate), 1)}
+              onChange={(decimals) =>
+                change({decimals, ...(decimals === column.decimals && {public: false})})
+              }
+            />
+          )}
+        </div>
+        {edit.choices && (
+          <ChoicesField value={edit.choices} onChange={(choices) => change({choices})} />
+        )}
+        <Tick
+          label={t.import.public}
+          advice={t.import.publicAdvice}
+          value={edit.public}
+          isFixed={edit.type === "ref" || keepsType || (column.isPrivate && edit.type !== "choice")}
+          onChange={(to) => change({public: to})}
+        />
+      </section>
+      <section>
+        {check.last && survey.texts.length > 0 && <h2>{words.values}</h2>}
+        <Misfits conversion={conversion} cells={survey.cells} check={check} />
+        {survey.others.length > 0 && (
+          <p class="under after">{words.othersLater(formatNumber(survey.others.length))}</p>
+        )}
+        {survey.locked > 0 && <Note kind="bad" title={words.locked(formatNumber(survey.locked))} />}
+      </section>
+      {roles.read.length > 0 && <Access roles={roles} ticks={ticks} onChange={setTicks} />}
+      <section>
+        <h2>{words.cannotBeUndone}</h2>
+        <ul class="sentences">
+          {consequences.map((text) => (
+            <li key={text}>{text}</li>
+          ))}
+        </ul>
+        <Tick
+          label={words.confirm}
+          value={isConfirmed}
+          onChange={(to) => setConfirmed(to ? consequences.join() : "")}
+        />
+      </section>
+      <Submit
+        name={contract.name}
+        compiled={answer.data}
+        error={answer.error}
+        onSubmit={submit}
+        isReady={!answer.isLoading && check.isReady && isConfirmed && survey.locked === 0}
+        labels={[words.begin, t.designer.proposeChange]}
+        advice={t.designer.cannotChange}
+      />
+    </>
+  );
 }

@@ -21,7 +21,8 @@ export type Survey = {
   others: string[];
   /** All values that the user can read. */
   texts: string[];
-  signed: number; locked: number;
+  signed: number;
+  locked: number;
 };
 
 let surveys = 0;
@@ -35,14 +36,23 @@ function writeText(value: unknown): string | undefined {
 }
 
 export async function surveyRecords(
-  collection: string, member: string, signal: AbortSignal,
+  collection: string,
+  member: string,
+  signal: AbortSignal,
 ): Promise<Survey> {
   const {replaced, signs} = describeCollection(collection);
   const successor = replaced.get(member) ?? "";
   const isPrivate = listColumns(collection).some((one) => one.name === member && one.isPrivate);
   const [mayUpdate, mayErase] = [mayChange(collection, "update"), mayChange(collection, "erase")];
-  const survey: Survey =
-    {id: ++surveys, cells: [], erasable: [], others: [], texts: [], signed: 0, locked: 0};
+  const survey: Survey = {
+    id: ++surveys,
+    cells: [],
+    erasable: [],
+    others: [],
+    texts: [],
+    signed: 0,
+    locked: 0,
+  };
   for (const row of await listAllRecords(collection, {signal})) {
     const [old, next] = [memberOf(row.value, member), memberOf(row.value, successor)];
     const text = writeText(old);

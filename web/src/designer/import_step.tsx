@@ -20,7 +20,10 @@ import {askManager} from "../widgets/values";
 import {type Plan, type PlannedSheet, hashHeaders} from "./plan";
 
 type SheetProps = {
-  sheet: PlannedSheet; file: ChosenFile; onBack: () => void; onDone: (job: Job) => void;
+  sheet: PlannedSheet;
+  file: ChosenFile;
+  onBack: () => void;
+  onDone: (job: Job) => void;
 };
 
 async function startJob(source: Source, sheet: PlannedSheet): Promise<Job> {
@@ -31,15 +34,19 @@ async function startJob(source: Source, sheet: PlannedSheet): Promise<Job> {
     throw new Error(t.designer.otherColumns);
   if (error) throw error;
   const headers = source.layout.value!.columns.map(({name}) => name);
-  if (await hashHeaders(headers) !== sheet.headersHash) throw new Error(t.designer.otherColumns);
+  if ((await hashHeaders(headers)) !== sheet.headersHash) throw new Error(t.designer.otherColumns);
   return new Job(source);
 }
 
 function RunningJob({job, onBack, onDone}: SheetProps & {job: Job}): JSX.Element {
   const phase = job.phase.value;
   const rows = job.rows.value;
-  const isPlain = job.canSend && !rows.some((row) =>
-    row.isEdited || row.status === "corrected" || (row.remark && row.status !== "unchanged"));
+  const isPlain =
+    job.canSend &&
+    !rows.some(
+      (row) =>
+        row.isEdited || row.status === "corrected" || (row.remark && row.status !== "unchanged"),
+    );
   const hasChanges = rows.some(isChange);
   useEffect(() => {
     job.check();
@@ -50,13 +57,19 @@ function RunningJob({job, onBack, onDone}: SheetProps & {job: Job}): JSX.Element
     else if (isPlain) job.send();
   }, [phase, isPlain]);
   if (phase !== "checking" && phase !== "waiting" && phase !== "checked")
-    return <SaveStep job={job} onRestart={onBack}/>;
-  return <>
-    <CheckStep job={job} onBack={onBack}/>
-    {job.canSend && !hasChanges && <p class="after">
-      <Button class="main" onClick={() => onDone(job)}>{t.designer.goOn}</Button>
-    </p>}
-  </>;
+    return <SaveStep job={job} onRestart={onBack} />;
+  return (
+    <>
+      <CheckStep job={job} onBack={onBack} />
+      {job.canSend && !hasChanges && (
+        <p class="after">
+          <Button class="main" onClick={() => onDone(job)}>
+            {t.designer.goOn}
+          </Button>
+        </p>
+      )}
+    </>
+  );
 }
 
 function SheetImport(props: SheetProps): JSX.Element {
@@ -68,26 +81,43 @@ function SheetImport(props: SheetProps): JSX.Element {
     startJob(source, sheet).then(setJob, setError);
     return () => source.stop();
   }, []);
-  if (job) return <RunningJob {...props} job={job}/>;
-  return error ? <Note kind="bad" title={describeFailure(error)}
-    buttons={<Button onClick={onBack}>{t.import.another}</Button>}/> : <Loading/>;
+  if (job) return <RunningJob {...props} job={job} />;
+  return error ? (
+    <Note
+      kind="bad"
+      title={describeFailure(error)}
+      buttons={<Button onClick={onBack}>{t.import.another}</Button>}
+    />
+  ) : (
+    <Loading />
+  );
 }
 
 function Result({sheet, job}: {sheet: PlannedSheet; job?: Job}): JSX.Element {
   const {saved, faulty} = sheet.result!;
-  const buttons = <>
-    {job && <Button icon="export" onClick={() => downloadResult(job)}>{t.import.receipt}</Button>}
-    <Button href={linkTo("records", sheet.collection)}>{t.import.showRecords}</Button>
-  </>;
-  return <Note kind={faulty > 0 ? "warn" : "good"} title={<bdi>{sheet.label}:</bdi>}
-    buttons={buttons}>
-    {t.import.saved(formatNumber(saved))} {faulty > 0 && t.import.wereLeftOut(formatNumber(faulty))}
-  </Note>;
+  const buttons = (
+    <>
+      {job && (
+        <Button icon="export" onClick={() => downloadResult(job)}>
+          {t.import.receipt}
+        </Button>
+      )}
+      <Button href={linkTo("records", sheet.collection)}>{t.import.showRecords}</Button>
+    </>
+  );
+  return (
+    <Note kind={faulty > 0 ? "warn" : "good"} title={<bdi>{sheet.label}:</bdi>} buttons={buttons}>
+      {t.import.saved(formatNumber(saved))}{" "}
+      {faulty > 0 && t.import.wereLeftOut(formatNumber(faulty))}
+    </Note>
+  );
 }
 
 type Props = {
-  plan: Plan; file?: ChosenFile;
-  onFile: (file?: ChosenFile) => void; onChange: (plan: Plan) => void;
+  plan: Plan;
+  file?: ChosenFile;
+  onFile: (file?: ChosenFile) => void;
+  onChange: (plan: Plan) => void;
 };
 
 export function ImportStep({plan, file, onFile, onChange}: Props): JSX.Element {
@@ -100,26 +130,45 @@ export function ImportStep({plan, file, onFile, onChange}: Props): JSX.Element {
     onChange({...plan, sheets: plan.sheets.with(plan.sheets.indexOf(next!), {...next!, result})});
   }
   function showNext(sheet: PlannedSheet): JSX.Element {
-    if (!findFunction(sheet.action)) return <Loading/>;
+    if (!findFunction(sheet.action)) return <Loading />;
     if (!mayCall(sheet.action))
-      return <Note kind="lock" title={t.designer.needsRole(plan.roles.write[0])}>
-        {askManager()}
-      </Note>;
+      return (
+        <Note kind="lock" title={t.designer.needsRole(plan.roles.write[0])}>
+          {askManager()}
+        </Note>
+      );
     if (!file)
-      return <FileDrop title={t.designer.fileAgain} advice={t.designer.fileAgainAdvice}
-        onChoose={onFile}/>;
-    return <>
-      <h2 class="after"><bdi>{sheet.label}</bdi></h2>
-      <SheetImport key={sheet.action} sheet={sheet} file={file} onBack={() => onFile()}
-        onDone={finish}/>
-    </>;
+      return (
+        <FileDrop
+          title={t.designer.fileAgain}
+          advice={t.designer.fileAgainAdvice}
+          onChoose={onFile}
+        />
+      );
+    return (
+      <>
+        <h2 class="after">
+          <bdi>{sheet.label}</bdi>
+        </h2>
+        <SheetImport
+          key={sheet.action}
+          sheet={sheet}
+          file={file}
+          onBack={() => onFile()}
+          onDone={finish}
+        />
+      </>
+    );
   }
-  return <>
-    <div role="status">
-      {!next && <Note kind="good" title={t.designer.ready}/>}
-      {plan.sheets.map((sheet) => sheet.result &&
-        <Result sheet={sheet} job={jobs.get(sheet.action)}/>)}
-    </div>
-    {next && showNext(next)}
-  </>;
+  return (
+    <>
+      <div role="status">
+        {!next && <Note kind="good" title={t.designer.ready} />}
+        {plan.sheets.map(
+          (sheet) => sheet.result && <Result sheet={sheet} job={jobs.get(sheet.action)} />,
+        )}
+      </div>
+      {next && showNext(next)}
+    </>
+  );
 }

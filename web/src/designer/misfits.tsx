@@ -24,14 +24,23 @@ export type Check = Answer<CheckedTexts | undefined> & {
 
 /** Asks again after each correction.  Without a schema, the new type is not known yet. */
 export function useCheck(
-  conversion: Conversion, survey: Survey, schema: Schema | undefined, isRequired: boolean,
+  conversion: Conversion,
+  survey: Survey,
+  schema: Schema | undefined,
+  isRequired: boolean,
 ): Check {
   const input = [survey.id, schema, [...conversion.corrections.value], conversion.spellings.value];
-  const answer = useAnswer(input, async (signal) =>
-    schema && conversion.check(survey.cells, schema, isRequired, signal));
+  const answer = useAnswer(
+    input,
+    async (signal) => schema && conversion.check(survey.cells, schema, isRequired, signal),
+  );
   const findings = answer.isLoading ? undefined : answer.data;
-  return {...answer, isReady: findings?.questions.length === 0 &&
-    ![...findings.remarks.values()].some(({isFault}) => isFault)};
+  return {
+    ...answer,
+    isReady:
+      findings?.questions.length === 0 &&
+      ![...findings.remarks.values()].some(({isFault}) => isFault),
+  };
 }
 
 type Props = {conversion: Conversion; cells: Cell[]; findings: CheckedTexts};
@@ -43,11 +52,20 @@ function Questions({conversion, findings}: Props): JSX.Element {
   const names: Record<string, string> = t.import.choices;
   for (const option of asked.keys()) if (!answers[option]) asked.delete(option);
   for (const question of findings.questions) asked.set(question.option.replace("-", "_"), question);
-  return <>{[...asked].map(([option, question]) =>
-    <QuestionField key={option} name={option} question={{...question, answer: answers[option]}}
-      legend={describeRemark(question.remark)} nameOf={(value) => names[value] ?? value}
-      onChoose={(value) => conversion.spellings.value = {...answers, [option]: value}}/>)}
-  </>;
+  return (
+    <>
+      {[...asked].map(([option, question]) => (
+        <QuestionField
+          key={option}
+          name={option}
+          question={{...question, answer: answers[option]}}
+          legend={describeRemark(question.remark)}
+          nameOf={(value) => names[value] ?? value}
+          onChoose={(value) => (conversion.spellings.value = {...answers, [option]: value})}
+        />
+      ))}
+    </>
+  );
 }
 
 function Line({conversion, cells, findings, list}: Props & {list: string}): JSX.Element {
@@ -58,25 +76,48 @@ function Line({conversion, cells, findings, list}: Props & {list: string}): JSX.
   const refusal = conversion.refusals.value.get(first.key);
   const remark =
     findings.remarks.get(text) ?? (refusal ? {text: refusal, isFault: true} : undefined);
-  return <tr>
-    <th scope="row"><bdi>{first.text}</bdi></th>
-    <td data-name={words.records}><span>
-      {cells.slice(0, LINKS_MAX).map(({key}, at) =>
-        <>{at > 0 && ", "}<RecordLink collection={conversion.collection} id={key}/></>)}
-      {cells.length > LINKS_MAX && ` ${words.andMore(formatNumber(cells.length - LINKS_MAX))}`}
-    </span></td>
-    <td data-name={words.correction}>
-      <input dir="auto" value={text} list={list} autocomplete="off" spellcheck={false}
-        aria-label={`${words.correction}: ${first.text}`} aria-invalid={remark?.isFault}
-        aria-describedby={id}
-        onInput={({currentTarget}) => conversion.correct(cells, currentTarget.value)}/>
-    </td>
-    <td id={id} class="result">
-      {remark ? <p class={remark.isFault ? "error" : "hint warning"}>{remark.text}</p>
-        : !findings.texts.has(text) ? <p class="hint">{t.import.checksAgain}</p>
-        : <span class="pill" data-kind="good">{text.trim() ? words.fits : words.staysEmpty}</span>}
-    </td>
-  </tr>;
+  return (
+    <tr>
+      <th scope="row">
+        <bdi>{first.text}</bdi>
+      </th>
+      <td data-name={words.records}>
+        <span>
+          {cells.slice(0, LINKS_MAX).map(({key}, at) => (
+            <>
+              {at > 0 && ", "}
+              <RecordLink collection={conversion.collection} id={key} />
+            </>
+          ))}
+          {cells.length > LINKS_MAX && ` ${words.andMore(formatNumber(cells.length - LINKS_MAX))}`}
+        </span>
+      </td>
+      <td data-name={words.correction}>
+        <input
+          dir="auto"
+          value={text}
+          list={list}
+          autocomplete="off"
+          spellcheck={false}
+          aria-label={`${words.correction}: ${first.text}`}
+          aria-invalid={remark?.isFault}
+          aria-describedby={id}
+          onInput={({currentTarget}) => conversion.correct(cells, currentTarget.value)}
+        />
+      </td>
+      <td id={id} class="result">
+        {remark ? (
+          <p class={remark.isFault ? "error" : "hint warning"}>{remark.text}</p>
+        ) : !findings.texts.has(text) ? (
+          <p class="hint">{t.import.checksAgain}</p>
+        ) : (
+          <span class="pill" data-kind="good">
+            {text.trim() ? words.fits : words.staysEmpty}
+          </span>
+        )}
+      </td>
+    </tr>
+  );
 }
 
 /** A corrected line stays, so that its field keeps the focus.  A refused record has its own. */
@@ -84,8 +125,11 @@ function groupCells({conversion, cells, findings}: Props): Map<string, Cell[]> {
   const lines = new Map<string, Cell[]>();
   for (const cell of cells) {
     const isRefused = conversion.refusals.value.has(cell.key);
-    if (!isRefused && !conversion.corrections.value.has(cell.key) &&
-      !findings.remarks.has(cell.text))
+    if (
+      !isRefused &&
+      !conversion.corrections.value.has(cell.key) &&
+      !findings.remarks.has(cell.text)
+    )
       continue;
     const id = isRefused ? `key ${cell.key}` : `text ${cell.text}`;
     if (!lines.has(id)) lines.set(id, []);
@@ -101,38 +145,67 @@ function Table(props: Props): JSX.Element {
   const lines = [...groupCells(props)];
   const corrected = lines.filter(([, [{key}]]) => conversion.corrections.value.has(key)).length;
   const shown = lines.slice(0, LINES_MAX + corrected);
-  const misfits = cells.filter((cell) => conversion.refusals.value.get(cell.key) ||
-    !findings.texts.has(conversion.textOf(cell)) ||
-    findings.remarks.get(conversion.textOf(cell))?.isFault).length;
-  return <>
-    <Questions {...props}/>
-    <div role="status">{findings.questions.length === 0 && (misfits > 0
-      ? <Note kind="warn" title={words.misfits(formatNumber(misfits))}>{words.misfitAdvice}</Note>
-      : <Note kind="good" title={words.allFit(formatNumber(cells.length))}/>)}
-    </div>
-    {findings.keys && <p class="under">{words.matching}</p>}
-    {lines.length > 0 && <table class="stack grid misfits">
-      <thead><tr>
-        <th>{words.oldValue}</th><th>{words.records}</th><th>{words.correction}</th>
-        <th>{t.import.result}</th>
-      </tr></thead>
-      <tbody>{shown.map(([id, same]) =>
-        <Line key={id} {...props} cells={same} list={list}/>)}
-      </tbody>
-    </table>}
-    <datalist id={list}>{findings.offers.map((offer) => <option value={offer}/>)}</datalist>
-    {shown.length < lines.length &&
-      <p class="under after">{words.moreLines(formatNumber(lines.length - shown.length))}</p>}
-    {corrected > 0 && <p class="under after">{words.correctionsWait}</p>}
-  </>;
+  const misfits = cells.filter(
+    (cell) =>
+      conversion.refusals.value.get(cell.key) ||
+      !findings.texts.has(conversion.textOf(cell)) ||
+      findings.remarks.get(conversion.textOf(cell))?.isFault,
+  ).length;
+  return (
+    <>
+      <Questions {...props} />
+      <div role="status">
+        {findings.questions.length === 0 &&
+          (misfits > 0 ? (
+            <Note kind="warn" title={words.misfits(formatNumber(misfits))}>
+              {words.misfitAdvice}
+            </Note>
+          ) : (
+            <Note kind="good" title={words.allFit(formatNumber(cells.length))} />
+          ))}
+      </div>
+      {findings.keys && <p class="under">{words.matching}</p>}
+      {lines.length > 0 && (
+        <table class="stack grid misfits">
+          <thead>
+            <tr>
+              <th>{words.oldValue}</th>
+              <th>{words.records}</th>
+              <th>{words.correction}</th>
+              <th>{t.import.result}</th>
+            </tr>
+          </thead>
+          <tbody>
+            {shown.map(([id, same]) => (
+              <Line key={id} {...props} cells={same} list={list} />
+            ))}
+          </tbody>
+        </table>
+      )}
+      <datalist id={list}>
+        {findings.offers.map((offer) => (
+          <option value={offer} />
+        ))}
+      </datalist>
+      {shown.length < lines.length && (
+        <p class="under after">{words.moreLines(formatNumber(lines.length - shown.length))}</p>
+      )}
+      {corrected > 0 && <p class="under after">{words.correctionsWait}</p>}
+    </>
+  );
 }
 
-export function Misfits(
-  {conversion, cells, check}: Omit<Props, "findings"> & {check: Check},
-): JSX.Element {
-  return <>
-    {!!check.error && <Note kind="bad" title={describeFailure(check.error)}/>}
-    {check.last && cells.length > 0 &&
-      <Table conversion={conversion} cells={cells} findings={check.last}/>}
-  </>;
+export function Misfits({
+  conversion,
+  cells,
+  check,
+}: Omit<Props, "findings"> & {check: Check}): JSX.Element {
+  return (
+    <>
+      {!!check.error && <Note kind="bad" title={describeFailure(check.error)} />}
+      {check.last && cells.length > 0 && (
+        <Table conversion={conversion} cells={cells} findings={check.last} />
+      )}
+    </>
+  );
 }

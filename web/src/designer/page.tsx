@@ -31,28 +31,46 @@ function Designer(): JSX.Element {
     if (!changed) setFile(undefined);
   }
   const {designer} = t;
-  return <div class="import designer">
-    <Heading title={designer.title}
-      under={<bdi>{plan?.title ?? file?.name ?? designer.purpose}</bdi>}/>
-    <Steps names={designer.steps} current={step}/>
-    {step === 0 &&
-      <FileDrop title={designer.drop} advice={designer.dropAdvice} onChoose={setFile}/>}
-    {step === 1 && <DesignStep file={file!} onBack={() => changePlan()} onProposed={changePlan}/>}
-    {step === 2 && <Approval id={plan!.change} advice={designer.comeBack}/>}
-    {step > 2 && <>
-      <OwnGrants roles={plan!.roles}/>
-      <ImportStep plan={plan!} file={file} onFile={setFile} onChange={changePlan}/>
-    </>}
-    {plan && <div class="buttons after">
-      {step === 4 && <Button href={linkTo("design", plan.contract)}>{designer.change}</Button>}
-      <Button onClick={() => changePlan()}>
-        {step === 4 ? designer.another : designer.giveUp}
-      </Button>
-    </div>}
-  </div>;
+  return (
+    <div class="import designer">
+      <Heading
+        title={designer.title}
+        under={<bdi>{plan?.title ?? file?.name ?? designer.purpose}</bdi>}
+      />
+      <Steps names={designer.steps} current={step} />
+      {step === 0 && (
+        <FileDrop title={designer.drop} advice={designer.dropAdvice} onChoose={setFile} />
+      )}
+      {step === 1 && (
+        <DesignStep file={file!} onBack={() => changePlan()} onProposed={changePlan} />
+      )}
+      {step === 2 && <Approval id={plan!.change} advice={designer.comeBack} />}
+      {step > 2 && (
+        <>
+          <OwnGrants roles={plan!.roles} />
+          <ImportStep plan={plan!} file={file} onFile={setFile} onChange={changePlan} />
+        </>
+      )}
+      {plan && (
+        <div class="buttons after">
+          {step === 4 && <Button href={linkTo("design", plan.contract)}>{designer.change}</Button>}
+          <Button onClick={() => changePlan()}>
+            {step === 4 ? designer.another : designer.giveUp}
+          </Button>
+        </div>
+      )}
+    </div>
+  );
 }
 
 export function DesignPage(): JSX.Element {
   const obstacle = findObstacle();
-  return obstacle ? <><Heading title={t.designer.title}/>{obstacle}</> : <Designer/>;
+  return obstacle ? (
+    <>
+      <Heading title={t.designer.title} />
+      {obstacle}
+    </>
+  ) : (
+    <Designer />
+  );
 }

@@ -9,13 +9,19 @@ import type {Roles} from "./access";
 import type {Proposal} from "./requests";
 
 export type PlannedSheet = {
-  label: string; collection: string; action: string; options: Options;
+  label: string;
+  collection: string;
+  action: string;
+  options: Options;
   /** The options name columns by position.  In another file, that could publish a private one. */
   headersHash: string;
   result?: {saved: number; faulty: number};
 };
 export type Plan = {
-  title: string; contract: string; sourceId: string; roles: Roles;
+  title: string;
+  contract: string;
+  sourceId: string;
+  roles: Roles;
   /** The id of the transaction, and so of the change if it is proposed. */
   change: string;
   /** In the order of their import. */
@@ -28,11 +34,13 @@ export const hashHeaders = (headers: string[]): Promise<string> =>
   hashText(JSON.stringify(headers));
 
 export const planSheets = ({order, sheets}: Proposal): Promise<PlannedSheet[]> =>
-  Promise.all(order.map(async (index) => {
-    const {label, collection, action, columns, import: options} = sheets[index];
-    const headersHash = await hashHeaders(columns.map(({header}) => header));
-    return {label, collection, action, options, headersHash};
-  }));
+  Promise.all(
+    order.map(async (index) => {
+      const {label, collection, action, columns, import: options} = sheets[index];
+      const headersHash = await hashHeaders(columns.map(({header}) => header));
+      return {label, collection, action, options, headersHash};
+    }),
+  );
 
 export const loadPlan = (): Plan | undefined =>
   JSON.parse(localStorage.getItem(nameItem()) ?? "null") ?? undefined;

@@ -15,52 +15,84 @@ import type {Condition, Edit} from "./requests";
 import {findObstacle, submitEdit} from "./submit";
 
 export type ViewProposal = {
-  collection: string; name: string; filters: Filter[];
+  collection: string;
+  name: string;
+  filters: Filter[];
   /** The view that the table shows.  Its conditions hold too. */
   base?: SavedView;
-  sort: string; group: string; columns: string[];
+  sort: string;
+  group: string;
+  columns: string[];
 };
 
 function convertFilter({member, from, to, oneOf, refers, isEmpty}: Filter): Condition[] {
   if (isEmpty !== undefined) return [{member, op: isEmpty ? "empty" : "not_empty"}];
   if (oneOf) return [{member, op: "in", values: oneOf.map(String)}];
-  return ([["eq", refers], ["ge", from], ["le", to]] as const)
-    .flatMap(([op, value]) => value === undefined ? [] : {member, op, values: [String(value)]});
+  return (
+    [
+      ["eq", refers],
+      ["ge", from],
+      ["le", to],
+    ] as const
+  ).flatMap(([op, value]) => (value === undefined ? [] : {member, op, values: [String(value)]}));
 }
 
 function convertCondition(described: unknown): Condition {
-  const [member, op, variable] =
-    ["member", "op", "variable"].map((name) => textOf(memberOf(described, name)));
+  const [member, op, variable] = ["member", "op", "variable"].map((name) =>
+    textOf(memberOf(described, name)),
+  );
   const value = memberOf(described, "value");
   if (op === "empty") return {member, op: value === false ? "not_empty" : "empty"};
-  return {member, op: op as Condition["op"], ...variable
-    ? {variable, days: Number(memberOf(described, "days")) || 0}
-    : {values: [value].flat().map(String)}};
+  return {
+    member,
+    op: op as Condition["op"],
+    ...(variable
+      ? {variable, days: Number(memberOf(described, "days")) || 0}
+      : {values: [value].flat().map(String)}),
+  };
 }
 
 function ViewSheet({view}: {view: ViewProposal}): JSX.Element {
   const {collection, base, sort, group, columns} = view;
-  const where =
-    [...base?.where.map(convertCondition) ?? [], ...view.filters.flatMap(convertFilter)];
-  const [edit, setEdit] = useState<Edit>({verb: "add_view", collection, value: view.name, where,
-    sort: /^-?key$/.test(sort) ? "" : sort, ...hasProtocol3() && {group, columns}});
+  const where = [
+    ...(base?.where.map(convertCondition) ?? []),
+    ...view.filters.flatMap(convertFilter),
+  ];
+  const [edit, setEdit] = useState<Edit>({
+    verb: "add_view",
+    collection,
+    value: view.name,
+    where,
+    sort: /^-?key$/.test(sort) ? "" : sort,
+    ...(hasProtocol3() && {group, columns}),
+  });
   const words = t.designer.view;
-  const hidden = listColumns(collection)
-    .filter(({name, isPrivate}) => isPrivate && where.some(({member}) => member === name));
-  const obstacle = findObstacle() ?? (hidden.length > 0 &&
-    <Note kind="lock" title={words.privateFilter(formatList(hidden.map(({label}) => label)))}/>);
+  const hidden = listColumns(collection).filter(
+    ({name, isPrivate}) => isPrivate && where.some(({member}) => member === name),
+  );
+  const obstacle =
+    findObstacle() ??
+    (hidden.length > 0 && (
+      <Note kind="lock" title={words.privateFilter(formatList(hidden.map(({label}) => label)))} />
+    ));
   if (obstacle) return <Sheet title={words.propose}>{obstacle}</Sheet>;
   const others = neededApprovals.value - 1;
-  return <Sheet title={words.propose}
-    action={others > 0 ? t.designer.proposeChange : t.designer.apply}
-    onSubmit={() => submitEdit(describeCollection(collection).contract, edit)}>
-    <div class="designer">
-      <ViewNameFields edit={edit} change={(part) => setEdit({...edit, ...part})}/>
-      <p class="under after">{words.isPublic} {others > 0 && t.members.othersApprove(others)}</p>
-      {!hasProtocol3() && <p class="under after">{t.designer.needsVersion3}</p>}
-    </div>
-  </Sheet>;
+  return (
+    <Sheet
+      title={words.propose}
+      action={others > 0 ? t.designer.proposeChange : t.designer.apply}
+      onSubmit={() => submitEdit(describeCollection(collection).contract, edit)}
+    >
+      <div class="designer">
+        <ViewNameFields edit={edit} change={(part) => setEdit({...edit, ...part})} />
+        <p class="under after">
+          {words.isPublic} {others > 0 && t.members.othersApprove(others)}
+        </p>
+        {!hasProtocol3() && <p class="under after">{t.designer.needsVersion3}</p>}
+      </div>
+    </Sheet>
+  );
 }
 
 /** A filter on a private member is refused before anything is sent. */
-export const proposeView = (view: ViewProposal): void => showDialog(<ViewSheet view={view}/>);
+export const proposeView = (view: ViewProposal): void => showDialog(<ViewSheet view={view} />);

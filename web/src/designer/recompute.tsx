@@ -21,59 +21,98 @@ type Result = {saved: number; foreign: number; refusals: Map<string, string>};
 type State = {done?: number; all?: number; result?: Result; error?: unknown};
 
 async function recompute(
-  collection: string, signal: AbortSignal, onProgress: (state: State) => void,
+  collection: string,
+  signal: AbortSignal,
+  onProgress: (state: State) => void,
 ): Promise<Result> {
   const outdated = await listAllRecords(collection, {outdated: true, private: false, signal});
   const isOwn = mayChange(collection, "recompute");
   const rows = outdated.filter(({value}) => isOwn(value));
-  const refusals = await callForEach({collection, verb: "recompute", rows, signal,
+  const refusals = await callForEach({
+    collection,
+    verb: "recompute",
+    rows,
+    signal,
     title: `${t.designer.recompute.title}: ${labelOf(collection)}`,
-    onProgress: (done) => onProgress({done, all: rows.length})});
+    onProgress: (done) => onProgress({done, all: rows.length}),
+  });
   return {saved: rows.length - refusals.size, foreign: outdated.length - rows.length, refusals};
 }
 
 function Outcome({collection, result}: {collection: string; result: Result}): JSX.Element {
   const {saved, foreign, refusals} = result;
   const words = t.designer.recompute;
-  return <>
-    <Note kind={foreign + refusals.size > 0 ? "warn" : "good"}
-      title={words.saved(formatNumber(saved), labelOf(collection))}>
-      {foreign > 0 && words.foreign(formatNumber(foreign))}{" "}
-      {refusals.size > 0 && words.refused(formatNumber(refusals.size))}
-    </Note>
-    <ul class="sentences">{[...refusals].slice(0, SHOWN_REFUSALS_MAX).map(([key, why]) =>
-      <li key={key}><RecordLink collection={collection} id={key}/>: {why}</li>)}
-    </ul>
-  </>;
+  return (
+    <>
+      <Note
+        kind={foreign + refusals.size > 0 ? "warn" : "good"}
+        title={words.saved(formatNumber(saved), labelOf(collection))}
+      >
+        {foreign > 0 && words.foreign(formatNumber(foreign))}{" "}
+        {refusals.size > 0 && words.refused(formatNumber(refusals.size))}
+      </Note>
+      <ul class="sentences">
+        {[...refusals].slice(0, SHOWN_REFUSALS_MAX).map(([key, why]) => (
+          <li key={key}>
+            <RecordLink collection={collection} id={key} />: {why}
+          </li>
+        ))}
+      </ul>
+    </>
+  );
 }
 
 /** Shows nothing while no record is outdated.  With `startsAtOnce`, it needs no click. */
-export function Recomputation(
-  {collection, startsAtOnce}: {collection: string; startsAtOnce: boolean},
-): JSX.Element {
+export function Recomputation({
+  collection,
+  startsAtOnce,
+}: {
+  collection: string;
+  startsAtOnce: boolean;
+}): JSX.Element {
   const [state, setState] = useState<State>();
   const [controller] = useState(() => new AbortController());
   const formulas = [...describeCollection(collection).computed];
-  const {data: outdated} = useQuery([collection], async (signal) =>
-    (await listRecords(collection, {limit: 0, private: false, signal})).outdated, [formulas]);
+  const {data: outdated} = useQuery(
+    [collection],
+    async (signal) => (await listRecords(collection, {limit: 0, private: false, signal})).outdated,
+    [formulas],
+  );
   function start(): void {
     setState({});
-    recompute(collection, controller.signal, setState)
-      .then((result) => setState({result}), (error) => setState({error}));
+    recompute(collection, controller.signal, setState).then(
+      (result) => setState({result}),
+      (error) => setState({error}),
+    );
   }
   useEffect(() => () => controller.abort(), []);
   useEffect(() => void (startsAtOnce && outdated && !state && start()), [startsAtOnce, outdated]);
   const words = t.designer.recompute;
   const button = <Button onClick={start}>{words.title}</Button>;
-  if (state?.result) return <Outcome collection={collection} result={state.result}/>;
-  if (state?.error) return <Note kind="bad" title={describeError(state.error)} buttons={button}/>;
-  if (state) return <Progress done={state.done ?? 0} all={state.all ?? outdated ?? 0}
-    describe={t.import.saving}><p class="under after">{t.import.keepOpen}</p></Progress>;
-  return !outdated ? <></> : <Note kind="warn" buttons={button}
-    title={words.outdated(formatNumber(outdated), labelOf(collection))}/>;
+  if (state?.result) return <Outcome collection={collection} result={state.result} />;
+  if (state?.error) return <Note kind="bad" title={describeError(state.error)} buttons={button} />;
+  if (state)
+    return (
+      <Progress done={state.done ?? 0} all={state.all ?? outdated ?? 0} describe={t.import.saving}>
+        <p class="under after">{t.import.keepOpen}</p>
+      </Progress>
+    );
+  return !outdated ? (
+    <></>
+  ) : (
+    <Note
+      kind="warn"
+      buttons={button}
+      title={words.outdated(formatNumber(outdated), labelOf(collection))}
+    />
+  );
 }
 
-export const openRecompute = (collection: string): void => showDialog(
-  <Sheet title={t.designer.recompute.title}>
-    <div role="status"><Recomputation collection={collection} startsAtOnce/></div>
-  </Sheet>);
+export const openRecompute = (collection: string): void =>
+  showDialog(
+    <Sheet title={t.designer.recompute.title}>
+      <div role="status">
+        <Recomputation collection={collection} startsAtOnce />
+      </div>
+    </Sheet>,
+  );

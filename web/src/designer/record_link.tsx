@@ -5,7 +5,9 @@ import {linkToRecord} from "../state/router";
 import {t} from "../texts";
 
 /** A bare number would look like a count. */
-export const RecordLink = ({collection, id}: {collection: string; id: string}): JSX.Element =>
+export const RecordLink = ({collection, id}: {collection: string; id: string}): JSX.Element => (
   <a href={linkToRecord(collection, id)}>
-    {/^\d+$/.test(id) && `${t.designer.numberLabel}\u00a0`}<bdi>{showKey(collection, id)}</bdi>
-  </a>;
+    {/^\d+$/.test(id) && `${t.designer.numberLabel}\u00a0`}
+    <bdi>{showKey(collection, id)}</bdi>
+  </a>
+);

@@ -6,7 +6,11 @@ import {apiPath} from "jotchain/transport";
 import type {Action, Schema} from "jotchain/types";
 import {useRef} from "preact/hooks";
 import {
-  type LastLine, type NodeRemark, type Options, type Question, throwIfRefused,
+  type LastLine,
+  type NodeRemark,
+  type Options,
+  type Question,
+  throwIfRefused,
   withOptions,
 } from "../import/preview";
 import {type Query, useQuery} from "../state/query";
@@ -16,91 +20,167 @@ import {readLines, rethrow, upload} from "../state/upload";
 const TYPING_PAUSE_SECONDS = 0.4;
 
 export type ColumnChoices = {
-  index: number; label?: string; type?: string; decimals?: number;
-  key?: boolean; optional?: boolean; public?: boolean; left_out?: boolean;
+  index: number;
+  label?: string;
+  type?: string;
+  decimals?: number;
+  key?: boolean;
+  optional?: boolean;
+  public?: boolean;
+  left_out?: boolean;
 };
 export type SheetChoices = {
-  name: string; columns: ColumnChoices[]; label?: string; left_out?: boolean;
-  header_row?: number; date_order?: string; decimal_mark?: string; number?: boolean;
+  name: string;
+  columns: ColumnChoices[];
+  label?: string;
+  left_out?: boolean;
+  header_row?: number;
+  date_order?: string;
+  decimal_mark?: string;
+  number?: boolean;
 };
 export type SignChoices = {meaning: string; role: string; not_author: boolean; locks: boolean};
 export type Choices = {
-  title: string; role: string; encoding?: string; sheets: SheetChoices[]; utc_offset: number;
+  title: string;
+  role: string;
+  encoding?: string;
+  sheets: SheetChoices[];
+  utc_offset: number;
   /** These need protocol version 3.  Without years, the history stays until it is erased. */
-  history?: boolean; history_years?: number; erase_role?: string; reasons?: boolean;
-  sign?: SignChoices; number_label?: string;
+  history?: boolean;
+  history_years?: number;
+  erase_role?: string;
+  reasons?: boolean;
+  sign?: SignChoices;
+  number_label?: string;
 };
 
 export type Column = Required<Omit<ColumnChoices, "index">> & {
-  header: string; examples: string[]; blanks: number; blank_row: number;
-  decimals_min: number; decimals_max: number;
-  types: {type: string; misfits: number; row: number}[]; missed_type: string;
-  doubt?: {row: number; remark: NodeRemark}; formula?: NodeRemark;
+  header: string;
+  examples: string[];
+  blanks: number;
+  blank_row: number;
+  decimals_min: number;
+  decimals_max: number;
+  types: {type: string; misfits: number; row: number}[];
+  missed_type: string;
+  doubt?: {row: number; remark: NodeRemark};
+  formula?: NodeRemark;
 };
 export type Sheet = {
-  name: string; label: string; left_out: boolean; collection: string; action: string;
-  import: Options; rows: number; key_faults: number; columns: Column[]; questions: Question[];
-  notes: {row: number; remark: NodeRemark}[]; why_left_out?: NodeRemark; number: boolean;
+  name: string;
+  label: string;
+  left_out: boolean;
+  collection: string;
+  action: string;
+  import: Options;
+  rows: number;
+  key_faults: number;
+  columns: Column[];
+  questions: Question[];
+  notes: {row: number; remark: NodeRemark}[];
+  why_left_out?: NodeRemark;
+  number: boolean;
   key_fault?: {row: number; same_as: number; column?: number};
 };
 export type Proposal = {contract: string; sheets: Sheet[]; order: number[]; source: string};
 
 export type Condition = {
-  member: string; op: "eq" | "ne" | "lt" | "le" | "gt" | "ge" | "in" | "empty" | "not_empty";
-  values?: string[]; variable?: string; days?: number; other?: string;
+  member: string;
+  op: "eq" | "ne" | "lt" | "le" | "gt" | "ge" | "in" | "empty" | "not_empty";
+  values?: string[];
+  variable?: string;
+  days?: number;
+  other?: string;
 };
 export type Edit = {
-  verb: "rename" | "add" | "remove" | "add_choice" | "compute" | "convert" | "add_check" |
-    "remove_check" | "add_sign_off" | "add_view" | "remove_view" | "add_collection";
-  collection: string; member?: string; label?: string;
-  language?: string; type?: string; decimals?: number; choices?: string[]; target?: string;
-  public?: boolean; value?: string; where?: Condition[]; sign?: SignChoices; number_label?: string;
-  attention?: boolean; sort?: string; group?: string; columns?: string[];
+  verb:
+    | "rename"
+    | "add"
+    | "remove"
+    | "add_choice"
+    | "compute"
+    | "convert"
+    | "add_check"
+    | "remove_check"
+    | "add_sign_off"
+    | "add_view"
+    | "remove_view"
+    | "add_collection";
+  collection: string;
+  member?: string;
+  label?: string;
+  language?: string;
+  type?: string;
+  decimals?: number;
+  choices?: string[];
+  target?: string;
+  public?: boolean;
+  value?: string;
+  where?: Condition[];
+  sign?: SignChoices;
+  number_label?: string;
+  attention?: boolean;
+  sort?: string;
+  group?: string;
+  columns?: string[];
   formula?: {left: string; op: string; right: string};
 };
 export type Draft = {
   contract: {name: string; source: string; collections: Record<string, {private?: unknown}>};
-  functions: object[]; guards: Action[];
-  sentences: string[]; takeovers: string[]; new_readers: string[]; obstacles: string[];
+  functions: object[];
+  guards: Action[];
+  sentences: string[];
+  takeovers: string[];
+  new_readers: string[];
+  obstacles: string[];
 };
 export type Compiled = {
-  source: string; draft?: Draft; corrections?: string[];
+  source: string;
+  draft?: Draft;
+  corrections?: string[];
   errors?: {line: number; text: string; message: string; hint: string}[];
 };
 
 export type Spellings = {date_order?: string; decimal_mark?: string};
 type CheckedCells = {
-  questions: Question[]; remarks: {index: number; fault: boolean; remark: NodeRemark}[];
+  questions: Question[];
+  remarks: {index: number; fault: boolean; remark: NodeRemark}[];
 };
 
 type Line = LastLine & {proposal?: Proposal; compiled?: Compiled; cells?: CheckedCells};
 
-const toBlob = (body: object): Blob =>
-  new Blob([JSON.stringify(body)], {type: "application/json"});
+const toBlob = (body: object): Blob => new Blob([JSON.stringify(body)], {type: "application/json"});
 
 async function ask(name: string, body: Blob, signal: AbortSignal): Promise<Line> {
   let last: Line = {};
   const response = await upload(`/v1/design/${name}`, body, signal);
   for await (const line of readLines<Line>(response, signal)) last = line;
   throwIfRefused(last);
-  return last.proposal || last.compiled || last.cells ? last
+  return last.proposal || last.compiled || last.cells
+    ? last
     : rethrow("The answer is incomplete.", signal);
 }
 
 export async function propose(
-  file: Blob, choices: Choices, signal: AbortSignal,
+  file: Blob,
+  choices: Choices,
+  signal: AbortSignal,
 ): Promise<Proposal> {
   return (await ask("proposal", withOptions(choices, file), signal)).proposal!;
 }
 
 export async function compile(
-  source: string, edits: (Edit | {verb: "correct"})[], signal: AbortSignal,
+  source: string,
+  edits: (Edit | {verb: "correct"})[],
+  signal: AbortSignal,
 ): Promise<Compiled> {
   return (await ask("compile", toBlob({source, edits}), signal)).compiled!;
 }
 
 export async function checkCells(
-  request: Spellings & {member: string; schema: Schema; cells: string[]}, signal: AbortSignal,
+  request: Spellings & {member: string; schema: Schema; cells: string[]},
+  signal: AbortSignal,
 ): Promise<CheckedCells> {
   return (await ask("cells", toBlob(request), signal)).cells!;
 }
@@ -114,10 +194,14 @@ export type Answer<T> = Query<T> & {last?: T};
 /** Asks again whenever the user has changed the input and pauses. */
 export function useAnswer<T>(input: unknown, load: (signal: AbortSignal) => Promise<T>): Answer<T> {
   const last = useRef<T | undefined>(undefined);
-  const query = useQuery([], async (signal) => {
-    if (last.current) await sleep(TYPING_PAUSE_SECONDS, signal);
-    return load(signal);
-  }, [input]);
+  const query = useQuery(
+    [],
+    async (signal) => {
+      if (last.current) await sleep(TYPING_PAUSE_SECONDS, signal);
+      return load(signal);
+    },
+    [input],
+  );
   last.current = query.data ?? last.current;
   return {...query, last: last.current};
 }

@@ -16,8 +16,11 @@ import type {Column, ColumnChoices, Sheet, SheetChoices} from "./requests";
 const NOTES_MAX = 3;
 
 type Props = {
-  sheet: Sheet; sheets: Sheet[]; chosen: SheetChoices;
-  onChange: (chosen: SheetChoices) => void; onEncoding: (encoding: string) => void;
+  sheet: Sheet;
+  sheets: Sheet[];
+  chosen: SheetChoices;
+  onChange: (chosen: SheetChoices) => void;
+  onEncoding: (encoding: string) => void;
 };
 
 export const nameColumn = (column: Column, index: number): string =>
@@ -27,29 +30,42 @@ export const nameColumn = (column: Column, index: number): string =>
 function FormulaNote({column: {formula}}: {column: Column}): JSX.Element | null {
   const texts: Record<string, (values: Record<string, string | number>) => string> =
     t.designer.workbookFormulas;
-  return formula ? <small class="formula">
-    <code>={formula.params.formula}</code> {texts[formula.code](formula.params)}
-  </small> : null;
+  return formula ? (
+    <small class="formula">
+      <code>={formula.params.formula}</code> {texts[formula.code](formula.params)}
+    </small>
+  ) : null;
 }
 
 function describeOmission(remark: NodeRemark): string {
   const texts: Record<string, string> = t.designer.omissions;
   if (Object.hasOwn(texts, remark.code)) return texts[remark.code];
-  return ["no_table", "no_key"].includes(remark.code) ? describeRemark(remark)
+  return ["no_table", "no_key"].includes(remark.code)
+    ? describeRemark(remark)
     : describeFailure(new FileError(remark));
 }
 
 /** Names the first row that does not fit the type, or that has made the column a text. */
 function Misfits({column, type}: {column: Column; type: Column["types"][0]}): JSX.Element | null {
   const blanks = column.optional || column.key ? 0 : column.blanks;
-  if (column.doubt) return <small class="error">
-    {t.designer.doubt(column.doubt.row, describeRemark(column.doubt.remark))}
-    {["string", "choice"].includes(type.type) && ` ${t.designer.staysText}`}
-  </small>;
+  if (column.doubt)
+    return (
+      <small class="error">
+        {t.designer.doubt(column.doubt.row, describeRemark(column.doubt.remark))}
+        {["string", "choice"].includes(type.type) && ` ${t.designer.staysText}`}
+      </small>
+    );
   const missed = column.types.find((one) => one.type === column.missed_type);
-  if (missed && blanks === 0) return <small class="error">
-    {t.designer.missedType(nameType(missed.type, String), formatNumber(missed.misfits), missed.row)}
-  </small>;
+  if (missed && blanks === 0)
+    return (
+      <small class="error">
+        {t.designer.missedType(
+          nameType(missed.type, String),
+          formatNumber(missed.misfits),
+          missed.row,
+        )}
+      </small>
+    );
   const count = type.misfits + blanks;
   if (count === 0) return null;
   const row = Math.min(type.row || Infinity, blanks > 0 ? column.blank_row : Infinity);
@@ -65,75 +81,144 @@ function KeyNote({sheet}: Props): JSX.Element | null {
   if (fault?.column !== undefined)
     cause = `${designer.missedKey(nameColumn(columns[fault.column], fault.column))} ${cause}`;
   if (!sheet.number && !columns.some(({key}) => key))
-    return <Note kind="bad" title={designer.noKey}>{cause} {designer.noKeyAdvice}</Note>;
-  if (count > 0) return <Note kind="warn" title={designer.keyFaults(formatNumber(count))}>
-    {cause} {designer.correctLater}
-  </Note>;
-  return fault ? <Note kind="warn" title={cause}>{designer.missedKeyAdvice}</Note> : null;
+    return (
+      <Note kind="bad" title={designer.noKey}>
+        {cause} {designer.noKeyAdvice}
+      </Note>
+    );
+  if (count > 0)
+    return (
+      <Note kind="warn" title={designer.keyFaults(formatNumber(count))}>
+        {cause} {designer.correctLater}
+      </Note>
+    );
+  return fault ? (
+    <Note kind="warn" title={cause}>
+      {designer.missedKeyAdvice}
+    </Note>
+  ) : null;
 }
 
 function changeColumn(chosen: SheetChoices, change: ColumnChoices): SheetChoices {
   const before = chosen.columns.find(({index}) => index === change.index);
-  return {...chosen,
-    columns: [...chosen.columns.filter((one) => one !== before), {...before, ...change}]};
+  return {
+    ...chosen,
+    columns: [...chosen.columns.filter((one) => one !== before), {...before, ...change}],
+  };
 }
 
 function ColumnRow({sheet, sheets, chosen, onChange, index}: Props & {index: number}): JSX.Element {
   const proposed = sheet.columns[index];
   const column = {...proposed, ...chosen.columns.find((one) => one.index === index)};
   const name = nameColumn(proposed, index);
-  const type = column.types.find((one) => one.type === column.type) ??
+  const type =
+    column.types.find((one) => one.type === column.type) ??
     column.types.find((one) => one.type === proposed.type)!;
   const mustBePublic = proposed.key || type.type.startsWith("ref") || type.type === "computed";
   const change = (part: Partial<ColumnChoices>): void =>
     onChange(changeColumn(chosen, {index, ...part}));
   // The node proposes a key only if no column is chosen, so the first choice names all its parts.
-  const changeKey = (key: boolean): void => onChange(changeColumn(
-    chosen.columns.some((one) => one.key) ? chosen : sheet.columns.reduce((all, one, at) =>
-      one.key ? changeColumn(all, {index: at, key: true}) : all, chosen),
-    {index, key: key || undefined}));
+  const changeKey = (key: boolean): void =>
+    onChange(
+      changeColumn(
+        chosen.columns.some((one) => one.key)
+          ? chosen
+          : sheet.columns.reduce(
+              (all, one, at) => (one.key ? changeColumn(all, {index: at, key: true}) : all),
+              chosen,
+            ),
+        {index, key: key || undefined},
+      ),
+    );
   const place = sheets.length > 1 ? ` (${sheet.label})` : "";
-  const tick = (title: string, isTicked: boolean, onTick: (to: boolean) => void, isFixed = false) =>
+  const tick = (
+    title: string,
+    isTicked: boolean,
+    onTick: (to: boolean) => void,
+    isFixed = false,
+  ) => (
     <td data-name={title}>
-      <input type="checkbox" aria-label={`${title}: ${name}${place}`} checked={isTicked}
-        disabled={isFixed} onChange={({currentTarget}) => onTick(currentTarget.checked)}/>
-    </td>;
-  const isOut = column.left_out;
-  const isTaken = sheet.columns.some((one, at) =>
-    at !== index && !one.left_out && one.label !== "" && one.label === proposed.label);
-  return <tr data-left-out={isOut}>
-    <th scope="row">
-      <input dir="auto" aria-label={`${t.designer.name}: ${column.header || name}`}
-        value={column.label} placeholder={name} disabled={isOut}
-        onInput={({currentTarget}) => change({label: currentTarget.value})}/>
-      {isTaken && !isOut && <small class="error">{t.designer.columnTaken(name)}</small>}
-    </th>
-    <td class="examples" data-name={t.designer.examples}><span>
-      {column.examples.map((example, at) => <>{at > 0 && " · "}<bdi>{example}</bdi></>)}
-    </span></td>
-    <td data-name={t.designer.type}>
-      <select aria-label={`${t.designer.type}: ${name}`} value={type.type} disabled={isOut}
-        onChange={({currentTarget}) => change({type: currentTarget.value})}>
-        {column.types.map((one) => <option key={one.type} value={one.type}>
-          {nameType(one.type, (number) => sheets[Number(number) - 1].label)}
-        </option>)}
-      </select>
-      {type.type === "decimal" && !isOut &&
-        <select aria-label={`${t.designer.decimals}: ${name}`} value={column.decimals}
-          onChange={({currentTarget}) => change({decimals: Number(currentTarget.value)})}>
-          {listDecimals(column.decimals_min, column.decimals_max).map(([count, label]) =>
-            <option key={count} value={count}>{label}</option>)}
-        </select>}
-      {!isOut && <FormulaNote column={proposed}/>}
-      {!isOut && <Misfits column={{...column, key: proposed.key}} type={type}/>}
+      <input
+        type="checkbox"
+        aria-label={`${title}: ${name}${place}`}
+        checked={isTicked}
+        disabled={isFixed}
+        onChange={({currentTarget}) => onTick(currentTarget.checked)}
+      />
     </td>
-    {tick(t.designer.key, column.key ?? proposed.key, changeKey, isOut)}
-    {tick(t.designer.required, proposed.key || !column.optional, (to) => change({optional: !to}),
-      isOut || proposed.key || type.type === "computed")}
-    {tick(t.import.public, !isOut && (mustBePublic || column.public),
-      (to) => change({public: to || undefined}), isOut || mustBePublic)}
-    {tick(t.import.leaveOut, isOut, (to) => change({left_out: to}))}
-  </tr>;
+  );
+  const isOut = column.left_out;
+  const isTaken = sheet.columns.some(
+    (one, at) => at !== index && !one.left_out && one.label !== "" && one.label === proposed.label,
+  );
+  return (
+    <tr data-left-out={isOut}>
+      <th scope="row">
+        <input
+          dir="auto"
+          aria-label={`${t.designer.name}: ${column.header || name}`}
+          value={column.label}
+          placeholder={name}
+          disabled={isOut}
+          onInput={({currentTarget}) => change({label: currentTarget.value})}
+        />
+        {isTaken && !isOut && <small class="error">{t.designer.columnTaken(name)}</small>}
+      </th>
+      <td class="examples" data-name={t.designer.examples}>
+        <span>
+          {column.examples.map((example, at) => (
+            <>
+              {at > 0 && " · "}
+              <bdi>{example}</bdi>
+            </>
+          ))}
+        </span>
+      </td>
+      <td data-name={t.designer.type}>
+        <select
+          aria-label={`${t.designer.type}: ${name}`}
+          value={type.type}
+          disabled={isOut}
+          onChange={({currentTarget}) => change({type: currentTarget.value})}
+        >
+          {column.types.map((one) => (
+            <option key={one.type} value={one.type}>
+              {nameType(one.type, (number) => sheets[Number(number) - 1].label)}
+            </option>
+          ))}
+        </select>
+        {type.type === "decimal" && !isOut && (
+          <select
+            aria-label={`${t.designer.decimals}: ${name}`}
+            value={column.decimals}
+            onChange={({currentTarget}) => change({decimals: Number(currentTarget.value)})}
+          >
+            {listDecimals(column.decimals_min, column.decimals_max).map(([count, label]) => (
+              <option key={count} value={count}>
+                {label}
+              </option>
+            ))}
+          </select>
+        )}
+        {!isOut && <FormulaNote column={proposed} />}
+        {!isOut && <Misfits column={{...column, key: proposed.key}} type={type} />}
+      </td>
+      {tick(t.designer.key, column.key ?? proposed.key, changeKey, isOut)}
+      {tick(
+        t.designer.required,
+        proposed.key || !column.optional,
+        (to) => change({optional: !to}),
+        isOut || proposed.key || type.type === "computed",
+      )}
+      {tick(
+        t.import.public,
+        !isOut && (mustBePublic || column.public),
+        (to) => change({public: to || undefined}),
+        isOut || mustBePublic,
+      )}
+      {tick(t.import.leaveOut, isOut, (to) => change({left_out: to}))}
+    </tr>
+  );
 }
 
 /** The node no longer asks what is answered, but the user may change an answer. */
@@ -149,65 +234,124 @@ function Questions({sheet, chosen, onChange, onEncoding}: Props): JSX.Element {
     else onChange({...chosen, [question.option.replace("-", "_")]: value});
   }
   const names: Record<string, string> = t.import.choices;
-  return <>{[...asked.values()].map((question) =>
-    <QuestionField key={question.option} question={question}
-      name={`${sheet.name} ${question.option}`}
-      legend={describeRemark(question.remark)} nameOf={(value) => names[value] ?? value}
-      onChoose={(value) => choose(question, value)}/>)}
-  </>;
+  return (
+    <>
+      {[...asked.values()].map((question) => (
+        <QuestionField
+          key={question.option}
+          question={question}
+          name={`${sheet.name} ${question.option}`}
+          legend={describeRemark(question.remark)}
+          nameOf={(value) => names[value] ?? value}
+          onChoose={(value) => choose(question, value)}
+        />
+      ))}
+    </>
+  );
 }
 
 function Columns(props: Props): JSX.Element {
   const {sheet, chosen, onChange} = props;
-  const notes = sheet.notes.slice(0, NOTES_MAX).map(({row, remark}) =>
-    describeRemark({...remark, params: {row, ...remark.params}}));
+  const notes = sheet.notes
+    .slice(0, NOTES_MAX)
+    .map(({row, remark}) => describeRemark({...remark, params: {row, ...remark.params}}));
   const chooseHeader = ({valueAsNumber: row}: HTMLInputElement): void =>
     onChange({...chosen, columns: [], header_row: Number.isInteger(row) && row > 0 ? row : 0});
   const {designer} = t;
-  return <>
-    <div class="row">
-      <label class="field">{designer.listName}
-        <input dir="auto" value={chosen.label ?? sheet.label}
-          onInput={({currentTarget}) => onChange({...chosen, label: currentTarget.value})}/>
-      </label>
-      <label class="field narrow">{t.import.headerRow}
-        <input type="number" min={1} defaultValue={sheet.import.header_row}
-          onInput={({currentTarget}) => chooseHeader(currentTarget)}/>
-      </label>
-    </div>
-    <Questions {...props}/>
-    {notes.length > 0 && <Note kind="warn" title={notes.join(" ")}/>}
-    {hasProtocol3() && <Tick label={designer.number} advice={designer.numberAdvice}
-      value={!chosen.columns.some(({key}) => key) && (chosen.number ?? sheet.number)}
-      onChange={(number) => onChange({...chosen, number,
-        columns: chosen.columns.map((one) => ({...one, key: undefined}))})}/>}
-    <KeyNote {...props}/>
-    <table class="stack grid columns">
-      <thead><tr>{[designer.name, designer.examples, designer.type, designer.key, designer.required,
-        t.import.public, t.import.leaveOut].map((title) => <th>{title}</th>)}</tr></thead>
-      <tbody>{sheet.columns.map((_, index) => <ColumnRow {...props} index={index}/>)}</tbody>
-    </table>
-    {!hasProtocol3() && sheet.columns.some((one) => one.type === "decimal" && !one.left_out) &&
-      <p class="under after">{designer.decimalsStay}</p>}
-  </>;
+  return (
+    <>
+      <div class="row">
+        <label class="field">
+          {designer.listName}
+          <input
+            dir="auto"
+            value={chosen.label ?? sheet.label}
+            onInput={({currentTarget}) => onChange({...chosen, label: currentTarget.value})}
+          />
+        </label>
+        <label class="field narrow">
+          {t.import.headerRow}
+          <input
+            type="number"
+            min={1}
+            defaultValue={sheet.import.header_row}
+            onInput={({currentTarget}) => chooseHeader(currentTarget)}
+          />
+        </label>
+      </div>
+      <Questions {...props} />
+      {notes.length > 0 && <Note kind="warn" title={notes.join(" ")} />}
+      {hasProtocol3() && (
+        <Tick
+          label={designer.number}
+          advice={designer.numberAdvice}
+          value={!chosen.columns.some(({key}) => key) && (chosen.number ?? sheet.number)}
+          onChange={(number) =>
+            onChange({
+              ...chosen,
+              number,
+              columns: chosen.columns.map((one) => ({...one, key: undefined})),
+            })
+          }
+        />
+      )}
+      <KeyNote {...props} />
+      <table class="stack grid columns">
+        <thead>
+          <tr>
+            {[
+              designer.name,
+              designer.examples,
+              designer.type,
+              designer.key,
+              designer.required,
+              t.import.public,
+              t.import.leaveOut,
+            ].map((title) => (
+              <th>{title}</th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {sheet.columns.map((_, index) => (
+            <ColumnRow {...props} index={index} />
+          ))}
+        </tbody>
+      </table>
+      {!hasProtocol3() && sheet.columns.some((one) => one.type === "decimal" && !one.left_out) && (
+        <p class="under after">{designer.decimalsStay}</p>
+      )}
+    </>
+  );
 }
 
 export function SheetForm(props: Props): JSX.Element {
   const {sheet, sheets, chosen, onChange} = props;
   const isLeftOut = chosen.left_out ?? sheet.left_out;
-  return <section>
-    <header class="row">
-      <h2>
-        <bdi>{sheet.name || sheet.label}</bdi>{" "}
-        {!sheet.left_out && <small class="under">{t.import.rows(formatNumber(sheet.rows))}</small>}
-      </h2>
-      {sheets.length > 1 && <label class="tickbox">
-        <input type="checkbox" checked={isLeftOut}
-          onChange={({currentTarget}) => onChange({...chosen, left_out: currentTarget.checked})}/>
-        {t.designer.leaveSheetOut}
-      </label>}
-    </header>
-    {isLeftOut && sheet.why_left_out && <p class="under">{describeOmission(sheet.why_left_out)}</p>}
-    {!isLeftOut && !sheet.left_out && <Columns {...props}/>}
-  </section>;
+  return (
+    <section>
+      <header class="row">
+        <h2>
+          <bdi>{sheet.name || sheet.label}</bdi>{" "}
+          {!sheet.left_out && (
+            <small class="under">{t.import.rows(formatNumber(sheet.rows))}</small>
+          )}
+        </h2>
+        {sheets.length > 1 && (
+          <label class="tickbox">
+            <input
+              type="checkbox"
+              checked={isLeftOut}
+              onChange={({currentTarget}) => onChange({...chosen, left_out: currentTarget.checked})}
+            />
+            {t.designer.leaveSheetOut}
+          </label>
+        )}
+      </header>
+      {isLeftOut && sheet.why_left_out && (
+        <p class="under">{describeOmission(sheet.why_left_out)}</p>
+      )}
+      {!isLeftOut && !sheet.left_out && <Columns {...props} />}
+    </section>
+  );
 }

@@ -18,24 +18,36 @@ import {type Compiled, type Edit, compile, requestSource} from "./requests";
 
 /** Says why the user cannot register a contract, or returns null. */
 export function findObstacle(): JSX.Element | null {
-  const signIn = <Button class="main" href="#sign-in">{t.common.signIn}</Button>;
+  const signIn = (
+    <Button class="main" href="#sign-in">
+      {t.common.signIn}
+    </Button>
+  );
   if (!hasRole("admin"))
-    return <Empty icon="lock" title={t.designer.onlyAdmins} buttons={!me.value && signIn}/>;
-  if (!mayAdminister()) return <TerminalNote/>;
-  return network.value.protocol_version < 2
-    ? <Note kind="warn" title={t.designer.needsVersion2}/> : null;
+    return <Empty icon="lock" title={t.designer.onlyAdmins} buttons={!me.value && signIn} />;
+  if (!mayAdminister()) return <TerminalNote />;
+  return network.value.protocol_version < 2 ? (
+    <Note kind="warn" title={t.designer.needsVersion2} />
+  ) : null;
 }
 
-export const SourceButton = ({name, source}: {name: string; source: string}): JSX.Element =>
+export const SourceButton = ({name, source}: {name: string; source: string}): JSX.Element => (
   <Button icon="export" onClick={() => downloadFile(`${name}.jot`, source)}>
     {t.designer.download}
-  </Button>;
+  </Button>
+);
 
 /** The page never takes functions or collections from others.  `--adopt` of the command does. */
 function listObstacles({draft, errors = []}: Compiled): string[] {
-  return [...draft?.obstacles ?? [], ...draft?.takeovers ?? [], ...errors.map((error) =>
-    t.designer.error(error.line, asSentence(error.message), error.text.trim()) +
-      (error.hint && ` ${asSentence(error.hint)}`))];
+  return [
+    ...(draft?.obstacles ?? []),
+    ...(draft?.takeovers ?? []),
+    ...errors.map(
+      (error) =>
+        t.designer.error(error.line, asSentence(error.message), error.text.trim()) +
+        (error.hint && ` ${asSentence(error.hint)}`),
+    ),
+  ];
 }
 
 function describeRefusal(error: unknown): string {
@@ -48,9 +60,15 @@ function describeRefusal(error: unknown): string {
 /** The node can name lines of the source that stand against a change. */
 function Refusal({error}: {error: unknown}): JSX.Element {
   const lines = error instanceof FileError ? textsOf(error.remark.params.lines) : [];
-  return <Note kind="bad" title={describeRefusal(error)}>
-    {lines.map((line) => <code key={line} class="line">{line}</code>)}
-  </Note>;
+  return (
+    <Note kind="bad" title={describeRefusal(error)}>
+      {lines.map((line) => (
+        <code key={line} class="line">
+          {line}
+        </code>
+      ))}
+    </Note>
+  );
 }
 
 export const titleChange = (contract: string): string =>
@@ -59,15 +77,17 @@ export const titleChange = (contract: string): string =>
 /** Makes the next version with one edit that needs no new role.  Returns the id of the change. */
 export async function submitEdit(contract: string, edit: Edit): Promise<string> {
   const {signal} = new AbortController();
-  const compiled = await compile(await requestSource(contract, signal), [edit], signal)
-    .catch((cause: unknown) => Promise.reject(new Error(describeRefusal(cause), {cause})));
+  const compiled = await compile(await requestSource(contract, signal), [edit], signal).catch(
+    (cause: unknown) => Promise.reject(new Error(describeRefusal(cause), {cause})),
+  );
   const obstacles = listObstacles(compiled);
   if (obstacles.length > 0) throw new Error([t.designer.cannotChange, ...obstacles].join(" "));
   return register(compiled, [], titleChange(contract));
 }
 
 type Props = {
-  name: string; compiled?: Compiled;
+  name: string;
+  compiled?: Compiled;
   /** Why the node has not answered. */
   error: unknown;
   /** The compiled source is that of the form, and the user has confirmed what it asks. */
@@ -89,22 +109,29 @@ export function Submit(props: Props): JSX.Element {
     if (!canSubmit) return;
     setBusy(true);
     setRefusal(undefined);
-    props.onSubmit(compiled).catch(setRefusal).finally(() => setBusy(false));
+    props
+      .onSubmit(compiled)
+      .catch(setRefusal)
+      .finally(() => setBusy(false));
   }
-  return <section>
-    {[error, refusal].map((one) => !!one && <Refusal error={one}/>)}
-    {obstacles.length > 0 && <Note kind="bad" title={props.advice}>
-      <NodeText text={obstacles.join(" ")}/>
-    </Note>}
-    <div class="buttons">
-      <button class="main" aria-disabled={!canSubmit} onClick={submit}>
-        {props.labels[others > 0 ? 1 : 0]}
-      </button>
-      {compiled && <SourceButton name={props.name} source={compiled.source}/>}
-      {props.children}
-    </div>
-    <p class="under after" role="status">
-      {isBusy ? t.designer.signing : others > 0 && t.members.othersApprove(others)}
-    </p>
-  </section>;
+  return (
+    <section>
+      {[error, refusal].map((one) => !!one && <Refusal error={one} />)}
+      {obstacles.length > 0 && (
+        <Note kind="bad" title={props.advice}>
+          <NodeText text={obstacles.join(" ")} />
+        </Note>
+      )}
+      <div class="buttons">
+        <button class="main" aria-disabled={!canSubmit} onClick={submit}>
+          {props.labels[others > 0 ? 1 : 0]}
+        </button>
+        {compiled && <SourceButton name={props.name} source={compiled.source} />}
+        {props.children}
+      </div>
+      <p class="under after" role="status">
+        {isBusy ? t.designer.signing : others > 0 && t.members.othersApprove(others)}
+      </p>
+    </section>
+  );
 }

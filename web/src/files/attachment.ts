@@ -16,7 +16,10 @@ export class Attachment {
   readonly sent = signal<number | undefined>(undefined);
   #upload = new AbortController();
 
-  constructor(readonly limits: FileLimits, initial: unknown) {
+  constructor(
+    readonly limits: FileLimits,
+    initial: unknown,
+  ) {
     this.value.value = initial;
   }
 
@@ -51,12 +54,15 @@ export class Attachment {
 
   /** Returns "" when `value` has the chosen file, a sentence after a failure, or else nothing. */
   async send(target: UploadOptions): Promise<string | undefined> {
-    const {signal: ended} = this.#upload = new AbortController();
-    const onProgress = (bytes: number): unknown => this.sent.value = bytes;
+    const {signal: ended} = (this.#upload = new AbortController());
+    const onProgress = (bytes: number): unknown => (this.sent.value = bytes);
     onProgress(0);
     try {
-      const value = await uploadFile(client, this.chosen.value!,
-        {...target, signal: ended, onProgress});
+      const value = await uploadFile(client, this.chosen.value!, {
+        ...target,
+        signal: ended,
+        onProgress,
+      });
       ended.throwIfAborted();
       this.value.value = value;
       this.chosen.value = undefined;

@@ -42,9 +42,14 @@ export function useContent(file: StoredFile, isWanted: boolean): Content {
     const ended = new AbortController();
     const show = (content: Content): unknown => ended.signal.aborted || setState({...content, key});
     show({received: 0});
-    downloadFile(client, file, {signal: ended.signal, retrySeconds: FETCH_SECONDS,
-      onProgress: (received) => show({received})})
-      .then((bytes) => show({bytes}), (error) => show({failure: describeDownloadFailure(error)}));
+    downloadFile(client, file, {
+      signal: ended.signal,
+      retrySeconds: FETCH_SECONDS,
+      onProgress: (received) => show({received}),
+    }).then(
+      (bytes) => show({bytes}),
+      (error) => show({failure: describeDownloadFailure(error)}),
+    );
     return () => {
       ended.abort();
       setState({});
@@ -65,14 +70,16 @@ function Picture({file, bytes, fallback}: Props & {fallback?: VNode}): VNode | n
     return () => reader.abort();
   }, [bytes]);
   if (url === "") return fallback ?? null;
-  return url ? <img src={url} alt={name} onError={() => setUrl("")}/> : null;
+  return url ? <img src={url} alt={name} onError={() => setUrl("")} /> : null;
 }
 
 function Pdf({file, bytes}: Props): VNode {
-  const url = useMemo(() =>
-    URL.createObjectURL(new Blob([bytes as BlobPart], {type: "application/pdf"})), [bytes]);
+  const url = useMemo(
+    () => URL.createObjectURL(new Blob([bytes as BlobPart], {type: "application/pdf"})),
+    [bytes],
+  );
   useEffect(() => () => URL.revokeObjectURL(url), [url]);
-  return <iframe src={url} title={fileDetails(file)!.name}/>;
+  return <iframe src={url} title={fileDetails(file)!.name} />;
 }
 
 function decodeText(bytes: Uint8Array): string {
@@ -91,17 +98,21 @@ export const NoPreview = (): VNode => <p class="under">{t.files.noPreview}</p>;
 export function Preview(props: Props): VNode {
   const {file, bytes} = props;
   const kind = findPreviewKind(file);
-  if (kind === "picture") return <Picture {...props} fallback={<NoPreview/>}/>;
-  if (kind === "pdf") return <Pdf {...props}/>;
-  return kind !== "text" ? <NoPreview/> : <>
-    {bytes.length > TEXT_BYTES_MAX && <p class="under">{t.files.shortened}</p>}
-    <pre tabIndex={0}>{decodeText(bytes)}</pre>
-  </>;
+  if (kind === "picture") return <Picture {...props} fallback={<NoPreview />} />;
+  if (kind === "pdf") return <Pdf {...props} />;
+  return kind !== "text" ? (
+    <NoPreview />
+  ) : (
+    <>
+      {bytes.length > TEXT_BYTES_MAX && <p class="under">{t.files.shortened}</p>}
+      <pre tabIndex={0}>{decodeText(bytes)}</pre>
+    </>
+  );
 }
 
 /** Shows `fallback` for a file that is no small picture, and until it has arrived. */
 export function Thumbnail({file, fallback}: {file: StoredFile; fallback?: VNode}): VNode | null {
   const isShown = findPreviewKind(file) === "picture" && file.size <= THUMBNAIL_BYTES_MAX;
   const {bytes} = useContent(file, isShown);
-  return bytes ? <Picture {...{file, bytes, fallback}}/> : fallback ?? null;
+  return bytes ? <Picture {...{file, bytes, fallback}} /> : (fallback ?? null);
 }

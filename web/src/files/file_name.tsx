@@ -6,12 +6,18 @@ import {showDirections} from "../texts/format";
 import {Value} from "../widgets/values";
 import {formatSize} from "./words";
 
-export const NameAndSize = ({name, size}: {name: string; size: number}): VNode =>
-  <><bdi>{showDirections(name)}</bdi> <small>{formatSize(size)}</small></>;
+export const NameAndSize = ({name, size}: {name: string; size: number}): VNode => (
+  <>
+    <bdi>{showDirections(name)}</bdi> <small>{formatSize(size)}</small>
+  </>
+);
 
 /** For a private file that the user cannot read, it says why. */
 export function FileName({file}: {file: StoredFile}): VNode {
   const details = fileDetails(file);
-  return details ? <NameAndSize name={details.name} size={file.size}/>
-    : <Value value={Object(file).secret ?? []} isPrivate/>;
+  return details ? (
+    <NameAndSize name={details.name} size={file.size} />
+  ) : (
+    <Value value={Object(file).secret ?? []} isPrivate />
+  );
 }

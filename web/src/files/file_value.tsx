@@ -28,57 +28,97 @@ function useDownload(file: StoredFile, isShown: boolean): [Content, () => void] 
     setFailure(content.failure);
     setAsked(false);
   }, [isAsked, content.bytes, content.failure]);
-  return [{...!isAsked && {failure}, ...content}, () => setAsked(true)];
+  return [{...(!isAsked && {failure}), ...content}, () => setAsked(true)];
 }
 
 /** The bar has no value while the node itself still fetches the file. */
-const Transfer = ({file, content: {received, failure}}: Props & {content: Content}): VNode => <>
-  {received !== undefined && <progress key={received > 0} {...received > 0 && {value: received}}
-    max={file.size} aria-label={t.files.receiving(nameOf(file))}/>}
-  {failure && <Note kind="bad" title={failure}/>}
-</>;
+const Transfer = ({file, content: {received, failure}}: Props & {content: Content}): VNode => (
+  <>
+    {received !== undefined && (
+      <progress
+        key={received > 0}
+        {...(received > 0 && {value: received})}
+        max={file.size}
+        aria-label={t.files.receiving(nameOf(file))}
+      />
+    )}
+    {failure && <Note kind="bad" title={failure} />}
+  </>
+);
 
 function FileDialog({file}: Props): VNode {
   const hasPreview = !!findPreviewKind(file);
   const [content, download] = useDownload(file, hasPreview);
-  return <Dialog class="file-preview" label={nameOf(file)}>
-    <header>
-      <h2><FileName file={file}/></h2>
-      <Button icon="import" onClick={download}>{t.files.download}</Button>
-      <Button class="quiet" icon="close" label={t.common.close} onClick={closeDialog}/>
-    </header>
-    <div class="body">
-      <Transfer file={file} content={content}/>
-      {!hasPreview ? <NoPreview/> : content.bytes && <Preview file={file} bytes={content.bytes}/>}
-    </div>
-    <footer class="under">
-      {content.bytes && <span><Icon name="check"/> {t.files.isChecked}</span>}
-      <code>SHA-256 {fileDetails(file)?.sha256}</code>
-    </footer>
-  </Dialog>;
+  return (
+    <Dialog class="file-preview" label={nameOf(file)}>
+      <header>
+        <h2>
+          <FileName file={file} />
+        </h2>
+        <Button icon="import" onClick={download}>
+          {t.files.download}
+        </Button>
+        <Button class="quiet" icon="close" label={t.common.close} onClick={closeDialog} />
+      </header>
+      <div class="body">
+        <Transfer file={file} content={content} />
+        {!hasPreview ? (
+          <NoPreview />
+        ) : (
+          content.bytes && <Preview file={file} bytes={content.bytes} />
+        )}
+      </div>
+      <footer class="under">
+        {content.bytes && (
+          <span>
+            <Icon name="check" /> {t.files.isChecked}
+          </span>
+        )}
+        <code>SHA-256 {fileDetails(file)?.sha256}</code>
+      </footer>
+    </Dialog>
+  );
 }
 
-const showFile = (file: StoredFile): void => showDialog(<FileDialog file={file}/>);
+const showFile = (file: StoredFile): void => showDialog(<FileDialog file={file} />);
 
 /** The name opens the preview. */
-export const FileLink = ({file}: Props): VNode => !fileDetails(file) ? <FileName file={file}/> : <>
-  <button type="button" class="file-link" onClick={() => showFile(file)}>
-    <bdi>{nameOf(file)}</bdi>
-  </button> <small>{formatSize(file.size)}</small>
-</>;
+export const FileLink = ({file}: Props): VNode =>
+  !fileDetails(file) ? (
+    <FileName file={file} />
+  ) : (
+    <>
+      <button type="button" class="file-link" onClick={() => showFile(file)}>
+        <bdi>{nameOf(file)}</bdi>
+      </button>{" "}
+      <small>{formatSize(file.size)}</small>
+    </>
+  );
 
 export function FileCard({file}: Props): VNode {
   const [content, download] = useDownload(file, false);
-  if (!fileDetails(file)) return <div><FileName file={file}/></div>;
-  const button = (label: string, onClick: () => void): VNode =>
-    <Button label={`${label}: ${nameOf(file)}`} onClick={onClick}>{label}</Button>;
-  return <div class="file-card">
-    <Thumbnail file={file} fallback={<Icon name="paper"/>}/>
-    <span><FileName file={file}/></span>
-    <div class="buttons">
-      {findPreviewKind(file) && button(t.files.preview, () => showFile(file))}
-      {button(t.files.download, download)}
+  if (!fileDetails(file))
+    return (
+      <div>
+        <FileName file={file} />
+      </div>
+    );
+  const button = (label: string, onClick: () => void): VNode => (
+    <Button label={`${label}: ${nameOf(file)}`} onClick={onClick}>
+      {label}
+    </Button>
+  );
+  return (
+    <div class="file-card">
+      <Thumbnail file={file} fallback={<Icon name="paper" />} />
+      <span>
+        <FileName file={file} />
+      </span>
+      <div class="buttons">
+        {findPreviewKind(file) && button(t.files.preview, () => showFile(file))}
+        {button(t.files.download, download)}
+      </div>
+      <Transfer file={file} content={content} />
     </div>
-    <Transfer file={file} content={content}/>
-  </div>;
+  );
 }

@@ -31,8 +31,7 @@ export const describeLimits = (limits: FileLimits): string =>
 export function findMisfit(file: File, limits: FileLimits): string {
   const name = showDirections(file.name);
   if (!file.size) return t.files.empty(name);
-  if (!allowsType(limits, findMediaType(file)))
-    return t.files.wrongType(name, nameTypes(limits));
+  if (!allowsType(limits, findMediaType(file))) return t.files.wrongType(name, nameTypes(limits));
   if (file.size <= limits.bytesMax) return "";
   const isClose = formatSize(file.size) === formatSize(limits.bytesMax);
   const show = isClose ? (bytes: number): string => `${formatNumber(bytes)}\u00a0B` : formatSize;
@@ -48,6 +47,7 @@ export function describeDownloadFailure(error: unknown): string {
   if (error instanceof VerificationError) return t.files.mismatch;
   const code = error instanceof ApiError && error.code;
   if (code === "file_erased") return t.files.erased;
-  return code === "file_fetching" || code === "file_unknown" ? t.files.notHere
+  return code === "file_fetching" || code === "file_unknown"
+    ? t.files.notHere
     : describeError(error);
 }

@@ -12,15 +12,21 @@ import {withoutRevision} from "./revisions";
 
 /** `called` is a generated `create` or `update`.  Returns nothing if it cannot set the member. */
 export function makeCellDraft(
-  called: LedgerFunction, name: string, value?: unknown,
+  called: LedgerFunction,
+  name: string,
+  value?: unknown,
 ): Draft | undefined {
   const scope = scopeOf(called);
   const record = propertyOf(withoutRevision(called).params, "record");
   const schema = propertiesOf(record).get(name);
   if (!schema || (scope.verb === "update" && describeCollection(scope.name).key.includes(name)))
     return undefined;
-  const draft = new Draft(schema, value,
-    {name, scope, path: ["record", name], isOptional: !record.required?.includes(name)});
+  const draft = new Draft(schema, value, {
+    name,
+    scope,
+    path: ["record", name],
+    isOptional: !record.required?.includes(name),
+  });
   return draft.isAsked ? draft : undefined;
 }
 
@@ -29,7 +35,12 @@ export const isSimple = ({kind}: Draft): boolean => !["array", "object", "file"]
 
 /** Requires: the draft is simple. */
 export function CellInput({draft, control}: {draft: Draft; control?: Partial<Control>}): VNode {
-  const attributes = {id: draft.id, "aria-label": draft.label, "aria-describedby": "",
-    "aria-invalid": !!draft.error.value, ...control};
-  return <Input draft={draft} control={attributes}/>;
+  const attributes = {
+    id: draft.id,
+    "aria-label": draft.label,
+    "aria-describedby": "",
+    "aria-invalid": !!draft.error.value,
+    ...control,
+  };
+  return <Input draft={draft} control={attributes} />;
 }

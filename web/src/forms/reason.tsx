@@ -28,10 +28,14 @@ export const needsReason = (called: LedgerFunction): boolean =>
 /** Adds what a dry run needs besides the arguments that name the record. */
 export function completeForDryRun(called: LedgerFunction, action: Action): Action {
   const schema = findReason(called) ?? {};
-  const placeholder = isPrivate(schema) ? [{"...": "A".repeat(43)}]
+  const placeholder = isPrivate(schema)
+    ? [{"...": "A".repeat(43)}]
     : "?".repeat(Math.min(schema.minLength || 1, 1000));
-  return {...needsReason(called) && {[REASON]: placeholder},
-    ...isRestricted(called.params) && {[READERS]: []}, ...action};
+  return {
+    ...(needsReason(called) && {[REASON]: placeholder}),
+    ...(isRestricted(called.params) && {[READERS]: []}),
+    ...action,
+  };
 }
 
 /** One reason for these functions.  It is required, or public, if it is so for one of them. */
@@ -47,9 +51,12 @@ export class Reason {
     if (!shown) return;
     // A record can have a member `reason` too, so the field of a correction has a longer label.
     const label = scopeOf(shown).verb === "update" ? t.register.reasonForChange : undefined;
-    this.draft = new Draft(findReason(shown)!, undefined, {name: REASON, label,
+    this.draft = new Draft(findReason(shown)!, undefined, {
+      name: REASON,
+      label,
       isOptional: !taking.some(needsReason),
-      scope: {name: shown.name, order: [], isDescribed: true}});
+      scope: {name: shown.name, order: [], isDescribed: true},
+    });
   }
 
   /** Shows a fault at the field, and returns false then. */
@@ -60,13 +67,20 @@ export class Reason {
   /** Returns a function that adds the present text to the actions that take it. */
   read(): (action: Action) => Action {
     const text = this.draft?.value;
-    return (action) => text !== undefined && this.#names.includes(action.action)
-      ? {...action, [REASON]: text} : action;
+    return (action) =>
+      text !== undefined && this.#names.includes(action.action)
+        ? {...action, [REASON]: text}
+        : action;
   }
 }
 
-export const ReasonField = ({reason: {draft}}: {reason: Reason}): VNode | null => !draft ? null
-  : <div class="fields reason">
-    <Part draft={draft} label={draft.label}
-      advice={draft.isPrivate ? t.register.privateReason : t.register.publicReason}/>
-  </div>;
+export const ReasonField = ({reason: {draft}}: {reason: Reason}): VNode | null =>
+  !draft ? null : (
+    <div class="fields reason">
+      <Part
+        draft={draft}
+        label={draft.label}
+        advice={draft.isPrivate ? t.register.privateReason : t.register.publicReason}
+      />
+    </div>
+  );

@@ -24,14 +24,22 @@ export const isAboutReferences = (refusal?: Refusal): boolean =>
 
 function wordReason(subject: string, {code, values = {}, message = ""}: Refusal): string {
   switch (code) {
-    case "record_referred_to": return t.register.isReferredTo(subject, labelOf(values.referrer));
-    case "value_used": return t.register.isUsed(subject);
-    case "reference_missing": return t.register.refersToNothing(subject);
-    case "organisation_unknown": return t.register.unknownOrganisation(subject);
-    case "wallet_unknown": return t.register.unknownWallet(subject);
-    case "readers_changed": return t.register.readersChanged(subject);
-    case "member_replaced": return t.register.isReplaced(subject);
-    default: return asSentence(values.reason ? `${subject} ${values.reason}` : message);
+    case "record_referred_to":
+      return t.register.isReferredTo(subject, labelOf(values.referrer));
+    case "value_used":
+      return t.register.isUsed(subject);
+    case "reference_missing":
+      return t.register.refersToNothing(subject);
+    case "organisation_unknown":
+      return t.register.unknownOrganisation(subject);
+    case "wallet_unknown":
+      return t.register.unknownWallet(subject);
+    case "readers_changed":
+      return t.register.readersChanged(subject);
+    case "member_replaced":
+      return t.register.isReplaced(subject);
+    default:
+      return asSentence(values.reason ? `${subject} ${values.reason}` : message);
   }
 }
 
@@ -48,7 +56,8 @@ export function describeRefusal(refusal: Refusal): string {
   if (refusal.code === "own_key") return t.held.needsOwnKey;
   const {collection, key, path} = refusal.values ?? {};
   if (!isDeclared(collection)) return asSentence(refusal.message ?? "");
-  const subject = path ? labelIn(scopeOfCollection(collection), path.slice(1).split("."))
+  const subject = path
+    ? labelIn(scopeOfCollection(collection), path.slice(1).split("."))
     : `${singularOf(collection)} ${showKey(collection, key)}`;
   return wordReason(subject, refusal);
 }
@@ -72,8 +81,11 @@ export function locateRefusal(form: Draft, refusal: Refusal): [Draft, string] | 
   const fields = listDrafts(form);
   if (form.scope.verb && /^\s*check\b/.test(source)) {
     // A check is about the first member that it names.
-    const field = source.split('"')[0].match(/\w+/g)!
-      .flatMap((name) => fields.find(({place}) => place === name) ?? []).at(0);
+    const field = source
+      .split('"')[0]
+      .match(/\w+/g)!
+      .flatMap((name) => fields.find(({place}) => place === name) ?? [])
+      .at(0);
     return field && [field, describeRefusal(refusal)];
   }
   if (path && form.scope.verb && collection === form.scope.name) {
@@ -82,13 +94,21 @@ export function locateRefusal(form: Draft, refusal: Refusal): [Draft, string] | 
       fields.filter((one) => one.place === steps.join("."));
     const steps = path.slice(1).split(".");
     const field = named(steps).length === 1 ? named(steps)[0] : named(steps.slice(0, 1)).at(0);
-    return field && [field, code === "reader_missing" ? describeRefusal(refusal)
-      : wordReason(labelIn(form.scope, steps, field.collection), refusal)];
+    return (
+      field && [
+        field,
+        code === "reader_missing"
+          ? describeRefusal(refusal)
+          : wordReason(labelIn(form.scope, steps, field.collection), refusal),
+      ]
+    );
   }
   const key = code === "record_exists" ? fields.filter((one) => one.isNewKey) : [];
   const wordUse = key.length > 1 ? t.register.areUsed : t.register.isUsed;
   if (key.length > 0) return [key.at(-1)!, wordUse(formatList(key.map(({label}) => label)))];
-  const reference = code === "record_missing" && form.scope.isDescribed &&
+  const reference =
+    code === "record_missing" &&
+    form.scope.isDescribed &&
     fields.find((one) => one.collection && record.endsWith(` ${one.text.value}`));
   return reference ? [reference, t.register.refersToNothing(reference.label)] : undefined;
 }

@@ -9,7 +9,12 @@ import {isPrivate, propertiesOf, propertyOf, withProperties} from "../registers/
 import {REMOVE_FILES, takesFiles} from "../registers/schema";
 import {labelIn, scopeOf} from "../registers/scope";
 import {
-  type Verb, describeCollection, entriesOf, itemsOf, memberOf, textOf,
+  type Verb,
+  describeCollection,
+  entriesOf,
+  itemsOf,
+  memberOf,
+  textOf,
 } from "../state/descriptions";
 import {functions, mayCall, me} from "../state/network";
 import {t} from "../texts";
@@ -35,28 +40,50 @@ export function withoutRevision(called: LedgerFunction): LedgerFunction {
   all.delete("revision");
   members.delete(REMOVE_FILES);
   const {required} = describeCollection(scopeOf(called).name);
-  all.set("record", withProperties(record, members, required.filter((name) => members.has(name))));
-  return {...called, params: withProperties({type: "object"}, all,
-    called.params.required?.filter((name) => name !== "revision") ?? [])};
+  all.set(
+    "record",
+    withProperties(
+      record,
+      members,
+      required.filter((name) => members.has(name)),
+    ),
+  );
+  return {
+    ...called,
+    params: withProperties(
+      {type: "object"},
+      all,
+      called.params.required?.filter((name) => name !== "revision") ?? [],
+    ),
+  };
 }
 
 /** The files that stay in a list keep their digests, and so their readers. */
-const keepStoredFiles = (edited: unknown, stored: unknown): unknown[] => itemsOf(edited).map((file) =>
-  itemsOf(stored).find((one) => isFile(one) && one[FILE_ROOT] === memberOf(file, FILE_ROOT)) ?? file);
+const keepStoredFiles = (edited: unknown, stored: unknown): unknown[] =>
+  itemsOf(edited).map(
+    (file) =>
+      itemsOf(stored).find((one) => isFile(one) && one[FILE_ROOT] === memberOf(file, FILE_ROOT)) ??
+      file,
+  );
 
 /** The new values of members.  An undefined value removes its member. */
 type Edits = Map<string, unknown>;
 
 /** Says what the user must do about one member. */
 export class MemberError extends Error {
-  constructor(readonly member: string, message: string) {
+  constructor(
+    readonly member: string,
+    message: string,
+  ) {
     super(message);
   }
 }
 
 const findGenerated = (collection: string, verb: Verb): LedgerFunction | undefined =>
-  functions.value.find((called) => scopeOf(called).verb === verb &&
-    scopeOf(called).name === collection && mayCall(called.name));
+  functions.value.find(
+    (called) =>
+      scopeOf(called).verb === verb && scopeOf(called).name === collection && mayCall(called.name),
+  );
 
 /** These two return the generated action if the user may call it. */
 export const findCreate = (collection: string): LedgerFunction | undefined =>
@@ -66,8 +93,9 @@ export const findUpdate = (collection: string): LedgerFunction | undefined =>
 
 /** Returns the members that name a reader, and that the edits change. */
 const listChangedReaders = (collection: string, stored: unknown, edits: Edits): string[] =>
-  describeCollection(collection).readers
-    .filter((name) => edits.has(name) && edits.get(name) !== memberOf(stored, name));
+  describeCollection(collection).readers.filter(
+    (name) => edits.has(name) && edits.get(name) !== memberOf(stored, name),
+  );
 
 /** Returns "" unless the edits replace an organisation that reads the private values. */
 export function warnOfFormerReaders(collection: string, stored: unknown, edits: Edits): string {
@@ -79,7 +107,10 @@ export function warnOfFormerReaders(collection: string, stored: unknown, edits: 
 
 /** A value has the readers of the call that has brought it, so new readers need it again. */
 function repeatPrivateValues(
-  called: LedgerFunction, stored: unknown, edits: Edits, shown: unknown,
+  called: LedgerFunction,
+  stored: unknown,
+  edits: Edits,
+  shown: unknown,
 ): [string, unknown][] {
   const properties = propertiesOf(propertyOf(called.params, "record"));
   return entriesOf(stored)
@@ -105,13 +136,16 @@ function listKeptReaders(stored: unknown, edits: Edits): string[] {
  * reads, and all private values are submitted again.  Throws MemberError if one is not known.
  */
 export function makeUpdate(
-  called: LedgerFunction, stored: unknown, edits: Edits,
+  called: LedgerFunction,
+  stored: unknown,
+  edits: Edits,
   {shown, reason}: {shown?: unknown; reason?: string} = {},
 ): Action {
   const properties = propertiesOf(propertyOf(called.params, "record"));
   const hasNewReaders = listChangedReaders(scopeOf(called).name, stored, edits).length > 0;
   const takes = ([name]: [string, unknown]): boolean => properties.has(name);
-  const kept = entriesOf(stored).filter(takes)
+  const kept = entriesOf(stored)
+    .filter(takes)
     .filter(([name]) => !isPrivate(properties.get(name)!) && !takesFiles(properties.get(name)!));
   const edited = [...edits].filter(takes).map(([name, value]): [string, unknown] => {
     const schema = properties.get(name)!;
@@ -123,9 +157,12 @@ export function makeUpdate(
   if (removed.length > 0) edited.push([REMOVE_FILES, removed.map(([name]) => name)]);
   if (hasNewReaders) edited.push(...repeatPrivateValues(called, stored, edits, shown));
   return {
-    action: called.name, record: Object.fromEntries([...kept, ...edited]),
-    revision: revisionOf(stored), ...reason && findReason(called) && {[REASON]: reason},
-    ...isRestricted(called.params) &&
-      {[READERS]: hasNewReaders ? [] : listKeptReaders(stored, edits)},
+    action: called.name,
+    record: Object.fromEntries([...kept, ...edited]),
+    revision: revisionOf(stored),
+    ...(reason && findReason(called) && {[REASON]: reason}),
+    ...(isRestricted(called.params) && {
+      [READERS]: hasNewReaders ? [] : listKeptReaders(stored, edits),
+    }),
   };
 }

@@ -23,13 +23,15 @@ function listPossibleKeys(draft: Draft): Draft[] {
 export async function compareWithStoredKeys(draft: Draft): Promise<KeyMatch[]> {
   const odd = listPublicTexts(draft).filter(({text}) => cleanText(text.value) !== text.value);
   const texts = [...odd, ...listPossibleKeys(draft)].map(({text}) => text.value);
-  const matches = await unlessOffline(() => findKeys(texts)).catch((error: unknown) => {
-    if (odd.length) throw error;  // Otherwise only a warning could be missing.
-  }) ?? [];
+  const matches =
+    (await unlessOffline(() => findKeys(texts)).catch((error: unknown) => {
+      if (odd.length) throw error; // Otherwise only a warning could be missing.
+    })) ?? [];
   // A reference can still have the key of a deleted record.  A new record must not get it.
   for (const field of odd) {
-    field.storedKey = matches
-      .find(({key, exists}) => key === field.text.value && (exists || !isId(field)))?.key;
+    field.storedKey = matches.find(
+      ({key, exists}) => key === field.text.value && (exists || !isId(field)),
+    )?.key;
   }
   return matches;
 }

@@ -4,4 +4,9 @@ import type {VNode} from "preact";
 import {Backups} from "../network/backups";
 import {Survival} from "./survival";
 
-export const Safety = (): VNode => <><Backups isQuiet/><Survival/></>;
+export const Safety = (): VNode => (
+  <>
+    <Backups isQuiet />
+    <Survival />
+  </>
+);

@@ -6,7 +6,11 @@ import type {Action} from "jotchain/types";
 import type {ComponentChildren as Children, JSX} from "preact";
 import {useState} from "preact/hooks";
 import {
-  mayAdminister, mayManage, nameMember, nameWithOrganisation, showOrganisation,
+  mayAdminister,
+  mayManage,
+  nameMember,
+  nameWithOrganisation,
+  showOrganisation,
 } from "../members/common";
 import {addOwnNode, findNodeRequest, linkToNewOrganisation} from "../members/nodes";
 import {linkToProposal} from "../members/requests";
@@ -28,36 +32,66 @@ const isSaving = (wallet: string): boolean =>
 
 function SaveButton({save, children}: {save: () => Promise<unknown>; children: Children}) {
   const [refusal, setRefusal] = useState("");
-  const run = () => save().then(() => setRefusal(""), (error) => setRefusal(describeError(error)));
-  return <>
-    {refusal && <Note kind="bad" title={refusal}/>}
-    <p class="after"><Button class="main" onClick={run}>{children}</Button></p>
-  </>;
+  const run = () =>
+    save().then(
+      () => setRefusal(""),
+      (error) => setRefusal(describeError(error)),
+    );
+  return (
+    <>
+      {refusal && <Note kind="bad" title={refusal} />}
+      <p class="after">
+        <Button class="main" onClick={run}>
+          {children}
+        </Button>
+      </p>
+    </>
+  );
 }
 
 function listActions({step, wallets, roles: give, organisation}: NextStep): Action[] {
   if (step === "grant") return [{action: "organisation.grant", organisation, give, take: []}];
-  return wallets.map((wallet) => organisation
-    ? {action: "staff.set_roles", wallet, give, take: []} : setRoles(wallet, {give}));
+  return wallets.map((wallet) =>
+    organisation ? {action: "staff.set_roles", wallet, give, take: []} : setRoles(wallet, {give}),
+  );
 }
 
 /** One admin can take the roles of a node again, so only the other steps ask for a confirmation. */
 function StepButton({next, text}: {next: NextStep; text: string}): JSX.Element | null {
-  const {step, wallets: [first], roles, organisation} = next;
+  const {
+    step,
+    wallets: [first],
+    roles,
+    organisation,
+  } = next;
   const isForManager = step === "read" && !!organisation;
   if (roles.length === 0 || isSaving(first)) return null;
   const proposal = !isForManager && linkToProposal(organisation ?? first);
   if (proposal) return <p class="after">{proposal}</p>;
   if (!(isForManager ? mayManage(organisation) : mayAdminister()))
-    return <p class="under">
-      {isForManager ? t.survival.byManager(showOrganisation(organisation)) : t.survival.byAdmin}
-    </p>;
+    return (
+      <p class="under">
+        {isForManager ? t.survival.byManager(showOrganisation(organisation)) : t.survival.byAdmin}
+      </p>
+    );
   const title = t.survival.give(describeRoles(roles));
   const save = () => saveForWallet(first, listActions(next), title);
   if (step === "promote") return <SaveButton save={save}>{title}</SaveButton>;
-  const confirm = () => showDialog(<DecisionSheet title={title} text={text} label={t.common.save}
-    needsApproval={!isForManager} onSubmit={save}/>);
-  return <p class="after"><Button onClick={confirm}>{title}…</Button></p>;
+  const confirm = () =>
+    showDialog(
+      <DecisionSheet
+        title={title}
+        text={text}
+        label={t.common.save}
+        needsApproval={!isForManager}
+        onSubmit={save}
+      />,
+    );
+  return (
+    <p class="after">
+      <Button onClick={confirm}>{title}…</Button>
+    </p>
+  );
 }
 
 function Step({next}: {next: NextStep}): JSX.Element {
@@ -65,12 +99,16 @@ function Step({next}: {next: NextStep}): JSX.Element {
   const names = formatList(wallets.map((id) => nameWithOrganisation(id)));
   const text = t.survival.steps[step](names);
   const mayInvite = step === "invite" && hasRole("admin") && network.value.protocol_version > 1;
-  return <>
-    <p><strong>{t.survival.next}</strong> {text}</p>
-    {mayInvite && <Copyable text={`${nodeAddress}/${linkToNewOrganisation()}`}/>}
-    {step === "admins" && !names && <a href="#members">{t.navigation.members}</a>}
-    <StepButton next={next} text={text}/>
-  </>;
+  return (
+    <>
+      <p>
+        <strong>{t.survival.next}</strong> {text}
+      </p>
+      {mayInvite && <Copyable text={`${nodeAddress}/${linkToNewOrganisation()}`} />}
+      {step === "admins" && !names && <a href="#members">{t.navigation.members}</a>}
+      <StepButton next={next} text={text} />
+    </>
+  );
 }
 
 export function Survival(): JSX.Element | null {
@@ -80,17 +118,26 @@ export function Survival(): JSX.Element | null {
   const founder = showInvisible(survival.founder);
   const request = findNodeRequest();
   const kind = witnesses === 2 ? "warn" : gaps.length > 0 ? "lock" : "good";
-  return <section class="survival">
-    <h2>{t.survival.title}</h2>
-    <Note kind={kind} title={t.survival[gaps.length > 0 ? "no" : "yes"](founder)}>
-      {gaps.map((gap) => t.survival.gaps[gap]).join(" ")}{" "}
-      {witnesses === 2 && t.survival.twoWitnesses}
-    </Note>
-    {request ? <>
-      <p><strong>{t.survival.next}</strong>{" "}
-        {t.survival.ownNode(nameMember(wallet), showOrganisation(request.organisation!))}</p>
-      {!isSaving(wallet) &&
-        <SaveButton save={() => addOwnNode(request, wallet)}>{t.survival.addNode}</SaveButton>}
-    </> : next && <Step next={next}/>}
-  </section>;
+  return (
+    <section class="survival">
+      <h2>{t.survival.title}</h2>
+      <Note kind={kind} title={t.survival[gaps.length > 0 ? "no" : "yes"](founder)}>
+        {gaps.map((gap) => t.survival.gaps[gap]).join(" ")}{" "}
+        {witnesses === 2 && t.survival.twoWitnesses}
+      </Note>
+      {request ? (
+        <>
+          <p>
+            <strong>{t.survival.next}</strong>{" "}
+            {t.survival.ownNode(nameMember(wallet), showOrganisation(request.organisation!))}
+          </p>
+          {!isSaving(wallet) && (
+            <SaveButton save={() => addOwnNode(request, wallet)}>{t.survival.addNode}</SaveButton>
+          )}
+        </>
+      ) : (
+        next && <Step next={next} />
+      )}
+    </section>
+  );
 }

@@ -10,7 +10,8 @@ import {describeFailure} from "./remarks";
 export type ChosenFile = {name: string; bytes: Blob};
 
 type Props = {
-  title: string; advice: string;
+  title: string;
+  advice: string;
   /** What it throws is shown as the reason why the file is refused. */
   onChoose: (file: ChosenFile) => unknown;
   /** Further buttons. */
@@ -23,7 +24,7 @@ export function FileDrop({title, advice, onChoose, children}: Props): JSX.Elemen
   const [isReading, setReading] = useState(false);
   async function read(file?: File): Promise<void> {
     if (!file || isReading) return;
-    input.current!.value = "";  // The user may choose the same file again after correcting it.
+    input.current!.value = ""; // The user may choose the same file again after correcting it.
     setReading(true);
     try {
       if (file.size > FILE_MIB_MAX << 20) throw new Error(t.import.tooLarge(FILE_MIB_MAX));
@@ -37,19 +38,28 @@ export function FileDrop({title, advice, onChoose, children}: Props): JSX.Elemen
     event.preventDefault();
     read(event.dataTransfer?.files[0]);
   }
-  return <>
-    {refusal && <Note kind="bad" title={refusal}/>}
-    <div class="drop" onDragOver={(event) => event.preventDefault()} onDrop={drop}>
-      <Icon name="import"/>
-      <h2>{isReading ? t.common.loading : title}</h2>
-      <p>{advice}</p>
-      <input ref={input} type="file" accept=".csv,.tsv,.txt,.xlsx,.xlsm,.ods" hidden
-        onChange={({currentTarget}) => read(currentTarget.files?.[0])}/>
-      <div class="row">
-        <Button class="main" onClick={() => input.current!.click()}>{t.import.choose}</Button>
-        {children}
+  return (
+    <>
+      {refusal && <Note kind="bad" title={refusal} />}
+      <div class="drop" onDragOver={(event) => event.preventDefault()} onDrop={drop}>
+        <Icon name="import" />
+        <h2>{isReading ? t.common.loading : title}</h2>
+        <p>{advice}</p>
+        <input
+          ref={input}
+          type="file"
+          accept=".csv,.tsv,.txt,.xlsx,.xlsm,.ods"
+          hidden
+          onChange={({currentTarget}) => read(currentTarget.files?.[0])}
+        />
+        <div class="row">
+          <Button class="main" onClick={() => input.current!.click()}>
+            {t.import.choose}
+          </Button>
+          {children}
+        </div>
       </div>
-    </div>
-    <p class="under after">{t.import.sentToNode}</p>
-  </>;
+      <p class="under after">{t.import.sentToNode}</p>
+    </>
+  );
 }

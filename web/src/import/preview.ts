@@ -10,26 +10,45 @@ export const FILE_MIB_MAX = 32;
 
 export type Status = "new" | "corrected" | "unchanged" | "faulty";
 export type NodeRemark = {
-  code: string; message: string; params: Record<string, string | number>; column?: number;
+  code: string;
+  message: string;
+  params: Record<string, string | number>;
+  column?: number;
 };
 export type Question = {
-  remark: NodeRemark; option: string; choices: {value: string; examples: string[]}[];
+  remark: NodeRemark;
+  option: string;
+  choices: {value: string; examples: string[]}[];
   /** Without one, nothing can be saved until the user has chosen. */
   proposal?: string;
 };
 /** `position` is the place of the column among those that are joined into its field. */
 export type Column = {name: string; example: string; field?: string; position?: number};
 export type Layout = {
-  format: string; encoding: string; separator: string; sheet: string; sheets: string[];
-  header_row: number; columns: Column[]; rows: number; questions: Question[];
+  format: string;
+  encoding: string;
+  separator: string;
+  sheet: string;
+  sheets: string[];
+  header_row: number;
+  columns: Column[];
+  rows: number;
+  questions: Question[];
   notes: {row: number; remark: NodeRemark}[];
 };
 export type Difference = {member: string; before?: unknown; after?: unknown};
 export type CheckedRow = {
-  number: number; cells: string[]; status: Status; fault?: NodeRemark; warnings?: NodeRemark[];
+  number: number;
+  cells: string[];
+  status: Status;
+  fault?: NodeRemark;
+  warnings?: NodeRemark[];
   /** It has private values in plain.  `given` is the action of the cells alone, if that differs. */
-  action?: Action; given?: Action;
-  record?: string; changes?: Difference[]; gas?: number;
+  action?: Action;
+  given?: Action;
+  record?: string;
+  changes?: Difference[];
+  gas?: number;
   /** The row only writes its values to a record that has others.  Repeating it is safe. */
   only_assigns?: boolean;
   /** How many earlier rows have the same values.  Only rows without a running number can. */
@@ -38,17 +57,30 @@ export type CheckedRow = {
   level?: number;
 };
 export type Options = {
-  sheet?: string; encoding?: string; date_order?: string; decimal_mark?: string;
-  header_row?: number; maps?: string[]; joins?: string[];
-  check?: boolean; edits?: {row: number; column: number; text: string}[]; left_out?: number[];
-  allow_revert?: boolean; restore_erased?: boolean; add_unnumbered?: boolean;
+  sheet?: string;
+  encoding?: string;
+  date_order?: string;
+  decimal_mark?: string;
+  header_row?: number;
+  maps?: string[];
+  joins?: string[];
+  check?: boolean;
+  edits?: {row: number; column: number; text: string}[];
+  left_out?: number[];
+  allow_revert?: boolean;
+  restore_erased?: boolean;
+  add_unnumbered?: boolean;
   /** The node proposes the user's own zone for times without one. */
-  time_zone?: string; own_time_zone?: string;
+  time_zone?: string;
+  own_time_zone?: string;
 };
 export type LastLine = Partial<Problem> & {refusal?: NodeRemark};
 type Line = LastLine & {file?: Layout; checked?: number; rows?: CheckedRow[]; done?: boolean};
 type Request = {
-  action: string; file: Blob; options: Options; signal: AbortSignal;
+  action: string;
+  file: Blob;
+  options: Options;
+  signal: AbortSignal;
   onProgress?: (done: number) => void;
 };
 
@@ -70,16 +102,20 @@ export function throwIfRefused(last: LastLine): void {
 }
 
 /** Returns no rows without the option `check`, or while a question is open. */
-export async function requestPreview(
-  {action, file, options, signal, onProgress}: Request,
-): Promise<{layout: Layout; rows: CheckedRow[]}> {
+export async function requestPreview({
+  action,
+  file,
+  options,
+  signal,
+  onProgress,
+}: Request): Promise<{layout: Layout; rows: CheckedRow[]}> {
   const response = await upload(apiPath("import", action), withOptions(options, file), signal);
   const rows: CheckedRow[] = [];
   let layout: Layout | undefined;
   let last: Line = {};
   for await (last of readLines<Line>(response, signal)) {
     layout ??= last.file;
-    rows.push(...last.rows ?? []);
+    rows.push(...(last.rows ?? []));
     if (last.checked !== undefined) onProgress?.(last.checked);
   }
   throwIfRefused(last);

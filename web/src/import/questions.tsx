@@ -26,22 +26,41 @@ function nameChoice(source: Source, {option, remark}: Asked, value: string) {
 }
 
 type FieldProps = {
-  question: Asked; name: string; legend: string;
-  nameOf: (value: string) => string; onChoose: (value: string) => void;
+  question: Asked;
+  name: string;
+  legend: string;
+  nameOf: (value: string) => string;
+  onChoose: (value: string) => void;
 };
 
 export function QuestionField({question, name, legend, nameOf, onChoose}: FieldProps): JSX.Element {
   const chosen = question.answer ?? question.proposal;
-  return <fieldset class="question" data-open={chosen === undefined}>
-    <legend>{legend}</legend>
-    {question.choices.map(({value, examples}) => <label key={value} class="tickbox">
-      <input type="radio" name={name} checked={value === chosen} onChange={() => onChoose(value)}/>
-      <span>
-        <b><bdi>{nameOf(value)}</bdi></b>{" "}
-        {examples.map((example, index) => <>{index > 0 && " · "}<bdi>{example}</bdi></>)}
-      </span>
-    </label>)}
-  </fieldset>;
+  return (
+    <fieldset class="question" data-open={chosen === undefined}>
+      <legend>{legend}</legend>
+      {question.choices.map(({value, examples}) => (
+        <label key={value} class="tickbox">
+          <input
+            type="radio"
+            name={name}
+            checked={value === chosen}
+            onChange={() => onChoose(value)}
+          />
+          <span>
+            <b>
+              <bdi>{nameOf(value)}</bdi>
+            </b>{" "}
+            {examples.map((example, index) => (
+              <>
+                {index > 0 && " · "}
+                <bdi>{example}</bdi>
+              </>
+            ))}
+          </span>
+        </label>
+      ))}
+    </fieldset>
+  );
 }
 
 function Choices({source, onAnswer, question, name}: Props & {question: Asked; name: string}) {
@@ -49,9 +68,15 @@ function Choices({source, onAnswer, question, name}: Props & {question: Asked; n
     source.answer(question, value);
     onAnswer();
   }
-  return <QuestionField question={question} name={name} onChoose={choose}
-    legend={describeRemark(question.remark, source)}
-    nameOf={(value) => nameChoice(source, question, value)}/>;
+  return (
+    <QuestionField
+      question={question}
+      name={name}
+      onChoose={choose}
+      legend={describeRemark(question.remark, source)}
+      nameOf={(value) => nameChoice(source, question, value)}
+    />
+  );
 }
 
 /** The table of columns answers `no_column`, so that question needs no control of its own. */
@@ -60,24 +85,35 @@ export const needsControl = ({remark, choices}: Asked): boolean =>
 
 export function Questions(props: Props & {shows?: (one: Asked) => boolean}): JSX.Element {
   const shown = props.source.questions.value.filter(needsControl).filter(props.shows ?? Boolean);
-  return <>{shown.map((question, index) =>
-    <Choices {...props} question={question} name={`question-${index}`}/>)}
-  </>;
+  return (
+    <>
+      {shown.map((question, index) => (
+        <Choices {...props} question={question} name={`question-${index}`} />
+      ))}
+    </>
+  );
 }
 
 /** Says why the rows cannot be checked or saved yet. */
 export function OpenQuestions({source}: {source: Source}): JSX.Element | null {
   const open = source.layout.value!.questions.filter(isOpen);
   if (open.length === 0) return null;
-  return <Note kind="warn" title={open.some(needsControl) ? t.import.answerFirst
-    : describeRemark(open[0].remark, source)}/>;
+  return (
+    <Note
+      kind="warn"
+      title={
+        open.some(needsControl) ? t.import.answerFirst : describeRemark(open[0].remark, source)
+      }
+    />
+  );
 }
 
 export function FileNotes({source}: {source: Source}): JSX.Element | null {
   const {notes} = source.layout.value!;
-  const texts = notes.slice(0, NOTES_MAX).map(({row, remark}) =>
-    describeRemark({...remark, params: {row, ...remark.params}}, source));
+  const texts = notes
+    .slice(0, NOTES_MAX)
+    .map(({row, remark}) => describeRemark({...remark, params: {row, ...remark.params}}, source));
   if (notes.length > NOTES_MAX)
     texts.push(t.import.moreNotes(formatNumber(notes.length - NOTES_MAX)));
-  return notes.length === 0 ? null : <Note kind="warn" title={texts.join(" ")}/>;
+  return notes.length === 0 ? null : <Note kind="warn" title={texts.join(" ")} />;
 }

@@ -13,8 +13,11 @@ const keyOf = (record: unknown = "") => String(record).replace(/^[^/]*\//, "");
 
 export function describeRemark({code, message, params}: NodeRemark, source?: Source): string {
   const field = source?.findField(params.field);
-  const label = field?.label ?? (source && params.member
-    ? labelIn(scopeOf(source.target), [String(params.member)]) : String(params.label ?? ""));
+  const label =
+    field?.label ??
+    (source && params.member
+      ? labelIn(scopeOf(source.target), [String(params.member)])
+      : String(params.label ?? ""));
   if (field && ["invalid", "not_a_date", "not_a_whole_number"].includes(code))
     return field.describeLimits();
   if (code === "missing") return t.forms.missing(label);

@@ -10,8 +10,10 @@ export type Asked = Question & {answer?: string};
 
 const isAboutColumns = ({option}: Question) => option === "map" || option === "join";
 /** One option answers all questions about dates, for example. */
-const identify = (question: Question) => isAboutColumns(question)
-  ? JSON.stringify([question.remark.code, question.remark.params]) : question.option;
+const identify = (question: Question) =>
+  isAboutColumns(question)
+    ? JSON.stringify([question.remark.code, question.remark.params])
+    : question.option;
 
 /** A file, how the user wants it to be read, and how the node then reads it. */
 export class Source {
@@ -29,7 +31,9 @@ export class Source {
   #assigned = new Map<number, string>();
 
   constructor(
-    readonly target: LedgerFunction, readonly name: string, readonly file: Blob,
+    readonly target: LedgerFunction,
+    readonly name: string,
+    readonly file: Blob,
     {maps = [], ...options}: Options = {},
   ) {
     this.fields = listFields(target);
@@ -72,7 +76,8 @@ export class Source {
     const {target, file, options} = this;
     try {
       const {layout} = await staySignedIn(
-        requestPreview({action: target.name, file, options, signal: this.#controller.signal}));
+        requestPreview({action: target.name, file, options, signal: this.#controller.signal}),
+      );
       if (!this.#isOutdated) this.show(layout);
     } catch (error) {
       this.error.value = error;
@@ -99,8 +104,9 @@ export class Source {
 
   /** The functions below change the options.  They take effect with the next request. */
   answer(question: Asked, value: string): void {
-    this.questions.value =
-      this.questions.value.map((one) => one === question ? {...one, answer: value} : one);
+    this.questions.value = this.questions.value.map((one) =>
+      one === question ? {...one, answer: value} : one,
+    );
     if (question.option === "sheet") return this.chooseSheet(value);
     if (!isAboutColumns(question))
       return void Object.assign(this.#options, {[question.option.replace("-", "_")]: value});

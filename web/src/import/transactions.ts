@@ -16,10 +16,13 @@ export type Applied = {id: string; height: number; shared: boolean; final: boole
 
 /** Signs a transaction for each group.  The first one gets the number `seq`. */
 export async function sign(groups: SealedAction[][], seq: number): Promise<Signed[]> {
-  const signed = await requireTokenSigner().signTransactions(client,
-    groups.map((group, index) => ({actions: group.map((one) => one.sealed), seq: seq + index})));
+  const signed = await requireTokenSigner().signTransactions(
+    client,
+    groups.map((group, index) => ({actions: group.map((one) => one.sealed), seq: seq + index})),
+  );
   return signed.map((transaction, index) =>
-    Object.assign(transaction, {disclosures: groups[index].flatMap((one) => one.disclosures)}));
+    Object.assign(transaction, {disclosures: groups[index].flatMap((one) => one.disclosures)}),
+  );
 }
 
 const resend = (signed: Signed): Promise<Accepted> =>
@@ -38,29 +41,35 @@ export class BatchSender {
     const isAlone = transactions.length === 1 || this.#doubtful.has(first);
     const accepted = isAlone ? [] : await this.#sendTogether(transactions);
     if (accepted.length > 0) return accepted;
-    return [await resend(first).catch((error: unknown) => {
-      if (!(error instanceof UnconfirmedError)) throw error;
-      return {id: error.id, resend: error.resend};
-    })];
+    return [
+      await resend(first).catch((error: unknown) => {
+        if (!(error instanceof UnconfirmedError)) throw error;
+        return {id: error.id, resend: error.resend};
+      }),
+    ];
   }
 
   async #sendTogether(all: Signed[]): Promise<Accepted[]> {
     let bytes = '{"transactions":[]}'.length;
-    const transactions = all.map(({token, disclosures}) => joinSdJwt(token, disclosures))
+    const transactions = all
+      .map(({token, disclosures}) => joinSdJwt(token, disclosures))
       .filter((text) => (bytes += text.length + 3) <= BATCH_BYTES_MAX);
-    const {accepted, refusal}: {accepted: Accepted[]; refusal?: {code: string}} =
-      await client.request("/v1/batches", {body: {transactions}}).catch(() => ({accepted: []}));
+    const {accepted, refusal}: {accepted: Accepted[]; refusal?: {code: string}} = await client
+      .request("/v1/batches", {body: {transactions}})
+      .catch(() => ({accepted: []}));
     // After `seq_used`, an earlier copy of the batch may have brought the others too.
     const end = refusal && refusal.code !== "seq_used" ? accepted.length + 1 : transactions.length;
     for (const one of all.slice(accepted.length, end)) this.#doubtful.add(one);
     return accepted.map((one, index) =>
-      Object.assign(one, {id: all[index].id, resend: () => resend(all[index])}));
+      Object.assign(one, {id: all[index].id, resend: () => resend(all[index])}),
+    );
   }
 }
 
 export const findTransaction = (id: string, query = {}): Promise<Transaction | undefined> =>
-  client.request(`/v1/transactions/${id}`, {query})
-    .catch((error: unknown) => hasStatus(error, 404) ? undefined : Promise.reject(error));
+  client
+    .request(`/v1/transactions/${id}`, {query})
+    .catch((error: unknown) => (hasStatus(error, 404) ? undefined : Promise.reject(error)));
 
 /** Returns the transactions that recent blocks have applied.  Ask for each of the others alone. */
 export async function findApplied(ids: string[]): Promise<Map<string, Applied>> {

@@ -20,31 +20,62 @@ const warningsOf = (change: OpenChange) => change.warnings ?? [];
 export const isForbidden = (change: OpenChange) =>
   warningsOf(change).some((warning) => warning.forbids_approval);
 
-function translate(
-  {code, message, wallet = "", wallets = [wallet], from = 0}: ChangeWarning,
-): [string, Children] | string[] {
+function translate({
+  code,
+  message,
+  wallet = "",
+  wallets = [wallet],
+  from = 0,
+}: ChangeWarning): [string, Children] | string[] {
   const texts = t.changeWarnings;
-  const names = formatList(wallets.map((id) => nameMember(id)), "conjunction");
-  return Object.hasOwn(texts, code) ? texts[code](names, formatDay(from))
-    : [memberOf(t.contracts.warnings, code) as string ?? "", <NodeText text={message}/>];
+  const names = formatList(
+    wallets.map((id) => nameMember(id)),
+    "conjunction",
+  );
+  return Object.hasOwn(texts, code)
+    ? texts[code](names, formatDay(from))
+    : [(memberOf(t.contracts.warnings, code) as string) ?? "", <NodeText text={message} />];
 }
 
 /** Any transaction shows that an admin has not left.  This one changes nothing. */
 const acknowledge = ({id}: OpenChange) =>
-  save({action: "set_roles", wallet: walletId.value!, give: [], take: []}, {
-    title: t.members.acknowledged, link: linkTo("approvals", id),
-    records: [{collection: "acknowledged", key: id}],
-  }).catch((error) => showDialog(
-    <Sheet title={t.members.acknowledge}><Note kind="bad" title={describeError(error)}/></Sheet>));
+  save(
+    {action: "set_roles", wallet: walletId.value!, give: [], take: []},
+    {
+      title: t.members.acknowledged,
+      link: linkTo("approvals", id),
+      records: [{collection: "acknowledged", key: id}],
+    },
+  ).catch((error) =>
+    showDialog(
+      <Sheet title={t.members.acknowledge}>
+        <Note kind="bad" title={describeError(error)} />
+      </Sheet>,
+    ),
+  );
 
-export const ChangeWarnings = ({change}: {change: OpenChange}) => <>
-  {warningsOf(change).map((warning) => {
-    const [title, text] = translate(warning);
-    const mayPrevent = warning.code === "proposer_alone" && mayAdminister() &&
-      warning.wallet !== walletId.value && !findChange("acknowledged", change.id)?.isOpen;
-    return <Note kind={warning.forbids_approval ? "bad" : "warn"} title={title} buttons={
-      mayPrevent && <Button onClick={() => acknowledge(change)}>{t.members.acknowledge}</Button>}>
-      {text}
-    </Note>;
-  })}
-</>;
+export const ChangeWarnings = ({change}: {change: OpenChange}) => (
+  <>
+    {warningsOf(change).map((warning) => {
+      const [title, text] = translate(warning);
+      const mayPrevent =
+        warning.code === "proposer_alone" &&
+        mayAdminister() &&
+        warning.wallet !== walletId.value &&
+        !findChange("acknowledged", change.id)?.isOpen;
+      return (
+        <Note
+          kind={warning.forbids_approval ? "bad" : "warn"}
+          title={title}
+          buttons={
+            mayPrevent && (
+              <Button onClick={() => acknowledge(change)}>{t.members.acknowledge}</Button>
+            )
+          }
+        >
+          {text}
+        </Note>
+      );
+    })}
+  </>
+);

@@ -14,15 +14,21 @@ const readFirstVersion = async (wallet: string): Promise<Version<unknown> | unde
 /** Says when a wallet was admitted, if another one has a similar name. */
 export function Admission({id}: {id: string}): VNode | null {
   const ids = listNamesakes(id);
-  const {data} = useQuery([], async () =>
-    Promise.all(ids.length > 1 ? ids.map(readFirstVersion) : []), ids);
+  const {data} = useQuery(
+    [],
+    async () => Promise.all(ids.length > 1 ? ids.map(readFirstVersion) : []),
+    ids,
+  );
   const own = data?.[ids.indexOf(id)];
   if (!own) return null;
-  const others = data.flatMap((one) => one && one !== own ? one.height : []);
-  const rank = others.every((height) => height < own.height) ? t.members.newestOfName
+  const others = data.flatMap((one) => (one && one !== own ? one.height : []));
+  const rank = others.every((height) => height < own.height)
+    ? t.members.newestOfName
     : others.some((height) => height > own.height) && t.members.olderOfName;
   const time = `${formatDay(own.iat)}, ${formatClock(own.iat)}`;
-  return <p class="under admission">
-    {rank} {own.from_snapshot ? t.members.admittedBefore(time) : t.members.admittedOn(time)}
-  </p>;
+  return (
+    <p class="under admission">
+      {rank} {own.from_snapshot ? t.members.admittedBefore(time) : t.members.admittedOn(time)}
+    </p>
+  );
 }

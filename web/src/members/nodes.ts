@@ -19,18 +19,25 @@ export const linkToNewOrganisation = (): string =>
 
 /** Returns the request with which the node of this page asks to join the user's staff. */
 export const findNodeRequest = (): JoinRequest | undefined =>
-  attention.value.join_requests.find(({wallet, post, organisation}) =>
-    wallet === status.value.wallet && post === "staff" && mayManage(organisation));
+  attention.value.join_requests.find(
+    ({wallet, post, organisation}) =>
+      wallet === status.value.wallet && post === "staff" && mayManage(organisation),
+  );
 
 /** The node gets all roles that read.  A manager who has no role yet gets the others too. */
 export async function addOwnNode({token}: JoinRequest, keyId: string): Promise<void> {
   const {wallet, organisation} = await readJoinRequest(token);
   if (wallet !== keyId) throw new Error(t.members.damagedLink);
   const roles = listStaffRoles(organisation);
-  const actions: Action[] =
-    [{action: "staff.add", token, roles: roles.filter(isReading).slice(0, ROLES_MAX)}];
+  const actions: Action[] = [
+    {action: "staff.add", token, roles: roles.filter(isReading).slice(0, ROLES_MAX)},
+  ];
   if (roles.length > 0 && me.value!.listedRoles.every(isImportant))
-    actions.push({action: "staff.set_roles", wallet: me.value!.id,
-      give: roles.slice(0, ROLES_MAX), take: []});
+    actions.push({
+      action: "staff.set_roles",
+      wallet: me.value!.id,
+      give: roles.slice(0, ROLES_MAX),
+      take: [],
+    });
   await saveForWallet(wallet, actions, t.survival.addNode);
 }

@@ -14,8 +14,7 @@ import {describeAppointing} from "./organisations";
 import {describeRoles, explainRoles, listRoles} from "./roles";
 
 export type ContractAction =
-  | {action: "contract.register"; token: string}
-  | {action: "contract.retire"; name: string};
+  {action: "contract.register"; token: string} | {action: "contract.retire"; name: string};
 export type OrganisationAction =
   | {action: "organisation.create"; id: string; name: string; roles: string[]; token: string}
   | {action: "organisation.grant"; organisation: string; give: string[]; take: string[]}
@@ -24,18 +23,32 @@ export type OrganisationAction =
 
 /** The node has an account of the difference only while the change is open. */
 export async function describeContract(
-  one: ContractAction, account?: ContractChange,
+  one: ContractAction,
+  account?: ContractChange,
 ): Promise<ActionText> {
   const {sentences, verified, source_key: key} = account ?? {};
-  if (one.action === "contract.retire") return {title: t.contracts.retire(one.name), lines: [],
-    sentences, effects: [t.contracts.retireEffect]};
+  if (one.action === "contract.retire")
+    return {
+      title: t.contracts.retire(one.name),
+      lines: [],
+      sentences,
+      effects: [t.contracts.retireEffect],
+    };
   const {name, version, collections} = readToken(one.token, "contract+jwt").payload;
   const upload = key ? await client.record<{source: string}>("epochs", key) : undefined;
   return {
-    title: t.contracts.register(name, version), sentences, isVerified: verified,
-    lines: [{what: t.members.functionParts.collections,
-      after: Object.keys(collections).filter((key) => !isHidden(name, key, collections[key]))
-        .join(", ") || t.members.none}],
+    title: t.contracts.register(name, version),
+    sentences,
+    isVerified: verified,
+    lines: [
+      {
+        what: t.members.functionParts.collections,
+        after:
+          Object.keys(collections)
+            .filter((key) => !isHidden(name, key, collections[key]))
+            .join(", ") || t.members.none,
+      },
+    ],
     effects: [t.contracts.registerEffect],
     details: upload && [[t.members.source, upload.source]],
   };
@@ -46,19 +59,27 @@ async function describeManager(token: string) {
   const {code, wallet, name} = await readJoinRequest(token);
   const member = await findOwner(wallet);
   const shown = member ? nameMember(member.id) : showInvisible(name);
-  return {shown, identity: {wallet: member?.id ?? wallet, chosenName: member ? undefined : name},
-    lines: [{what: t.organisations.manager, after: shown}, {what: t.members.code, after: code}]};
+  return {
+    shown,
+    identity: {wallet: member?.id ?? wallet, chosenName: member ? undefined : name},
+    lines: [
+      {what: t.organisations.manager, after: shown},
+      {what: t.members.code, after: code},
+    ],
+  };
 }
 
 function describeGrant(id: string, give: string[], take: string[]) {
   const now = findOrganisation(id)?.roles ?? [];
   const after = [...new Set([...now, ...give])].filter((role) => !take.includes(role));
   const given = give.filter((role) => after.includes(role));
-  const lines = [{what: t.members.gets, after: describeRoles(given)},
-    {what: t.members.loses, after: describeRoles(take)}].filter((line) => line.after);
+  const lines = [
+    {what: t.members.gets, after: describeRoles(given)},
+    {what: t.members.loses, after: describeRoles(take)},
+  ].filter((line) => line.after);
   return {
     lines: [...lines, {what: t.members.allRoles, now: listRoles(now), after: listRoles(after)}],
-    effects: [...take.length > 0 ? [t.organisations.effects.grant] : [], ...explainRoles(given)],
+    effects: [...(take.length > 0 ? [t.organisations.effects.grant] : []), ...explainRoles(given)],
   };
 }
 
@@ -70,18 +91,29 @@ export async function describeOrganisation(one: OrganisationAction): Promise<Act
   switch (one.action) {
     case "organisation.create": {
       const {identity, lines} = await describeManager(one.token);
-      return {title: titles.create(showInvisible(one.name)), ...identity,
+      return {
+        title: titles.create(showInvisible(one.name)),
+        ...identity,
         lines: [idLine, {what: t.organisations.grants, after: listRoles(one.roles)}, ...lines],
-        effects: [t.members.effects.compare, effects.create, ...explainRoles(one.roles)]};
+        effects: [t.members.effects.compare, effects.create, ...explainRoles(one.roles)],
+      };
     }
     case "organisation.appoint": {
       const {shown, identity, lines} = await describeManager(one.token);
-      return {title: titles.appoint(shown, name), ...identity, lines: [idLine, ...lines],
-        effects: [t.members.effects.compare, describeAppointing()]};
+      return {
+        title: titles.appoint(shown, name),
+        ...identity,
+        lines: [idLine, ...lines],
+        effects: [t.members.effects.compare, describeAppointing()],
+      };
     }
     case "organisation.grant": {
       if (one.give.length > 0 && one.give.join() === one.take.join())
-        return {title: titles.guard(one.give.join(", ")), lines: [], effects: [effects.guard(name)]};
+        return {
+          title: titles.guard(one.give.join(", ")),
+          lines: [],
+          effects: [effects.guard(name)],
+        };
       const text = describeGrant(id, one.give, one.take);
       return {title: titles.grant(name), ...text, lines: [idLine, ...text.lines]};
     }

@@ -14,36 +14,49 @@ type RoleChange = {give: string[]; take: string[]};
 
 /** From version 3 of the protocol on, appointees wait, and leaving takes the network roles. */
 export const hasSafeguards = (): boolean => network.value.protocol_version > 2;
-export const describeAppointing = (): string => t.organisations.effects.appoint +
-  (hasSafeguards() ? ` ${t.organisations.effects.wait}` : "");
+export const describeAppointing = (): string =>
+  t.organisations.effects.appoint + (hasSafeguards() ? ` ${t.organisations.effects.wait}` : "");
 
 export const recordKey = (id: string): string => `organisation.${id}`;
 
 export const saveForOrganisation = (id: string, actions: Action | Action[], title: string) =>
-  save(actions, {title, link: linkTo("organisations", id),
-    records: [{collection: "roles", key: recordKey(id)}]});
+  save(actions, {
+    title,
+    link: linkTo("organisations", id),
+    records: [{collection: "roles", key: recordKey(id)}],
+  });
 
 /** Returns the roles that the user has ticked and unticked.  A role without a box stays. */
 export function compareRoles(form: HTMLFormElement, now: string[]): RoleChange {
   const boxes = [...form.querySelectorAll<HTMLInputElement>("[name=role]")];
-  const list = (isTicked: boolean) => boxes
-    .filter(({checked, value}) => checked === isTicked && now.includes(value) !== isTicked)
-    .map(({value}) => value).toSorted();
+  const list = (isTicked: boolean) =>
+    boxes
+      .filter(({checked, value}) => checked === isTicked && now.includes(value) !== isTicked)
+      .map(({value}) => value)
+      .toSorted();
   return {give: list(true), take: list(false)};
 }
 
 /** These wallets must lose their network roles when the organisation leaves or is suspended. */
-export const listNetworkStaff = (id: string): Member[] => [...members.value.values()]
-  .filter(({organisation, roles}) => organisation === id && roles.some(isImportant));
+export const listNetworkStaff = (id: string): Member[] =>
+  [...members.value.values()].filter(
+    ({organisation, roles}) => organisation === id && roles.some(isImportant),
+  );
 
 export const describeNetworkStaff = (staff: Member[]): string =>
   t.organisations.holdsNetworkRoles(formatList(staff.map(({id}) => nameMember(id))));
 
 /** Returns the role `reads_COLLECTION` of each described collection that passes the test. */
 export const listReadersOf = (test: (one: Description) => boolean): string[] =>
-  listDescriptions().filter(test).map(({name}) => `reads_${name}`);
+  listDescriptions()
+    .filter(test)
+    .map(({name}) => `reads_${name}`);
 
 /** Returns what a manager can give.  A role that opens only the own values needs no grant. */
-export const listStaffRoles = (id?: string): string[] => [...new Set([
-  ...findOrganisation(id)?.roles ?? [], ...listReadersOf((one) => one.isOwned && one.isForOwners),
-])].toSorted();
+export const listStaffRoles = (id?: string): string[] =>
+  [
+    ...new Set([
+      ...(findOrganisation(id)?.roles ?? []),
+      ...listReadersOf((one) => one.isOwned && one.isForOwners),
+    ]),
+  ].toSorted();

@@ -10,13 +10,23 @@ import type {OrganisationProps} from "./admin_sheets";
 import {mayAdminister, mayManage, nameMember, showOrganisation} from "./common";
 import {Admission} from "./namesakes";
 import {
-  compareRoles, describeNetworkStaff, hasSafeguards, listNetworkStaff, listStaffRoles,
+  compareRoles,
+  describeNetworkStaff,
+  hasSafeguards,
+  listNetworkStaff,
+  listStaffRoles,
   saveForOrganisation,
 } from "./organisations";
 import {RoleFields, isImportant, readChosenRoles} from "./roles";
 import {
-  ApplicantFacts, DecisionSheet, type MemberProps, type RequestProps, RevokeSheet, leaveRequest,
-  nameApplicant, saveForWallet,
+  ApplicantFacts,
+  DecisionSheet,
+  type MemberProps,
+  type RequestProps,
+  RevokeSheet,
+  leaveRequest,
+  nameApplicant,
+  saveForWallet,
 } from "./sheets";
 
 type FieldsProps = {organisation?: string; chosen: string[]; hasNetworkRoles?: boolean};
@@ -24,9 +34,11 @@ type FieldsProps = {organisation?: string; chosen: string[]; hasNetworkRoles?: b
 /** A manager can also take a role that is no longer granted. */
 function StaffRoleFields({organisation, chosen, hasNetworkRoles}: FieldsProps) {
   const ofManager = [...listStaffRoles(organisation), ...chosen].filter((one) => !isImportant(one));
-  const offered = [...mayManage(organisation) ? new Set(ofManager.toSorted()) : [],
-    ...hasNetworkRoles ? NETWORK_ROLES : []];
-  return <RoleFields chosen={chosen} offered={offered}/>;
+  const offered = [
+    ...(mayManage(organisation) ? new Set(ofManager.toSorted()) : []),
+    ...(hasNetworkRoles ? NETWORK_ROLES : []),
+  ];
+  return <RoleFields chosen={chosen} offered={offered} />;
 }
 
 export function AdmitStaffSheet({request}: RequestProps) {
@@ -38,11 +50,15 @@ export function AdmitStaffSheet({request}: RequestProps) {
     await saveForWallet(wallet, {action: "staff.add", token, roles}, title);
     leaveRequest();
   }
-  return <Sheet title={title} action={t.members.admit} onSubmit={submit}>
-    <ApplicantFacts request={request}/>
-    <StaffRoleFields organisation={organisation}
-      chosen={registered?.roles.filter((role) => granted.includes(role)) ?? []}/>
-  </Sheet>;
+  return (
+    <Sheet title={title} action={t.members.admit} onSubmit={submit}>
+      <ApplicantFacts request={request} />
+      <StaffRoleFields
+        organisation={organisation}
+        chosen={registered?.roles.filter((role) => granted.includes(role)) ?? []}
+      />
+    </Sheet>
+  );
 }
 
 /** The actions of a manager cannot be part of a change, so the network roles are saved apart. */
@@ -63,71 +79,135 @@ async function saveStaff({id, organisation, listedRoles}: Member, form: HTMLForm
   if (changesRoles(true)) await saveForWallet(id, setRoles(id, select(true)), title);
 }
 
-const ManagerField = ({member: {id, organisation}}: MemberProps) => <fieldset class="roles">
-  <legend>{t.organisations.one}</legend>
-  <label class="tickbox">
-    <input type="checkbox" name="manager" defaultChecked={isManager(organisation, id)}/>
-    <span>{t.organisations.manager} <small>{t.organisations.managerHint}</small></span>
-  </label>
-</fieldset>;
+const ManagerField = ({member: {id, organisation}}: MemberProps) => (
+  <fieldset class="roles">
+    <legend>{t.organisations.one}</legend>
+    <label class="tickbox">
+      <input type="checkbox" name="manager" defaultChecked={isManager(organisation, id)} />
+      <span>
+        {t.organisations.manager} <small>{t.organisations.managerHint}</small>
+      </span>
+    </label>
+  </fieldset>
+);
 
 /** Says why the button cannot work yet. */
-const BlockedSheet = ({title, staff}: {title: string; staff: Member[]}) => <Sheet title={title}>
-  <Note kind="warn" title={describeNetworkStaff(staff)}>{t.organisations.adminsFirst}</Note>
-</Sheet>;
+const BlockedSheet = ({title, staff}: {title: string; staff: Member[]}) => (
+  <Sheet title={title}>
+    <Note kind="warn" title={describeNetworkStaff(staff)}>
+      {t.organisations.adminsFirst}
+    </Note>
+  </Sheet>
+);
 
-const showRevoke = (member: Member) => showDialog(member.roles.some(isImportant)
-  ? <BlockedSheet title={t.members.titles.revoke(nameMember(member.id))} staff={[member]}/>
-  : <RevokeSheet member={member}/>);
+const showRevoke = (member: Member) =>
+  showDialog(
+    member.roles.some(isImportant) ? (
+      <BlockedSheet title={t.members.titles.revoke(nameMember(member.id))} staff={[member]} />
+    ) : (
+      <RevokeSheet member={member} />
+    ),
+  );
 
 /** The node would no longer sign for a manager or an admin.  Such a right can still be taken. */
 const needsOwnKey = ({id, held, organisation, roles}: Member) =>
   held && !isManager(organisation, id) && !roles.some(isImportant);
 
-export const StaffSheet = ({member}: MemberProps) =>
-  <Sheet title={nameMember(member.id)} action={t.common.save}
-    onSubmit={(form) => saveStaff(member, form)}>
-    <Admission id={member.id}/>
-    <StaffRoleFields organisation={member.organisation} chosen={member.listedRoles}
-      hasNetworkRoles={mayAdminister() && !needsOwnKey(member)}/>
-    {mayManage(member.organisation) ? <>
-      {needsOwnKey(member) ? <Note kind="lock" title={t.members.isHeld}/>
-        : <ManagerField member={member}/>}
-      <div class="buttons">
-        <Button class="danger" onClick={() => showRevoke(member)}>{t.members.revoke}…</Button>
-      </div>
-      {!member.held && <p class="under after">{t.organisations.lostKey}</p>}
-    </> : <p class="under">{t.organisations.ownRoles(showOrganisation(member.organisation!))}</p>}
-  </Sheet>;
+export const StaffSheet = ({member}: MemberProps) => (
+  <Sheet
+    title={nameMember(member.id)}
+    action={t.common.save}
+    onSubmit={(form) => saveStaff(member, form)}
+  >
+    <Admission id={member.id} />
+    <StaffRoleFields
+      organisation={member.organisation}
+      chosen={member.listedRoles}
+      hasNetworkRoles={mayAdminister() && !needsOwnKey(member)}
+    />
+    {mayManage(member.organisation) ? (
+      <>
+        {needsOwnKey(member) ? (
+          <Note kind="lock" title={t.members.isHeld} />
+        ) : (
+          <ManagerField member={member} />
+        )}
+        <div class="buttons">
+          <Button class="danger" onClick={() => showRevoke(member)}>
+            {t.members.revoke}…
+          </Button>
+        </div>
+        {!member.held && <p class="under after">{t.organisations.lostKey}</p>}
+      </>
+    ) : (
+      <p class="under">{t.organisations.ownRoles(showOrganisation(member.organisation!))}</p>
+    )}
+  </Sheet>
+);
 
 export function LeaveSheet({organisation: {id}}: OrganisationProps) {
   const title = t.organisations.titles.leave(showOrganisation(id));
   const staff = listNetworkStaff(id);
-  if (staff.length > 0 && !hasSafeguards()) return <BlockedSheet title={title} staff={staff}/>;
-  return <DecisionSheet title={title} text={t.organisations.effects.leave} isDangerous
-    label={t.organisations.leave}
-    onSubmit={() => saveForOrganisation(id, {action: "organisation.leave"}, title)}>
-    {staff.length > 0 && <Note kind="warn" title={describeNetworkStaff(staff)}>
-      {t.organisations.leaveNetworkRoles}
-    </Note>}
-  </DecisionSheet>;
+  if (staff.length > 0 && !hasSafeguards()) return <BlockedSheet title={title} staff={staff} />;
+  return (
+    <DecisionSheet
+      title={title}
+      text={t.organisations.effects.leave}
+      isDangerous
+      label={t.organisations.leave}
+      onSubmit={() => saveForOrganisation(id, {action: "organisation.leave"}, title)}
+    >
+      {staff.length > 0 && (
+        <Note kind="warn" title={describeNetworkStaff(staff)}>
+          {t.organisations.leaveNetworkRoles}
+        </Note>
+      )}
+    </DecisionSheet>
+  );
 }
 
 type ConfirmProps = OrganisationProps & {appointment: Appointment};
 
-export const ConfirmSheet = ({organisation: {id}, appointment: {manager, number}}: ConfirmProps) =>
-  <DecisionSheet title={t.organisations.titles.confirm(nameMember(manager))} isDangerous
-    text={t.organisations.confirmAdvice} label={t.organisations.confirm} onSubmit={(_, title) =>
-      saveForOrganisation(id, {action: "organisation.confirm", appointment: number}, title)}>
-    <Facts rows={[[t.members.name, nameMember(manager)], [t.labels.id, <code>{manager}</code>]]}/>
-  </DecisionSheet>;
+export const ConfirmSheet = ({
+  organisation: {id},
+  appointment: {manager, number},
+}: ConfirmProps) => (
+  <DecisionSheet
+    title={t.organisations.titles.confirm(nameMember(manager))}
+    isDangerous
+    text={t.organisations.confirmAdvice}
+    label={t.organisations.confirm}
+    onSubmit={(_, title) =>
+      saveForOrganisation(id, {action: "organisation.confirm", appointment: number}, title)
+    }
+  >
+    <Facts
+      rows={[
+        [t.members.name, nameMember(manager)],
+        [t.labels.id, <code>{manager}</code>],
+      ]}
+    />
+  </DecisionSheet>
+);
 
-export const RejectSheet = ({organisation: {id}, appointment: {manager, number}}: ConfirmProps) =>
-  <DecisionSheet title={t.organisations.titles.reject(nameMember(manager))}
-    text={t.organisations.effects.reject} label={t.organisations.reject} onSubmit={(_, title) =>
-      saveForOrganisation(id, {action: "organisation.cancel", appointment: number}, title)}/>;
+export const RejectSheet = ({organisation: {id}, appointment: {manager, number}}: ConfirmProps) => (
+  <DecisionSheet
+    title={t.organisations.titles.reject(nameMember(manager))}
+    text={t.organisations.effects.reject}
+    label={t.organisations.reject}
+    onSubmit={(_, title) =>
+      saveForOrganisation(id, {action: "organisation.cancel", appointment: number}, title)
+    }
+  />
+);
 
-export const TakeOfficeSheet = ({organisation: {id}}: OrganisationProps) =>
-  <DecisionSheet title={t.organisations.titles.takeOffice(showOrganisation(id))}
-    text={t.organisations.adoptAdvice} label={t.organisations.takeOffice} onSubmit={(_, title) =>
-      saveForOrganisation(id, {action: "organisation.accept", organisation: id}, title)}/>;
+export const TakeOfficeSheet = ({organisation: {id}}: OrganisationProps) => (
+  <DecisionSheet
+    title={t.organisations.titles.takeOffice(showOrganisation(id))}
+    text={t.organisations.adoptAdvice}
+    label={t.organisations.takeOffice}
+    onSubmit={(_, title) =>
+      saveForOrganisation(id, {action: "organisation.accept", organisation: id}, title)
+    }
+  />
+);

@@ -24,15 +24,20 @@ async function downloadBackup(): Promise<Received> {
   const response = await upload("/v1/backup", new Blob(["{}"], {type: "application/json"}));
   const file = await response.blob().catch((cause: unknown) => rethrow(cause));
   const end = toBase64url(new Uint8Array(await file.slice(-END_BYTES).arrayBuffer()));
-  const received: Received =
-    await client.request("/v1/backup/receipt", {body: {bytes: file.size, end}});
+  const received: Received = await client.request("/v1/backup/receipt", {
+    body: {bytes: file.size, end},
+  });
   const day = new Date(received.created * 1000).toISOString().slice(0, 10);
   downloadFile(`${location.hostname}-${day}.backup`, file);
   return received;
 }
 
-const describeFailure = (error: unknown): string => hasStatus(error, 403) ? t.backups.forbidden
-  : hasStatus(error, 409) ? t.backups.incomplete : describeError(error);
+const describeFailure = (error: unknown): string =>
+  hasStatus(error, 403)
+    ? t.backups.forbidden
+    : hasStatus(error, 409)
+      ? t.backups.incomplete
+      : describeError(error);
 
 /** With `isQuiet`, it shows nothing while all is well. */
 export function Backups({isQuiet}: {isQuiet?: boolean}): VNode | null {
@@ -51,22 +56,37 @@ export function Backups({isQuiet}: {isQuiet?: boolean}): VNode | null {
   const isSolved = saved && ["missing", "old"].includes(backups.problem ?? "");
   const problem = backups.problem && !isSolved && texts.problems[backups.problem];
   const mayDownload = backups.has_key && (hasRole("admin") || isManager(status.value.organisation));
-  return <section>
-    <h2>{texts.title}</h2>
-    {problem && <Note kind="warn" title={problem[0]}>{problem[1]}</Note>}
-    {saved && <Note kind="good" title={texts.saved}>
-      {saved.damaged > 0 ? texts.lacksFiles : texts.keep}
-    </Note>}
-    {ended && "error" in ended &&
-      <Note kind="bad" title={texts.failed}>{describeFailure(ended.error)}</Note>}
-    <p>
-      {last ? texts.last(formatTime(last)) : texts.none} {mayDownload && texts.about}{" "}
-      <a href="docs/STORAGE.md" target="_blank">{texts.help}</a>
-    </p>
-    {mayDownload && <div class="buttons after">
-      <Button icon="export" disabled={outcome === "running"} onClick={download}>
-        {outcome === "running" ? texts.downloading : texts.download}
-      </Button>
-    </div>}
-  </section>;
+  return (
+    <section>
+      <h2>{texts.title}</h2>
+      {problem && (
+        <Note kind="warn" title={problem[0]}>
+          {problem[1]}
+        </Note>
+      )}
+      {saved && (
+        <Note kind="good" title={texts.saved}>
+          {saved.damaged > 0 ? texts.lacksFiles : texts.keep}
+        </Note>
+      )}
+      {ended && "error" in ended && (
+        <Note kind="bad" title={texts.failed}>
+          {describeFailure(ended.error)}
+        </Note>
+      )}
+      <p>
+        {last ? texts.last(formatTime(last)) : texts.none} {mayDownload && texts.about}{" "}
+        <a href="docs/STORAGE.md" target="_blank">
+          {texts.help}
+        </a>
+      </p>
+      {mayDownload && (
+        <div class="buttons after">
+          <Button icon="export" disabled={outcome === "running"} onClick={download}>
+            {outcome === "running" ? texts.downloading : texts.download}
+          </Button>
+        </div>
+      )}
+    </section>
+  );
 }

@@ -17,25 +17,44 @@ export async function hashChosenFile(file: File): Promise<string> {
 }
 
 type ChooserProps = {
-  id: string; label: string; onFiles: OnFiles; takes?: "files" | "folder"; class?: string;
+  id: string;
+  label: string;
+  onFiles: OnFiles;
+  takes?: "files" | "folder";
+  class?: string;
 };
 
 export function Chooser({id, label, onFiles, takes, ...button}: ChooserProps): JSX.Element {
   const input = useRef<HTMLInputElement>(null);
   function choose(): void {
-    const files = [...input.current!.files ?? []];
-    input.current!.value = "";  // The user may choose the same file again after changing it.
+    const files = [...(input.current!.files ?? [])];
+    input.current!.value = ""; // The user may choose the same file again after changing it.
     if (files.length > 0) onFiles(files);
   }
-  return <>
-    <input ref={input} id={id} type="file" hidden multiple={takes === "files"} onChange={choose}
-      {...takes === "folder" && {webkitdirectory: true}}/>
-    <Button {...button} onClick={() => input.current!.click()}>{label}</Button>
-  </>;
+  return (
+    <>
+      <input
+        ref={input}
+        id={id}
+        type="file"
+        hidden
+        multiple={takes === "files"}
+        onChange={choose}
+        {...(takes === "folder" && {webkitdirectory: true})}
+      />
+      <Button {...button} onClick={() => input.current!.click()}>
+        {label}
+      </Button>
+    </>
+  );
 }
 
 type ZoneProps = {
-  icon: string; title: string; advice?: string; onFiles: OnFiles; children: Children;
+  icon: string;
+  title: string;
+  advice?: string;
+  onFiles: OnFiles;
+  children: Children;
 };
 
 /** The children are its buttons. */
@@ -44,10 +63,12 @@ export function DropZone({icon, title, advice, onFiles, children}: ZoneProps): J
     event.preventDefault();
     if (event.dataTransfer?.files.length) onFiles([...event.dataTransfer.files]);
   }
-  return <div class="drop" onDragOver={(event) => event.preventDefault()} onDrop={drop}>
-    <Icon name={icon}/>
-    <h3 dir="auto">{title}</h3>
-    {advice && <p>{advice}</p>}
-    <div class="row">{children}</div>
-  </div>;
+  return (
+    <div class="drop" onDragOver={(event) => event.preventDefault()} onDrop={drop}>
+      <Icon name={icon} />
+      <h3 dir="auto">{title}</h3>
+      {advice && <p>{advice}</p>}
+      <div class="row">{children}</div>
+    </div>
+  );
 }

@@ -10,18 +10,24 @@ import {RecordFiles} from "./record_files";
 import english from "./texts_en";
 
 function NotaryPage(): JSX.Element {
-  if (!hasNotary()) return <NotFound/>;
-  return <div class="notary">
-    <Heading title={t.navigation.notarise} under={t.notary.purpose}/>
-    <section>
-      <h2>{t.notary.record}</h2>
-      {mayCall("record_batch") ? <RecordFiles/> : <Note kind="lock" title={t.notary.needsRole}/>}
-    </section>
-    <section>
-      <h2>{t.notary.check}</h2>
-      <CheckFile/>
-    </section>
-  </div>;
+  if (!hasNotary()) return <NotFound />;
+  return (
+    <div class="notary">
+      <Heading title={t.navigation.notarise} under={t.notary.purpose} />
+      <section>
+        <h2>{t.notary.record}</h2>
+        {mayCall("record_batch") ? (
+          <RecordFiles />
+        ) : (
+          <Note kind="lock" title={t.notary.needsRole} />
+        )}
+      </section>
+      <section>
+        <h2>{t.notary.check}</h2>
+        <CheckFile />
+      </section>
+    </div>
+  );
 }
 
 const loadTexts = async (language: string): Promise<object> =>

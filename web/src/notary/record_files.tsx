@@ -74,26 +74,65 @@ export function RecordFiles(): JSX.Element {
     forgetBatch();
   }
 
-  if (progress) return <div class="drop" role="status"><h3>{progress}</h3></div>;
-  return <>
-    {refusal && <Note kind="bad" title={refusal}/>}
-    {proof && <>
-      <Note kind="good" title={notary.recorded}
-        buttons={<Button class="main" icon="export" onClick={saveProof}>{notary.save}</Button>}>
-        {notary.keep}
-      </Note>
-      <p>{notary.networkId}</p>
-      <Copyable text={network.value.id}/>
-    </>}
-    {batch && !proof && <Note kind="warn" title={notary.unfinished} buttons={<>
-      <Button class="main" onClick={() => notarise()}>{notary.finish}</Button>
-      <Button onClick={forgetBatch}>{notary.discard}</Button>
-    </>}>{notary.unfinishedAdvice}</Note>}
-    {!batch &&
-      <DropZone icon="import" title={notary.drop} advice={notary.dropAdvice} onFiles={notarise}>
-        <Chooser id="notary-files" class="main" label={notary.chooseFiles} takes="files"
-          onFiles={notarise}/>
-        <Chooser id="notary-folder" label={notary.chooseFolder} takes="folder" onFiles={notarise}/>
-      </DropZone>}
-  </>;
+  if (progress)
+    return (
+      <div class="drop" role="status">
+        <h3>{progress}</h3>
+      </div>
+    );
+  return (
+    <>
+      {refusal && <Note kind="bad" title={refusal} />}
+      {proof && (
+        <>
+          <Note
+            kind="good"
+            title={notary.recorded}
+            buttons={
+              <Button class="main" icon="export" onClick={saveProof}>
+                {notary.save}
+              </Button>
+            }
+          >
+            {notary.keep}
+          </Note>
+          <p>{notary.networkId}</p>
+          <Copyable text={network.value.id} />
+        </>
+      )}
+      {batch && !proof && (
+        <Note
+          kind="warn"
+          title={notary.unfinished}
+          buttons={
+            <>
+              <Button class="main" onClick={() => notarise()}>
+                {notary.finish}
+              </Button>
+              <Button onClick={forgetBatch}>{notary.discard}</Button>
+            </>
+          }
+        >
+          {notary.unfinishedAdvice}
+        </Note>
+      )}
+      {!batch && (
+        <DropZone icon="import" title={notary.drop} advice={notary.dropAdvice} onFiles={notarise}>
+          <Chooser
+            id="notary-files"
+            class="main"
+            label={notary.chooseFiles}
+            takes="files"
+            onFiles={notarise}
+          />
+          <Chooser
+            id="notary-folder"
+            label={notary.chooseFolder}
+            takes="folder"
+            onFiles={notarise}
+          />
+        </DropZone>
+      )}
+    </>
+  );
 }

@@ -3,7 +3,8 @@ import type {NotaryTexts} from "./texts_en";
 
 const texts: NotaryTexts = {
   notary: {
-    purpose: "Halten Sie fest, dass es Dateien heute gibt, und weisen Sie es später nach. " +
+    purpose:
+      "Halten Sie fest, dass es Dateien heute gibt, und weisen Sie es später nach. " +
       "Die Dateien werden nicht hochgeladen.",
     record: "Dateien eintragen",
     drop: "Legen Sie Dateien hier ab",
@@ -11,7 +12,8 @@ const texts: NotaryTexts = {
     chooseFiles: "Dateien wählen",
     chooseFolder: "Ordner wählen",
     needsRole: "Um Dateien einzutragen, melden Sie sich als Admin oder mit der Rolle notary an.",
-    tooMany: "Das sind mehr als 10.000 Dateien. Wählen Sie weniger, oder verwenden Sie den " +
+    tooMany:
+      "Das sind mehr als 10.000 Dateien. Wählen Sie weniger, oder verwenden Sie den " +
       "Befehl jotchain notarise.",
     tooLarge: (name) => `${name} ist größer als 1 GiB. Verwenden Sie dafür den Befehl jotchain.`,
     unreadable: (name) =>
@@ -20,7 +22,8 @@ const texts: NotaryTexts = {
     waiting: "Warten, bis der Eintrag endgültig ist…",
     change: "Dateien eingetragen",
     recorded: "Die Dateien sind eingetragen.",
-    keep: "Speichern Sie den Nachweis, und bewahren Sie ihn mit einer unveränderten Kopie jeder " +
+    keep:
+      "Speichern Sie den Nachweis, und bewahren Sie ihn mit einer unveränderten Kopie jeder " +
       "Datei auf. Nichts kann sie ersetzen.",
     save: "Nachweis speichern",
     unfinished: "Sie haben den Nachweis Ihrer letzten Dateien noch nicht gespeichert.",

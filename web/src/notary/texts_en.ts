@@ -18,7 +18,8 @@ const texts = {
     waiting: "Waiting until the record is final…",
     change: "Files notarised",
     recorded: "The files are recorded.",
-    keep: "Save the proof, and keep it with an unchanged copy of each file. " +
+    keep:
+      "Save the proof, and keep it with an unchanged copy of each file. " +
       "Nothing can replace them.",
     save: "Save the proof",
     unfinished: "You have not saved the proof of your last files yet.",

@@ -35,7 +35,8 @@ export type OnDone = (refused: string[]) => void;
 type Props = {offer: Offer; records: TitledRecord[]; onDone?: OnDone};
 type MakeActions = (record: TitledRecord) => Action | Action[];
 
-const NAMED_MAX = 10, REFUSALS_MAX = 200;
+const NAMED_MAX = 10,
+  REFUSALS_MAX = 200;
 
 /** The records of the open sheet, while they are saved. */
 const progress = signal<{records: TitledRecord[]; done: number} | undefined>(undefined);
@@ -44,34 +45,54 @@ const describeRecords = (records: TitledRecord[]): string =>
   records.length === 1 ? records[0].title : t.register.records(records.length);
 
 function Names({records}: {records: TitledRecord[]}): VNode | null {
-  if (progress.value?.records === records) return <>
-    <Progress done={progress.value.done} all={records.length} describe={t.batches.progress}/>
-    <p class="hint batches">{t.batches.stopAdvice}</p>
-  </>;
-  return records.length < 2 ? null : <ul class="names">
-    {records.slice(0, NAMED_MAX).map(({title}) => <li><bdi>{title}</bdi></li>)}
-    {records.length > NAMED_MAX && <li>{t.register.andMore(records.length - NAMED_MAX)}</li>}
-  </ul>;
+  if (progress.value?.records === records)
+    return (
+      <>
+        <Progress done={progress.value.done} all={records.length} describe={t.batches.progress} />
+        <p class="hint batches">{t.batches.stopAdvice}</p>
+      </>
+    );
+  return records.length < 2 ? null : (
+    <ul class="names">
+      {records.slice(0, NAMED_MAX).map(({title}) => (
+        <li>
+          <bdi>{title}</bdi>
+        </li>
+      ))}
+      {records.length > NAMED_MAX && <li>{t.register.andMore(records.length - NAMED_MAX)}</li>}
+    </ul>
+  );
 }
 
 function showRefusals({offer, records}: Props, refusals: Map<string, string>): void {
   const refused = records.filter(({key}) => refusals.has(key));
   const partly = offer.verb === "delete" ? t.register.partlyDeleted : t.register.partlyDone;
-  showDialog(<Sheet title={offer.label}>
-    <Note kind="warn" title={partly(records.length - refused.length, records.length)}>
-      {t.register.stillSelected}
-    </Note>
-    <dl class="reasons" tabIndex={0}>{refused.slice(0, REFUSALS_MAX).map(({key, title}) =>
-      <><dt><bdi>{title}</bdi></dt><dd>{refusals.get(key)}</dd></>)}
-    </dl>
-    {refused.length > REFUSALS_MAX && <p>{t.register.andMore(refused.length - REFUSALS_MAX)}</p>}
-  </Sheet>);
+  showDialog(
+    <Sheet title={offer.label}>
+      <Note kind="warn" title={partly(records.length - refused.length, records.length)}>
+        {t.register.stillSelected}
+      </Note>
+      <dl class="reasons" tabIndex={0}>
+        {refused.slice(0, REFUSALS_MAX).map(({key, title}) => (
+          <>
+            <dt>
+              <bdi>{title}</bdi>
+            </dt>
+            <dd>{refusals.get(key)}</dd>
+          </>
+        ))}
+      </dl>
+      {refused.length > REFUSALS_MAX && <p>{t.register.andMore(refused.length - REFUSALS_MAX)}</p>}
+    </Sheet>,
+  );
 }
 
 /** Closing the sheet stops it.  Returns why it is not done, for each such record. */
 async function applyToEach(
-  records: TitledRecord[], makeActions: MakeActions,
-  describe: (count: number) => Description, seen: LedgerFunction[],
+  records: TitledRecord[],
+  makeActions: MakeActions,
+  describe: (count: number) => Description,
+  seen: LedgerFunction[],
 ): Promise<Map<string, string>> {
   const [actions, refusals] = [new Map<string, Action | Action[]>(), new Map<string, string>()];
   for (const record of records) {
@@ -90,8 +111,9 @@ async function applyToEach(
   const count = new Set([...outcomes.values()].flatMap(({change}) => change ?? [])).size;
   const refused = count > 1 ? await unlessOffline(() => awaitRefusals(outcomes)) : undefined;
   for (const key of actions.keys()) {
-    const refusal = !outcomes.has(key) ? t.batches.stopped
-      : refused?.get(key) ?? outcomes.get(key)!.refusal;
+    const refusal = !outcomes.has(key)
+      ? t.batches.stopped
+      : (refused?.get(key) ?? outcomes.get(key)!.refusal);
     if (refusal) refusals.set(key, refusal);
   }
   return refusals;
@@ -100,8 +122,15 @@ async function applyToEach(
 function remember({called, label}: Offer, records: TitledRecord[]): void {
   const {verb, name} = scopeOf(called);
   if (verb !== "update" && verb !== "delete") return;
-  rememberSent(name, `${label}: ${describeRecords(records)}`, records.map(({key, shown, stored}) =>
-    ({key, before: shown ?? stored, isDeleted: verb === "delete"})));
+  rememberSent(
+    name,
+    `${label}: ${describeRecords(records)}`,
+    records.map(({key, shown, stored}) => ({
+      key,
+      before: shown ?? stored,
+      isDeleted: verb === "delete",
+    })),
+  );
 }
 
 /** The refusal of a single record stays in its form.  Those of several get a report. */
@@ -109,19 +138,30 @@ async function apply(props: Props, makeActions: MakeActions, also?: Offer): Prom
   const {offer, records, onDone} = props;
   const [{collection, key}] = records;
   const seen = also ? [offer.called, also.called] : [offer.called];
-  const describe = (what: string, link: string): Description =>
-    ({title: `${labelOf(offer.called.name)}: ${what}`, link});
+  const describe = (what: string, link: string): Description => ({
+    title: `${labelOf(offer.called.name)}: ${what}`,
+    link,
+  });
   if (records.length === 1) {
-    await save(makeActions(records[0]), {records: [{collection, key}],
-      ...describe(records[0].title, linkToRecord(collection, key))}, seen);
+    await save(
+      makeActions(records[0]),
+      {records: [{collection, key}], ...describe(records[0].title, linkToRecord(collection, key))},
+      seen,
+    );
     remember(offer, records);
     onDone?.([]);
     return;
   }
-  const refusals = await applyToEach(records, makeActions,
-    (count) => describe(t.register.records(count), linkToList(collection)), seen)
-    .finally(() => progress.value = undefined);
-  remember(offer, records.filter((one) => !refusals.has(one.key)));
+  const refusals = await applyToEach(
+    records,
+    makeActions,
+    (count) => describe(t.register.records(count), linkToList(collection)),
+    seen,
+  ).finally(() => (progress.value = undefined));
+  remember(
+    offer,
+    records.filter((one) => !refusals.has(one.key)),
+  );
   onDone?.([...refusals.keys()]);
   if (refusals.size > 0) showRefusals(props, refusals);
 }
@@ -131,15 +171,24 @@ function DeletionEffect(props: Props): VNode {
   const [{collection}] = props.records;
   const {history, hasPrivate} = describeCollection(collection);
   const erasure = listOffers(collection).find(({verb}) => verb === "erase");
-  const button = erasure && <Button class="danger"
-    onClick={() => showDialog(<ErasureSheet {...props} offer={erasure} deletion={props.offer}/>)}>
-    {t.register.deleteAndErase}…
-  </Button>;
-  return <>
-    <p>{t.register.deleteEffect}</p>
-    {history && hasPrivate && <Note kind="warn" title={t.register.valuesStay(history.years)}
-      buttons={button}>{!erasure && t.register.othersErase}</Note>}
-  </>;
+  const button = erasure && (
+    <Button
+      class="danger"
+      onClick={() => showDialog(<ErasureSheet {...props} offer={erasure} deletion={props.offer} />)}
+    >
+      {t.register.deleteAndErase}…
+    </Button>
+  );
+  return (
+    <>
+      <p>{t.register.deleteEffect}</p>
+      {history && hasPrivate && (
+        <Note kind="warn" title={t.register.valuesStay(history.years)} buttons={button}>
+          {!erasure && t.register.othersErase}
+        </Note>
+      )}
+    </>
+  );
 }
 
 /** Asks for the arguments other than the record, if there are any. */
@@ -149,19 +198,25 @@ function ArgumentsSheet(props: Props): VNode {
   // The reason of a generated action has the readers of the record.
   const readers = verb && records.length === 1 ? listFurtherReaders(records[0].stored) : [];
   const [call] = useState(() =>
-    new Call(called, undefined, readers).without(Object.keys(nameRecord(offer, records[0]))));
-  const submit = (): unknown => call.submit((action) =>
-    apply(props, (record) => ({...action, ...nameRecord(offer, record)})));
+    new Call(called, undefined, readers).without(Object.keys(nameRecord(offer, records[0]))),
+  );
+  const submit = (): unknown =>
+    call.submit((action) => apply(props, (record) => ({...action, ...nameRecord(offer, record)})));
   const what = describeRecords(records);
   const deletes = verb === "delete";
-  return <Sheet title={deletes ? t.register.deleteTitle(what) : `${label}: ${what}`}
-    action={deletes || verb === "unsign" ? t.register.verbs[verb] : label} isDangerous={deletes}
-    onSubmit={submit}>
-    <Names records={records}/>
-    {called.description && <p>{called.description}</p>}
-    {deletes && <DeletionEffect {...props}/>}
-    <CallFields call={call}/>
-  </Sheet>;
+  return (
+    <Sheet
+      title={deletes ? t.register.deleteTitle(what) : `${label}: ${what}`}
+      action={deletes || verb === "unsign" ? t.register.verbs[verb] : label}
+      isDangerous={deletes}
+      onSubmit={submit}
+    >
+      <Names records={records} />
+      {called.description && <p>{called.description}</p>}
+      {deletes && <DeletionEffect {...props} />}
+      <CallFields call={call} />
+    </Sheet>
+  );
 }
 
 /** With `deletion`, each record is first deleted, in the same transaction. */
@@ -171,78 +226,120 @@ function ErasureSheet({deletion, ...props}: Props & {deletion?: Offer}): VNode {
   const scope = scopeOfCollection(collection);
   const offers = deletion ? [deletion, offer] : [offer];
   const [reason] = useState(() => new Reason(offers.map(({called}) => called)));
-  const names = [...new Set(records.flatMap((record) => listErasable(offer.called, record)))]
-    .sort((a, b) => rankIn(scope, [a]) - rankIn(scope, [b]));
+  const names = [...new Set(records.flatMap((record) => listErasable(offer.called, record)))].sort(
+    (a, b) => rankIn(scope, [a]) - rankIn(scope, [b]),
+  );
   async function submit(form: HTMLFormElement): Promise<boolean> {
     const erased = new FormData(form).getAll("erased");
     if (!erased.length) throw new Error(t.records.nothingTicked);
     if (!reason.validate()) return false;
     const addReason = reason.read();
-    const makeActions = (record: TitledRecord): Action[] => offers.map((one) => addReason(
-      {action: one.called.name, ...nameRecord(one, record), ...one === offer && {erased}}));
-    await apply({...props, offer: offers[0]}, makeActions, deletion && offer)
-      .catch((error: unknown) => Promise.reject(new Error(describeFailure(error))));
+    const makeActions = (record: TitledRecord): Action[] =>
+      offers.map((one) =>
+        addReason({
+          action: one.called.name,
+          ...nameRecord(one, record),
+          ...(one === offer && {erased}),
+        }),
+      );
+    await apply({...props, offer: offers[0]}, makeActions, deletion && offer).catch(
+      (error: unknown) => Promise.reject(new Error(describeFailure(error))),
+    );
     return true;
   }
   const what = describeRecords(records);
-  return <Sheet
-    title={deletion ? t.register.deleteAndEraseTitle(what) : t.register.eraseTitle(what)}
-    action={deletion ? t.register.deleteAndErase : t.register.erase} isDangerous onSubmit={submit}>
-    <Names records={records}/>
-    <p>
-      {describeCollection(collection).history && `${t.register.erasesEarlier} `}
-      {t.records.eraseEffect(deletionDay(Date.now() / 1000))}
-    </p>
-    <fieldset class="after">
-      <legend>{t.records.untick}</legend>
-      {names.map((name) => <label class="tickbox">
-        <input type="checkbox" name="erased" value={name} defaultChecked/>{labelIn(scope, [name])}
-      </label>)}
-    </fieldset>
-    <ReasonField reason={reason}/>
-  </Sheet>;
+  return (
+    <Sheet
+      title={deletion ? t.register.deleteAndEraseTitle(what) : t.register.eraseTitle(what)}
+      action={deletion ? t.register.deleteAndErase : t.register.erase}
+      isDangerous
+      onSubmit={submit}
+    >
+      <Names records={records} />
+      <p>
+        {describeCollection(collection).history && `${t.register.erasesEarlier} `}
+        {t.records.eraseEffect(deletionDay(Date.now() / 1000))}
+      </p>
+      <fieldset class="after">
+        <legend>{t.records.untick}</legend>
+        {names.map((name) => (
+          <label class="tickbox">
+            <input type="checkbox" name="erased" value={name} defaultChecked />
+            {labelIn(scope, [name])}
+          </label>
+        ))}
+      </fieldset>
+      <ReasonField reason={reason} />
+    </Sheet>
+  );
 }
 
 /** Gives one member the same value in all records. */
 function SameValueSheet(props: Props): VNode {
-  const {offer: {called}, records} = props;
+  const {
+    offer: {called},
+    records,
+  } = props;
   const [call] = useState(() => new Call(withoutRevision(called)));
   const {key} = describeCollection(records[0].collection);
   const [record] = call.draft.parts.value;
   // A private file is uploaded for the readers of one record.
-  const [fields] = useState(() => record.parts.value.filter(({name, isPrivate, schema}) =>
-    !key.includes(name) && !(isPrivate && takesFiles(schema))));
-  const choose = (index: number): unknown => record.parts.value = fields.slice(index, index + 1);
+  const [fields] = useState(() =>
+    record.parts.value.filter(
+      ({name, isPrivate, schema}) => !key.includes(name) && !(isPrivate && takesFiles(schema)),
+    ),
+  );
+  const choose = (index: number): unknown => (record.parts.value = fields.slice(index, index + 1));
   useState(() => choose(0));
   const [field] = record.parts.value;
   function submit(): unknown {
     const added = call.readers.value;
-    return call.submit(() => apply(props, ({stored, shown}) => {
-      const edits = new Map([[field.name, memberOf(record.value, field.name)]]);
-      const update = call.reason.read()(makeUpdate(called, stored, edits, {shown}));
-      // Each record keeps its own readers.
-      return added.length === 0 ? update
-        : {...update, [READERS]: [...new Set([...textsOf(update[READERS]), ...added])]};
-    }));
+    return call.submit(() =>
+      apply(props, ({stored, shown}) => {
+        const edits = new Map([[field.name, memberOf(record.value, field.name)]]);
+        const update = call.reason.read()(makeUpdate(called, stored, edits, {shown}));
+        // Each record keeps its own readers.
+        return added.length === 0
+          ? update
+          : {...update, [READERS]: [...new Set([...textsOf(update[READERS]), ...added])]};
+      }),
+    );
   }
-  return <Sheet title={t.forms.correctTitle(describeRecords(records))}
-    action={field && t.common.save} onSubmit={submit}>
-    <Names records={records}/>
-    <Field label={t.register.column} hint={t.register.sameValue}>{(control) =>
-      <select {...control} onChange={(event) => choose(event.currentTarget.selectedIndex)}>
-        {fields.map(({label}) => <option>{label}</option>)}
-      </select>}
-    </Field>
-    {records.some(({collection, stored}) => listGivenSignOffs(collection, stored).length > 0) &&
-      <Note kind="warn" title={t.signs.someAreSigned}/>}
-    <CallFields call={call}/>
-  </Sheet>;
+  return (
+    <Sheet
+      title={t.forms.correctTitle(describeRecords(records))}
+      action={field && t.common.save}
+      onSubmit={submit}
+    >
+      <Names records={records} />
+      <Field label={t.register.column} hint={t.register.sameValue}>
+        {(control) => (
+          <select {...control} onChange={(event) => choose(event.currentTarget.selectedIndex)}>
+            {fields.map(({label}) => (
+              <option>{label}</option>
+            ))}
+          </select>
+        )}
+      </Field>
+      {records.some(({collection, stored}) => listGivenSignOffs(collection, stored).length > 0) && (
+        <Note kind="warn" title={t.signs.someAreSigned} />
+      )}
+      <CallFields call={call} />
+    </Sheet>
+  );
 }
 
 export function openAction(props: Props): void {
   const {verb} = props.offer;
-  showDialog(verb === "erase" ? <ErasureSheet {...props}/>
-    : verb === "update" ? <SameValueSheet {...props}/> : <ArgumentsSheet {...props}/>);
+  showDialog(
+    verb === "erase" ? (
+      <ErasureSheet {...props} />
+    ) : verb === "update" ? (
+      <SameValueSheet {...props} />
+    ) : (
+      <ArgumentsSheet {...props} />
+    ),
+  );
 }
 
 export function openActionOn(offer: Offer, record: TitledRecord): void {

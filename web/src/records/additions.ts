@@ -12,7 +12,8 @@ export type ListAdditions<V = unknown> = {
   /** Returns buttons for the keys of the ticked rows. */
   bulk?: (keys: string[]) => Children;
   /** The members that get no column, and the columns that follow the others. */
-  omitted?: string[]; columns?: Column<V>[];
+  omitted?: string[];
+  columns?: Column<V>[];
   sort?: string;
   /** The rows have room for a button, a picture or two lines. */
   isTall?: boolean;
@@ -24,5 +25,8 @@ export type ListAdditions<V = unknown> = {
 export type RecordAdditions = {
   /** The function behind the button "Correct".  No other one then gets the usual button. */
   correction?: string;
-  buttons?: Children; notes?: Children; sections?: Children; aside?: Children;
+  buttons?: Children;
+  notes?: Children;
+  sections?: Children;
+  aside?: Children;
 };

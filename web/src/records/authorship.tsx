@@ -15,16 +15,26 @@ export const nameActions = ({actions = []}: Authorship): string =>
   formatList([...new Set(actions.map(({name}) => labelOf(name)))]);
 
 export const listReasons = ({actions = []}: Authorship): unknown[] =>
-  actions.map(({reason}) => reason).filter((reason, index, all) =>
-    !!reason && all.findIndex((other) => isSame(other, reason)) === index);
+  actions
+    .map(({reason}) => reason)
+    .filter(
+      (reason, index, all) => !!reason && all.findIndex((other) => isSame(other, reason)) === index,
+    );
 
 export const nameAuthor = ({name, held}: Author): string => markSigner(name, held);
 
-export const describeApprovals = ({proposer, approvals = []}: Authorship): string => !proposer ? ""
-  : showDirections(t.audit.approved(nameAuthor(proposer), formatList(approvals.map(nameAuthor))));
+export const describeApprovals = ({proposer, approvals = []}: Authorship): string =>
+  !proposer
+    ? ""
+    : showDirections(t.audit.approved(nameAuthor(proposer), formatList(approvals.map(nameAuthor))));
 
-export const Reasons = ({version}: {version: Authorship}): VNode => <>
-  {listReasons(version).map((reason) =>
-    <p class="reason"><span class="under">{t.audit.reason}:</span> <Value value={reason}/></p>)}
-  {version.proposer && <p class="under">{describeApprovals(version)}</p>}
-</>;
+export const Reasons = ({version}: {version: Authorship}): VNode => (
+  <>
+    {listReasons(version).map((reason) => (
+      <p class="reason">
+        <span class="under">{t.audit.reason}:</span> <Value value={reason} />
+      </p>
+    ))}
+    {version.proposer && <p class="under">{describeApprovals(version)}</p>}
+  </>
+);

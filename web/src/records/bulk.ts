@@ -9,24 +9,35 @@ import type {Offer} from "./offers";
 
 /** Returns the records that the options select, with all that an action on them needs. */
 export async function readTitledRecords(
-  collection: string, options: ListOptions,
+  collection: string,
+  options: ListOptions,
 ): Promise<TitledRecord[]> {
   const rows = await readMatches(collection, options);
   const [stored, titles] = await Promise.all([
     readMatches(collection, {key: rows.map(({key}) => key), private: false}),
-    findTitles(collection, rows)]);
+    findTitles(collection, rows),
+  ]);
   const byKey = new Map(stored.map((row) => [row.key, row]));
   // Both forms must be of one revision.
   if (rows.some(({key, height}) => (byKey.get(key)?.height ?? height) !== height))
     return readTitledRecords(collection, options);
-  return rows.flatMap(({key, value}, index) => !byKey.has(key) ? []
-    : {collection, key, shown: value, stored: byKey.get(key)!.value, title: titles[index]});
+  return rows.flatMap(({key, value}, index) =>
+    !byKey.has(key)
+      ? []
+      : {collection, key, shown: value, stored: byKey.get(key)!.value, title: titles[index]},
+  );
 }
 
 /** Opens the form of an action for the records that the options select. */
 export const openBulkAction = (
-  offer: Offer, collection: string, options: ListOptions, onDone?: OnDone,
-): Promise<void> => readTitledRecords(collection, options).then((records) => {
-  if (!records.length) throw new Error(t.forms.deletedMeanwhile);
-  openAction({offer, records, onDone});
-}).catch(reportFailure(offer.label));
+  offer: Offer,
+  collection: string,
+  options: ListOptions,
+  onDone?: OnDone,
+): Promise<void> =>
+  readTitledRecords(collection, options)
+    .then((records) => {
+      if (!records.length) throw new Error(t.forms.deletedMeanwhile);
+      openAction({offer, records, onDone});
+    })
+    .catch(reportFailure(offer.label));

@@ -8,8 +8,9 @@ import {Button} from "../ui/basics";
 /** Leads from a record to its certificate.  The code of certificates is loaded only there. */
 export function CertifyButton({collection, id}: {collection: string; id: string}): VNode | null {
   const kind = findCertificateKind(collection);
-  return !kind || !mayCall(kind.actions.issue) ? null
-    : <Button icon="paper" href={linkTo("certified", collection, "new", id)}>
+  return !kind || !mayCall(kind.actions.issue) ? null : (
+    <Button icon="paper" href={linkTo("certified", collection, "new", id)}>
       {titleOfKind(kind)}
-    </Button>;
+    </Button>
+  );
 }

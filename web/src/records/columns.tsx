@@ -36,7 +36,7 @@ const listHidden = (collection: string): string[] =>
   localStorage.getItem(storageKey(collection))?.split(" ") ?? [];
 
 function isShown({name, scope}: Member): boolean {
-  const names = [name, ...describeCollection(scope.name).was.get(name) ?? []];
+  const names = [name, ...(describeCollection(scope.name).was.get(name) ?? [])];
   return !listHidden(scope.name).some((hidden) => names.includes(hidden));
 }
 
@@ -55,30 +55,58 @@ const listOthers = (members: Member[], first: string): Member[] =>
   members.filter((member) => member.name !== first && !isRevision(member));
 
 function Cell({member, row}: {member: Member; row: TitledRow}): VNode {
-  if (isSignOff(member)) return <div class="cell"><SignOffCell name={member.name} row={row}/></div>;
+  if (isSignOff(member))
+    return (
+      <div class="cell">
+        <SignOffCell name={member.name} row={row} />
+      </div>
+    );
   const value = membersOf(row.value).get(member.name);
-  const isCounted = member.scope.isDescribed && member.members.length > 0 &&
-    Array.isArray(value) && value.length > 0 && !isSealed(value);
-  return <div class="cell">
-    {isCounted ? <span class="under">{t.register.entries(value.length)}</span>
-      : <MemberValue member={member} value={value} titles={row.titles}/>}
-  </div>;
+  const isCounted =
+    member.scope.isDescribed &&
+    member.members.length > 0 &&
+    Array.isArray(value) &&
+    value.length > 0 &&
+    !isSealed(value);
+  return (
+    <div class="cell">
+      {isCounted ? (
+        <span class="under">{t.register.entries(value.length)}</span>
+      ) : (
+        <MemberValue member={member} value={value} titles={row.titles} />
+      )}
+    </div>
+  );
 }
 
 function makeFirstColumn(
-  collection: string, linkOf: (key: string) => string, first?: Member,
+  collection: string,
+  linkOf: (key: string) => string,
+  first?: Member,
 ): TableColumn {
   const {key: parts} = describeCollection(collection);
   const isByKey = !first || (parts.length === 1 && first.schema.type === "string");
   return {
-    member: first, title: first?.label ?? labelOf("id"), sort: isByKey ? "" : first.name,
-    cell: ({key, value, height, titles}: TitledRow) => <div class="cell">
-      <a href={linkOf(key)}>{!first ? <Value value={key}/>
-        : <MemberValue member={first} value={memberOf(value, first.name) ?? key}
-          titles={titles} isPlain/>}
-      </a>{" "}
-      <RecordBadge collection={collection} id={key} height={height}/>
-    </div>,
+    member: first,
+    title: first?.label ?? labelOf("id"),
+    sort: isByKey ? "" : first.name,
+    cell: ({key, value, height, titles}: TitledRow) => (
+      <div class="cell">
+        <a href={linkOf(key)}>
+          {!first ? (
+            <Value value={key} />
+          ) : (
+            <MemberValue
+              member={first}
+              value={memberOf(value, first.name) ?? key}
+              titles={titles}
+              isPlain
+            />
+          )}
+        </a>{" "}
+        <RecordBadge collection={collection} id={key} height={height} />
+      </div>
+    ),
   };
 }
 
@@ -91,37 +119,57 @@ type ColumnOptions = {
 };
 
 export function makeColumns(
-  collection: string, members: Member[], options: ColumnOptions = {},
+  collection: string,
+  members: Member[],
+  options: ColumnOptions = {},
 ): TableColumn[] {
   const {leftOut, linkOf = (key: string): string => linkToRecord(collection, key)} = options;
   const name = nameOfFirst(collection, leftOut);
   const first = members.find((one) => one.name === name && one.scope.isDescribed);
   const others = listOthers(members, name).filter((one) => one.name !== leftOut);
-  const shown = !options.shown ? others.filter(isShown)
+  const shown = !options.shown
+    ? others.filter(isShown)
     : [...new Set(options.shown)].flatMap((wanted) => others.filter((one) => one.name === wanted));
   const firstColumn = makeFirstColumn(collection, linkOf, first);
-  return [firstColumn, ...shown.map((member): TableColumn => {
-    const isSimple = !member.isList && member.members.length === 0 && member.schema.type !== "object";
-    const {cellClass} = member.type;
-    return {member, title: member.label,
-      class: member.isList && cellClass !== "prose" ? undefined : cellClass,
-      sort: isSimple && (!member.isPrivate || mayRead(collection)) ? member.name : undefined,
-      cell: (row) => <Cell member={member} row={row}/>};
-  })];
+  return [
+    firstColumn,
+    ...shown.map((member): TableColumn => {
+      const isSimple =
+        !member.isList && member.members.length === 0 && member.schema.type !== "object";
+      const {cellClass} = member.type;
+      return {
+        member,
+        title: member.label,
+        class: member.isList && cellClass !== "prose" ? undefined : cellClass,
+        sort: isSimple && (!member.isPrivate || mayRead(collection)) ? member.name : undefined,
+        cell: (row) => <Cell member={member} row={row} />,
+      };
+    }),
+  ];
 }
 
 /** Gives the rows the titles that their cells show in place of keys, and their signatures. */
 export async function addTitles(
-  members: Member[], rows: Row<unknown>[], signal: AbortSignal, at?: number,
+  members: Member[],
+  rows: Row<unknown>[],
+  signal: AbortSignal,
+  at?: number,
 ): Promise<TitledRow[]> {
-  const titles = await readTitles(members, rows.map(({value}) => value), {at, signal});
+  const titles = await readTitles(
+    members,
+    rows.map(({value}) => value),
+    {at, signal},
+  );
   const titled = rows.map((row): TitledRow => ({...row, titles}));
   const collection = members.find(isSignOff)?.scope.name;
   const open = titled.values();
-  if (collection) await Promise.all(Array.from({length: HISTORIES_AT_ONCE}, async () => {
-    // oxlint-disable-next-line no-await-in-loop -- the loops share one iterator
-    for (const row of open) row.signatures = await readSignatures(collection, row, signal);
-  }));
+  if (collection)
+    await Promise.all(
+      Array.from({length: HISTORIES_AT_ONCE}, async () => {
+        // oxlint-disable-next-line no-await-in-loop -- the loops share one iterator
+        for (const row of open) row.signatures = await readSignatures(collection, row, signal);
+      }),
+    );
   return titled;
 }
 
@@ -129,7 +177,8 @@ export const listShownNames = (columns: TableColumn[]): string[] =>
   columns.slice(1).flatMap(({member}) => member?.name ?? []);
 
 type SheetProps = {
-  collection: string; members: Member[];
+  collection: string;
+  members: Member[];
   /** The names of the columns that are shown at first. */
   first: string[];
   /** The choice also holds at the next visit. */
@@ -142,21 +191,29 @@ export function ColumnsSheet({collection, members, isRemembered, ...props}: Shee
   const others = listOthers(members, nameOfFirst(collection));
   const names = others.map(({name}) => name);
   function choose(chosen: string[]): void {
-    if (isRemembered) hideColumns(collection, names.filter((name) => !chosen.includes(name)));
+    if (isRemembered)
+      hideColumns(
+        collection,
+        names.filter((name) => !chosen.includes(name)),
+      );
     setShown(chosen);
     props.onChange(chosen);
   }
   const toggle = (name: string): void =>
     choose(names.filter((one) => shown.includes(one) !== (one === name)));
-  return <Sheet title={t.register.columns}>
-    <fieldset>
-      <legend>{t.register.whichColumns}</legend>
-      {isRemembered && <p class="hint">{t.register.remembered}</p>}
-      {others.map(({name, label}) => <label class="tickbox" key={name}>
-        <input type="checkbox" checked={shown.includes(name)} onChange={() => toggle(name)}/>
-        {label}
-      </label>)}
-    </fieldset>
-    <Button onClick={() => choose(names)}>{t.register.allColumns}</Button>
-  </Sheet>;
+  return (
+    <Sheet title={t.register.columns}>
+      <fieldset>
+        <legend>{t.register.whichColumns}</legend>
+        {isRemembered && <p class="hint">{t.register.remembered}</p>}
+        {others.map(({name, label}) => (
+          <label class="tickbox" key={name}>
+            <input type="checkbox" checked={shown.includes(name)} onChange={() => toggle(name)} />
+            {label}
+          </label>
+        ))}
+      </fieldset>
+      <Button onClick={() => choose(names)}>{t.register.allColumns}</Button>
+    </Sheet>
+  );
 }

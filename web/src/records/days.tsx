@@ -12,7 +12,7 @@ import {Field} from "../ui/field";
 import {Sheet, showDialog} from "../widgets/sheet";
 
 const ZONES = ["contract", "local", "utc"] as const;
-export const chosenZone = signal<typeof ZONES[number]>("contract");
+export const chosenZone = signal<(typeof ZONES)[number]>("contract");
 
 /** Returns minutes east of UTC, or nothing if the node shall take those of the contract. */
 export function findOffset(day?: string): number | undefined {
@@ -20,15 +20,26 @@ export function findOffset(day?: string): number | undefined {
   return -Math.round((day ? new Date(`${day}T23:59:59`) : new Date()).getTimezoneOffset()) || 0;
 }
 
-export const nameZone = (offset: number): string => offset === 0 ? "UTC"
-  : `UTC${offset < 0 ? "-" : "+"}${new Date(Math.abs(offset) * 60_000).toJSON().slice(11, 16)}`;
+export const nameZone = (offset: number): string =>
+  offset === 0
+    ? "UTC"
+    : `UTC${offset < 0 ? "-" : "+"}${new Date(Math.abs(offset) * 60_000).toJSON().slice(11, 16)}`;
 
-export const ZoneField = (): VNode => <Field label={t.audit.zone}>{(control) =>
-  <select {...control} value={chosenZone.value}
-    onChange={(event) => chosenZone.value = ZONES[event.currentTarget.selectedIndex]}>
-    {ZONES.map((zone) => <option value={zone}>{t.audit.zones[zone]}</option>)}
-  </select>}
-</Field>;
+export const ZoneField = (): VNode => (
+  <Field label={t.audit.zone}>
+    {(control) => (
+      <select
+        {...control}
+        value={chosenZone.value}
+        onChange={(event) => (chosenZone.value = ZONES[event.currentTarget.selectedIndex])}
+      >
+        {ZONES.map((zone) => (
+          <option value={zone}>{t.audit.zones[zone]}</option>
+        ))}
+      </select>
+    )}
+  </Field>
+);
 
 /** Returns the typed day as YYYY-MM-DD, or why it is none. */
 export function readDay(text: string, label: string): {day?: string; fault: string} {
@@ -39,17 +50,24 @@ export function readDay(text: string, label: string): {day?: string; fault: stri
 
 type DayProps = {label: string; text: string; error?: string; onChange: (text: string) => void};
 
-export const DayField = ({label, text, error, onChange}: DayProps): VNode =>
-  <Field label={label} error={error}>{(control) =>
-    <DATE_TYPE.Input control={{...control, "aria-required": false}} label={label} value={text}
-      onChange={onChange}/>}
-  </Field>;
+export const DayField = ({label, text, error, onChange}: DayProps): VNode => (
+  <Field label={label} error={error}>
+    {(control) => (
+      <DATE_TYPE.Input
+        control={{...control, "aria-required": false}}
+        label={label}
+        value={text}
+        onChange={onChange}
+      />
+    )}
+  </Field>
+);
 
 /** Without `id`, it is the list. */
 type Subject = {collection: string; id?: string};
 
 export const linkToDay = (day: string, {collection, id}: Subject): string =>
-  linkTo("as-of", day, collection, ...id === undefined ? [] : [id]);
+  linkTo("as-of", day, collection, ...(id === undefined ? [] : [id]));
 
 function DaySheet(subject: Subject): VNode {
   const [text, setText] = useState("");
@@ -60,13 +78,16 @@ function DaySheet(subject: Subject): VNode {
     if (day) navigate(linkToDay(day, subject));
     return !!day;
   }
-  return <Sheet title={t.audit.asOfTitle} action={t.audit.show} onSubmit={show}>
-    <DayField label={t.audit.day} text={text} error={error} onChange={setText}/>
-    <ZoneField/>
-  </Sheet>;
+  return (
+    <Sheet title={t.audit.asOfTitle} action={t.audit.show} onSubmit={show}>
+      <DayField label={t.audit.day} text={text} error={error} onChange={setText} />
+      <ZoneField />
+    </Sheet>
+  );
 }
 
-export const AsOfButton = ({label, ...subject}: Subject & {label?: string}): VNode =>
-  <Button icon="calendar" onClick={() => showDialog(<DaySheet {...subject}/>)}>
+export const AsOfButton = ({label, ...subject}: Subject & {label?: string}): VNode => (
+  <Button icon="calendar" onClick={() => showDialog(<DaySheet {...subject} />)}>
     {label ?? t.audit.asOf}
-  </Button>;
+  </Button>
+);

@@ -24,14 +24,21 @@ type Deleted = {change: LoggedChange; title: string; words: string};
 
 /** Reads at least `count` deletions, and leaves out the records that exist again. */
 async function readDeleted(
-  collection: string, count: number, signal: AbortSignal,
+  collection: string,
+  count: number,
+  signal: AbortSignal,
 ): Promise<{records: Deleted[]; hasMore: boolean}> {
   const changes = new Map<string, LoggedChange>();
   let after: string | undefined;
   do {
     // oxlint-disable-next-line no-await-in-loop -- each page names the next one
-    const page = await listChangeLog({collection: [collection], after, signal,
-      action: nameGenerated(collection, "delete"), limit: Math.min(count, 1000)});
+    const page = await listChangeLog({
+      collection: [collection],
+      after,
+      signal,
+      action: nameGenerated(collection, "delete"),
+      limit: Math.min(count, 1000),
+    });
     for (const change of page.changes)
       if (change.after === undefined && !change.erased && !changes.has(change.key))
         changes.set(change.key, change);
@@ -42,32 +49,67 @@ async function readDeleted(
   const values = deleted.map(({before}) => toCurrentForm(collection, before));
   const members = listMembers(collection);
   const titles = await readTitles(members, values, {signal});
-  return {hasMore: !!after, records: deleted.map((change, index) => ({
-    change, title: makeTitle(collection, change.key, values[index], titles),
-    words: fold([change.key, ...members.map((member) =>
-      showValue(member, memberOf(values[index], member.name), titles))].join(" ")),
-  }))};
+  return {
+    hasMore: !!after,
+    records: deleted.map((change, index) => ({
+      change,
+      title: makeTitle(collection, change.key, values[index], titles),
+      words: fold(
+        [
+          change.key,
+          ...members.map((member) =>
+            showValue(member, memberOf(values[index], member.name), titles),
+          ),
+        ].join(" "),
+      ),
+    })),
+  };
 }
 
-const Entry = ({change: {collection, key, name, iat}, title}: Deleted): VNode => <li>
-  <a href={linkToRecord(collection, key)}><bdi>{showDirections(title)}</bdi></a>{" "}
-  <small><bdi>{showDirections(showKeyBeside(collection, key, title))}</bdi></small>
-  <p class="under"><bdi>{showDirections(name)}</bdi> · {formatTime(iat)}</p>
-</li>;
+const Entry = ({change: {collection, key, name, iat}, title}: Deleted): VNode => (
+  <li>
+    <a href={linkToRecord(collection, key)}>
+      <bdi>{showDirections(title)}</bdi>
+    </a>{" "}
+    <small>
+      <bdi>{showDirections(showKeyBeside(collection, key, title))}</bdi>
+    </small>
+    <p class="under">
+      <bdi>{showDirections(name)}</bdi> · {formatTime(iat)}
+    </p>
+  </li>
+);
 
 export function DeletedSheet({collection}: {collection: string}): VNode {
   const [count, setCount] = useState(PAGE_SIZE);
   const [search, setSearch] = useState("");
   const query = useQuery([collection], (signal) => readDeleted(collection, count, signal), [count]);
   const matches = ({words}: Deleted): boolean =>
-    fold(search).split(" ").every((word) => words.includes(word));
-  return <Sheet title={t.restore.deletedRecords} onSubmit={() => false}>
-    <SearchField label={t.restore.searchShown} value={search} onInput={setSearch}/>
-    <Loaded query={query}>{({records, hasMore}) => <>
-      <p class="under after" role="status">{records.some(matches) ? t.restore.deletedAdvice
-        : records.length > 0 || hasMore ? t.table.nothingFound : t.restore.noneDeleted}</p>
-      <ul class="deleted">{records.filter(matches).map((one) => <Entry {...one}/>)}</ul>
-      {hasMore && <Button onClick={() => setCount(2 * count)}>{t.records.older}</Button>}
-    </>}</Loaded>
-  </Sheet>;
+    fold(search)
+      .split(" ")
+      .every((word) => words.includes(word));
+  return (
+    <Sheet title={t.restore.deletedRecords} onSubmit={() => false}>
+      <SearchField label={t.restore.searchShown} value={search} onInput={setSearch} />
+      <Loaded query={query}>
+        {({records, hasMore}) => (
+          <>
+            <p class="under after" role="status">
+              {records.some(matches)
+                ? t.restore.deletedAdvice
+                : records.length > 0 || hasMore
+                  ? t.table.nothingFound
+                  : t.restore.noneDeleted}
+            </p>
+            <ul class="deleted">
+              {records.filter(matches).map((one) => (
+                <Entry {...one} />
+              ))}
+            </ul>
+            {hasMore && <Button onClick={() => setCount(2 * count)}>{t.records.older}</Button>}
+          </>
+        )}
+      </Loaded>
+    </Sheet>
+  );
 }

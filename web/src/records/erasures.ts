@@ -16,19 +16,29 @@ type Erasure = {height: number; names: string[]};
 
 /** Returns the name of a generated action, whether or not the user may call it. */
 export const nameGenerated = (collection: string, verb: Verb): string | undefined =>
-  functionsUsing(collection).find(({name}) => describeAction(name)?.verb === verb &&
-    describeAction(name)?.collection === collection)?.name;
+  functionsUsing(collection).find(
+    ({name}) =>
+      describeAction(name)?.verb === verb && describeAction(name)?.collection === collection,
+  )?.name;
 
 async function readLoggedErasures(
-  collection: string, key: string, since: number,
+  collection: string,
+  key: string,
+  since: number,
 ): Promise<LoggedChange[]> {
   const action = nameGenerated(collection, "erase");
   const from = new Date(since * 1000).toJSON().replace(".000", "");
   const found: LoggedChange[] = [];
   for (let after: string | undefined, hasMore = !!action; hasMore; hasMore = !!after) {
     // oxlint-disable-next-line no-await-in-loop -- each page names the next one
-    const page = await listChangeLog(
-      {collection: [collection], action, from, after, limit: 1000, private: false});
+    const page = await listChangeLog({
+      collection: [collection],
+      action,
+      from,
+      after,
+      limit: 1000,
+      private: false,
+    });
     found.push(...page.changes.filter((change) => change.key === key && change.erased));
     after = page.next;
   }
@@ -37,7 +47,8 @@ async function readLoggedErasures(
 
 const listPrivate = (collection: string, {value}: Version<unknown>): string[] =>
   entriesOf(renameMembers(collection, value))
-    .filter(([, member]) => findDigests(member).length > 0).map(([name]) => name);
+    .filter(([, member]) => findDigests(member).length > 0)
+    .map(([name]) => name);
 
 /** An action of the contract's author may clear a value, and that counts as erasing it. */
 function listCleared(collection: string, [version, ...older]: Version<unknown>[]): string[] {
@@ -52,28 +63,39 @@ function listCleared(collection: string, [version, ...older]: Version<unknown>[]
 
 /** `versions` have digests, and begin with the newest.  Returns the erasures after the last. */
 async function listErasures(
-  collection: string, key: string, versions: Version<unknown>[],
+  collection: string,
+  key: string,
+  versions: Version<unknown>[],
 ): Promise<Erasure[]> {
   const deletion = versions.findLast(({value}) => value === undefined);
   const logged = deletion ? await readLoggedErasures(collection, key, deletion.iat) : [];
   return [
-    ...logged.filter(({height}) => height >= deletion!.height)
+    ...logged
+      .filter(({height}) => height >= deletion!.height)
       .map(({height, erased}) => ({height, names: erased!})),
-    ...versions.map(({height}, index) =>
-      ({height, names: listCleared(collection, versions.slice(index))})),
+    ...versions.map(({height}, index) => ({
+      height,
+      names: listCleared(collection, versions.slice(index)),
+    })),
   ].filter(({names}) => names.length > 0);
 }
 
 /** Without a revision, it is the last version that has values. */
-export const isRevisionOf = (revision?: number) => ({value}: Version<unknown>): boolean =>
-  value !== undefined && (revision ?? revisionOf(value)) === revisionOf(value);
+export const isRevisionOf =
+  (revision?: number) =>
+  ({value}: Version<unknown>): boolean =>
+    value !== undefined && (revision ?? revisionOf(value)) === revisionOf(value);
 
 /** Returns the members whose values in this revision must not come back. */
 export async function findErased(
-  collection: string, key: string, revision?: number,
+  collection: string,
+  key: string,
+  revision?: number,
 ): Promise<Set<string>> {
-  const versions = await readVersions(collection, key, Infinity,
-    {private: false, isLast: isRevisionOf(revision)});
+  const versions = await readVersions(collection, key, Infinity, {
+    private: false,
+    isLast: isRevisionOf(revision),
+  });
   return new Set((await listErasures(collection, key, versions)).flatMap(({names}) => names));
 }
 
@@ -83,17 +105,23 @@ export async function keepsPrivateValues(collection: string, key: string): Promi
   const erasures = await listErasures(collection, key, versions);
   return versions.some((version) => {
     const later = erasures.filter(({height}) => height >= version.height);
-    return listPrivate(collection, version)
-      .some((name) => !later.some(({names}) => names.includes(name))) ||
-      (later.length === 0 && findDigests(version.actions).length > 0);
+    return (
+      listPrivate(collection, version).some(
+        (name) => !later.some(({names}) => names.includes(name)),
+      ) ||
+      (later.length === 0 && findDigests(version.actions).length > 0)
+    );
   });
 }
 
 /** Returns a stored value as an erasure leaves it. */
 export function withoutPrivate(stored: unknown): unknown {
   if (isSealed(stored)) return [];
-  if (Array.isArray(stored)) return stored.filter((item) =>
-    !isSealed(item) && !(isFile(item) && "secret" in item)).map(withoutPrivate);
-  return !isObject(stored) ? stored
+  if (Array.isArray(stored))
+    return stored
+      .filter((item) => !isSealed(item) && !(isFile(item) && "secret" in item))
+      .map(withoutPrivate);
+  return !isObject(stored)
+    ? stored
     : Object.fromEntries(entriesOf(stored).map(([name, part]) => [name, withoutPrivate(part)]));
 }

@@ -39,7 +39,8 @@ async function readValues({name, scope}: Member, q: string, signal: AbortSignal)
     return {values: [...texts], isComplete};
   }
   const {records, next} = await listRecords(scope.name, {q, limit: 200, signal});
-  const texts = records.map(({value}) => memberOf(value, name))
+  const texts = records
+    .map(({value}) => memberOf(value, name))
     .filter((text): text is string => typeof text === "string" && fold(text).includes(fold(q)));
   return {values: [...new Set(texts)].sort(compareTexts), isComplete: !next};
 }
@@ -47,24 +48,47 @@ async function readValues({name, scope}: Member, q: string, signal: AbortSignal)
 function ValueChoice({member, ticked}: {member: Member; ticked: Signal<unknown[]>}): VNode {
   const [q, setQ] = useState("");
   const fixed = listFixedValues(member);
-  const offer = useQuery([], async (signal) =>
-    fixed ? {values: fixed, isComplete: true} : readValues(member, q.trim(), signal), [q.trim()]);
-  const toggle = (value: unknown): unknown => ticked.value = ticked.value.includes(value)
-    ? ticked.value.filter((other) => other !== value) : [...ticked.value, value];
-  return <fieldset class="values">
-    <legend>{t.register.values}</legend>
-    {!fixed && <SearchField label={t.common.search} value={q} onInput={setQ}/>}
-    <Loaded query={offer}>{({values, isComplete}) => <>
-      {[...new Set([...values.slice(0, fixed ? Infinity : OFFERED_MAX), ...ticked.value])]
-        .map((value) => <label class="tickbox" key={value}>
-          <input type="checkbox" checked={ticked.value.includes(value)}
-            onChange={() => toggle(value)}/>
-          {fixed ? <bdi>{showDirections(showValue(member, value))}</bdi> : <Value value={value}/>}
-        </label>)}
-      {!fixed && (!isComplete || values.length > OFFERED_MAX) &&
-        <p class="hint">{t.table.searchForOthers}</p>}
-    </>}</Loaded>
-  </fieldset>;
+  const offer = useQuery(
+    [],
+    async (signal) =>
+      fixed ? {values: fixed, isComplete: true} : readValues(member, q.trim(), signal),
+    [q.trim()],
+  );
+  const toggle = (value: unknown): unknown =>
+    (ticked.value = ticked.value.includes(value)
+      ? ticked.value.filter((other) => other !== value)
+      : [...ticked.value, value]);
+  return (
+    <fieldset class="values">
+      <legend>{t.register.values}</legend>
+      {!fixed && <SearchField label={t.common.search} value={q} onInput={setQ} />}
+      <Loaded query={offer}>
+        {({values, isComplete}) => (
+          <>
+            {[
+              ...new Set([...values.slice(0, fixed ? Infinity : OFFERED_MAX), ...ticked.value]),
+            ].map((value) => (
+              <label class="tickbox" key={value}>
+                <input
+                  type="checkbox"
+                  checked={ticked.value.includes(value)}
+                  onChange={() => toggle(value)}
+                />
+                {fixed ? (
+                  <bdi>{showDirections(showValue(member, value))}</bdi>
+                ) : (
+                  <Value value={value} />
+                )}
+              </label>
+            ))}
+            {!fixed && (!isComplete || values.length > OFFERED_MAX) && (
+              <p class="hint">{t.table.searchForOthers}</p>
+            )}
+          </>
+        )}
+      </Loaded>
+    </fieldset>
+  );
 }
 
 type Entry = {member: Member; condition: Condition; from: Draft; to: Draft; refers: Draft};
@@ -76,13 +100,19 @@ function startEntry(member: Member, {from, to, refers, isEmpty}: Partial<Filter>
     new Draft({...schema, type}, value, {name, path, scope, isOptional});
   const usual = (from ?? to) === undefined ? listConditions(member)[0] : "range";
   const condition = isEmpty === undefined ? usual : isEmpty ? "empty" : "notEmpty";
-  return {member, condition, from: make(from, true),
-    to: make(to, true), refers: make(refers, false)};
+  return {
+    member,
+    condition,
+    from: make(from, true),
+    to: make(to, true),
+    refers: make(refers, false),
+  };
 }
 
 /** Returns nothing if a field shows a fault. */
 function readEntry(
-  {member, condition, from, to, refers}: Entry, oneOf: unknown[],
+  {member, condition, from, to, refers}: Entry,
+  oneOf: unknown[],
 ): Filter | undefined {
   const filter = {member: member.name};
   switch (condition) {
@@ -92,16 +122,21 @@ function readEntry(
         return {...filter, from: from.value, to: to.value};
       from.showFault(t.register.enterLimit);
       return;
-    case "refers": return refers.validate() ? {...filter, refers: String(refers.value)} : undefined;
+    case "refers":
+      return refers.validate() ? {...filter, refers: String(refers.value)} : undefined;
     case "oneOf":
       if (!oneOf.length) throw new Error(t.records.nothingTicked);
       return {...filter, oneOf};
-    default: return {...filter, isEmpty: condition === "empty"};
+    default:
+      return {...filter, isEmpty: condition === "empty"};
   }
 }
 
 type FilterSheetProps = {
-  members: Member[]; first: Member; filters: Filter[]; onApply: (filter: Filter) => void;
+  members: Member[];
+  first: Member;
+  filters: Filter[];
+  onApply: (filter: Filter) => void;
 };
 
 export function FilterSheet({members, first, filters, onApply}: FilterSheetProps): VNode {
@@ -119,22 +154,46 @@ export function FilterSheet({members, first, filters, onApply}: FilterSheetProps
     if (filter) onApply(filter);
     return !!filter;
   }
-  return <Sheet title={t.register.filter} action={t.register.apply} onSubmit={submit}>
-    <Field label={t.register.column}>{(control) => <select {...control} value={member.name}
-      onChange={(event) => choose(members[event.currentTarget.selectedIndex])}>
-      {members.map(({name, label}) => <option value={name}>{label}</option>)}
-    </select>}</Field>
-    <Field label={t.register.condition}>{(control) => <select {...control} value={condition}
-      onChange={(event) => setEntry({...entry, condition: event.currentTarget.value as Condition})}>
-      {listConditions(member).map((one) =>
-        <option value={one}>{t.register.conditions[one]}</option>)}
-    </select>}</Field>
-    {condition === "range" && <>
-      <Part key={entry.from.id} draft={entry.from} label={t.register.from}/>
-      <Part key={entry.to.id} draft={entry.to} label={t.register.to}/>
-    </>}
-    {condition === "refers" &&
-      <Part key={entry.refers.id} draft={entry.refers} label={t.register.record}/>}
-    {condition === "oneOf" && <ValueChoice key={member.name} member={member} ticked={ticked}/>}
-  </Sheet>;
+  return (
+    <Sheet title={t.register.filter} action={t.register.apply} onSubmit={submit}>
+      <Field label={t.register.column}>
+        {(control) => (
+          <select
+            {...control}
+            value={member.name}
+            onChange={(event) => choose(members[event.currentTarget.selectedIndex])}
+          >
+            {members.map(({name, label}) => (
+              <option value={name}>{label}</option>
+            ))}
+          </select>
+        )}
+      </Field>
+      <Field label={t.register.condition}>
+        {(control) => (
+          <select
+            {...control}
+            value={condition}
+            onChange={(event) =>
+              setEntry({...entry, condition: event.currentTarget.value as Condition})
+            }
+          >
+            {listConditions(member).map((one) => (
+              <option value={one}>{t.register.conditions[one]}</option>
+            ))}
+          </select>
+        )}
+      </Field>
+      {condition === "range" && (
+        <>
+          <Part key={entry.from.id} draft={entry.from} label={t.register.from} />
+          <Part key={entry.to.id} draft={entry.to} label={t.register.to} />
+        </>
+      )}
+      {condition === "refers" && (
+        <Part key={entry.refers.id} draft={entry.refers} label={t.register.record} />
+      )}
+      {condition === "oneOf" && <ValueChoice key={member.name} member={member} ticked={ticked} />}
+    </Sheet>
+  );
 }

@@ -29,9 +29,16 @@ export function listConditions(member: Member): Condition[] {
 }
 
 export function toWhere(filters: Filter[]): ListOptions["where"] {
-  return Object.fromEntries(filters.map(({member, from, to, oneOf, refers, isEmpty}) => [member,
-    Object.fromEntries(Object.entries({ge: from, le: to, in: oneOf, refers, empty: isEmpty})
-      .filter(([, value]) => value !== undefined))]));
+  return Object.fromEntries(
+    filters.map(({member, from, to, oneOf, refers, isEmpty}) => [
+      member,
+      Object.fromEntries(
+        Object.entries({ge: from, le: to, in: oneOf, refers, empty: isEmpty}).filter(
+          ([, value]) => value !== undefined,
+        ),
+      ),
+    ]),
+  );
 }
 
 function describeFilter(member: Member, filter: Filter, titles?: Titles): string {
@@ -46,23 +53,36 @@ function describeFilter(member: Member, filter: Filter, titles?: Titles): string
 }
 
 function describeCondition(member: Member, condition: unknown): string {
-  const [op, value, variable, days] =
-    ["op", "value", "variable", "days"].map((name) => memberOf(condition, name));
+  const [op, value, variable, days] = ["op", "value", "variable", "days"].map((name) =>
+    memberOf(condition, name),
+  );
   const words = t.register.is;
   if (op === "empty") return value === false ? words.notEmpty() : words.empty();
   const values = op === "in" ? itemsOf(value) : [value];
-  const text = variable === "today" ? t.register.today(Number(days) || 0)
-    : variable ? t.register.variables[variable === "caller" ? "caller" : "organisation"]
-    : formatList(values.map((one) => showValue(member, one)), "disjunction");
+  const text =
+    variable === "today"
+      ? t.register.today(Number(days) || 0)
+      : variable
+        ? t.register.variables[variable === "caller" ? "caller" : "organisation"]
+        : formatList(
+            values.map((one) => showValue(member, one)),
+            "disjunction",
+          );
   return words[(["ne", "lt", "le", "gt", "ge"] as const).find((one) => one === op) ?? "eq"](text);
 }
 
-const Words = ({member, text}: {member: Member; text: string}): VNode =>
-  <span><b>{member.label}</b> <bdi>{showDirections(text)}</bdi></span>;
+const Words = ({member, text}: {member: Member; text: string}): VNode => (
+  <span>
+    <b>{member.label}</b> <bdi>{showDirections(text)}</bdi>
+  </span>
+);
 
 type ChipsProps = {
-  members: Member[]; filters: Filter[]; view?: SavedView;
-  onEdit: (member: Member) => void; onRemove: (filter: Filter) => void;
+  members: Member[];
+  filters: Filter[];
+  view?: SavedView;
+  onEdit: (member: Member) => void;
+  onRemove: (filter: Filter) => void;
 };
 
 /** Shows the conditions of a view, and the user's filters, which can be changed. */
@@ -71,15 +91,29 @@ export function FilterChips({members, filters, view, onEdit, onRemove}: ChipsPro
   const titles = useQuery([], (signal) => readTitles(members, [chosen], {signal}), [chosen]).data;
   const find = (name: unknown): Member[] => members.filter((one) => one.name === textOf(name));
   if (!filters.length && !view?.where.length) return null;
-  return <ul class="chips" aria-label={t.register.filters}>
-    {view?.where.flatMap((condition) => find(memberOf(condition, "member")).map((member) =>
-      <li class="fixed"><Words member={member} text={describeCondition(member, condition)}/></li>))}
-    {filters.flatMap((filter) => find(filter.member).map((member) => <li key={member.name}>
-      <Button onClick={() => onEdit(member)}>
-        <Words member={member} text={describeFilter(member, filter, titles)}/>
-      </Button>
-      <Button icon="close" label={t.register.removeFilter(member.label)}
-        onClick={() => onRemove(filter)}/>
-    </li>))}
-  </ul>;
+  return (
+    <ul class="chips" aria-label={t.register.filters}>
+      {view?.where.flatMap((condition) =>
+        find(memberOf(condition, "member")).map((member) => (
+          <li class="fixed">
+            <Words member={member} text={describeCondition(member, condition)} />
+          </li>
+        )),
+      )}
+      {filters.flatMap((filter) =>
+        find(filter.member).map((member) => (
+          <li key={member.name}>
+            <Button onClick={() => onEdit(member)}>
+              <Words member={member} text={describeFilter(member, filter, titles)} />
+            </Button>
+            <Button
+              icon="close"
+              label={t.register.removeFilter(member.label)}
+              onClick={() => onRemove(filter)}
+            />
+          </li>
+        )),
+      )}
+    </ul>
+  );
 }

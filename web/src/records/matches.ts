@@ -13,7 +13,10 @@ export const BULK_RECORDS_MAX = 10_000;
  * there are too many, because a part of a list would pass for the whole.
  */
 export async function readMatches<V>(
-  collection: string, options: ListOptions, max = BULK_RECORDS_MAX, refuse = t.batches.tooMany,
+  collection: string,
+  options: ListOptions,
+  max = BULK_RECORDS_MAX,
+  refuse = t.batches.tooMany,
 ): Promise<Row<V>[]> {
   const check = (count = 0): void => {
     if (count > max) throw new Error(refuse(formatNumber(max)));

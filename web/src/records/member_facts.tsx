@@ -10,7 +10,10 @@ import {membersOf} from "./differences";
 import {FullValue} from "./member_value";
 
 type Props = {
-  collection: string; members: Member[]; value?: unknown; titles?: Titles;
+  collection: string;
+  members: Member[];
+  value?: unknown;
+  titles?: Titles;
   /** Selects the members.  By default, only the revision and the sign-offs are left out. */
   shows?: (member: Member) => boolean;
 };
@@ -23,12 +26,29 @@ export function MemberFacts(props: Props): VNode {
   const scope = scopeOfCollection(collection);
   const values = membersOf(value);
   const names = new Set([...members.map(({name}) => name), ...values.keys()]);
-  const shown = [...names].filter((name) => scope.isDescribed || values.has(name))
-    .map((name) => findMember(members, scope, [name])).filter(shows);
-  const lock = <span role="img" aria-label={t.forms.private}><Icon name="lock"/></span>;
-  return <Facts class="members" rows={shown.map((member) => [
-    <>{member.label}{member.isPrivate && lock}</>,
-    values.has(member.name)
-      ? <FullValue member={member} value={values.get(member.name)} titles={titles}/>
-      : <span class="under">{t.records.empty}</span>])}/>;
+  const shown = [...names]
+    .filter((name) => scope.isDescribed || values.has(name))
+    .map((name) => findMember(members, scope, [name]))
+    .filter(shows);
+  const lock = (
+    <span role="img" aria-label={t.forms.private}>
+      <Icon name="lock" />
+    </span>
+  );
+  return (
+    <Facts
+      class="members"
+      rows={shown.map((member) => [
+        <>
+          {member.label}
+          {member.isPrivate && lock}
+        </>,
+        values.has(member.name) ? (
+          <FullValue member={member} value={values.get(member.name)} titles={titles} />
+        ) : (
+          <span class="under">{t.records.empty}</span>
+        ),
+      ])}
+    />
+  );
 }

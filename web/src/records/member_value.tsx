@@ -14,7 +14,9 @@ import {showDirections} from "../texts/format";
 import {Affiliation, Value} from "../widgets/values";
 
 export type ValueProps = {
-  member: Member; value: unknown; titles?: Titles;
+  member: Member;
+  value: unknown;
+  titles?: Titles;
   /** A reference or a file is not a link. */
   isPlain?: boolean;
 };
@@ -23,7 +25,8 @@ const COLOURS = 4;
 
 /** Returns the members that an object has, in their order. */
 export function listParts(
-  {members, scope, path}: Pick<Member, "members" | "scope" | "path">, value: unknown,
+  {members, scope, path}: Pick<Member, "members" | "scope" | "path">,
+  value: unknown,
 ): Member[] {
   const names = entriesOf(value).map(([name]) => name);
   return [...new Set([...members.map(({name}) => name), ...names])]
@@ -33,11 +36,15 @@ export function listParts(
 
 function SimpleValue({member, value, titles, isPlain}: ValueProps & {value: string}): VNode {
   const {schema, target, isOwner, isPrivate} = member;
-  if (isOwner) return <Affiliation id={value}/>;
-  if (!target && !member.type.show && !schema.enum) return <Value value={value}/>;
+  if (isOwner) return <Affiliation id={value} />;
+  if (!target && !member.type.show && !schema.enum) return <Value value={value} />;
   const text = <bdi>{showDirections(showValue(member, value, titles))}</bdi>;
   if (schema.enum)
-    return <span class="choice" data-colour={schema.enum.indexOf(value) % COLOURS}>{text}</span>;
+    return (
+      <span class="choice" data-colour={schema.enum.indexOf(value) % COLOURS}>
+        {text}
+      </span>
+    );
   // A private value never becomes a link, because browsers keep addresses.
   const isLink = target && !isPlain && !isPrivate && titles?.has(`${target}/${value}`);
   return isLink ? <a href={linkToRecord(target, value)}>{text}</a> : text;
@@ -46,20 +53,36 @@ function SimpleValue({member, value, titles, isPlain}: ValueProps & {value: stri
 /** Shows any value in one line. */
 export function MemberValue(props: ValueProps): VNode {
   const {member, value} = props;
-  if (typeof value === "string") return <SimpleValue {...props} value={value}/>;
-  if (isFile(value)) return props.isPlain ? <FileName file={value}/> : <FileLink file={value}/>;
+  if (typeof value === "string") return <SimpleValue {...props} value={value} />;
+  if (isFile(value)) return props.isPlain ? <FileName file={value} /> : <FileLink file={value} />;
   const inner = {...member, isList: false};
   if (Array.isArray(value) && value.length > 0 && !isSealed(value))
-    return <>{value.map((item, index) => <>
-      {index > 0 && (isObject(item) && !isFile(item) ? "; " : ", ")}
-      <MemberValue {...props} member={inner} value={item}/>
-    </>)}</>;
-  if (!isObject(value)) return <Value value={value} isPrivate={member.isPrivate}/>;
-  return <>{listParts(member, value).map((part, index) => <>
-    {index > 0 && ", "}{part.label}:{" "}
-    <MemberValue {...props} member={{...part, isPrivate: part.isPrivate || member.isPrivate}}
-      value={memberOf(value, part.name)}/>
-  </>)}</>;
+    return (
+      <>
+        {value.map((item, index) => (
+          <>
+            {index > 0 && (isObject(item) && !isFile(item) ? "; " : ", ")}
+            <MemberValue {...props} member={inner} value={item} />
+          </>
+        ))}
+      </>
+    );
+  if (!isObject(value)) return <Value value={value} isPrivate={member.isPrivate} />;
+  return (
+    <>
+      {listParts(member, value).map((part, index) => (
+        <>
+          {index > 0 && ", "}
+          {part.label}:{" "}
+          <MemberValue
+            {...props}
+            member={{...part, isPrivate: part.isPrivate || member.isPrivate}}
+            value={memberOf(value, part.name)}
+          />
+        </>
+      ))}
+    </>
+  );
 }
 
 export const alignOf = (member: Member): string | undefined =>
@@ -67,17 +90,47 @@ export const alignOf = (member: Member): string | undefined =>
 
 /** Like `MemberValue`, but a list of objects becomes a table, and a file gets its buttons. */
 export function FullValue(props: ValueProps): VNode {
-  const {member: {members, isPrivate}, value} = props;
+  const {
+    member: {members, isPrivate},
+    value,
+  } = props;
   const files = [value].flat();
   if (files.length > 0 && files.every(isFile))
-    return <>{files.map((file) => <FileCard file={file}/>)}</>;
+    return (
+      <>
+        {files.map((file) => (
+          <FileCard file={file} />
+        ))}
+      </>
+    );
   if (!Array.isArray(value) || isSealed(value) || !value.some(isObject) || !members.length)
-    return <MemberValue {...props}/>;
-  return <div class="scroller" tabIndex={0}><table class="items">
-    <thead><tr>{members.map((one) => <th class={alignOf(one)}>{one.label}</th>)}</tr></thead>
-    <tbody>{value.map((item) => <tr>{members.map((one) => <td class={alignOf(one)}>
-      <MemberValue {...props} member={{...one, isPrivate: isPrivate || one.isPrivate}}
-        value={memberOf(item, one.name)}/>
-    </td>)}</tr>)}</tbody>
-  </table></div>;
+    return <MemberValue {...props} />;
+  return (
+    <div class="scroller" tabIndex={0}>
+      <table class="items">
+        <thead>
+          <tr>
+            {members.map((one) => (
+              <th class={alignOf(one)}>{one.label}</th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {value.map((item) => (
+            <tr>
+              {members.map((one) => (
+                <td class={alignOf(one)}>
+                  <MemberValue
+                    {...props}
+                    member={{...one, isPrivate: isPrivate || one.isPrivate}}
+                    value={memberOf(item, one.name)}
+                  />
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
 }

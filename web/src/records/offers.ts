@@ -7,7 +7,11 @@ import {type Refusal, isAboutOwner, isAboutReferences, isAboutRevision} from "..
 import {makeUpdate, revisionOf} from "../forms/revisions";
 import {propertyOf} from "../registers/properties";
 import {
-  type SignOff, type Verb, describeAction, describeCollection, memberOf,
+  type SignOff,
+  type Verb,
+  describeAction,
+  describeCollection,
+  memberOf,
 } from "../state/descriptions";
 import {mayCall, me} from "../state/network";
 import {type Query, useQuery} from "../state/query";
@@ -17,14 +21,20 @@ import "../texts/en_register";
 import {labelOf} from "../texts/format";
 import {lacksOwnKey} from "../widgets/held_keys";
 import {
-  corrects, findKeyArgument, functionsUsing, keyArguments, listErasable, makeCallFor,
+  corrects,
+  findKeyArgument,
+  functionsUsing,
+  keyArguments,
+  listErasable,
+  makeCallFor,
 } from "./actions";
 
 /** `stored` has digests in place of private values. */
 export type StoredRecord = RecordName & {stored: unknown};
 
 export type Offer = {
-  called: LedgerFunction; label: string;
+  called: LedgerFunction;
+  label: string;
   /** What it does to the record, if that is known. */
   verb?: Verb;
   /** The argument that takes the key of the record, unless the action is generated. */
@@ -45,8 +55,12 @@ function makeOffer(called: LedgerFunction, collection: string, value: unknown): 
     const isUsable = verb !== "update" || propertyOf(called.params, "record").type === "object";
     if (described.collection !== collection || !isUsable) return;
     if (verb === "create" || verb === "recompute") return;
-    return {called, verb, sign: sign?.name,
-      label: t.register.verbs[verb] + (sign ? `: ${sign.meaning}` : "")};
+    return {
+      called,
+      verb,
+      sign: sign?.name,
+      label: t.register.verbs[verb] + (sign ? `: ${sign.meaning}` : ""),
+    };
   }
   if (value !== undefined && corrects(called, collection, value))
     return {called, label, verb: "update"};
@@ -57,15 +71,19 @@ function makeOffer(called: LedgerFunction, collection: string, value: unknown): 
 
 /** Returns what the user's roles allow.  A correction of the older form needs the record. */
 export const listOffers = (collection: string, value?: unknown): Offer[] =>
-  functionsUsing(collection).filter(({name}) => mayCall(name))
+  functionsUsing(collection)
+    .filter(({name}) => mayCall(name))
     .flatMap((called) => makeOffer(called, collection, value) ?? [])
     .sort((a, b) => ORDER.indexOf(a.verb) - ORDER.indexOf(b.verb));
 
 /** The arguments that say which record is meant. */
 export const nameRecord = (
-  {argument, sign}: Offer, {collection, key, stored}: StoredRecord,
-): object => argument ? {[argument]: key}
-  : {...keyArguments(collection, stored), ...sign && {revision: revisionOf(stored)}};
+  {argument, sign}: Offer,
+  {collection, key, stored}: StoredRecord,
+): object =>
+  argument
+    ? {[argument]: key}
+    : {...keyArguments(collection, stored), ...(sign && {revision: revisionOf(stored)})};
 
 /** Returns the sign-offs that the contract sees in a record, even if they do not count. */
 export const listGivenSignOffs = (collection: string, value: unknown): SignOff[] =>
@@ -80,7 +98,9 @@ export const isForeign = (record: StoredRecord): boolean =>
   ![undefined, me.value?.organisation].includes(findOwner(record));
 
 export async function findRefusal(
-  offer: Offer, record: StoredRecord, signal: AbortSignal,
+  offer: Offer,
+  record: StoredRecord,
+  signal: AbortSignal,
 ): Promise<Refusal | undefined> {
   const {called, verb, argument} = offer;
   if (lacksOwnKey(called.name)) return {code: "own_key"};
@@ -88,8 +108,12 @@ export async function findRefusal(
     (await client.dryRun(completeForDryRun(called, action), {signal})).failure;
   const isDescribed = !!describeAction(called.name);
   // An action that takes values of an organisation is never `for any owner`.
-  if (isForeign(record) && isRestricted(called.params) && (verb === "update" || argument === "id") &&
-    !describeAction(called.name)?.isForAddressee)
+  if (
+    isForeign(record) &&
+    isRestricted(called.params) &&
+    (verb === "update" || argument === "id") &&
+    !describeAction(called.name)?.isForAddressee
+  )
     return {code: "record_foreign"};
   if (isDescribed && verb === "update") {
     if (listGivenSignOffs(record.collection, record.stored).some(({locks}) => locks))
@@ -104,10 +128,14 @@ export async function findRefusal(
   const complete = makeCallFor(called, record);
   // The references to a record are on its page, and its form says that they prevent a deletion.
   if (isDescribed && complete)
-    return run(complete).then((refusal) => isAboutReferences(refusal) ? undefined : refusal);
+    return run(complete).then((refusal) => (isAboutReferences(refusal) ? undefined : refusal));
   if (!isForeign(record)) return;
-  const example = isDescribed && called.examples[0] &&
-    {...called.examples[0], action: called.name, ...nameRecord(offer, record)};
+  const example = isDescribed &&
+    called.examples[0] && {
+      ...called.examples[0],
+      action: called.name,
+      ...nameRecord(offer, record),
+    };
   const guess = complete ?? example;
   const refusal = guess ? await run(guess) : undefined;
   return isAboutOwner(refusal) ? refusal : undefined;
@@ -115,8 +143,11 @@ export async function findRefusal(
 
 /** Only the earlier values of a deleted record can still be erased. */
 function fits({called, verb, sign}: Offer, record: StoredRecord, exists: boolean): boolean {
-  if (verb === "erase") return listErasable(called, record).length > 0 &&
-    (exists || (!!record.stored && !!describeCollection(record.collection).history));
+  if (verb === "erase")
+    return (
+      listErasable(called, record).length > 0 &&
+      (exists || (!!record.stored && !!describeCollection(record.collection).history))
+    );
   return exists && (!sign || !!memberOf(record.stored, sign) === (verb === "unsign"));
 }
 
@@ -125,13 +156,30 @@ function fits({called, verb, sign}: Offer, record: StoredRecord, exists: boolean
  * record, `value` is undefined.
  */
 export function useOffers(record: StoredRecord, value: unknown): Offer[] | undefined {
-  const offers = listOffers(record.collection, value)
-    .filter((offer) => fits(offer, record, value !== undefined));
+  const offers = listOffers(record.collection, value).filter((offer) =>
+    fits(offer, record, value !== undefined),
+  );
   const topics = [...new Set(offers.flatMap(({called}) => called.collections))];
-  const {data}: Query<Map<string, Refusal | undefined>> = useQuery(topics, async (signal) =>
-    new Map(await Promise.all(offers.map(async (offer) => [offer.called.name,
-      await findRefusal(offer, record, signal).catch(() => undefined)] as const))),
-  [record, offers.map(({called: {name, version}}) => [name, version])]);
-  return data && offers.filter(({called}) => data.has(called.name))
-    .map((offer) => ({...offer, refusal: data.get(offer.called.name)}));
+  const {data}: Query<Map<string, Refusal | undefined>> = useQuery(
+    topics,
+    async (signal) =>
+      new Map(
+        await Promise.all(
+          offers.map(
+            async (offer) =>
+              [
+                offer.called.name,
+                await findRefusal(offer, record, signal).catch(() => undefined),
+              ] as const,
+          ),
+        ),
+      ),
+    [record, offers.map(({called: {name, version}}) => [name, version])],
+  );
+  return (
+    data &&
+    offers
+      .filter(({called}) => data.has(called.name))
+      .map((offer) => ({...offer, refusal: data.get(offer.called.name)}))
+  );
 }

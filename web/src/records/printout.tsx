@@ -10,7 +10,8 @@ import {readMatches} from "./matches";
 
 export const PRINTED_ROWS_MAX = 5000;
 /** The widths of A4 and of Letter between the margins, whichever is less. */
-const PORTRAIT_PIXELS = 680, LANDSCAPE_PIXELS = 940;
+const PORTRAIT_PIXELS = 680,
+  LANDSCAPE_PIXELS = 940;
 
 export const readPrintedRows = <V,>(collection: string, options: ListOptions): Promise<Row<V>[]> =>
   readMatches<V>(collection, options, PRINTED_ROWS_MAX, t.register.tooManyToPrint);
@@ -19,16 +20,23 @@ export const readPrintedRows = <V,>(collection: string, options: ListOptions): P
 export type PrintedGroup<V> = {label: Children; rows: Row<V>[]; totals: Children[]};
 
 type Props<V> = {
-  rows: Row<V>[]; columns: Column<V>[]; caption?: string;
+  rows: Row<V>[];
+  columns: Column<V>[];
+  caption?: string;
   /** Together, they have all rows. */
   groups?: PrintedGroup<V>[];
   totals?: Children[];
 };
 
-const Line = <V,>(props: {columns: Column<V>[]; cells: Children[]; class?: string}): VNode =>
-  <tr class={props.class}>{props.columns.map((column, index) =>
-    <td class={column.class} data-name={column.title}>{props.cells[index]}</td>)}
-  </tr>;
+const Line = <V,>(props: {columns: Column<V>[]; cells: Children[]; class?: string}): VNode => (
+  <tr class={props.class}>
+    {props.columns.map((column, index) => (
+      <td class={column.class} data-name={column.title}>
+        {props.cells[index]}
+      </td>
+    ))}
+  </tr>
+);
 
 /** Opens the browser's dialog when it appears.  No screen shows it. */
 export function Printout<V>({rows, columns, caption, groups, totals}: Props<V>): VNode {
@@ -42,20 +50,39 @@ export function Printout<V>({rows, columns, caption, groups, totals}: Props<V>):
     print();
   }, [rows]);
   const showRows = (some: Row<V>[]): VNode[] =>
-    some.map((row) => <Line columns={columns} cells={columns.map(({cell}) => cell(row))}/>);
-  const showHeading = (label: Children): VNode =>
-    <tr class="heading"><th scope="rowgroup" colSpan={columns.length}>{label}</th></tr>;
+    some.map((row) => <Line columns={columns} cells={columns.map(({cell}) => cell(row))} />);
+  const showHeading = (label: Children): VNode => (
+    <tr class="heading">
+      <th scope="rowgroup" colSpan={columns.length}>
+        {label}
+      </th>
+    </tr>
+  );
   const showTotals = (cells?: Children[]): Children =>
-    cells?.some(Boolean) && <Line class="totals" columns={columns} cells={cells}/>;
-  return <div class="printout" ref={element}>
-    <p>{caption ?? t.register.records(rows.length)}</p>
-    <table>
-      <thead><tr>{columns.map((column) => <th class={column.class}>{column.title}</th>)}</tr></thead>
-      {groups?.map((group) =>
-        <tbody>{showHeading(group.label)}{showRows(group.rows)}{showTotals(group.totals)}</tbody>)}
-      <tbody>
-        {groups ? totals && showHeading(t.batches.allGroups) : showRows(rows)}{showTotals(totals)}
-      </tbody>
-    </table>
-  </div>;
+    cells?.some(Boolean) && <Line class="totals" columns={columns} cells={cells} />;
+  return (
+    <div class="printout" ref={element}>
+      <p>{caption ?? t.register.records(rows.length)}</p>
+      <table>
+        <thead>
+          <tr>
+            {columns.map((column) => (
+              <th class={column.class}>{column.title}</th>
+            ))}
+          </tr>
+        </thead>
+        {groups?.map((group) => (
+          <tbody>
+            {showHeading(group.label)}
+            {showRows(group.rows)}
+            {showTotals(group.totals)}
+          </tbody>
+        ))}
+        <tbody>
+          {groups ? totals && showHeading(t.batches.allGroups) : showRows(rows)}
+          {showTotals(totals)}
+        </tbody>
+      </table>
+    </div>
+  );
 }

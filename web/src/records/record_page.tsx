@@ -37,12 +37,19 @@ import {LockNote, SignOffs} from "./sign_offs";
 import {type Signatures, readSignatures} from "./signatures";
 
 type Props = {
-  collection: string; id: string; members: Member[]; listed: Collection[];
+  collection: string;
+  id: string;
+  members: Member[];
+  listed: Collection[];
   add?: (row: Row<unknown>) => RecordAdditions;
 };
 /** A deleted record has its last value, unless the node's history begins later. */
 type Found = {
-  value?: unknown; stored?: unknown; height: number; titles?: Titles; isDeleted?: boolean;
+  value?: unknown;
+  stored?: unknown;
+  height: number;
+  titles?: Titles;
+  isDeleted?: boolean;
   signatures?: Signatures;
   /** The history of the deleted record has nothing left to erase. */
   isErased?: boolean;
@@ -53,36 +60,73 @@ async function hideErased(collection: string, id: string, value: unknown): Promi
   const erased = await findErased(collection, id);
   const {versions} = await listVersions(collection, id, {limit: 2, private: false});
   const stored = toCurrentForm(collection, versions.at(1)?.value);
-  return Object.fromEntries(entriesOf(value).map(([name, member]) =>
-    [name, erased.has(name) ? withoutPrivate(memberOf(stored, name)) : member]));
+  return Object.fromEntries(
+    entriesOf(value).map(([name, member]) => [
+      name,
+      erased.has(name) ? withoutPrivate(memberOf(stored, name)) : member,
+    ]),
+  );
 }
 
 async function readFound(
-  {collection, id, members}: Props, signal: AbortSignal,
+  {collection, id, members}: Props,
+  signal: AbortSignal,
 ): Promise<Found | null> {
-  const [shown, stored] = await Promise.all(
-    [readRecord(collection, id, {signal}), readRecord(collection, id, {private: false, signal})]);
-  if (shown) return {...shown, stored: stored?.value,
-    signatures: await readSignatures(collection, shown, signal),
-    titles: await readTitles(members, [shown.value], {signal})};
+  const [shown, stored] = await Promise.all([
+    readRecord(collection, id, {signal}),
+    readRecord(collection, id, {private: false, signal}),
+  ]);
+  if (shown)
+    return {
+      ...shown,
+      stored: stored?.value,
+      signatures: await readSignatures(collection, shown, signal),
+      titles: await readTitles(members, [shown.value], {signal}),
+    };
   const {versions} = await listVersions(collection, id, {limit: 2, signal});
   if (!versions.length) return null;
   const last = toCurrentForm(collection, versions.find((one) => one.value !== undefined)?.value);
   const {hasPrivate, singular} = describeCollection(collection);
-  const [value, mayErase] = !hasPrivate || !singular || last === undefined ? [last, true]
-    : await Promise.all([hideErased(collection, id, last), keepsPrivateValues(collection, id)]);
-  return {value, height: versions[0].height, isDeleted: true, isErased: !mayErase,
-    titles: await readTitles(members, [value], {signal})};
+  const [value, mayErase] =
+    !hasPrivate || !singular || last === undefined
+      ? [last, true]
+      : await Promise.all([hideErased(collection, id, last), keepsPrivateValues(collection, id)]);
+  return {
+    value,
+    height: versions[0].height,
+    isDeleted: true,
+    isErased: !mayErase,
+    titles: await readTitles(members, [value], {signal}),
+  };
 }
 
-function OfferButton(
-  {offer, record, value}: {offer: Offer; record: TitledRecord; value: unknown},
-): VNode {
+function OfferButton({
+  offer,
+  record,
+  value,
+}: {
+  offer: Offer;
+  record: TitledRecord;
+  value: unknown;
+}): VNode {
   const {collection, key, title, stored} = record;
   const correct = (): void =>
-    showDialog(<CorrectSheet name={offer.called.name} collection={collection}
-      id={key} value={value} recordTitle={title} readers={listFurtherReaders(stored)}/>);
-  if (offer.verb === "update") return <Button class="main" onClick={correct}>{offer.label}</Button>;
+    showDialog(
+      <CorrectSheet
+        name={offer.called.name}
+        collection={collection}
+        id={key}
+        value={value}
+        recordTitle={title}
+        readers={listFurtherReaders(stored)}
+      />,
+    );
+  if (offer.verb === "update")
+    return (
+      <Button class="main" onClick={correct}>
+        {offer.label}
+      </Button>
+    );
   return <Button onClick={() => openActionOn(offer, record)}>{offer.label}</Button>;
 }
 
@@ -90,100 +134,159 @@ const isRare = ({verb}: Offer): boolean => verb === "delete" || verb === "erase"
 
 function RestoreButton({record, version}: {record: TitledRecord; version: Version<unknown>}) {
   const revision = revisionOf(version.value);
-  return revision === 0 ? null :
+  return revision === 0 ? null : (
     <Button class="restore unprinted" onClick={() => openRestore(record, revision)}>
       {t.restore.restoreRevision(revision)}
-    </Button>;
+    </Button>
+  );
 }
 
 /** A note already says that a record belongs to another organisation. */
 function Unavailable({offers}: {offers: Offer[]}): VNode | null {
   const refused = offers.filter(({refusal}) => refusal && !isAboutOwner(refusal));
-  return !refused.length ? null : <details>
-    <summary>{t.register.unavailable}</summary>
-    <dl class="reasons after">{refused.map(({label, refusal}) =>
-      <><dt>{label}</dt><dd>{describeRefusal(refusal!)}</dd></>)}
-    </dl>
-  </details>;
+  return !refused.length ? null : (
+    <details>
+      <summary>{t.register.unavailable}</summary>
+      <dl class="reasons after">
+        {refused.map(({label, refusal}) => (
+          <>
+            <dt>{label}</dt>
+            <dd>{describeRefusal(refusal!)}</dd>
+          </>
+        ))}
+      </dl>
+    </details>
+  );
 }
 
 function describeLastValues({collection, isErased}: Props & Found): string {
   const {history, hasPrivate} = describeCollection(collection);
   if (!hasPrivate) return t.register.lastValues;
   if (isErased) return `${t.register.lastValues} ${t.restore.wereErased}`;
-  return `${t.register.lastValues} ` +
-    (history ? t.register.valuesStay(history.years) : t.register.keptBriefly);
+  return (
+    `${t.register.lastValues} ` +
+    (history ? t.register.valuesStay(history.years) : t.register.keptBriefly)
+  );
 }
 
 function Record(props: Props & Found): VNode {
   const {collection, id, members, listed, value, stored, height, titles} = props;
   const exists = !props.isDeleted;
   // Only the key and the owner of a deleted record are used, and they are public.
-  const record = {collection, key: id, stored: exists ? stored : value,
-    title: makeTitle(collection, id, value, titles)};
+  const record = {
+    collection,
+    key: id,
+    stored: exists ? stored : value,
+    title: makeTitle(collection, id, value, titles),
+  };
   const all = useOffers(record, exists ? value : undefined);
-  const added = exists && props.add?.({key: id, value, height}) || {};
-  const offers = (all ?? []).flatMap((offer) => !added.correction ? offer
-    : offer.called.name === added.correction ? {...offer, label: t.register.verbs.update} : []);
+  const added = (exists && props.add?.({key: id, value, height})) || {};
+  const offers = (all ?? []).flatMap((offer) =>
+    !added.correction
+      ? offer
+      : offer.called.name === added.correction
+        ? {...offer, label: t.register.verbs.update}
+        : [],
+  );
   const owner = isForeign(record) && findOwner(record);
-  const usable = offers.filter(({refusal, sign, verb}) =>
-    !refusal && !sign && !(verb === "erase" && props.isErased));
-  const toButton = (offer: Offer): VNode =>
-    <OfferButton key={offer.called.name} {...{offer, record, value}}/>;
-  const mayRestore = exists ? usable.some(({called}) => takesRevision(called))
+  const usable = offers.filter(
+    ({refusal, sign, verb}) => !refusal && !sign && !(verb === "erase" && props.isErased),
+  );
+  const toButton = (offer: Offer): VNode => (
+    <OfferButton key={offer.called.name} {...{offer, record, value}} />
+  );
+  const mayRestore = exists
+    ? usable.some(({called}) => takesRevision(called))
     : value !== undefined && !owner && !!findCreate(collection);
-  return <>
-    <Heading title={record.title} back={[linkToList(collection), labelOf(collection)]}
-      under={<RecordBadge collection={collection} id={id} height={height}/>}>
-      <AsOfButton collection={collection} id={id}/>
-      {me.value && <Button href={linkTo("data", collection, id)}>{t.records.allData}</Button>}
-      {exists && !owner && <CertifyButton collection={collection} id={id}/>}
-      {added.buttons}
-      {usable.filter((offer) => !isRare(offer)).toReversed().map(toButton)}
-      {!exists && mayRestore &&
-        <Button class="main" onClick={() => openRestore(record)}>{t.restore.restore}</Button>}
-      {usable.some(isRare) && <Menu label={t.navigation.more} icon="dots" class="compact">
-        {usable.filter(isRare).map(toButton)}
-      </Menu>}
-    </Heading>
-    {owner &&
-      <Note kind="lock" title={t.readers.belongsTo(showDirections(nameOrganisation(owner)))}/>}
-    {members.some(({isPrivate}) => isPrivate) &&
-      <HiddenNote collection={collection}
-        isForOwners={describeCollection(collection).isForOwners}/>}
-    <StoredReaders stored={stored}/>
-    {exists && <LockNote collection={collection} value={value}/>}
-    {added.notes}
-    <div class="split">
-      {!exists ? <div>
-        <Note kind="lock" title={t.records.isDeleted}>
-          {value !== undefined && describeLastValues(props)}
-        </Note>
-        {value !== undefined && <section><MemberFacts {...props}/></section>}
-      </div> : <div>
-        <section aria-busy={!all}><MemberFacts {...props}/><Unavailable offers={offers}/></section>
-        <SignOffs {...{record, members, value, titles, offers}} signatures={props.signatures}/>
-        {added.sections}
-        <Referring record={record} listed={listed}/>
-      </div>}
-      <aside>
-        {added.aside}
-        <History collection={collection} id={id}
-          offer={(version) => mayRestore && <RestoreButton record={record} version={version}/>}/>
-      </aside>
-    </div>
-  </>;
+  return (
+    <>
+      <Heading
+        title={record.title}
+        back={[linkToList(collection), labelOf(collection)]}
+        under={<RecordBadge collection={collection} id={id} height={height} />}
+      >
+        <AsOfButton collection={collection} id={id} />
+        {me.value && <Button href={linkTo("data", collection, id)}>{t.records.allData}</Button>}
+        {exists && !owner && <CertifyButton collection={collection} id={id} />}
+        {added.buttons}
+        {usable
+          .filter((offer) => !isRare(offer))
+          .toReversed()
+          .map(toButton)}
+        {!exists && mayRestore && (
+          <Button class="main" onClick={() => openRestore(record)}>
+            {t.restore.restore}
+          </Button>
+        )}
+        {usable.some(isRare) && (
+          <Menu label={t.navigation.more} icon="dots" class="compact">
+            {usable.filter(isRare).map(toButton)}
+          </Menu>
+        )}
+      </Heading>
+      {owner && (
+        <Note kind="lock" title={t.readers.belongsTo(showDirections(nameOrganisation(owner)))} />
+      )}
+      {members.some(({isPrivate}) => isPrivate) && (
+        <HiddenNote
+          collection={collection}
+          isForOwners={describeCollection(collection).isForOwners}
+        />
+      )}
+      <StoredReaders stored={stored} />
+      {exists && <LockNote collection={collection} value={value} />}
+      {added.notes}
+      <div class="split">
+        {!exists ? (
+          <div>
+            <Note kind="lock" title={t.records.isDeleted}>
+              {value !== undefined && describeLastValues(props)}
+            </Note>
+            {value !== undefined && (
+              <section>
+                <MemberFacts {...props} />
+              </section>
+            )}
+          </div>
+        ) : (
+          <div>
+            <section aria-busy={!all}>
+              <MemberFacts {...props} />
+              <Unavailable offers={offers} />
+            </section>
+            <SignOffs {...{record, members, value, titles, offers}} signatures={props.signatures} />
+            {added.sections}
+            <Referring record={record} listed={listed} />
+          </div>
+        )}
+        <aside>
+          {added.aside}
+          <History
+            collection={collection}
+            id={id}
+            offer={(version) => mayRestore && <RestoreButton record={record} version={version} />}
+          />
+        </aside>
+      </div>
+    </>
+  );
 }
 
 export function RecordPage(props: Props): VNode {
   const {collection, id, members} = props;
   const change = findChange(collection, id);
   // The erasure of a deleted record changes no record, so no event tells of it.
-  const query = useQuery([collection, "epochs", ...members.flatMap(({target}) => target ?? [])],
-    (signal) => readFound(props, signal), [change?.state.value === "waiting"]);
-  const missing = !change?.isOpen ? <MissingRecord collection={collection} id={id}/>
-    : <Heading title={change.description.title} under={<Badge state={change.state.value}/>}/>;
-  return <Loaded query={query}>
-    {(found) => found ? <Record {...props} {...found}/> : missing}
-  </Loaded>;
+  const query = useQuery(
+    [collection, "epochs", ...members.flatMap(({target}) => target ?? [])],
+    (signal) => readFound(props, signal),
+    [change?.state.value === "waiting"],
+  );
+  const missing = !change?.isOpen ? (
+    <MissingRecord collection={collection} id={id} />
+  ) : (
+    <Heading title={change.description.title} under={<Badge state={change.state.value} />} />
+  );
+  return (
+    <Loaded query={query}>{(found) => (found ? <Record {...props} {...found} /> : missing)}</Loaded>
+  );
 }

@@ -22,21 +22,33 @@ async function findMatches(collection: string, q: string, signal: AbortSignal): 
 
 /** Returns nothing if no record matches. */
 export async function offerReferredMatches(
-  members: Member[], q: string, signal: AbortSignal, onChoose: (filter: Filter) => void,
+  members: Member[],
+  q: string,
+  signal: AbortSignal,
+  onChoose: (filter: Filter) => void,
 ): Promise<VNode | undefined> {
   const references = withInnerReferences(members).filter(({target}) => target);
   const targets = [...new Set(references.map(({target}) => target!))];
   const found = await Promise.all(targets.map((target) => findMatches(target, q, signal)));
   if (!found.some((matches) => matches.length > 0)) return undefined;
-  return <div class="referred">{references.map(({name, label, target}) => {
-    const matches = found[targets.indexOf(target!)];
-    return matches.length > 0 && <div key={name} class="buttons">
-      <span role="status">{t.register.showReferring(label)}</span>
-      {matches.slice(0, MATCHES_MAX).map(({key, title}) =>
-        <Button icon="filter" onClick={() => onChoose({member: name, refers: key})}>
-          <bdi>{showDirections(title)}</bdi>
-        </Button>)}
-      {matches.length > MATCHES_MAX && <span class="under">{t.register.moreMatch}</span>}
-    </div>;
-  })}</div>;
+  return (
+    <div class="referred">
+      {references.map(({name, label, target}) => {
+        const matches = found[targets.indexOf(target!)];
+        return (
+          matches.length > 0 && (
+            <div key={name} class="buttons">
+              <span role="status">{t.register.showReferring(label)}</span>
+              {matches.slice(0, MATCHES_MAX).map(({key, title}) => (
+                <Button icon="filter" onClick={() => onChoose({member: name, refers: key})}>
+                  <bdi>{showDirections(title)}</bdi>
+                </Button>
+              ))}
+              {matches.length > MATCHES_MAX && <span class="under">{t.register.moreMatch}</span>}
+            </div>
+          )
+        );
+      })}
+    </div>
+  );
 }

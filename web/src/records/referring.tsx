@@ -36,49 +36,80 @@ function AddButton({members, member, id}: ListProps): VNode | null {
   const create = listAdding(member.scope.name).find((one) => describeAction(one.name)?.verb);
   if (!create || !mayCall(create.name)) return null;
   const record = fillIn(members, member.path, id);
-  return <Button icon="plus" onClick={() => openCall(create.name, {record})}>
-    {labelOf(create.name)}
-  </Button>;
+  return (
+    <Button icon="plus" onClick={() => openCall(create.name, {record})}>
+      {labelOf(create.name)}
+    </Button>
+  );
 }
 
 function ReferringList({members, member, id}: ListProps): VNode {
   const collection = member.scope.name;
   const filters = [{member: member.name, refers: id}];
   const topics = [collection, ...members.flatMap(({target}) => target ?? [])];
-  const query = useQuery(topics, async (signal) => {
-    const {records, total = 0} = await listRecords(collection,
-      {where: toWhere(filters), sort: "key", limit: ROWS_MAX, signal});
-    return {rows: await addTitles(members, records, signal), total};
-  }, [filters]);
+  const query = useQuery(
+    topics,
+    async (signal) => {
+      const {records, total = 0} = await listRecords(collection, {
+        where: toWhere(filters),
+        sort: "key",
+        limit: ROWS_MAX,
+        signal,
+      });
+      return {rows: await addTitles(members, records, signal), total};
+    },
+    [filters],
+  );
   function showAll(): void {
     setView(collection, {...FIRST_VIEW, filters});
     navigate(linkTo("records", collection));
   }
   const isAmbiguous =
     withInnerReferences(members).filter(({target}) => target === member.target).length > 1;
-  const columns =
-    makeColumns(collection, members, {leftOut: member.isList ? undefined : member.name});
-  return <section>
-    <div class="between">
-      <h2>
-        {labelOf(collection)}{isAmbiguous && ` (${member.label})`}{" "}
-        {query.data && <small>{formatNumber(query.data.total)}</small>}
-      </h2>
-      <AddButton {...{members, member, id}}/>
-    </div>
-    <Loaded query={query}>{({rows, total}) => <>
-      {total > 0 ? <Table rows={rows} columns={columns} scrolls/>
-        : <p class="under">{t.register.noneRefer}</p>}
-      {total > rows.length &&
-        <Button class="after" onClick={showAll}>{t.home.showAll(total)}</Button>}
-    </>}</Loaded>
-  </section>;
+  const columns = makeColumns(collection, members, {
+    leftOut: member.isList ? undefined : member.name,
+  });
+  return (
+    <section>
+      <div class="between">
+        <h2>
+          {labelOf(collection)}
+          {isAmbiguous && ` (${member.label})`}{" "}
+          {query.data && <small>{formatNumber(query.data.total)}</small>}
+        </h2>
+        <AddButton {...{members, member, id}} />
+      </div>
+      <Loaded query={query}>
+        {({rows, total}) => (
+          <>
+            {total > 0 ? (
+              <Table rows={rows} columns={columns} scrolls />
+            ) : (
+              <p class="under">{t.register.noneRefer}</p>
+            )}
+            {total > rows.length && (
+              <Button class="after" onClick={showAll}>
+                {t.home.showAll(total)}
+              </Button>
+            )}
+          </>
+        )}
+      </Loaded>
+    </section>
+  );
 }
 
-export const Referring = ({record, listed}: {record: RecordName; listed: Collection[]}): VNode =>
-  <>{listCollections().filter(({to}) => to[0] === "records").flatMap(({name}) => {
-    const members = listMembers(name, listed);
-    return withInnerReferences(members).filter(({target}) => target === record.collection)
-      .map((member) =>
-        <ReferringList key={`${name}.${member.name}`} {...{members, member}} id={record.key}/>);
-  })}</>;
+export const Referring = ({record, listed}: {record: RecordName; listed: Collection[]}): VNode => (
+  <>
+    {listCollections()
+      .filter(({to}) => to[0] === "records")
+      .flatMap(({name}) => {
+        const members = listMembers(name, listed);
+        return withInnerReferences(members)
+          .filter(({target}) => target === record.collection)
+          .map((member) => (
+            <ReferringList key={`${name}.${member.name}`} {...{members, member}} id={record.key} />
+          ));
+      })}
+  </>
+);

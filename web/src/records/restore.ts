@@ -6,10 +6,19 @@ import {READERS, isRestricted} from "jotchain/schema";
 import type {Action, LedgerFunction} from "jotchain/types";
 import {listFurtherReaders} from "../forms/readers";
 import {
-  findCreate, findUpdate, makeUpdate, revisionOf, warnOfFormerReaders,
+  findCreate,
+  findUpdate,
+  makeUpdate,
+  revisionOf,
+  warnOfFormerReaders,
 } from "../forms/revisions";
 import {
-  type Member, isRevision, isSignOff, listMembers, renameMembers, toCurrentForm,
+  type Member,
+  isRevision,
+  isSignOff,
+  listMembers,
+  renameMembers,
+  toCurrentForm,
 } from "../registers/members";
 import {propertiesOf, propertyOf} from "../registers/properties";
 import {isEmptyList} from "../registers/schema";
@@ -35,14 +44,17 @@ export type Restoration = {
   asked: string[];
   /** Says who keeps the private values although the record no longer names them, or is "". */
   warning: string;
-  differences: Difference[]; titles: Titles;
-  revision: number; time: number;
+  differences: Difference[];
+  titles: Titles;
+  revision: number;
+  time: number;
 };
 
 /** A record in its current form: as the user reads it, and with digests. */
 type Values = {shown: unknown; stored: unknown};
 type Earlier = Values & {
-  time: number; erased: Set<string>;
+  time: number;
+  erased: Set<string>;
   /** The values of members that were removed since, or are being replaced. */
   retired: Map<string, unknown>;
 };
@@ -56,17 +68,26 @@ async function readEarlier(collection: string, key: string, revision?: number): 
   if (!shown || !stored) throw new Error(t.restore.notFound);
   const {removed, replaced} = describeCollection(collection);
   return {
-    shown: toCurrentForm(collection, shown.value), stored: toCurrentForm(collection, stored.value),
-    time: stored.iat, erased: findDigests(stored.value).length === 0 ? new Set()
-      : await findErased(collection, key, revisionOf(stored.value)),
-    retired: new Map(entriesOf(renameMembers(collection, shown.value))
-      .filter(([name]) => removed.includes(name) || replaced.has(name))),
+    shown: toCurrentForm(collection, shown.value),
+    stored: toCurrentForm(collection, stored.value),
+    time: stored.iat,
+    erased:
+      findDigests(stored.value).length === 0
+        ? new Set()
+        : await findErased(collection, key, revisionOf(stored.value)),
+    retired: new Map(
+      entriesOf(renameMembers(collection, shown.value)).filter(
+        ([name]) => removed.includes(name) || replaced.has(name),
+      ),
+    ),
   };
 }
 
 async function readPresent(collection: string, key: string): Promise<Values | undefined> {
-  const [shown, stored] = await Promise.all(
-    [readRecord(collection, key), readRecord(collection, key, {private: false})]);
+  const [shown, stored] = await Promise.all([
+    readRecord(collection, key),
+    readRecord(collection, key, {private: false}),
+  ]);
   if (shown?.height !== stored?.height) return readPresent(collection, key);
   return shown && stored ? {shown: shown.value, stored: stored.value} : undefined;
 }
@@ -94,11 +115,18 @@ function findLoss(member: Member, {called, earlier, present, titles}: Task): str
   const value = valueIn(earlier.shown, member);
   const isTaken = propertiesOf(propertyOf(called.params, "record")).has(name);
   const isRequired = required.includes(name) && !member.isPrivate;
-  if (present && (!isTaken || replaced.has(name) || (value === undefined && isRequired) ||
-    mayBeSuccessor(name, earlier)))
+  if (
+    present &&
+    (!isTaken ||
+      replaced.has(name) ||
+      (value === undefined && isRequired) ||
+      mayBeSuccessor(name, earlier))
+  )
     return t.restore.stays(label);
-  if (!isTaken) return isSame(value, isOwner ? me.value?.organisation : defaults.get(name)) ? ""
-    : t.restore.isReset(label, showValue(member, value, titles));
+  if (!isTaken)
+    return isSame(value, isOwner ? me.value?.organisation : defaults.get(name))
+      ? ""
+      : t.restore.isReset(label, showValue(member, value, titles));
   if (earlier.erased.has(name) && findDigests(memberOf(earlier.stored, name)).length > 0)
     return t.restore.isErased(label);
   return findDigests(value).length > 0 ? t.restore.isUnreadable(label) : "";
@@ -107,45 +135,80 @@ function findLoss(member: Member, {called, earlier, present, titles}: Task): str
 function makeAction({called, earlier, present}: Task, edits: Map<string, unknown>): Action {
   const readers = isRestricted(called.params) && {[READERS]: listFurtherReaders(earlier.stored)};
   // Like any correction, it keeps the present readers.  A record without private values has none.
-  if (present) return {...makeUpdate(called, present.stored, edits, {shown: present.shown}),
-    ...findDigests(present.stored).length === 0 && readers};
+  if (present)
+    return {
+      ...makeUpdate(called, present.stored, edits, {shown: present.shown}),
+      ...(findDigests(present.stored).length === 0 && readers),
+    };
   const schema = propertyOf(called.params, "record");
-  const record = [...propertiesOf(schema).keys()].map((name) => [name, edits.get(name) ??
-    (schema.required?.includes(name) ? withoutPrivate(memberOf(earlier.stored, name))
-      : undefined)]);
-  return {action: called.name, ...readers,
-    record: Object.fromEntries(record.filter(([, value]) => value !== undefined))};
+  const record = [...propertiesOf(schema).keys()].map((name) => [
+    name,
+    edits.get(name) ??
+      (schema.required?.includes(name)
+        ? withoutPrivate(memberOf(earlier.stored, name))
+        : undefined),
+  ]);
+  return {
+    action: called.name,
+    ...readers,
+    record: Object.fromEntries(record.filter(([, value]) => value !== undefined)),
+  };
 }
 
 /** Without a revision, it brings back a deleted record with its last values and its number. */
 export async function planRestore(
-  collection: string, key: string, revision?: number,
+  collection: string,
+  key: string,
+  revision?: number,
 ): Promise<Restoration> {
-  const [earlier, present] =
-    await Promise.all([readEarlier(collection, key, revision), readPresent(collection, key)]);
+  const [earlier, present] = await Promise.all([
+    readEarlier(collection, key, revision),
+    readPresent(collection, key),
+  ]);
   if (present && revision === undefined) throw new Error(t.restore.exists);
   const called = present ? findUpdate(collection) : findCreate(collection);
   if (!called) throw new Error(t.restore.notAllowed);
   const {computed, removed} = describeCollection(collection);
-  const members = listMembers(collection).filter((one) =>
-    !isRevision(one) && !isSignOff(one) && !computed.has(one.name) &&
-    !isSame(valueIn(earlier.shown, one), valueIn(present?.shown, one)));
+  const members = listMembers(collection).filter(
+    (one) =>
+      !isRevision(one) &&
+      !isSignOff(one) &&
+      !computed.has(one.name) &&
+      !isSame(valueIn(earlier.shown, one), valueIn(present?.shown, one)),
+  );
   const titles = await readTitles(members, [earlier.shown, present?.shown]);
   const task = {called, earlier, present, titles};
   const taken = propertiesOf(propertyOf(called.params, "record"));
-  const differences = members.filter((one) => taken.has(one.name) && !findLoss(one, task))
-    .map((member) => ({name: member.name, member, before: valueIn(present?.shown, member),
-      after: valueIn(earlier.shown, member)}));
+  const differences = members
+    .filter((one) => taken.has(one.name) && !findLoss(one, task))
+    .map((member) => ({
+      name: member.name,
+      member,
+      before: valueIn(present?.shown, member),
+      after: valueIn(earlier.shown, member),
+    }));
   const signOffs = describeCollection(collection).signs.filter((one) =>
-    listGivenSignOffs(collection, present?.stored).includes(one) ? differences.length > 0
-      : listGivenSignOffs(collection, earlier.stored).includes(one));
-  const lost = [...members.map((one) => findLoss(one, task)).filter(Boolean),
-    ...[...earlier.retired].filter(([name]) => removed.includes(name))
+    listGivenSignOffs(collection, present?.stored).includes(one)
+      ? differences.length > 0
+      : listGivenSignOffs(collection, earlier.stored).includes(one),
+  );
+  const lost = [
+    ...members.map((one) => findLoss(one, task)).filter(Boolean),
+    ...[...earlier.retired]
+      .filter(([name]) => removed.includes(name))
       .map(([name, value]) => describeRemoved(name, earlier.erased.has(name) ? [] : value)),
-    ...signOffs.map(({meaning}) => t.restore.signOff(meaning))];
+    ...signOffs.map(({meaning}) => t.restore.signOff(meaning)),
+  ];
   const edits = new Map(differences.map(({name, after}) => [name, after]));
-  return {called, action: makeAction(task, edits), lost, differences, titles,
+  return {
+    called,
+    action: makeAction(task, edits),
+    lost,
+    differences,
+    titles,
     asked: present ? [] : [...taken.keys()].filter((name) => mayBeSuccessor(name, earlier)),
     warning: warnOfFormerReaders(collection, present?.stored, edits),
-    revision: revisionOf(earlier.stored), time: earlier.time};
+    revision: revisionOf(earlier.stored),
+    time: earlier.time,
+  };
 }

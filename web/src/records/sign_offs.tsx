@@ -41,21 +41,26 @@ async function confirmSigner(passphrase: string): Promise<void> {
   const {open, Prompt} = reopeners.get(client.signer!)!;
   await open(passphrase).catch((error: unknown) => {
     if (Prompt) throw error;
-    throw new Error(error instanceof WrongPassphraseError ? t.signs.wrongPassphrase
-      : t.signs.notConfirmed);
+    throw new Error(
+      error instanceof WrongPassphraseError ? t.signs.wrongPassphrase : t.signs.notConfirmed,
+    );
   });
 }
 
 function Confirmation(): VNode {
   const reopener = client.signer && reopeners.get(client.signer);
-  if (reopener?.Prompt) return <reopener.Prompt/>;
+  if (reopener?.Prompt) return <reopener.Prompt />;
   if (!reopener?.needsPassphrase)
     return <p class="after">{reopener ? t.signs.withPasskey : t.signs.inTerminal}</p>;
-  return <div class="after">
-    <Field label={t.signs.passphrase} hint={t.signs.passphraseHint}>{(control) =>
-      <input {...control} name="passphrase" type="password" autocomplete="off" required/>}
-    </Field>
-  </div>;
+  return (
+    <div class="after">
+      <Field label={t.signs.passphrase} hint={t.signs.passphraseHint}>
+        {(control) => (
+          <input {...control} name="passphrase" type="password" autocomplete="off" required />
+        )}
+      </Field>
+    </div>
+  );
 }
 
 /** The action names the revision that the sheet shows, so it fails for any other content. */
@@ -64,29 +69,52 @@ function SignSheet({offer, sign, ...shown}: Shown & {offer: Offer; sign: SignOff
   const {collection, key, title} = record;
   const isSigned = ({name}: Member): boolean =>
     isSignedMember(describeCollection(collection).entry, name);
-  const hidden = shown.members
-    .filter((member) => isSigned(member) && findDigests(memberOf(value, member.name)).length > 0);
+  const hidden = shown.members.filter(
+    (member) => isSigned(member) && findDigests(memberOf(value, member.name)).length > 0,
+  );
   async function submit(form: HTMLFormElement): Promise<void> {
     await confirmSigner(textOf(new FormData(form).get("passphrase")));
-    const action =
-      {action: offer.called.name, ...nameRecord(offer, record), revision: revisionOf(value)};
-    await save(action, {title: `${labelOf(offer.called.name)}: ${title}`,
-      link: linkToRecord(collection, key), records: [{collection, key}]}, [offer.called])
-      .catch((error: unknown) => Promise.reject(new Error(describeFailure(error))));
+    const action = {
+      action: offer.called.name,
+      ...nameRecord(offer, record),
+      revision: revisionOf(value),
+    };
+    await save(
+      action,
+      {
+        title: `${labelOf(offer.called.name)}: ${title}`,
+        link: linkToRecord(collection, key),
+        records: [{collection, key}],
+      },
+      [offer.called],
+    ).catch((error: unknown) => Promise.reject(new Error(describeFailure(error))));
   }
   // The dialog has focused its last field, but the signer must begin with the first value.
   useLayoutEffect(() => document.querySelector("dialog .body")?.scrollTo(0, 0), []);
-  const signer = <><bdi>{me.value?.name}</bdi><Affiliation id={me.value?.organisation}/></>;
-  return <Sheet title={t.signs.signTitle(title)} action={t.signs.sign} onSubmit={submit}>
-    <Facts class="members signer" rows={[[t.signs.meaning, <bdi>{sign.meaning}</bdi>],
-      [t.signs.signer, signer]]}/>
-    <h3>{t.signs.whatIsSigned}</h3>
-    <MemberFacts collection={collection} {...shown} shows={isSigned}/>
-    {hidden.length > 0 &&
-      <Note kind="warn" title={t.signs.unreadable(formatList(hidden.map(({label}) => label)))}/>}
-    <p class="under after">{sign.locks ? t.signs.willLock : t.signs.endsWithChange}</p>
-    <Confirmation/>
-  </Sheet>;
+  const signer = (
+    <>
+      <bdi>{me.value?.name}</bdi>
+      <Affiliation id={me.value?.organisation} />
+    </>
+  );
+  return (
+    <Sheet title={t.signs.signTitle(title)} action={t.signs.sign} onSubmit={submit}>
+      <Facts
+        class="members signer"
+        rows={[
+          [t.signs.meaning, <bdi>{sign.meaning}</bdi>],
+          [t.signs.signer, signer],
+        ]}
+      />
+      <h3>{t.signs.whatIsSigned}</h3>
+      <MemberFacts collection={collection} {...shown} shows={isSigned} />
+      {hidden.length > 0 && (
+        <Note kind="warn" title={t.signs.unreadable(formatList(hidden.map(({label}) => label)))} />
+      )}
+      <p class="under after">{sign.locks ? t.signs.willLock : t.signs.endsWithChange}</p>
+      <Confirmation />
+    </Sheet>
+  );
 }
 
 type StateProps = {claim: unknown; signature?: Version<unknown>};
@@ -94,44 +122,64 @@ type StateProps = {claim: unknown; signature?: Version<unknown>};
 /** The time is that of the block, because a contract can write any other. */
 function State({claim, signature}: StateProps): VNode {
   if (!signature) return <p>{claim ? t.signs.notCounted : t.signs.notSigned}</p>;
-  return <p>
-    {t.signs.signedBy} <b><bdi>{nameSigner(signature)}</bdi></b>
-    <Affiliation id={signature.organisation}/><SignedByNode held={signature.held}/>
-    <br/>{formatInstant(signature.iat)}
-  </p>;
+  return (
+    <p>
+      {t.signs.signedBy}{" "}
+      <b>
+        <bdi>{nameSigner(signature)}</bdi>
+      </b>
+      <Affiliation id={signature.organisation} />
+      <SignedByNode held={signature.held} />
+      <br />
+      {formatInstant(signature.iat)}
+    </p>
+  );
 }
 
 export function SignOffs(props: Shown & {signatures?: Signatures; offers: Offer[]}): VNode | null {
   const {signatures, offers, ...shown} = props;
   const {signs} = describeCollection(shown.record.collection);
-  const open = (offer: Offer, sign: SignOff): void => offer.verb === "sign"
-    ? showDialog(<SignSheet {...shown} offer={offer} sign={sign}/>)
-    : openActionOn(offer, shown.record);
-  return signs.length === 0 ? null : <section>
-    <h2>{t.signs.title}</h2>
-    <ul class="todo signs">{signs.map((sign) => {
-      const [claim, signature] = [memberOf(shown.value, sign.name), signatures?.get(sign.name)];
-      return <li key={sign.name} data-signed={!!signature}>
-        <Icon name={signature ? "check" : claim ? "warn" : "paper"}/>
-        <div>
-          <strong><bdi>{textOf(memberOf(claim, "meaning")) || sign.meaning}</bdi></strong>
-          <State claim={claim} signature={signature}/>
-        </div>
-        {offers.filter((offer) => offer.sign === sign.name && !offer.refusal).map((offer) =>
-          <Button class="unprinted" label={offer.label} onClick={() => open(offer, sign)}>
-            {offer.verb === "sign" ? t.signs.sign : t.signs.withdraw}
-          </Button>)}
-      </li>;
-    })}</ul>
-  </section>;
+  const open = (offer: Offer, sign: SignOff): void =>
+    offer.verb === "sign"
+      ? showDialog(<SignSheet {...shown} offer={offer} sign={sign} />)
+      : openActionOn(offer, shown.record);
+  return signs.length === 0 ? null : (
+    <section>
+      <h2>{t.signs.title}</h2>
+      <ul class="todo signs">
+        {signs.map((sign) => {
+          const [claim, signature] = [memberOf(shown.value, sign.name), signatures?.get(sign.name)];
+          return (
+            <li key={sign.name} data-signed={!!signature}>
+              <Icon name={signature ? "check" : claim ? "warn" : "paper"} />
+              <div>
+                <strong>
+                  <bdi>{textOf(memberOf(claim, "meaning")) || sign.meaning}</bdi>
+                </strong>
+                <State claim={claim} signature={signature} />
+              </div>
+              {offers
+                .filter((offer) => offer.sign === sign.name && !offer.refusal)
+                .map((offer) => (
+                  <Button class="unprinted" label={offer.label} onClick={() => open(offer, sign)}>
+                    {offer.verb === "sign" ? t.signs.sign : t.signs.withdraw}
+                  </Button>
+                ))}
+            </li>
+          );
+        })}
+      </ul>
+    </section>
+  );
 }
 
 export function LockNote({collection, value}: {collection: string; value: unknown}): VNode | null {
   const locking = listGivenSignOffs(collection, value).filter(({locks}) => locks);
-  return locking.length === 0 ? null
-    : <Note kind="lock" title={t.signs.isLocked(formatList(locking.map(({meaning}) => meaning)))}>
+  return locking.length === 0 ? null : (
+    <Note kind="lock" title={t.signs.isLocked(formatList(locking.map(({meaning}) => meaning)))}>
       <span class="unprinted">{t.signs.withdrawFirst}</span>
-    </Note>;
+    </Note>
+  );
 }
 
 type CellProps = {name: string; row: Row<unknown> & {signatures?: Signatures}};
@@ -140,9 +188,12 @@ export function SignOffCell({name, row}: CellProps): VNode | null {
   const signature = row.signatures?.get(name);
   if (!signature)
     return memberOf(row.value, name) ? <span class="under">{t.signs.invalid}</span> : null;
-  const day = new Date(signature.iat * 1000).toLocaleDateString("sv");  // YYYY-MM-DD
-  return <span class="signed" title={formatInstant(signature.iat)}>
-    <Icon name="check"/><bdi>{nameSigner(signature)}</bdi>, {formatDateIn(t.locale, day)}
-    <SignedByNode held={signature.held}/>
-  </span>;
+  const day = new Date(signature.iat * 1000).toLocaleDateString("sv"); // YYYY-MM-DD
+  return (
+    <span class="signed" title={formatInstant(signature.iat)}>
+      <Icon name="check" />
+      <bdi>{nameSigner(signature)}</bdi>, {formatDateIn(t.locale, day)}
+      <SignedByNode held={signature.held} />
+    </span>
+  );
 }

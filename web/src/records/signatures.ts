@@ -14,7 +14,10 @@ const PAGE_SIZE = 10;
 
 /** Returns the versions up to the row, the newest first, and back to one without its sign-offs. */
 async function readSignedVersions(
-  collection: string, {key, height}: Row<unknown>, names: string[], signal?: AbortSignal,
+  collection: string,
+  {key, height}: Row<unknown>,
+  names: string[],
+  signal?: AbortSignal,
 ): Promise<Version<unknown>[]> {
   const versions: Version<unknown>[] = [];
   const lacks = (name: string): boolean =>
@@ -24,8 +27,11 @@ async function readSignedVersions(
     const page =
       // oxlint-disable-next-line no-await-in-loop -- each page names the next one
       await listVersions(collection, key, {limit: PAGE_SIZE, after, private: false, signal});
-    versions.push(...page.versions.filter((one) => one.height <= height)
-      .map((one) => Object.assign(one, {value: toCurrentForm(collection, one.value)})));
+    versions.push(
+      ...page.versions
+        .filter((one) => one.height <= height)
+        .map((one) => Object.assign(one, {value: toCurrentForm(collection, one.value)})),
+    );
     after = page.next;
   } while (after && !names.every(lacks));
   return versions;
@@ -33,7 +39,9 @@ async function readSignedVersions(
 
 /** Asks the node only if the row claims a sign-off. */
 export async function readSignatures(
-  collection: string, row: Row<unknown>, signal?: AbortSignal,
+  collection: string,
+  row: Row<unknown>,
+  signal?: AbortSignal,
 ): Promise<Signatures> {
   const {entry, signs} = describeCollection(collection);
   const claimed = signs.map(({name}) => name).filter((name) => memberOf(row.value, name));
@@ -44,10 +52,14 @@ export async function readSignatures(
     const {value: after, wallet} = version;
     const names = advanceSignOffs(entry, [...signatures.keys()], {before, after, wallet});
     const isKept = (name: string): boolean => isSame(memberOf(before, name), memberOf(after, name));
-    signatures =
-      new Map(names.map((name) => [name, isKept(name) ? signatures.get(name)! : version]));
+    signatures = new Map(
+      names.map((name) => [name, isKept(name) ? signatures.get(name)! : version]),
+    );
     before = after;
   }
-  return new Map([...signatures]
-    .filter(([name, {value}]) => isSame(memberOf(value, name), memberOf(row.value, name))));
+  return new Map(
+    [...signatures].filter(([name, {value}]) =>
+      isSame(memberOf(value, name), memberOf(row.value, name)),
+    ),
+  );
 }

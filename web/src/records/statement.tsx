@@ -19,30 +19,56 @@ const FIRST_PROTOCOL = 3;
 
 function Choice({name, label, hint}: {name: string; label: string; hint: string}): VNode {
   const id = useId();
-  return <>
-    <label class="tickbox"><input type="checkbox" name={name} aria-describedby={id}/>{label}</label>
-    <p class="field hint" id={id}>{hint}</p>
-  </>;
+  return (
+    <>
+      <label class="tickbox">
+        <input type="checkbox" name={name} aria-describedby={id} />
+        {label}
+      </label>
+      <p class="field hint" id={id}>
+        {hint}
+      </p>
+    </>
+  );
 }
 
 function OwnerField(): VNode {
-  return <Field label={t.statement.owner} hint={t.statement.ownerHint}>{(control) =>
-    <select {...control} name="owner">
-      <option value="">{t.statement.allOwners}</option>
-      {[...organisations.value].map(([id, {name}]) =>
-        <option value={id} selected={id === me.peek()?.organisation}>{name}</option>)}
-    </select>}
-  </Field>;
+  return (
+    <Field label={t.statement.owner} hint={t.statement.ownerHint}>
+      {(control) => (
+        <select {...control} name="owner">
+          <option value="">{t.statement.allOwners}</option>
+          {[...organisations.value].map(([id, {name}]) => (
+            <option value={id} selected={id === me.peek()?.organisation}>
+              {name}
+            </option>
+          ))}
+        </select>
+      )}
+    </Field>
+  );
 }
 
 function readOrder(
-  form: HTMLFormElement, collections: string[], at?: string, from?: string,
+  form: HTMLFormElement,
+  collections: string[],
+  at?: string,
+  from?: string,
 ): Order {
   const data = new FormData(form);
   const owner = String(data.get("owner") ?? "") || undefined;
   if (at && from && from > at) throw new Error(t.statement.lateBeginning);
-  return {collections, at, from, utc_offset: findOffset(at), owner, all_owners: !owner,
-    private: data.has("private"), files: data.has("files"), language: language.value};
+  return {
+    collections,
+    at,
+    from,
+    utc_offset: findOffset(at),
+    owner,
+    all_owners: !owner,
+    private: data.has("private"),
+    files: data.has("files"),
+    language: language.value,
+  };
 }
 
 /** Returns a text such as `2027-03-31 23:59:59 UTC+02:00`, as the workbook has it. */
@@ -55,19 +81,23 @@ function SavedSheet({name, summary}: {name: string; summary: Summary}): VNode {
   const words = t.statement;
   const given = (count: number, withheld: number): string =>
     words.given(formatNumber(count), formatNumber(withheld));
-  return <Sheet title={words.title}>
-    <Note kind="good" title={words.saved(name)}/>
-    {summary.at - summary.complete > 1 && <Note kind="warn" title={words.incomplete}/>}
-    <Facts rows={[
-      [words.complete, writeTime(summary.complete, summary.utc_offset)],
-      [words.rows, formatNumber(summary.rows)],
-      [words.changes, formatNumber(summary.changes)],
-      [words.privateValues, given(summary.disclosed, summary.withheld)],
-      [words.attachedFiles, given(summary.files, summary.missing_files)],
-    ]}/>
-    <p>{words.howToCheck}</p>
-    <Copyable text={network.value.id}/>
-  </Sheet>;
+  return (
+    <Sheet title={words.title}>
+      <Note kind="good" title={words.saved(name)} />
+      {summary.at - summary.complete > 1 && <Note kind="warn" title={words.incomplete} />}
+      <Facts
+        rows={[
+          [words.complete, writeTime(summary.complete, summary.utc_offset)],
+          [words.rows, formatNumber(summary.rows)],
+          [words.changes, formatNumber(summary.changes)],
+          [words.privateValues, given(summary.disclosed, summary.withheld)],
+          [words.attachedFiles, given(summary.files, summary.missing_files)],
+        ]}
+      />
+      <p>{words.howToCheck}</p>
+      <Copyable text={network.value.id} />
+    </Sheet>
+  );
 }
 
 function StatementSheet({collection}: {collection: string}): VNode {
@@ -83,44 +113,68 @@ function StatementSheet({collection}: {collection: string}): VNode {
     setChosen(chosen.includes(name) ? chosen.filter((one) => one !== name) : [...chosen, name]);
   async function make(form: HTMLFormElement): Promise<boolean> {
     const [at, from] = (["at", "from"] as const).map((name): ReturnType<typeof readDay> =>
-      days[name].trim() ? readDay(days[name], words[name]) : {fault: ""});
+      days[name].trim() ? readDay(days[name], words[name]) : {fault: ""},
+    );
     setFaults({at: at.fault, from: from.fault});
     if (at.fault || from.fault) return false;
     const order = readOrder(form, chosen, at.day, from.day);
     setMaking(true);
-    const {file, summary} =
-      await requestStatement(order, closing.signal).finally(() => setMaking(false));
+    const {file, summary} = await requestStatement(order, closing.signal).finally(() =>
+      setMaking(false),
+    );
     const name = `${collection}-${writeTime(summary.at, summary.utc_offset).slice(0, 10)}.zip`;
     downloadFile(name, file);
-    showDialog(<SavedSheet name={name} summary={summary}/>);
+    showDialog(<SavedSheet name={name} summary={summary} />);
     return true;
   }
-  return <Sheet title={words.title} action={words.make} onSubmit={make}>
-    <div role="status">{isMaking && <p>{words.making}</p>}</div>
-    <p class="field">{words.about}</p>
-    {(["at", "from"] as const).map((name) =>
-      <DayField key={name} label={words[name]} text={days[name]} error={faults[name]}
-        onChange={(text) => setDays({...days, [name]: text})}/>)}
-    <p class="field hint">{words.daysHint}</p>
-    <ZoneField/>
-    {others.length > 0 && <fieldset class="values">
-      <legend>{words.collections}</legend>
-      {others.map(({name, label}) => <label class="tickbox" key={name}>
-        <input type="checkbox" checked={chosen.includes(name)} onChange={() => toggle(name)}/>
-        {label}
-      </label>)}
-    </fieldset>}
-    {chosen.some((name) => describeCollection(name).isOwned) && <OwnerField/>}
-    {chosen.some((name) => describeCollection(name).hasPrivate) &&
-      <Choice name="private" label={words.private} hint={words.privateHint}/>}
-    <Choice name="files" label={words.files} hint={words.filesHint}/>
-  </Sheet>;
+  return (
+    <Sheet title={words.title} action={words.make} onSubmit={make}>
+      <div role="status">{isMaking && <p>{words.making}</p>}</div>
+      <p class="field">{words.about}</p>
+      {(["at", "from"] as const).map((name) => (
+        <DayField
+          key={name}
+          label={words[name]}
+          text={days[name]}
+          error={faults[name]}
+          onChange={(text) => setDays({...days, [name]: text})}
+        />
+      ))}
+      <p class="field hint">{words.daysHint}</p>
+      <ZoneField />
+      {others.length > 0 && (
+        <fieldset class="values">
+          <legend>{words.collections}</legend>
+          {others.map(({name, label}) => (
+            <label class="tickbox" key={name}>
+              <input
+                type="checkbox"
+                checked={chosen.includes(name)}
+                onChange={() => toggle(name)}
+              />
+              {label}
+            </label>
+          ))}
+        </fieldset>
+      )}
+      {chosen.some((name) => describeCollection(name).isOwned) && <OwnerField />}
+      {chosen.some((name) => describeCollection(name).hasPrivate) && (
+        <Choice name="private" label={words.private} hint={words.privateHint} />
+      )}
+      <Choice name="files" label={words.files} hint={words.filesHint} />
+    </Sheet>
+  );
 }
 
 export function StatementButton({collection}: {collection: string}): VNode | null {
   if (!walletId.value || network.value.protocol_version < FIRST_PROTOCOL) return null;
-  return <Button class="wide" icon="paper"
-    onClick={() => showDialog(<StatementSheet collection={collection}/>)}>
-    {t.statement.button}
-  </Button>;
+  return (
+    <Button
+      class="wide"
+      icon="paper"
+      onClick={() => showDialog(<StatementSheet collection={collection} />)}
+    >
+      {t.statement.button}
+    </Button>
+  );
 }

@@ -7,18 +7,33 @@ import {readLines, rethrow, upload} from "../state/upload";
 
 /** /v1/openapi.json describes these two as StatementRequest and StatementSummary. */
 export type Order = {
-  collections: string[]; at?: string; from?: string; utc_offset?: number; owner?: string;
-  all_owners: boolean; private: boolean; files: boolean; language: string;
+  collections: string[];
+  at?: string;
+  from?: string;
+  utc_offset?: number;
+  owner?: string;
+  all_owners: boolean;
+  private: boolean;
+  files: boolean;
+  language: string;
 };
 export type Summary = {
-  at: number; complete: number; utc_offset: number; rows: number; changes: number;
-  disclosed: number; withheld: number; files: number; missing_files: number;
+  at: number;
+  complete: number;
+  utc_offset: number;
+  rows: number;
+  changes: number;
+  disclosed: number;
+  withheld: number;
+  files: number;
+  missing_files: number;
 };
 
 type Line = Partial<Problem> & {bytes?: string; done?: Summary};
 
 export async function requestStatement(
-  order: Order, signal: AbortSignal,
+  order: Order,
+  signal: AbortSignal,
 ): Promise<{file: Blob; summary: Summary}> {
   const body = new Blob([JSON.stringify(order)], {type: "application/json"});
   const pieces: BlobPart[] = [];

@@ -41,6 +41,9 @@ export function rememberSent(collection: string, title: string, writes: Write[])
   const results = writes.map(({key}) => findChange(collection, key)?.waitUntilSaved());
   void steps.turns.run(async () => {
     const areSaved = await Promise.all(results);
-    steps.add(title, writes.filter((_, index) => areSaved[index]));
+    steps.add(
+      title,
+      writes.filter((_, index) => areSaved[index]),
+    );
   });
 }

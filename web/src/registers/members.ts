@@ -12,10 +12,15 @@ import {typeOf} from "./types";
 import type {ValueType} from "./types/value_type";
 
 export type Member = {
-  name: string; label: string; scope: Scope; path: string[];
+  name: string;
+  label: string;
+  scope: Scope;
+  path: string[];
   /** For a list, this describes its items.  It is empty if the type is not known. */
-  schema: Schema; type: ValueType;
-  isList: boolean; isPrivate: boolean;
+  schema: Schema;
+  type: ValueType;
+  isList: boolean;
+  isPrivate: boolean;
   /** The member names the organisation that owns the record. */
   isOwner: boolean;
   /** The collection that it refers to. */
@@ -28,10 +33,16 @@ const TYPES = ["array", "boolean", "integer", "object", "string"] as const;
 /** Keeps what the page uses of a schema that nothing has checked, without its members. */
 function readSchema(schema: unknown): Schema {
   const choices = itemsOf(memberOf(schema, "enum")).filter((one) => typeof one === "string");
-  const [minLength, maxLength] = ["minLength", "maxLength"]
-    .map((name) => Number(memberOf(schema, name)) || undefined);
-  return {type: TYPES.find((type) => type === memberOf(schema, "type")), minLength, maxLength,
-    format: textOf(memberOf(schema, "format")), ...choices.length > 0 && {enum: choices}};
+  const [minLength, maxLength] = ["minLength", "maxLength"].map(
+    (name) => Number(memberOf(schema, name)) || undefined,
+  );
+  return {
+    type: TYPES.find((type) => type === memberOf(schema, "type")),
+    minLength,
+    maxLength,
+    format: textOf(memberOf(schema, "format")),
+    ...(choices.length > 0 && {enum: choices}),
+  };
 }
 
 function readMember(scope: Scope, path: string[], declared: unknown): Member {
@@ -43,20 +54,34 @@ function readMember(scope: Scope, path: string[], declared: unknown): Member {
   const item = plainSchema(inner);
   const schema = readSchema(item);
   const target = isPrivate(outer) ? undefined : findTarget(name, schema, scope);
-  return {name, path, scope, schema, isList, target, label: labelIn(scope, path, target),
-    type: typeOf(schema, name, scope), isPrivate: isShownAsPrivate(outer) || isPrivate(inner),
+  return {
+    name,
+    path,
+    scope,
+    schema,
+    isList,
+    target,
+    label: labelIn(scope, path, target),
+    type: typeOf(schema, name, scope),
+    isPrivate: isShownAsPrivate(outer) || isPrivate(inner),
     isOwner: path.join() === "owner" && describeCollection(scope.name).isOwned,
-    members: fileLimits(item) ? [] : readMembers(scope, path, [...propertiesOf(item)])};
+    members: fileLimits(item) ? [] : readMembers(scope, path, [...propertiesOf(item)]),
+  };
 }
 
 const readMembers = (scope: Scope, parent: string[], schemas: [string, unknown][]): Member[] =>
-  schemas.map(([name, schema]) => readMember(scope, [...parent, name], schema))
+  schemas
+    .map(([name, schema]) => readMember(scope, [...parent, name], schema))
     .sort((a, b) => rankIn(scope, a.path) - rankIn(scope, b.path) || compareNames(a.name, b.name));
 
 /** Without a contract, an argument with the name of a member probably has its type. */
 function guessSchema(collection: string, name: string): Schema {
-  return functions.value.filter((one) => one.collections.includes(collection))
-    .map(({params}) => propertiesOf(unwrapParams(params)).get(name)).find(Boolean) ?? {};
+  return (
+    functions.value
+      .filter((one) => one.collections.includes(collection))
+      .map(({params}) => propertiesOf(unwrapParams(params)).get(name))
+      .find(Boolean) ?? {}
+  );
 }
 
 /** `listed` is the node's list of collections, which knows the members that records have. */
@@ -92,26 +117,38 @@ export function listReferences(member: Member, value: unknown): [string, string]
 }
 
 /** Adds the public references inside objects and lists, with names such as `lines.product`. */
-export const withInnerReferences = (members: Member[]): Member[] => members.flatMap((outer) => [
-  outer,
-  ...withInnerReferences(outer.isPrivate || !outer.scope.isDescribed ? [] : outer.members)
-    .filter(({target}) => target).map((inner) =>
-      ({...inner, name: inner.path.join("."), label: `${outer.label}: ${inner.label}`})),
-]);
+export const withInnerReferences = (members: Member[]): Member[] =>
+  members.flatMap((outer) => [
+    outer,
+    ...withInnerReferences(outer.isPrivate || !outer.scope.isDescribed ? [] : outer.members)
+      .filter(({target}) => target)
+      .map((inner) => ({
+        ...inner,
+        name: inner.path.join("."),
+        label: `${outer.label}: ${inner.label}`,
+      })),
+  ]);
 
 /** Gives the members of a stored record their present names, as the contract does when it reads. */
 export function renameMembers(collection: string, stored: unknown): unknown {
   if (!isObject(stored)) return stored;
-  const names = new Map([...describeCollection(collection).was]
-    .flatMap(([name, former]) => former.map((one) => [one, name] as const)));
+  const names = new Map(
+    [...describeCollection(collection).was].flatMap(([name, former]) =>
+      former.map((one) => [one, name] as const),
+    ),
+  );
   return Object.fromEntries(
-    Object.entries(stored).map(([name, value]) => [names.get(name) ?? name, value]));
+    Object.entries(stored).map(([name, value]) => [names.get(name) ?? name, value]),
+  );
 }
 
 /** Lists show this form of a record, and its history shows what was stored. */
 export function toCurrentForm(collection: string, stored: unknown): unknown {
   if (!isObject(stored)) return stored;
   const {defaults, removed} = describeCollection(collection);
-  return Object.fromEntries([...defaults, ...entriesOf(renameMembers(collection, stored))]
-    .filter(([name]) => !removed.includes(name)));
+  return Object.fromEntries(
+    [...defaults, ...entriesOf(renameMembers(collection, stored))].filter(
+      ([name]) => !removed.includes(name),
+    ),
+  );
 }

@@ -8,15 +8,20 @@ import {plainSchema, propertyOf} from "./properties";
 export type Place = {path: string; schema: unknown};
 
 export const plainSchemaOf = (schema: unknown): unknown => plainSchema(Object(schema));
-export const itemOf = ({path, schema}: Place): Place =>
-  ({path, schema: partOf(plainSchemaOf(schema), "items")});
-export const memberOf = ({path, schema}: Place, name: string): Place =>
-  ({path: `${path}.${name}`, schema: propertyOf(plainSchemaOf(schema), name)});
+export const itemOf = ({path, schema}: Place): Place => ({
+  path,
+  schema: partOf(plainSchemaOf(schema), "items"),
+});
+export const memberOf = ({path, schema}: Place, name: string): Place => ({
+  path: `${path}.${name}`,
+  schema: propertyOf(plainSchemaOf(schema), name),
+});
 export const inWords = (name: string): string =>
   name === "id" ? "ID" : name.replaceAll("_", " ").replace(/^./, (first) => first.toUpperCase());
 
 export function findLabel(contract: unknown, language: string, name: string): string | undefined {
   const key = name.replace(/%|[^ -~\p{Cc}]/gu, encodeURIComponent);
-  return textsIn([language, ""].map((code) => partOf(contract, "description", "labels", code, key)))
-    .find(Boolean);
+  return textsIn(
+    [language, ""].map((code) => partOf(contract, "description", "labels", code, key)),
+  ).find(Boolean);
 }

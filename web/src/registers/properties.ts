@@ -10,8 +10,12 @@ import type {Schema} from "jotchain/types";
 /** Is empty unless the schema is that of an object. */
 export function propertiesOf(schema: unknown): Map<string, Schema> {
   const properties: unknown = partOf(schema, "properties");
-  return new Map(Object.entries(isObject(properties) ? properties : {})
-    .map(([name, part]) => [name, Object(part)]));
+  return new Map(
+    Object.entries(isObject(properties) ? properties : {}).map(([name, part]) => [
+      name,
+      Object(part),
+    ]),
+  );
 }
 
 /** Returns an empty schema if there is no such member. */
@@ -20,7 +24,9 @@ export const propertyOf = (schema: unknown, name: string): Schema =>
 
 /** Returns the schema of an object with other members. */
 export const withProperties = (
-  schema: Schema, properties: Map<string, Schema>, required: string[],
+  schema: Schema,
+  properties: Map<string, Schema>,
+  required: string[],
 ): Schema => ({...schema, properties: Object.fromEntries(properties), required});
 
 export const isPrivate = (schema: Schema): boolean => propertiesOf(schema.items).has("...");

@@ -2,7 +2,11 @@
 // Finds what a contract says about a member or an argument: its label, its hint and its place.
 import type {LedgerFunction} from "jotchain/types";
 import {
-  type Verb, describeAction, describeCollection, singularOf, textOf,
+  type Verb,
+  describeAction,
+  describeCollection,
+  singularOf,
+  textOf,
 } from "../state/descriptions";
 import {givenLabels, inWords, labelOf} from "../texts/format";
 

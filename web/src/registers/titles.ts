@@ -35,7 +35,8 @@ export function showValue(member: Member, value: unknown, titles?: Titles): stri
 export function showKey(collection: string, key: string): string {
   try {
     return describeCollection(collection).key.length > 1
-      ? itemsOf(JSON.parse(key)).join(" · ") || key : key;
+      ? itemsOf(JSON.parse(key)).join(" · ") || key
+      : key;
   } catch {
     return key;
   }
@@ -48,11 +49,16 @@ export function showKeyBeside(collection: string, key: string, title: string): s
 }
 
 const patternOfKey = (collection: string): string =>
-  describeCollection(collection).key.map((name) => `{${name}}`).join(" · ");
+  describeCollection(collection)
+    .key.map((name) => `{${name}}`)
+    .join(" · ");
 
 /** If the user can read no member of the title, the key stands for it. */
 export function makeTitle(
-  collection: string, key: string, value: unknown, titles?: Titles,
+  collection: string,
+  key: string,
+  value: unknown,
+  titles?: Titles,
 ): string {
   const {singular, title} = describeCollection(collection);
   const member = traitsOf(collection).title;
@@ -62,10 +68,13 @@ export function makeTitle(
     const shown = members.find((one) => one.name === name);
     return shown ? showValue(shown, memberOf(value, name), titles) : "";
   };
-  const pattern = [title, patternOfKey(collection)]
-    .find((one) => [...one.matchAll(PLACEHOLDER)].some(([, name]) => show(name)));
-  return pattern?.replace(PLACEHOLDER, (_, name: string) => show(name)).trim() ??
-    showKey(collection, key);
+  const pattern = [title, patternOfKey(collection)].find((one) =>
+    [...one.matchAll(PLACEHOLDER)].some(([, name]) => show(name)),
+  );
+  return (
+    pattern?.replace(PLACEHOLDER, (_, name: string) => show(name)).trim() ??
+    showKey(collection, key)
+  );
 }
 
 function listTitleMembers(collection: string): Member[] {
@@ -80,7 +89,10 @@ function ignoreUnknown(error: unknown): undefined {
 
 /** Also finds a record by another record whose title is a part of its own. */
 export async function searchWithTitles(
-  collection: string, q: string | undefined, options: ListOptions & {limit: number}, depth = 1,
+  collection: string,
+  q: string | undefined,
+  options: ListOptions & {limit: number},
+  depth = 1,
 ): Promise<Row<unknown>[]> {
   const list = async (condition: ListOptions): Promise<Row<unknown>[]> =>
     (await listRecords(collection, {...options, ...condition, sort: "key"}).catch(ignoreUnknown))
@@ -89,40 +101,62 @@ export async function searchWithTitles(
   for (const {name, target} of q && depth <= DEPTH_MAX ? listTitleMembers(collection) : []) {
     if (!target || rows.size >= options.limit) continue;
     const referred = await searchWithTitles(target, q, options, depth + 1);
-    const found = await Promise.all(referred.map(({key}) => list({where: {[name]: {refers: key}}})));
+    const found = await Promise.all(
+      referred.map(({key}) => list({where: {[name]: {refers: key}}})),
+    );
     for (const row of found.flat()) rows.set(row.key, row);
   }
   return [...rows.values()].slice(0, options.limit);
 }
 
 async function titleRows(
-  collection: string, rows: Row<unknown>[], options: ListOptions, depth: number,
+  collection: string,
+  rows: Row<unknown>[],
+  options: ListOptions,
+  depth: number,
 ): Promise<string[]> {
   const used = listTitleMembers(collection);
-  const titles = await readTitles(used, rows.map(({value}) => value), options, depth);
+  const titles = await readTitles(
+    used,
+    rows.map(({value}) => value),
+    options,
+    depth,
+  );
   return rows.map(({key, value}) => makeTitle(collection, key, value, titles));
 }
 
 /** Returns the title of each row. */
 export const findTitles = (
-  collection: string, rows: Row<unknown>[], signal?: AbortSignal,
+  collection: string,
+  rows: Row<unknown>[],
+  signal?: AbortSignal,
 ): Promise<string[]> => titleRows(collection, rows, {signal}, 1);
 
 /** Returns the titles of the records to which these members of some records refer. */
 export async function readTitles(
-  members: Member[], records: unknown[], options: ListOptions = {}, depth = 0,
+  members: Member[],
+  records: unknown[],
+  options: ListOptions = {},
+  depth = 0,
 ): Promise<Titles> {
-  const references = depth > DEPTH_MAX ? [] : records.flatMap((record) =>
-    members.flatMap((member) => listReferences(member, memberOf(record, member.name))));
+  const references =
+    depth > DEPTH_MAX
+      ? []
+      : records.flatMap((record) =>
+          members.flatMap((member) => listReferences(member, memberOf(record, member.name))),
+        );
   const titles: Titles = new Map();
-  await Promise.all([...new Set(references.map(([target]) => target))].map(async (collection) => {
-    // A member without a description may be a long text, which can be no key.
-    const keys = references.flatMap(([target, key]) =>
-      target === collection && key.length <= 128 ? key : []);
-    const read = await readRecords(collection, keys, options).catch(ignoreUnknown);
-    const rows = [...read?.values() ?? []];
-    const found = await titleRows(collection, rows, options, depth + 1);
-    rows.forEach(({key}, index) => titles.set(`${collection}/${key}`, found[index]));
-  }));
+  await Promise.all(
+    [...new Set(references.map(([target]) => target))].map(async (collection) => {
+      // A member without a description may be a long text, which can be no key.
+      const keys = references.flatMap(([target, key]) =>
+        target === collection && key.length <= 128 ? key : [],
+      );
+      const read = await readRecords(collection, keys, options).catch(ignoreUnknown);
+      const rows = [...(read?.values() ?? [])];
+      const found = await titleRows(collection, rows, options, depth + 1);
+      rows.forEach(({key}, index) => titles.set(`${collection}/${key}`, found[index]));
+    }),
+  );
   return titles;
 }

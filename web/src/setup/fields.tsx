@@ -5,7 +5,11 @@ import {useLayoutEffect, useRef} from "preact/hooks";
 import {Card, CardForm, Input} from "../account/card";
 import {FieldError} from "../account/failures";
 import {
-  NameField, PassphraseFields, createWalletFile, readName, readPassphrase,
+  NameField,
+  PassphraseFields,
+  createWalletFile,
+  readName,
+  readPassphrase,
 } from "../account/new_wallet";
 import {isOrganisationId} from "../members/common";
 import {t} from "../texts";
@@ -22,9 +26,16 @@ export function readLabel(data: FormData, field: string): string {
   return name;
 }
 
-const proposeId = (name: string): string => name.toLowerCase().replaceAll("ß", "ss")
-  .normalize("NFKD").replace(/\p{M}/gu, "").replace(/[^a-z0-9]+/g, "_").replace(/^[^a-z]+/, "")
-  .slice(0, 64).replace(/_$/, "");
+const proposeId = (name: string): string =>
+  name
+    .toLowerCase()
+    .replaceAll("ß", "ss")
+    .normalize("NFKD")
+    .replace(/\p{M}/gu, "")
+    .replace(/[^a-z0-9]+/g, "_")
+    .replace(/^[^a-z]+/, "")
+    .slice(0, 64)
+    .replace(/_$/, "");
 
 /** The ID follows the name until the user changes it. */
 export function OrganisationFields({error}: ErrorProps): JSX.Element {
@@ -35,12 +46,19 @@ export function OrganisationFields({error}: ErrorProps): JSX.Element {
     if (name === "organisation" && id.value === proposed.current)
       id.value = proposed.current = proposeId(value);
   }
-  return <fieldset onInput={follow}>
-    <legend>{t.setup.organisation}</legend>
-    <p class="hint field">{t.setup.organisationHint}</p>
-    <Input name="organisation" label={t.organisations.name} error={error}/>
-    <Input name="short_id" label={t.organisations.id} hint={t.organisations.idHint} error={error}/>
-  </fieldset>;
+  return (
+    <fieldset onInput={follow}>
+      <legend>{t.setup.organisation}</legend>
+      <p class="hint field">{t.setup.organisationHint}</p>
+      <Input name="organisation" label={t.organisations.name} error={error} />
+      <Input
+        name="short_id"
+        label={t.organisations.id}
+        hint={t.organisations.idHint}
+        error={error}
+      />
+    </fieldset>
+  );
 }
 
 export function readOrganisation(data: FormData): Organisation {
@@ -50,35 +68,54 @@ export function readOrganisation(data: FormData): Organisation {
   return {id, name};
 }
 
-export const PersonFields = ({error}: ErrorProps): JSX.Element => <fieldset>
-  <legend>{t.account.yourWallet}</legend>
-  <p class="hint field">{t.account.makeIntro}</p>
-  <NameField error={error}/><PassphraseFields error={error}/>
-</fieldset>;
+export const PersonFields = ({error}: ErrorProps): JSX.Element => (
+  <fieldset>
+    <legend>{t.account.yourWallet}</legend>
+    <p class="hint field">{t.account.makeIntro}</p>
+    <NameField error={error} />
+    <PassphraseFields error={error} />
+  </fieldset>
+);
 
 export async function makePerson(data: FormData): Promise<Person> {
   const name = readName(data);
-  return {name, ...await createWalletFile(name, readPassphrase(data))};
+  return {name, ...(await createWalletFile(name, readPassphrase(data)))};
 }
 
 export type ConfirmProps = {
-  person: Person; rows: [Children, Children][]; warning: string; action: string;
-  onSubmit: () => Promise<unknown>; onBack: () => void;
+  person: Person;
+  rows: [Children, Children][];
+  warning: string;
+  action: string;
+  onSubmit: () => Promise<unknown>;
+  onBack: () => void;
 };
 
 /** A browser can lose a download without notice, and nobody else has the rights of this wallet. */
-const Confirm = ({person, rows, warning, onBack, ...form}: ConfirmProps): JSX.Element =>
+const Confirm = ({person, rows, warning, onBack, ...form}: ConfirmProps): JSX.Element => (
   <Card title={t.setup.findFile}>
-    <Facts rows={[...rows, [t.account.name, person.name], [t.account.file, person.fileName]]}/>
-    <Note kind="warn" title={warning}>{t.setup.checkDownloads}</Note>
-    <Button icon="import" onClick={person.save}>{t.account.saveAgain}</Button>
+    <Facts rows={[...rows, [t.account.name, person.name], [t.account.file, person.fileName]]} />
+    <Note kind="warn" title={warning}>
+      {t.setup.checkDownloads}
+    </Note>
+    <Button icon="import" onClick={person.save}>
+      {t.account.saveAgain}
+    </Button>
     <CardForm {...form}>{() => null}</CardForm>
-    <Button class="quiet" onClick={onBack}>{t.common.back}</Button>
-  </Card>;
+    <Button class="quiet" onClick={onBack}>
+      {t.common.back}
+    </Button>
+  </Card>
+);
 
 /** Shows the confirmation, if there is one.  The hidden form keeps its entries for the way back. */
 export function FormOrConfirm(props: {confirm?: ConfirmProps; children: Children}): JSX.Element {
   const {confirm, children} = props;
   useLayoutEffect(() => document.querySelector("main")?.focus(), [!confirm]);
-  return <>{confirm && <Confirm {...confirm}/>}<div hidden={!!confirm}>{children}</div></>;
+  return (
+    <>
+      {confirm && <Confirm {...confirm} />}
+      <div hidden={!!confirm}>{children}</div>
+    </>
+  );
 }

@@ -14,12 +14,18 @@ import {t} from "../texts";
 import {NodeText} from "../texts/node_text";
 import {Loading, Note} from "../ui/basics";
 import {
-  type ConfirmProps, FormOrConfirm, type Organisation, OrganisationFields, type Person,
-  PersonFields, makePerson, readOrganisation,
+  type ConfirmProps,
+  FormOrConfirm,
+  type Organisation,
+  OrganisationFields,
+  type Person,
+  PersonFields,
+  makePerson,
+  readOrganisation,
 } from "./fields";
 import {type Joining, callSetup, enterOffice, explainRefusal, linkToOffice, pause} from "./steps";
 
-const START_SECONDS = 3600;  // The node may first download a snapshot.
+const START_SECONDS = 3600; // The node may first download a snapshot.
 
 /** The wait can take days, so the page forgets the key as a session does. */
 const manager = signal<Person | undefined>(undefined);
@@ -33,7 +39,10 @@ async function finishAsManager(node: string): Promise<void> {
 }
 
 const hasNodeStarted = (): Promise<boolean> =>
-  client.request("/v1/welcome", {retrySeconds: 0}).then(() => true, () => false);
+  client.request("/v1/welcome", {retrySeconds: 0}).then(
+    () => true,
+    () => false,
+  );
 
 type Props = {first: Joining; isPublic: boolean};
 
@@ -50,69 +59,100 @@ function useJoining({first, isPublic}: Props): [Joining, boolean, (join: Joining
       if (now) setJoin(now);
       // The server answers an empty request when the node is ready.
       const addresses =
-        now?.state === "admitted" && await callSetup({}, START_SECONDS).catch(() => undefined);
-      const isReady = isPublic && (addresses || (!now && await hasNodeStarted()));
+        now?.state === "admitted" && (await callSetup({}, START_SECONDS).catch(() => undefined));
+      const isReady = isPublic && (addresses || (!now && (await hasNodeStarted())));
       if (isReady) await finishAsManager(first.node);
       else if (addresses) linkToOffice(addresses, t.invitation.ready);
       else void pause().then(poll);
     }
-    watchIdleTime(() => manager.value = undefined);
+    watchIdleTime(() => (manager.value = undefined));
     void poll();
-    return () => isStopped = true;
+    return () => (isStopped = true);
   }, []);
   return [join, isCutOff, setJoin];
 }
 
-const Problem = ({text}: {text: string}): JSX.Element | null => text
-  ? <Note kind="warn" title={t.invitation.problem}><NodeText text={text}/></Note> : null;
+const Problem = ({text}: {text: string}): JSX.Element | null =>
+  text ? (
+    <Note kind="warn" title={t.invitation.problem}>
+      <NodeText text={text} />
+    </Note>
+  ) : null;
 
 function Apply({join, onSent}: {join: Joining; onSent: (join: Joining) => void}): JSX.Element {
   const [plan, setPlan] = useState<{organisation: Organisation; person: Person}>();
   async function prepare(data: FormData): Promise<void> {
     const organisation = readOrganisation(data);
-    setPlan({organisation, person: manager.value ??= await makePerson(data)});
+    setPlan({organisation, person: (manager.value ??= await makePerson(data))});
   }
   async function send(): Promise<void> {
-    const {organisation: {id, name}, person} = plan!;
-    const token = await person.wallet.registrationRequest(
-      {name: person.name, network: join.network, organisation: id, post: "first_manager"});
+    const {
+      organisation: {id, name},
+      person,
+    } = plan!;
+    const token = await person.wallet.registrationRequest({
+      name: person.name,
+      network: join.network,
+      organisation: id,
+      post: "first_manager",
+    });
     manager.value = person;
     onSent(await callSetup({name, token}).catch(explainRefusal));
   }
   const confirm: ConfirmProps | undefined = plan && {
-    person: plan.person, warning: t.invitation.onlyManager, action: t.closed.askToJoin,
-    rows: [[t.navigation.network, join.name],
-      [t.organisations.one, `${plan.organisation.name} (${plan.organisation.id})`]],
-    onSubmit: send, onBack: () => setPlan(undefined),
+    person: plan.person,
+    warning: t.invitation.onlyManager,
+    action: t.closed.askToJoin,
+    rows: [
+      [t.navigation.network, join.name],
+      [t.organisations.one, `${plan.organisation.name} (${plan.organisation.id})`],
+    ],
+    onSubmit: send,
+    onBack: () => setPlan(undefined),
   };
-  return <FormOrConfirm confirm={confirm}>
-    <Card title={t.invitation.join(join.name || join.url)}>
-      {join.state === "declined" && <div role="alert">
-        <Note kind="warn" title={`${t.account.declined}.`}>{t.invitation.declined}</Note>
-      </div>}
-      <Problem text={join.problem}/>
-      <CardForm action={manager.value ? t.setup.next : t.account.makeAndSave} onSubmit={prepare}>
-        {(error) => <>
-          <OrganisationFields error={error}/>
-          {!manager.value && <PersonFields error={error}/>}
-        </>}
-      </CardForm>
-    </Card>
-  </FormOrConfirm>;
+  return (
+    <FormOrConfirm confirm={confirm}>
+      <Card title={t.invitation.join(join.name || join.url)}>
+        {join.state === "declined" && (
+          <div role="alert">
+            <Note kind="warn" title={`${t.account.declined}.`}>
+              {t.invitation.declined}
+            </Note>
+          </div>
+        )}
+        <Problem text={join.problem} />
+        <CardForm action={manager.value ? t.setup.next : t.account.makeAndSave} onSubmit={prepare}>
+          {(error) => (
+            <>
+              <OrganisationFields error={error} />
+              {!manager.value && <PersonFields error={error} />}
+            </>
+          )}
+        </CardForm>
+      </Card>
+    </FormOrConfirm>
+  );
 }
 
 export function JoinNetwork(props: Props): JSX.Element {
   const [join, isCutOff, setJoin] = useJoining(props);
   if (join.state === "new" || join.state === "declined")
-    return <Apply join={join} onSent={setJoin}/>;
-  if (join.state === "admitted") return <Card title={t.account.admitted}>
-    <p role="alert">{isCutOff && !props.isPublic ? t.setup.ended : t.invitation.starting}</p>
-    <Loading/>
-  </Card>;
-  return <Card title={t.account.almost}>
-    <p role="alert">{t.account.tellCode(t.organisations.inviter)}</p>
-    <p class="big"><code>{join.code}</code></p>
-    <Problem text={join.problem}/>
-    <p class="under">{isCutOff ? t.invitation.noNews : t.account.continues}</p>
-  </Card>;
+    return <Apply join={join} onSent={setJoin} />;
+  if (join.state === "admitted")
+    return (
+      <Card title={t.account.admitted}>
+        <p role="alert">{isCutOff && !props.isPublic ? t.setup.ended : t.invitation.starting}</p>
+        <Loading />
+      </Card>
+    );
+  return (
+    <Card title={t.account.almost}>
+      <p role="alert">{t.account.tellCode(t.organisations.inviter)}</p>
+      <p class="big">
+        <code>{join.code}</code>
+      </p>
+      <Problem text={join.problem} />
+      <p class="under">{isCutOff ? t.invitation.noNews : t.account.continues}</p>
+    </Card>
+  );
 }

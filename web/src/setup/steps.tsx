@@ -14,15 +14,22 @@ import "../texts/en_pages";
 import {Button, Note} from "../ui/basics";
 
 export type ByLanguage = Record<string, string | undefined>;
-export type Template =
-  {name: string; title: ByLanguage; summary: ByLanguage; needs_organisation: boolean};
+export type Template = {
+  name: string;
+  title: ByLanguage;
+  summary: ByLanguage;
+  needs_organisation: boolean;
+};
 export type Joining = {
   state: "new" | "waiting" | "declined" | "admitted";
   /** Of the network. */
-  name: string; network: string; url: string;
+  name: string;
+  network: string;
+  url: string;
   /** The key of the node. */
   node: string;
-  code: string; problem: string;
+  code: string;
+  problem: string;
 };
 export type Offer = {
   /** The node will have the origin of this page. */
@@ -77,15 +84,29 @@ export async function enterOffice(wallet?: Wallet): Promise<void> {
 
 type ReadyProps = Addresses & {title: string};
 
-const Ready = ({origin, link, title}: ReadyProps): JSX.Element => <Card title={title}>
-  <p>{t.setup.signIn}</p>
-  <p><Button class="main" href={link}>{t.account.toOffice}</Button></p>
-  {origin ? <><Invitation origin={origin}/><p class="under">{t.setup.certificate}</p></>
-    : <Note kind="warn" title={t.setup.isLocal}>{t.setup.isLocalAdvice}</Note>}
-</Card>;
+const Ready = ({origin, link, title}: ReadyProps): JSX.Element => (
+  <Card title={title}>
+    <p>{t.setup.signIn}</p>
+    <p>
+      <Button class="main" href={link}>
+        {t.account.toOffice}
+      </Button>
+    </p>
+    {origin ? (
+      <>
+        <Invitation origin={origin} />
+        <p class="under">{t.setup.certificate}</p>
+      </>
+    ) : (
+      <Note kind="warn" title={t.setup.isLocal}>
+        {t.setup.isLocalAdvice}
+      </Note>
+    )}
+  </Card>
+);
 
 /** Without a domain, the application has another origin; setup_server.hpp says why. */
 export function linkToOffice(addresses: Addresses, title: string): void {
   hasEnded.value = true;
-  step.value = <Ready {...addresses} title={title}/>;
+  step.value = <Ready {...addresses} title={title} />;
 }

@@ -5,14 +5,25 @@ import {client} from "../state/session";
 
 type Kind = "node" | "add" | "roles" | "restore" | "revoke" | "take_over";
 export type Item = {
-  kind: Kind; code: string; name: string; wallet: string;
+  kind: Kind;
+  code: string;
+  name: string;
+  wallet: string;
   /** A take-over has none, because the node signs it. */
   actions?: Action[];
-  give?: string[]; take?: string[]; same_name?: boolean;
+  give?: string[];
+  take?: string[];
+  same_name?: boolean;
 };
 export type Overview = {
-  label: string; mode: "automatic" | "confirm"; organisation?: string; state: string;
-  problems: string[]; people: number; sessions: number; links: {name: string; wallet: string}[];
+  label: string;
+  mode: "automatic" | "confirm";
+  organisation?: string;
+  state: string;
+  problems: string[];
+  people: number;
+  sessions: number;
+  links: {name: string; wallet: string}[];
   waiting: Item[];
   /** The roles of the operator's table that the admins have not granted to the organisation. */
   ungranted: string[];

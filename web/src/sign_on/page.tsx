@@ -42,43 +42,83 @@ const confirmItem = (item: Item): Promise<unknown> =>
   item.actions ? saveForWallet(item.wallet, item.actions, titleOf(item)) : answer("approve", item);
 
 function ItemFacts({item}: ItemProps): VNode {
-  const changes = [[t.members.gets, item.give], [t.members.loses, item.take]] as const;
-  return <>
-    {item.same_name ? <Note kind="warn" title={t.members.sameName}>{t.signOn.manage.sameName}</Note>
-      : item.kind === "add" && <NameWarning name={item.name} wallet={item.wallet}/>}
-    {isRequest(item) && <p class="big field"><code>{item.code}</code></p>}
-    <Facts rows={[[t.members.name, <bdi>{nameOwner(item)}</bdi>], ...changes.flatMap(
-      ([label, roles]): [string, string][] => roles?.length ? [[label, listRoles(roles)]] : [])]}/>
-  </>;
+  const changes = [
+    [t.members.gets, item.give],
+    [t.members.loses, item.take],
+  ] as const;
+  return (
+    <>
+      {item.same_name ? (
+        <Note kind="warn" title={t.members.sameName}>
+          {t.signOn.manage.sameName}
+        </Note>
+      ) : (
+        item.kind === "add" && <NameWarning name={item.name} wallet={item.wallet} />
+      )}
+      {isRequest(item) && (
+        <p class="big field">
+          <code>{item.code}</code>
+        </p>
+      )}
+      <Facts
+        rows={[
+          [t.members.name, <bdi>{nameOwner(item)}</bdi>],
+          ...changes.flatMap(([label, roles]): [string, string][] =>
+            roles?.length ? [[label, listRoles(roles)]] : [],
+          ),
+        ]}
+      />
+    </>
+  );
 }
 
-const ConfirmSheet = ({item}: ItemProps): VNode =>
+const ConfirmSheet = ({item}: ItemProps): VNode => (
   <Sheet title={titleOf(item)} action={t.organisations.confirm} onSubmit={() => confirmItem(item)}>
-    <ItemFacts item={item}/>
+    <ItemFacts item={item} />
     {isRequest(item) && <p class="after">{t.signOn.manage.compare}</p>}
     <p class="after">{t.signOn.manage.effects[item.kind]}</p>
-  </Sheet>;
+  </Sheet>
+);
 
-const DeclineSheet = ({item}: ItemProps): VNode => <Sheet title={titleOf(item)}
-  action={t.members.decline} isDangerous onSubmit={() => answer("decline", item)}>
-  <ItemFacts item={item}/>
-  <p class="after">{t.signOn.manage.mayAskAgain}</p>
-</Sheet>;
+const DeclineSheet = ({item}: ItemProps): VNode => (
+  <Sheet
+    title={titleOf(item)}
+    action={t.members.decline}
+    isDangerous
+    onSubmit={() => answer("decline", item)}
+  >
+    <ItemFacts item={item} />
+    <p class="after">{t.signOn.manage.mayAskAgain}</p>
+  </Sheet>
+);
 
 function WaitingItem({item}: ItemProps): VNode {
   const isSent = findChange("wallets", item.wallet)?.state.value === "waiting";
-  return <li>
-    <Icon name={item.kind === "node" ? "network" : "person"}/>
-    <div><strong><bdi>{titleOf(item)}</bdi></strong>{isRequest(item) && <p>{item.code}</p>}</div>
-    {isSent ? <RecordBadge collection="wallets" id={item.wallet}/> : <span class="buttons">
-      <Button class="main" onClick={() => showDialog(<ConfirmSheet item={item}/>)}>
-        {t.organisations.confirm}…
-      </Button>
-      {isRequest(item) && <Button onClick={() => showDialog(<DeclineSheet item={item}/>)}>
-        {t.members.decline}…
-      </Button>}
-    </span>}
-  </li>;
+  return (
+    <li>
+      <Icon name={item.kind === "node" ? "network" : "person"} />
+      <div>
+        <strong>
+          <bdi>{titleOf(item)}</bdi>
+        </strong>
+        {isRequest(item) && <p>{item.code}</p>}
+      </div>
+      {isSent ? (
+        <RecordBadge collection="wallets" id={item.wallet} />
+      ) : (
+        <span class="buttons">
+          <Button class="main" onClick={() => showDialog(<ConfirmSheet item={item} />)}>
+            {t.organisations.confirm}…
+          </Button>
+          {isRequest(item) && (
+            <Button onClick={() => showDialog(<DeclineSheet item={item} />)}>
+              {t.members.decline}…
+            </Button>
+          )}
+        </span>
+      )}
+    </li>
+  );
 }
 
 function Details({overview}: {overview: Overview}): VNode {
@@ -87,31 +127,57 @@ function Details({overview}: {overview: Overview}): VNode {
   const state = Object.entries(words.states).find(([name]) => name === overview.state)?.[1];
   const toOrganisation = linkTo("organisations", organisation);
   const toGrants = <Button href={toOrganisation}>{t.home.look}</Button>;
-  return <>
-    {state && <Note kind={overview.state === "ready" ? "good" : "warn"} title={state}/>}
-    {ungranted.length > 0 && <Note kind="warn" title={words.ungranted(listRoles(ungranted))}
-      buttons={toGrants}>{words.askAdmins(listAdmins())}</Note>}
-    <section>
-      <h2>{t.home.attention}</h2>
-      {waiting.length === 0 && <p class="under">{t.home.nothingToDo}</p>}
-      <ul class="todo">
-        {waiting.map((item) => <WaitingItem key={item.kind + item.wallet} item={item}/>)}
-      </ul>
-    </section>
-    <section>
-      <Facts rows={[[words.provider, <bdi>{overview.label}</bdi>],
-        [words.mode, words.modes[overview.mode]],
-        [words.people, <a href={toOrganisation}>{formatNumber(overview.people)}</a>],
-        [words.sessions, formatNumber(overview.sessions)],
-        [words.links, overview.links.length === 0 ? formatNumber(0)
-          : overview.links.map(({name, wallet}) =>
-            <div><bdi>{showInvisible(name)}</bdi>: <bdi>{nameMember(wallet)}</bdi></div>)]]}/>
-    </section>
-    {overview.problems.length > 0 && <section>
-      <h2>{words.forOperator}</h2>
-      <ul class="sentences">{overview.problems.map((text) => <li><NodeText text={text}/></li>)}</ul>
-    </section>}
-  </>;
+  return (
+    <>
+      {state && <Note kind={overview.state === "ready" ? "good" : "warn"} title={state} />}
+      {ungranted.length > 0 && (
+        <Note kind="warn" title={words.ungranted(listRoles(ungranted))} buttons={toGrants}>
+          {words.askAdmins(listAdmins())}
+        </Note>
+      )}
+      <section>
+        <h2>{t.home.attention}</h2>
+        {waiting.length === 0 && <p class="under">{t.home.nothingToDo}</p>}
+        <ul class="todo">
+          {waiting.map((item) => (
+            <WaitingItem key={item.kind + item.wallet} item={item} />
+          ))}
+        </ul>
+      </section>
+      <section>
+        <Facts
+          rows={[
+            [words.provider, <bdi>{overview.label}</bdi>],
+            [words.mode, words.modes[overview.mode]],
+            [words.people, <a href={toOrganisation}>{formatNumber(overview.people)}</a>],
+            [words.sessions, formatNumber(overview.sessions)],
+            [
+              words.links,
+              overview.links.length === 0
+                ? formatNumber(0)
+                : overview.links.map(({name, wallet}) => (
+                    <div>
+                      <bdi>{showInvisible(name)}</bdi>: <bdi>{nameMember(wallet)}</bdi>
+                    </div>
+                  )),
+            ],
+          ]}
+        />
+      </section>
+      {overview.problems.length > 0 && (
+        <section>
+          <h2>{words.forOperator}</h2>
+          <ul class="sentences">
+            {overview.problems.map((text) => (
+              <li>
+                <NodeText text={text} />
+              </li>
+            ))}
+          </ul>
+        </section>
+      )}
+    </>
+  );
 }
 
 function Managed(): VNode {
@@ -120,18 +186,28 @@ function Managed(): VNode {
     const timer = setInterval(() => document.hidden || notify([":sign-on"]), POLL_MS);
     return () => clearInterval(timer);
   }, []);
-  return <Loaded query={query}>{(overview) => <Details overview={overview}/>}</Loaded>;
+  return <Loaded query={query}>{(overview) => <Details overview={overview} />}</Loaded>;
 }
 
 export function SignOnPage(): VNode {
-  if (!welcome.value?.sign_on) return <NotFound/>;
+  if (!welcome.value?.sign_on) return <NotFound />;
   const {organisation} = status.value;
   const words = t.signOn.manage;
   const refusal = organisation ? words.onlyManagers : words.states.no_organisation;
-  return <>
-    <Heading title={t.navigation["sign-on"]} under={words.about}
-      back={["#organisations", t.navigation.organisations]}/>
-    {mayManage(organisation) ? <Managed/> : isManager(organisation) ? <TerminalNote/>
-      : <Empty icon="lock" title={refusal}/>}
-  </>;
+  return (
+    <>
+      <Heading
+        title={t.navigation["sign-on"]}
+        under={words.about}
+        back={["#organisations", t.navigation.organisations]}
+      />
+      {mayManage(organisation) ? (
+        <Managed />
+      ) : isManager(organisation) ? (
+        <TerminalNote />
+      ) : (
+        <Empty icon="lock" title={refusal} />
+      )}
+    </>
+  );
 }

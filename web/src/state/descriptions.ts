@@ -14,26 +14,35 @@ export const entriesOf = (value: unknown): [string, unknown][] =>
   isObject(value) ? Object.entries(value) : [];
 export const memberOf = (value: unknown, name: string): unknown =>
   isObject(value) && Object.hasOwn(value, name) ? value[name] : undefined;
-export const textOf = (value: unknown): string => typeof value === "string" ? value : "";
-export const itemsOf = (value: unknown): unknown[] => Array.isArray(value) ? value : [];
+export const textOf = (value: unknown): string => (typeof value === "string" ? value : "");
+export const itemsOf = (value: unknown): unknown[] => (Array.isArray(value) ? value : []);
 export const textsOf = (value: unknown): string[] =>
   itemsOf(value).filter((item) => typeof item === "string");
 
 export type SignOff = ReturnType<typeof listSignOffs>[number];
 
 export type Description = {
-  name: string; contract: string; text: string; schema: Schema;
+  name: string;
+  contract: string;
+  text: string;
+  schema: Schema;
   /** The members that each record has. */
   required: string[];
-  isOwned: boolean; hasPrivate: boolean; isForOwners: boolean;
+  isOwned: boolean;
+  hasPrivate: boolean;
+  isForOwners: boolean;
   /** The paths of the members, in the order of the source. */
   order: string[];
   /** Is empty unless the collection declares its members.  Only then is the rest known. */
   singular: string;
-  key: string[]; title: string; removed: string[];
-  hints: Map<string, unknown>; defaults: Map<string, unknown>;
+  key: string[];
+  title: string;
+  removed: string[];
+  hints: Map<string, unknown>;
+  defaults: Map<string, unknown>;
   /** The members that get the present day if they are left out, at this offset in minutes. */
-  today: string[]; utcOffset: number;
+  today: string[];
+  utcOffset: number;
   /** The former names of each member, the newest first. */
   was: Map<string, string[]>;
   /** Earlier private values stay for these years, or else until they are erased. */
@@ -52,11 +61,12 @@ export type Description = {
 };
 
 const VERBS = ["create", "update", "delete", "erase", "sign", "unsign", "recompute"] as const;
-export type Verb = typeof VERBS[number];
+export type Verb = (typeof VERBS)[number];
 
 export type ActionDescription = {
   /** Only a generated action has a verb and a collection. */
-  verb?: Verb; collection: string;
+  verb?: Verb;
+  collection: string;
   order: string[];
   /** The sign-off that it gives or withdraws. */
   sign?: SignOff;
@@ -65,8 +75,12 @@ export type ActionDescription = {
 };
 
 export type SavedView = {
-  name: string; collection: string; sort: string; where: unknown[];
-  attention: boolean; columns: string[];
+  name: string;
+  collection: string;
+  sort: string;
+  where: unknown[];
+  attention: boolean;
+  columns: string[];
   /** It is empty, `MEMBER`, `month:MEMBER` or `year:MEMBER`. */
   group: string;
 };
@@ -87,27 +101,48 @@ function readDescription(contract: Contract | undefined, name: string): Descript
   const textsByName = (member: string): Map<string, string> =>
     new Map(entriesOf(part(member)).map(([key, text]) => [key, textOf(text)]));
   return {
-    name, contract: contract?.name ?? "", text: textOf(part("description")),
-    schema: Object(part("schema")), required: textsOf(memberOf(part("schema"), "required")),
-    isOwned: !!part("owned"), hasPrivate: !!part("private"),
+    name,
+    contract: contract?.name ?? "",
+    text: textOf(part("description")),
+    schema: Object(part("schema")),
+    required: textsOf(memberOf(part("schema"), "required")),
+    isOwned: !!part("owned"),
+    hasPrivate: !!part("private"),
     isForOwners: part("private") === "owner",
     order: [...textsOf(part("order")), ...textsOf(part("members"))],
-    singular: textOf(part("singular")), key: textsOf(part("key")), title: textOf(part("title")),
-    removed: textsOf(part("removed")), hints: new Map(entriesOf(part("hints"))),
-    defaults: new Map(entriesOf(part("defaults"))), today: textsOf(part("today")),
+    singular: textOf(part("singular")),
+    key: textsOf(part("key")),
+    title: textOf(part("title")),
+    removed: textsOf(part("removed")),
+    hints: new Map(entriesOf(part("hints"))),
+    defaults: new Map(entriesOf(part("defaults"))),
+    today: textsOf(part("today")),
     utcOffset: Number(partOf(contract, "utc_offset")) % 1440 || 0,
     was: new Map(entriesOf(part("was")).map(([member, names]) => [member, textsOf(names)])),
     history: isObject(part("history"))
-      ? {years: Number(memberOf(part("history"), "years")) || undefined} : undefined,
+      ? {years: Number(memberOf(part("history"), "years")) || undefined}
+      : undefined,
     number: isObject(part("number"))
-      ? {pattern: textOf(memberOf(part("number"), "pattern"))} : undefined,
-    computed: textsByName("computed"), replaced: textsByName("replaced"),
-    readers: textsOf(part("readers")), signs: listSignOffs(entry), entry,
+      ? {pattern: textOf(memberOf(part("number"), "pattern"))}
+      : undefined,
+    computed: textsByName("computed"),
+    replaced: textsByName("replaced"),
+    readers: textsOf(part("readers")),
+    signs: listSignOffs(entry),
+    entry,
   };
 }
 
-const descriptions = computed(() => new Map(contracts.value.toReversed().flatMap((contract) =>
-  entriesOf(contract.collections).map(([name]) => [name, readDescription(contract, name)]))));
+const descriptions = computed(
+  () =>
+    new Map(
+      contracts.value
+        .toReversed()
+        .flatMap((contract) =>
+          entriesOf(contract.collections).map(([name]) => [name, readDescription(contract, name)]),
+        ),
+    ),
+);
 
 /** A collection without a contract gets an empty description. */
 export const describeCollection = (name: string): Description =>
@@ -122,8 +157,7 @@ export const isHiddenCollection = (name: string): boolean =>
   contracts.value.some((one) => isHidden(one.name, name, memberOf(one.collections, name)));
 
 const current = computed(() => contracts.value.filter(({retired}) => retired === undefined));
-const owns = (contract: Contract, name: string): boolean =>
-  !!memberOf(contract.collections, name);
+const owns = (contract: Contract, name: string): boolean => !!memberOf(contract.collections, name);
 
 /** Whether the compiler that made the contract has recorded its generation. */
 export const namesCompiler = (contract: Contract): boolean => !!partOf(contract, "compiler");
@@ -135,37 +169,62 @@ export function describeAction(name: string): ActionDescription | undefined {
   const action = memberOf(partOf(contract, "actions"), name);
   const collection = textOf(memberOf(action, "collection"));
   const verb = VERBS.find((one) => one === memberOf(action, "verb"));
-  const sign = describeCollection(collection).signs
-    .find((one) => one.name === memberOf(action, "sign"));
-  return verb && owns(contract, collection) ? {verb, collection, order: [], sign}
-    : {collection: "", order: textsOf(memberOf(action, "order")),
-      isForAddressee: textsOf(memberOf(action, "for")).length > 0};
+  const sign = describeCollection(collection).signs.find(
+    (one) => one.name === memberOf(action, "sign"),
+  );
+  return verb && owns(contract, collection)
+    ? {verb, collection, order: [], sign}
+    : {
+        collection: "",
+        order: textsOf(memberOf(action, "order")),
+        isForAddressee: textsOf(memberOf(action, "for")).length > 0,
+      };
 }
 
 /** Also those of retired contracts, whose certificates stay valid. */
-export const certificateKinds = computed(() => listDescriptions().flatMap((one) =>
-  readCertificateKind(contracts.value.find(({name}) => name === one.contract), one.name) ?? []));
+export const certificateKinds = computed(() =>
+  listDescriptions().flatMap(
+    (one) =>
+      readCertificateKind(
+        contracts.value.find(({name}) => name === one.contract),
+        one.name,
+      ) ?? [],
+  ),
+);
 export const findCertificateKind = (collection: string): CertificateKind | undefined =>
   certificateKinds.value.find((kind) => kind.collection === collection);
 export const titleOfKind = ({issued, title}: CertificateKind): string =>
   givenLabels.value.get(`singular:${issued}`) ?? title;
 /** Whether a certificate has generated this collection or action.  It has its own pages. */
-export const isOfCertificate = (name: string): boolean => certificateKinds.value.some((kind) =>
-  [kind.issued, kind.sites, kind.logos, ...Object.values(kind.actions)].includes(name));
+export const isOfCertificate = (name: string): boolean =>
+  certificateKinds.value.some((kind) =>
+    [kind.issued, kind.sites, kind.logos, ...Object.values(kind.actions)].includes(name),
+  );
 
-export const savedViews = computed(() => current.value.flatMap((contract) =>
-  itemsOf(partOf(contract, "views")).map((view): SavedView => ({
-    name: textOf(memberOf(view, "name")), collection: textOf(memberOf(view, "collection")),
-    sort: textOf(memberOf(view, "sort")), where: itemsOf(memberOf(view, "where")),
-    attention: memberOf(view, "attention") === true, columns: textsOf(memberOf(view, "columns")),
-    group: textOf(memberOf(view, "group")),
-  })).filter(({name, collection}) => name && owns(contract, collection))));
+export const savedViews = computed(() =>
+  current.value.flatMap((contract) =>
+    itemsOf(partOf(contract, "views"))
+      .map((view): SavedView => ({
+        name: textOf(memberOf(view, "name")),
+        collection: textOf(memberOf(view, "collection")),
+        sort: textOf(memberOf(view, "sort")),
+        where: itemsOf(memberOf(view, "where")),
+        attention: memberOf(view, "attention") === true,
+        columns: textsOf(memberOf(view, "columns")),
+        group: textOf(memberOf(view, "group")),
+      }))
+      .filter(({name, collection}) => name && owns(contract, collection)),
+  ),
+);
 
 /** The label of one record of a collection. */
 export function singularOf(collection: string, labels = givenLabels.value): string {
   const name = describeCollection(collection).singular || collection;
-  return labels.get(`singular:${collection}`) ??
-    (name === collection ? labels.get(name) : undefined) ?? inWords(name);
+  return (
+    labels.get(`singular:${collection}`) ??
+    (name === collection ? labels.get(name) : undefined) ??
+    inWords(name)
+  );
 }
 
 /** The keys of labels are ASCII, with other characters written as in a URL. */
@@ -181,10 +240,12 @@ function decodeKey(key: string): string {
 function listLabels(contract: Contract): Map<string, string> {
   const isOwn = (key: string, [name] = key.replace(/^singular:/, "").split(".")): boolean =>
     key.startsWith("view:") || owns(contract, name) || contract.functions.includes(name);
-  const labels = new Map(["", language.value]
-    .flatMap((code) => entriesOf(memberOf(partOf(contract, "labels"), code)))
-    .map(([key, label]) => [decodeKey(key), textOf(label).trim()] as const)
-    .filter(([key, label]) => label && isOwn(key)));
+  const labels = new Map(
+    ["", language.value]
+      .flatMap((code) => entriesOf(memberOf(partOf(contract, "labels"), code)))
+      .map(([key, label]) => [decodeKey(key), textOf(label).trim()] as const)
+      .filter(([key, label]) => label && isOwn(key)),
+  );
   for (const name of contract.functions) {
     const {verb, collection = "", sign} = describeAction(name) ?? {};
     if (!verb || labels.has(name)) continue;
@@ -195,7 +256,9 @@ function listLabels(contract: Contract): Map<string, string> {
 }
 
 effect(() => {
-  void language.value;  // The labels of the template depend on it too.
-  givenLabels.value = new Map([...Object.entries(template.value.words?.().labels ?? {}),
-    ...contracts.value.toReversed().flatMap((contract) => [...listLabels(contract)])]);
+  void language.value; // The labels of the template depend on it too.
+  givenLabels.value = new Map([
+    ...Object.entries(template.value.words?.().labels ?? {}),
+    ...contracts.value.toReversed().flatMap((contract) => [...listLabels(contract)]),
+  ]);
 });

@@ -11,13 +11,18 @@ const POLL_SECONDS = 2;
 
 /** Keeps the application current until the signal aborts. */
 export async function followNode(
-  wallet: string | undefined, isVisible: boolean, signal: AbortSignal,
+  wallet: string | undefined,
+  isVisible: boolean,
+  signal: AbortSignal,
 ) {
   let head = status.peek().head;
   while (!signal.aborted) {
     for (const slot of isVisible ? SLOTS.visible : SLOTS.hidden)
-      await navigator.locks.request(slot, {ifAvailable: true},
-        async (lock) => lock && !signal.aborted && listen(wallet, signal));
+      await navigator.locks.request(
+        slot,
+        {ifAvailable: true},
+        async (lock) => lock && !signal.aborted && listen(wallet, signal),
+      );
     if (signal.aborted) return;
     notify(head === status.peek().head ? [":status", ":transaction"] : undefined);
     head = status.peek().head;

@@ -18,20 +18,28 @@ export async function findKeys(given: string[], signal?: AbortSignal): Promise<K
 
 /** Returns `typed` if the collection has or had it, or else another form of it that it has. */
 export async function resolveKey(
-  collection: string, typed: string, signal?: AbortSignal,
+  collection: string,
+  typed: string,
+  signal?: AbortSignal,
 ): Promise<string> {
-  const forms = (await findKeys([typed], signal))
-    .filter((one) => one.collection === collection && cleanText(one.key) === cleanText(typed));
+  const forms = (await findKeys([typed], signal)).filter(
+    (one) => one.collection === collection && cleanText(one.key) === cleanText(typed),
+  );
   const best = forms.find(({key}) => key === typed) ?? forms.find(({exists}) => exists);
   return (best ?? forms.at(0))?.key ?? typed;
 }
 
 /** Returns a key of these collections that looks like `id`, unless they have `id` itself. */
 export function findLookAlike(
-  matches: KeyMatch[], collections: string[], id: string,
+  matches: KeyMatch[],
+  collections: string[],
+  id: string,
 ): string | undefined {
-  const keys = matches.filter(({text, collection, exists}) =>
-    exists && collections.includes(collection) && cleanText(text) === cleanText(id))
+  const keys = matches
+    .filter(
+      ({text, collection, exists}) =>
+        exists && collections.includes(collection) && cleanText(text) === cleanText(id),
+    )
     .map(({key}) => key);
   return keys.includes(id) ? undefined : keys.at(0);
 }

@@ -8,5 +8,6 @@ export function describeWriteObstacle(): string {
   const obstacle = status.value?.cannot_save;
   if (!obstacle) return "";
   return obstacle.cause === "no_miner"
-    ? t.changes.noMiner(formatList(obstacle.miners.map(showDirections))) : t.changes[obstacle.cause];
+    ? t.changes.noMiner(formatList(obstacle.miners.map(showDirections)))
+    : t.changes[obstacle.cause];
 }

@@ -15,9 +15,15 @@ const storageKey = (): string => `views ${network.value.id} ${walletId.value ?? 
 export function listOwnViews(): OwnView[] {
   void changeCount.value;
   try {
-    return itemsOf(JSON.parse(localStorage.getItem(storageKey()) ?? "[]")).map((view) =>
-      Object.fromEntries(["id", "collection", "name", "base", "query"]
-        .map((part) => [part, textOf(memberOf(view, part))])) as OwnView);
+    return itemsOf(JSON.parse(localStorage.getItem(storageKey()) ?? "[]")).map(
+      (view) =>
+        Object.fromEntries(
+          ["id", "collection", "name", "base", "query"].map((part) => [
+            part,
+            textOf(memberOf(view, part)),
+          ]),
+        ) as OwnView,
+    );
   } catch {
     return [];
   }
@@ -28,9 +34,14 @@ export function setOwnViews(views: OwnView[]): void {
   ++changeCount.value;
 }
 
-export const addressOfOwnView = ({collection, id}: OwnView): string[] =>
-  ["views", collection, "", id];
+export const addressOfOwnView = ({collection, id}: OwnView): string[] => [
+  "views",
+  collection,
+  "",
+  id,
+];
 
 export const listOwnLinks = (collection: string): {label: string; icon: string; to: string[]}[] =>
-  listOwnViews().filter((view) => view.collection === collection)
+  listOwnViews()
+    .filter((view) => view.collection === collection)
     .map((view) => ({label: view.name, icon: "filter", to: addressOfOwnView(view)}));

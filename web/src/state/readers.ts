@@ -23,4 +23,4 @@ export function setAccepted(called: LedgerFunction, value: boolean): void {
 export const acceptsReaders = (actions: Action[], seen: LedgerFunction[]): boolean =>
   seen.every((called) => isAccepted(called) || !actions.some(({action}) => action === called.name));
 
-walletId.subscribe(() => accepted.value = []);
+walletId.subscribe(() => (accepted.value = []));

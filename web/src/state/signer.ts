@@ -6,7 +6,7 @@ import {client, isInTerminal} from "./session";
 
 /** Returns the signer, unless it is a terminal. */
 export const findTokenSigner = (): TokenSigner | undefined =>
-  client.signer && !isInTerminal() ? client.signer as Signer & TokenSigner : undefined;
+  client.signer && !isInTerminal() ? (client.signer as Signer & TokenSigner) : undefined;
 
 export function requireTokenSigner(): TokenSigner {
   const signer = findTokenSigner();

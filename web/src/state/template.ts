@@ -46,11 +46,18 @@ export type Template = {
 };
 
 /** Returns the template that these functions belong to, if any. */
-export type TemplateLoader =
-  (functions: LedgerFunction[], contracts: Contract[]) => Promise<Template | undefined>;
+export type TemplateLoader = (
+  functions: LedgerFunction[],
+  contracts: Contract[],
+) => Promise<Template | undefined>;
 
-export const NO_TEMPLATE: Template =
-  {pages: new Map(), collections: new Map(), functions: new Map(), dates: [], roles: []};
+export const NO_TEMPLATE: Template = {
+  pages: new Map(),
+  collections: new Map(),
+  functions: new Map(),
+  dates: [],
+  roles: [],
+};
 
 export const template = signal(NO_TEMPLATE);
 export const traitsOf = (collection: string): CollectionTraits =>

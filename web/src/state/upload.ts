@@ -12,13 +12,17 @@ export function rethrow(cause: unknown, signal?: AbortSignal): never {
 }
 
 async function send(path: string, body: Blob, signal?: AbortSignal) {
-  await client.request("/v1/sessions", {signal});  // This renews the token, or ends the session.
+  await client.request("/v1/sessions", {signal}); // This renews the token, or ends the session.
   const headers = {Authorization: `Bearer ${client.login?.access_token}`};
-  const response = await fetch(nodeAddress + path,
-    {method: "POST", body, headers, signal, redirect: "error"})
-    .catch((cause: unknown) => rethrow(cause, signal));
+  const response = await fetch(nodeAddress + path, {
+    method: "POST",
+    body,
+    headers,
+    signal,
+    redirect: "error",
+  }).catch((cause: unknown) => rethrow(cause, signal));
   if (response.ok) return response;
-  const problem = await response.json().catch(() => ({}));  // Proxies send HTML.
+  const problem = await response.json().catch(() => ({})); // Proxies send HTML.
   throw new ApiError({...problem, status: response.status}, 0);
 }
 
@@ -35,12 +39,13 @@ export async function upload(path: string, body: Blob, signal?: AbortSignal): Pr
 }
 
 /** Unlike a timer, a message is not delayed in a hidden tab. */
-const yieldToBrowser = () => new Promise<void>((resolve) => {
-  const {port1, port2} = new MessageChannel();
-  port1.addEventListener("message", () => resolve(port1.close()));
-  port1.start();
-  port2.postMessage(null);
-});
+const yieldToBrowser = () =>
+  new Promise<void>((resolve) => {
+    const {port1, port2} = new MessageChannel();
+    port1.addEventListener("message", () => resolve(port1.close()));
+    port1.start();
+    port2.postMessage(null);
+  });
 
 export async function* readLines<T>(response: Response, signal: AbortSignal): AsyncGenerator<T> {
   const reader = response.body!.pipeThrough(new TextDecoderStream()).getReader();

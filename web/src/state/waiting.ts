@@ -15,8 +15,9 @@ const CHECK_MS = 60_000;
 
 /** The views that call for attention and have records. */
 export const waitingViews = signal<WaitingView[]>([]);
-export const waitingCount =
-  computed(() => waitingViews.value.reduce((sum, {count}) => sum + count, 0));
+export const waitingCount = computed(() =>
+  waitingViews.value.reduce((sum, {count}) => sum + count, 0),
+);
 
 function followCounts(collections: string[]): () => void {
   let day = writeToday();
@@ -41,10 +42,10 @@ function followCounts(collections: string[]): () => void {
   };
 }
 
-walletId.subscribe(() => waitingViews.value = []);
+walletId.subscribe(() => (waitingViews.value = []));
 effect(() => {
-  void readableCollections.value;  // A view can have a condition for a private member.
-  const collections = savedViews.value.flatMap((view) => view.attention ? [view.collection] : []);
+  void readableCollections.value; // A view can have a condition for a private member.
+  const collections = savedViews.value.flatMap((view) => (view.attention ? [view.collection] : []));
   if (walletId.value && collections.length > 0) return untracked(() => followCounts(collections));
   waitingViews.value = [];
 });

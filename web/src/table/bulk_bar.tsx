@@ -19,15 +19,19 @@ export const isOffered = ({offered}: ListAdditions, name: string): boolean =>
 
 export function isAllTicked({rows, ticked: {value: ticked}}: Worksheet): boolean {
   const {total = 0, chunks} = rows.loaded.value ?? {};
-  return total > 0 && ticked.size >= total &&
-    [...chunks!.values()].every((chunk) => chunk.rows.every(({key}) => ticked.has(key)));
+  return (
+    total > 0 &&
+    ticked.size >= total &&
+    [...chunks!.values()].every((chunk) => chunk.rows.every(({key}) => ticked.has(key)))
+  );
 }
 
 /** It ticks the records that match now, so one that is added later is not changed unseen. */
 export async function tickAll(sheet: Worksheet): Promise<void> {
   await readMatches(sheet.collection, sheet.list.options).then(
-    (rows) => sheet.ticked.value = new Set(rows.map(({key}) => key)),
-    reportFailure(t.grid.selectMatches));
+    (rows) => (sheet.ticked.value = new Set(rows.map(({key}) => key))),
+    reportFailure(t.grid.selectMatches),
+  );
 }
 
 const isDangerous = ({verb}: Offer): boolean => verb === "delete" || verb === "erase";
@@ -36,27 +40,45 @@ export function BulkBar({sheet, added}: {sheet: Worksheet; added: ListAdditions}
   const keys = [...sheet.ticked.value];
   if (!keys.length) return null;
   // A signer must see each record.
-  const offers = listOffers(sheet.collection)
-    .filter(({called, sign}) => !sign && isOffered(added, called.name));
-  const show = (offer: Offer): VNode => <Button class={isDangerous(offer) ? "danger" : undefined}
-    onClick={() => openBulkAction(offer, sheet.collection, {key: keys},
-      (refused) => sheet.ticked.value = new Set(refused))}>
-    {offer.label}
-  </Button>;
+  const offers = listOffers(sheet.collection).filter(
+    ({called, sign}) => !sign && isOffered(added, called.name),
+  );
+  const show = (offer: Offer): VNode => (
+    <Button
+      class={isDangerous(offer) ? "danger" : undefined}
+      onClick={() =>
+        openBulkAction(
+          offer,
+          sheet.collection,
+          {key: keys},
+          (refused) => (sheet.ticked.value = new Set(refused)),
+        )
+      }
+    >
+      {offer.label}
+    </Button>
+  );
   const total = sheet.rows.loaded.value?.total ?? 0;
-  return <div class="bulk">
-    <p role="status">{t.table.selected(keys.length)}</p>
-    {total > 0 && !isAllTicked(sheet) &&
-      <Button class="quiet wide" onClick={() => tickAll(sheet)}>
-        {t.grid.selectAll(formatNumber(total))}
-      </Button>}
-    {added.bulk?.(keys)}
-    {offers.filter((offer) => !isDangerous(offer)).map(show)}
-    <Menu label={t.grid.moreActions} icon="dots">
-      <ListOutput list={{...sheet.list, options: {key: keys, sort: sheet.list.options.sort}}}/>
-      {offers.filter(isDangerous).map(show)}
-    </Menu>
-    <Button class="quiet" icon="close" label={t.table.selectNone}
-      onClick={() => sheet.ticked.value = new Set()}/>
-  </div>;
+  return (
+    <div class="bulk">
+      <p role="status">{t.table.selected(keys.length)}</p>
+      {total > 0 && !isAllTicked(sheet) && (
+        <Button class="quiet wide" onClick={() => tickAll(sheet)}>
+          {t.grid.selectAll(formatNumber(total))}
+        </Button>
+      )}
+      {added.bulk?.(keys)}
+      {offers.filter((offer) => !isDangerous(offer)).map(show)}
+      <Menu label={t.grid.moreActions} icon="dots">
+        <ListOutput list={{...sheet.list, options: {key: keys, sort: sheet.list.options.sort}}} />
+        {offers.filter(isDangerous).map(show)}
+      </Menu>
+      <Button
+        class="quiet"
+        icon="close"
+        label={t.table.selectNone}
+        onClick={() => (sheet.ticked.value = new Set())}
+      />
+    </div>
+  );
 }

@@ -5,7 +5,11 @@ import {useLayoutEffect, useMemo} from "preact/hooks";
 import {ConversionNote} from "../designer/conversion_note";
 import type {ListAdditions} from "../records/additions";
 import {
-  ColumnsSheet, type TableColumn, addTitles, listShownNames, makeColumns,
+  ColumnsSheet,
+  type TableColumn,
+  addTitles,
+  listShownNames,
+  makeColumns,
 } from "../records/columns";
 import {FilterSheet} from "../records/filter_sheet";
 import {FilterChips, listConditions, toWhere} from "../records/filters";
@@ -39,7 +43,11 @@ import {findTotals} from "./totals";
 import {type Worksheet, worksheetOf} from "./worksheet";
 
 type Props = {
-  collection: string; members: Member[]; added: ListAdditions; view?: SavedView; own?: OwnView;
+  collection: string;
+  members: Member[];
+  added: ListAdditions;
+  view?: SavedView;
+  own?: OwnView;
 };
 type Change = (part: Partial<View>) => void;
 
@@ -48,30 +56,53 @@ const listFilterable = (members: Member[]): Member[] =>
 
 /** An address or a new version of the contract can lack what the user has chosen. */
 function makeList({collection, members, added, view, own}: Props, chosen: View): ShownList {
-  const columns: TableColumn[] =
-    [...makeColumns(collection, members, {shown: chosen.columns}), ...added.columns ?? []];
-  const filters = chosen.filters
-    .filter(({member}) => listFilterable(members).some(({name}) => name === member));
-  const sortable = [added.sort, view?.sort, ...columns.map(({sort}) => sort),
-    ...listGroupings(members).map(({name}) => name)].map((one) => one?.replace(/^-/, ""));
+  const columns: TableColumn[] = [
+    ...makeColumns(collection, members, {shown: chosen.columns}),
+    ...(added.columns ?? []),
+  ];
+  const filters = chosen.filters.filter(({member}) =>
+    listFilterable(members).some(({name}) => name === member),
+  );
+  const sortable = [
+    added.sort,
+    view?.sort,
+    ...columns.map(({sort}) => sort),
+    ...listGroupings(members).map(({name}) => name),
+  ].map((one) => one?.replace(/^-/, ""));
   const sort = sortable.includes(chosen.sort.replace(/^-/, "")) ? chosen.sort : "";
   return {
-    collection, members, view, columns, filters,
+    collection,
+    members,
+    view,
+    columns,
+    filters,
     title: own?.name ?? (view ? labelOfView(view.name) : labelOf(collection)),
-    options: {view: view?.name, q: chosen.q.trim() || undefined, where: toWhere(filters),
-      sort: sort.replace(/^-?$/, "$&key")},
+    options: {
+      view: view?.name,
+      q: chosen.q.trim() || undefined,
+      where: toWhere(filters),
+      sort: sort.replace(/^-?$/, "$&key"),
+    },
     group: listGroupings(members).some(({name}) => name === chosen.group) ? chosen.group : "",
-    totals: findTotals(columns.flatMap(({member}) => member ?? []), chosen.totals),
+    totals: findTotals(
+      columns.flatMap(({member}) => member ?? []),
+      chosen.totals,
+    ),
     extend: async (rows, signal) =>
-      addTitles(members, await added.extend?.(rows, signal) ?? rows, signal),
+      addTitles(members, (await added.extend?.(rows, signal)) ?? rows, signal),
   };
 }
 
 /** Keeps the rows of the list loaded.  Returns false while they are still those of another one. */
 function useRows(sheet: Worksheet, list: ShownList, topics: Topic[]): boolean {
   const order = JSON.stringify([list.options, list.group]);
-  const key = JSON.stringify([order, list.group && [...list.totals.keys()], topics,
-    list.members.map(({name}) => name), readableCollections.value]);
+  const key = JSON.stringify([
+    order,
+    list.group && [...list.totals.keys()],
+    topics,
+    list.members.map(({name}) => name),
+    readableCollections.value,
+  ]);
   const followed = useMemo(() => list, [key]);
   useLayoutEffect(() => {
     if (sheet.place.order !== order) sheet.rewind(order);
@@ -85,24 +116,49 @@ function useRows(sheet: Worksheet, list: ShownList, topics: Topic[]): boolean {
 function OutdatedNote({collection, count}: {collection: string; count: number}): VNode {
   const open = async (): Promise<void> =>
     (await import("../designer/recompute")).openRecompute(collection);
-  return <Note kind="warn" title={t.grid.outdated(count, formatNumber(count))}
-    buttons={me.value && <Button onClick={open}>{t.grid.recompute}</Button>}/>;
+  return (
+    <Note
+      kind="warn"
+      title={t.grid.outdated(count, formatNumber(count))}
+      buttons={me.value && <Button onClick={open}>{t.grid.recompute}</Button>}
+    />
+  );
 }
 
 function NoRows({list, change}: {list: ShownList; change: Change}): VNode {
-  const {collection, members, view, filters, options: {q}} = list;
-  if (!q && !filters.length) return view ? <Empty icon="filter" title={t.register.emptyView}/>
-    : <Empty icon="table" title={t.table.empty}/>;
-  const clear = <Button onClick={() => change({q: "", filters: []})}>
-    {filters.length > 0 ? t.table.clearFilters : t.table.clear}
-  </Button>;
-  return <Empty icon="search" title={t.table.nothingFound} buttons={clear}>
-    {q && <NotSearched collections={[collection, ...members.flatMap(({target}) => target ?? [])]}/>}
-  </Empty>;
+  const {
+    collection,
+    members,
+    view,
+    filters,
+    options: {q},
+  } = list;
+  if (!q && !filters.length)
+    return view ? (
+      <Empty icon="filter" title={t.register.emptyView} />
+    ) : (
+      <Empty icon="table" title={t.table.empty} />
+    );
+  const clear = (
+    <Button onClick={() => change({q: "", filters: []})}>
+      {filters.length > 0 ? t.table.clearFilters : t.table.clear}
+    </Button>
+  );
+  return (
+    <Empty icon="search" title={t.table.nothingFound} buttons={clear}>
+      {q && (
+        <NotSearched collections={[collection, ...members.flatMap(({target}) => target ?? [])]} />
+      )}
+    </Empty>
+  );
 }
 
 type ToolsProps = {
-  sheet: Worksheet; list: ShownList; q: string; change: Change; children: Children;
+  sheet: Worksheet;
+  list: ShownList;
+  q: string;
+  change: Change;
+  children: Children;
   /** It is the list of the collection, and no view. */
   isPlain: boolean;
 };
@@ -111,91 +167,157 @@ function Tools({sheet, list, q, change, isPlain, children}: ToolsProps): VNode {
   const {collection, members, filters, view} = list;
   const filterable = listFilterable(members);
   const others = ({member}: Filter): Filter[] => filters.filter((one) => one.member !== member);
-  const edit = (first: Member): void => showDialog(<FilterSheet members={filterable} first={first}
-    filters={filters} onApply={(filter) => change({filters: [...others(filter), filter]})}/>);
+  const edit = (first: Member): void =>
+    showDialog(
+      <FilterSheet
+        members={filterable}
+        first={first}
+        filters={filters}
+        onApply={(filter) => change({filters: [...others(filter), filter]})}
+      />,
+    );
   const addFilter = (): void =>
     edit(filterable.find(({name}) => name === sheet.member?.name) ?? filterable[0]);
-  const chooseColumns = (): void => showDialog(<ColumnsSheet {...{collection, members}}
-    first={listShownNames(list.columns)} isRemembered={isPlain}
-    onChange={(columns) => change({columns})}/>);
-  return <>
-    <div class="tools">
-      <SearchField label={t.common.search} value={q} onInput={(text) => change({q: text})}/>
-      {filterable.length > 0 && <Button class="compact" icon="filter" onClick={addFilter}>
-        <span>{t.register.filter}</span>
-      </Button>}
-      <GroupMenu list={list} onChoose={(group) => change({group})}/>
-      <Button class="compact" icon="columns" onClick={chooseColumns}>
-        <span>{t.register.columns}</span>
-      </Button>
-      {children}
-      {describeCollection(collection).singular && me.value &&
-        <div class="steps"><UndoButtons sheet={sheet}/></div>}
-    </div>
-    <FilterChips members={withInnerReferences(members)} {...{filters, view}} onEdit={edit}
-      onRemove={(filter) => change({filters: others(filter)})}/>
-  </>;
+  const chooseColumns = (): void =>
+    showDialog(
+      <ColumnsSheet
+        {...{collection, members}}
+        first={listShownNames(list.columns)}
+        isRemembered={isPlain}
+        onChange={(columns) => change({columns})}
+      />,
+    );
+  return (
+    <>
+      <div class="tools">
+        <SearchField label={t.common.search} value={q} onInput={(text) => change({q: text})} />
+        {filterable.length > 0 && (
+          <Button class="compact" icon="filter" onClick={addFilter}>
+            <span>{t.register.filter}</span>
+          </Button>
+        )}
+        <GroupMenu list={list} onChoose={(group) => change({group})} />
+        <Button class="compact" icon="columns" onClick={chooseColumns}>
+          <span>{t.register.columns}</span>
+        </Button>
+        {children}
+        {describeCollection(collection).singular && me.value && (
+          <div class="steps">
+            <UndoButtons sheet={sheet} />
+          </div>
+        )}
+      </div>
+      <FilterChips
+        members={withInnerReferences(members)}
+        {...{filters, view}}
+        onEdit={edit}
+        onRemove={(filter) => change({filters: others(filter)})}
+      />
+    </>
+  );
 }
 
 function findUsualView({members, added, view, own}: Props): View {
   if (own) return readView(own.query, members);
-  return {...FIRST_VIEW, sort: view?.sort ?? added.sort ?? "", group: view?.group ?? "",
-    columns: view?.columns.length ? view.columns : undefined};
+  return {
+    ...FIRST_VIEW,
+    sort: view?.sort ?? added.sort ?? "",
+    group: view?.group ?? "",
+    columns: view?.columns.length ? view.columns : undefined,
+  };
 }
 
 export function CollectionPage(given: Props): VNode {
   const {collection, added, view, own} = given;
   const members = given.members.filter(({name}) => !added.omitted?.includes(name));
-  const id = own ? addressOfOwnView(own).join("/")
-    : view ? `${collection}/${view.name}` : collection;
+  const id = own
+    ? addressOfOwnView(own).join("/")
+    : view
+      ? `${collection}/${view.name}`
+      : collection;
   const chosen = useView(id, findUsualView({...given, members}), members);
-  const change: Change = (part) => setView(id, {...views.value.get(id) ?? chosen, ...part});
+  const change: Change = (part) => setView(id, {...(views.value.get(id) ?? chosen), ...part});
   const sheet = worksheetOf(id, collection);
-  const list = sheet.list = makeList({...given, members}, chosen);
+  const list = (sheet.list = makeList({...given, members}, chosen));
 
-  const topics = [...new Set(
-    [collection, "epochs", ...members.flatMap(({target}) => target ?? []), ...added.topics ?? []])];
+  const topics = [
+    ...new Set([
+      collection,
+      "epochs",
+      ...members.flatMap(({target}) => target ?? []),
+      ...(added.topics ?? []),
+    ]),
+  ];
   const isCurrent = useRows(sheet, list, topics);
-  const totals = useQuery([collection, "epochs"], async (signal) =>
-    list.totals.size > 0 ? readTotals(list, undefined, signal) : undefined,
-  [{...list.options, sort: ""}, [...list.totals.keys()]]);
+  const totals = useQuery(
+    [collection, "epochs"],
+    async (signal) => (list.totals.size > 0 ? readTotals(list, undefined, signal) : undefined),
+    [{...list.options, sort: ""}, [...list.totals.keys()]],
+  );
   const {q, sort = ""} = list.options;
-  const replaceSearch = (filter: Filter): void => change({q: "",
-    filters: [...list.filters.filter(({member}) => member !== filter.member), filter]});
-  const suggestions = useQuery(topics, async (signal) =>
-    q && offerReferredMatches(members, q, signal, replaceSearch), [q, list.filters]);
-  const {loaded: {value: loaded}, error: {value: error}} = sheet.rows;
-  useLayoutEffect(() => printout.value = undefined, [loaded?.list, loaded?.height]);
+  const replaceSearch = (filter: Filter): void =>
+    change({
+      q: "",
+      filters: [...list.filters.filter(({member}) => member !== filter.member), filter],
+    });
+  const suggestions = useQuery(
+    topics,
+    async (signal) => q && offerReferredMatches(members, q, signal, replaceSearch),
+    [q, list.filters],
+  );
+  const {
+    loaded: {value: loaded},
+    error: {value: error},
+  } = sheet.rows;
+  useLayoutEffect(() => (printout.value = undefined), [loaded?.list, loaded?.height]);
   const {text, isForOwners} = describeCollection(collection);
-  const saveView = (): void => showDialog(
-    <SaveViewSheet {...{list, chosen, own}} onSaved={() => setView(id, undefined)}/>);
+  const saveView = (): void =>
+    showDialog(<SaveViewSheet {...{list, chosen, own}} onSaved={() => setView(id, undefined)} />);
 
-  return <div class="workplace">
-    <Heading title={list.title} under={!view && !own && text}
-      back={view || own ? [linkToList(collection), labelOf(collection)] : undefined}>
-      <HeadButtons {...{list, added, own}}/>
-    </Heading>
-    {members.some(({isPrivate}) => isPrivate) &&
-      <HiddenNote collection={collection} isForOwners={isForOwners}/>}
-    <ConversionNote collection={collection}/>
-    {!!loaded?.outdated && <OutdatedNote collection={collection} count={loaded.outdated}/>}
-    <div class="list" aria-busy={!isCurrent || totals.isLoading || suggestions.isLoading}>
-      <Tools {...{sheet, list, change}} q={chosen.q} isPlain={!view && !own}>
-        <Button class="wide" icon="view" onClick={saveView}>{t.grid.views.save}</Button>
-      </Tools>
-      {suggestions.data}
-      <PasteStatus/>
-      {printout.value}
-      <p class="printed">{t.register.onlyOnePage}</p>
-      {!!totals.error && !error && <Note kind="bad" title={describeError(totals.error)}/>}
-      {(!loaded || !!error) && <Loaded query={{error, isLoading: !error}}>{() => null}</Loaded>}
-      {loaded && <Grid {...{sheet, list, totals}} isTall={added.isTall}
-        sorting={{sort: sort.replace(/^(-?)key$/, "$1"), onSort: (next) => change({sort: next})}}
-        onTotal={(name, kind) => change({totals: new Map(chosen.totals).set(name, kind)})}
-        empty={loaded.total === 0 && !suggestions.data &&
-          <NoRows list={loaded.list} change={change}/>}>
-        <BulkBar sheet={sheet} added={added}/>
-      </Grid>}
+  return (
+    <div class="workplace">
+      <Heading
+        title={list.title}
+        under={!view && !own && text}
+        back={view || own ? [linkToList(collection), labelOf(collection)] : undefined}
+      >
+        <HeadButtons {...{list, added, own}} />
+      </Heading>
+      {members.some(({isPrivate}) => isPrivate) && (
+        <HiddenNote collection={collection} isForOwners={isForOwners} />
+      )}
+      <ConversionNote collection={collection} />
+      {!!loaded?.outdated && <OutdatedNote collection={collection} count={loaded.outdated} />}
+      <div class="list" aria-busy={!isCurrent || totals.isLoading || suggestions.isLoading}>
+        <Tools {...{sheet, list, change}} q={chosen.q} isPlain={!view && !own}>
+          <Button class="wide" icon="view" onClick={saveView}>
+            {t.grid.views.save}
+          </Button>
+        </Tools>
+        {suggestions.data}
+        <PasteStatus />
+        {printout.value}
+        <p class="printed">{t.register.onlyOnePage}</p>
+        {!!totals.error && !error && <Note kind="bad" title={describeError(totals.error)} />}
+        {(!loaded || !!error) && <Loaded query={{error, isLoading: !error}}>{() => null}</Loaded>}
+        {loaded && (
+          <Grid
+            {...{sheet, list, totals}}
+            isTall={added.isTall}
+            sorting={{
+              sort: sort.replace(/^(-?)key$/, "$1"),
+              onSort: (next) => change({sort: next}),
+            }}
+            onTotal={(name, kind) => change({totals: new Map(chosen.totals).set(name, kind)})}
+            empty={
+              loaded.total === 0 &&
+              !suggestions.data && <NoRows list={loaded.list} change={change} />
+            }
+          >
+            <BulkBar sheet={sheet} added={added} />
+          </Grid>
+        )}
+      </div>
     </div>
-  </div>;
+  );
 }

@@ -19,8 +19,8 @@ export type AddReason = (action: Action) => Action;
 
 /** Twenty corrections in one list often have one reason. */
 let lastReason = "";
-route.subscribe(() => lastReason = "");
-walletId.subscribe(() => lastReason = "");
+route.subscribe(() => (lastReason = ""));
+walletId.subscribe(() => (lastReason = ""));
 
 type SheetProps = Question & {reason: Reason; onAnswer: (answer?: AddReason) => void};
 
@@ -41,11 +41,21 @@ function ConfirmSheet({title, functions, warnings, reason, onAnswer}: SheetProps
     event.preventDefault();
     (event.currentTarget as Element).closest("form")!.requestSubmit();
   }
-  return <Sheet title={title} action={t.common.save} onSubmit={submit}>
-    {warnings.map((warning) => <Note kind="warn" title={warning}/>)}
-    <div onKeyDown={submitAtEnter}><ReasonField reason={reason}/></div>
-    {functions.filter(({opened}) => opened).map((called) => <ReaderFields called={called}/>)}
-  </Sheet>;
+  return (
+    <Sheet title={title} action={t.common.save} onSubmit={submit}>
+      {warnings.map((warning) => (
+        <Note kind="warn" title={warning} />
+      ))}
+      <div onKeyDown={submitAtEnter}>
+        <ReasonField reason={reason} />
+      </div>
+      {functions
+        .filter(({opened}) => opened)
+        .map((called) => (
+          <ReaderFields called={called} />
+        ))}
+    </Sheet>
+  );
 }
 
 /** Returns nothing if the user cancels. */
@@ -57,7 +67,8 @@ export async function confirmWrite(question: Question): Promise<AddReason | unde
   const reason = new Reason(functions);
   if (needsOne) reason.draft!.text.value = lastReason;
   return new Promise((onAnswer) =>
-    showDialog(<ConfirmSheet key={question} {...question} {...{warnings, reason, onAnswer}}/>));
+    showDialog(<ConfirmSheet key={question} {...question} {...{warnings, reason, onAnswer}} />),
+  );
 }
 
 /** Returns "" if a correction of the record removes no sign-off. */

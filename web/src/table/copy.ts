@@ -19,20 +19,29 @@ import {findSign} from "../texts/locale_spelling";
 import {type CopiedCell, writeHtmlRange, writeRange} from "./range_text";
 import type {GridRange} from "./shown_list";
 
-export const RANGE_ROWS_MAX = 5000, RANGE_CHARACTERS_MAX = 4_000_000;
+export const RANGE_ROWS_MAX = 5000,
+  RANGE_CHARACTERS_MAX = 4_000_000;
 /** Spreadsheet programs round longer numbers, and disagree about earlier days. */
-const DIGITS_MAX = 15, FIRST_DAY = "1900-03-01";
+const DIGITS_MAX = 15,
+  FIRST_DAY = "1900-03-01";
 
 export function checkSize(rows: number, characters = 0): void {
-  if (rows > RANGE_ROWS_MAX || characters > RANGE_CHARACTERS_MAX) throw new Error(
-    t.clipboard.tooLarge(formatNumber(RANGE_ROWS_MAX), formatNumber(RANGE_CHARACTERS_MAX)));
+  if (rows > RANGE_ROWS_MAX || characters > RANGE_CHARACTERS_MAX)
+    throw new Error(
+      t.clipboard.tooLarge(formatNumber(RANGE_ROWS_MAX), formatNumber(RANGE_CHARACTERS_MAX)),
+    );
 }
 
 /** The import takes a label only if it can mean nothing else. */
 function spellChoice({scope, path, schema}: Member, choice: string): string {
   const label = labelChoice(scope, path, choice);
-  const isAmbiguous = schema.enum!.map(String).some((other) => other !== choice &&
-    [other, labelChoice(scope, path, other)].map(fold).includes(fold(label)));
+  const isAmbiguous = schema
+    .enum!.map(String)
+    .some(
+      (other) =>
+        other !== choice &&
+        [other, labelChoice(scope, path, other)].map(fold).includes(fold(label)),
+    );
   return isAmbiguous ? choice : label;
 }
 
@@ -46,7 +55,7 @@ function spell(member: Member, value: unknown): string {
   if (typeof value === "object") return canonicalJson(value);
   if (typeof value !== "string" || member.isOwner) return showValue(member, value);
   if (member.schema.enum) return spellChoice(member, value);
-  return member.schema.format === "date" ? value : member.type.edit?.(value) ?? value;
+  return member.schema.format === "date" ? value : (member.type.edit?.(value) ?? value);
 }
 
 export function copyCell(member: Member, record: unknown): CopiedCell {
@@ -61,9 +70,13 @@ export function copyCell(member: Member, record: unknown): CopiedCell {
 
 function writeFlavours(range: GridRange, rows: Row<unknown>[]): Record<string, string> {
   const columns = range.list.columns.slice(range.column, range.column + range.columnCount);
-  const cells = rows.map(({key, value}) => columns.map(({member}, index): CopiedCell =>
-    member ? copyCell(member, value)
-      : {text: range.column + index === 0 ? key : "", kind: "text"}));
+  const cells = rows.map(({key, value}) =>
+    columns.map(({member}, index): CopiedCell =>
+      member
+        ? copyCell(member, value)
+        : {text: range.column + index === 0 ? key : "", kind: "text"},
+    ),
+  );
   const mark = findSign(t.locale, "decimal") === "," ? "comma" : "point";
   return {"text/plain": writeRange(cells), "text/html": writeHtmlRange(cells, mark)};
 }

@@ -21,13 +21,17 @@ export class Cursor {
 
   get area(): Area {
     const [at, corner = at] = [this.at.value, this.corner.value];
-    return {top: Math.min(at.line, corner.line), bottom: Math.max(at.line, corner.line),
-      left: Math.min(at.column, corner.column), right: Math.max(at.column, corner.column)};
+    return {
+      top: Math.min(at.line, corner.line),
+      bottom: Math.max(at.line, corner.line),
+      left: Math.min(at.column, corner.column),
+      right: Math.max(at.column, corner.column),
+    };
   }
 
   put(position: Position, lineId?: string): void {
     this.lineId = lineId;
-    batch(() => [this.at.value, this.corner.value] = [position, undefined]);
+    batch(() => ([this.at.value, this.corner.value] = [position, undefined]));
   }
 
   /** Finds the cursor's line again.  `last` is the last position that exists. */

@@ -39,12 +39,21 @@ export class Editing {
 
   /** Returns "" if the user can type into the active cell, or if it is not one of a member. */
   get obstacle(): string {
-    const {collection, cursor, edits, member, line: {kind, id, row}} = this.sheet;
+    const {
+      collection,
+      cursor,
+      edits,
+      member,
+      line: {kind, id, row},
+    } = this.sheet;
     if ((kind !== "record" && kind !== "new") || cursor.at.value.column === TICKS) return "";
     if (kind === "new" && edits.sent.value.some((edit) => edit.id === id))
       return t.grid.readOnly.isSent;
-    return (this.refusal.value.id === id && !this.rowEdit && this.refusal.value.text) ||
-      explainColumn(collection, !row, member) || explainValue(member!, row);
+    return (
+      (this.refusal.value.id === id && !this.rowEdit && this.refusal.value.text) ||
+      explainColumn(collection, !row, member) ||
+      explainValue(member!, row)
+    );
   }
 
   moveTo(position: Position): void {
@@ -68,8 +77,13 @@ export class Editing {
     const cell = edit.touch(name, sent ? sent.draft.value : memberOf(row?.value, name))!;
     if (cell.theirs) [cell.seen, cell.theirs] = [cell.theirs.value, undefined];
     sheet.cursor.put(sheet.cursor.at.value, id);
-    this.editor.value =
-      {edit, cell, isSelected, text: cell.draft.text.value, fault: cell.draft.error.value};
+    this.editor.value = {
+      edit,
+      cell,
+      isSelected,
+      text: cell.draft.text.value,
+      fault: cell.draft.error.value,
+    };
     if (text !== undefined) [cell.draft.text.value, cell.draft.error.value] = [text, ""];
     return true;
   }
@@ -77,7 +91,11 @@ export class Editing {
   /** Closes the field, and keeps its entry. */
   close(): void {
     if (!this.editor.value) return;
-    const {edit, cell: {draft}, text} = this.editor.value;
+    const {
+      edit,
+      cell: {draft},
+      text,
+    } = this.editor.value;
     this.editor.value = undefined;
     if (draft.text.value !== text) [edit.isDue, draft.error.value] = [true, draft.findFault()];
     this.sheet.edits.tidy(edit);
@@ -106,15 +124,27 @@ export class Editing {
   /** Sends the cursor's row.  If a cell has a fault, it returns the column instead. */
   save(): number | undefined {
     this.close();
-    const {rowEdit: edit, sheet: {edits, list, line: {row}}} = this;
+    const {
+      rowEdit: edit,
+      sheet: {
+        edits,
+        list,
+        line: {row},
+      },
+    } = this;
     if (!edit) return undefined;
     edit.isDue = false;
     const faulty = validateRow(edit);
-    const column = list.columns.findIndex(({member}) =>
-      member && faulty.includes(member.name) && isSimple(edit.cells.value.get(member.name)!.draft));
+    const column = list.columns.findIndex(
+      ({member}) =>
+        member &&
+        faulty.includes(member.name) &&
+        isSimple(edit.cells.value.get(member.name)!.draft),
+    );
     if (column >= 0) return column;
-    const isAsBefore =
-      [...edit.cells.value.values()].every((one) => isSame(one.seen, one.draft.value));
+    const isAsBefore = [...edit.cells.value.values()].every((one) =>
+      isSame(one.seen, one.draft.value),
+    );
     if (faulty.length > 0) {
       if (!row) continueInForm(edit);
     } else if (row && isAsBefore) edits.remove(edit);
@@ -124,16 +154,30 @@ export class Editing {
 
   /** Opens the form of the cursor's row, for a list, an object or a file. */
   openForm(): void {
-    const {collection, edits, line: {row}} = this.sheet;
+    const {
+      collection,
+      edits,
+      line: {row},
+    } = this.sheet;
     if (!row) return continueInForm(this.rowEdit ?? this.#startRow(`${edits.blankId} form`));
-    showDialog(<CorrectSheet name={findUpdate(collection)!.name} collection={collection}
-      id={row.key} value={row.value}
-      recordTitle={makeTitle(collection, row.key, row.value, row.titles)}/>);
+    showDialog(
+      <CorrectSheet
+        name={findUpdate(collection)!.name}
+        collection={collection}
+        id={row.key}
+        value={row.value}
+        recordTitle={makeTitle(collection, row.key, row.value, row.titles)}
+      />,
+    );
   }
 
   /** A new row begins with the values that the filters ask for, so that the list will have it. */
   #startRow(id = this.sheet.line.id): RowEdit {
-    const {collection, list: {members, filters}, line: {row}} = this.sheet;
+    const {
+      collection,
+      list: {members, filters},
+      line: {row},
+    } = this.sheet;
     if (row) return new RowEdit(id, findUpdate(collection)!, row);
     const edit = new RowEdit(id, findCreate(collection)!);
     for (const {name, isList} of members) {
@@ -144,11 +188,21 @@ export class Editing {
   }
 
   async #send(edit: RowEdit, seen: unknown): Promise<void> {
-    const [wallet, {collection, list: {title}}] = [walletId.value, this.sheet];
-    if (await saveRow(edit, seen) || !this.#isEnded || wallet !== walletId.value) return;
-    showDialog(<Sheet title={title}>
-      <Note kind="bad" title={t.grid.unsaved(1)}>{edit.fault}</Note>
-      <Button href={linkToList(collection)}>{t.grid.show}</Button>
-    </Sheet>);
+    const [
+      wallet,
+      {
+        collection,
+        list: {title},
+      },
+    ] = [walletId.value, this.sheet];
+    if ((await saveRow(edit, seen)) || !this.#isEnded || wallet !== walletId.value) return;
+    showDialog(
+      <Sheet title={title}>
+        <Note kind="bad" title={t.grid.unsaved(1)}>
+          {edit.fault}
+        </Note>
+        <Button href={linkToList(collection)}>{t.grid.show}</Button>
+      </Sheet>,
+    );
   }
 }

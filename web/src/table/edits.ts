@@ -30,7 +30,11 @@ export class RowEdit {
   savedAt?: number;
 
   /** `id` is that of its line.  A new record has no `row`. */
-  constructor(readonly id: string, readonly called: LedgerFunction, readonly row?: TitledRow) {}
+  constructor(
+    readonly id: string,
+    readonly called: LedgerFunction,
+    readonly row?: TitledRow,
+  ) {}
 
   get fault(): string {
     return [...this.cells.value.values()].map(({draft}) => draft.error.value).find(Boolean) ?? "";
@@ -44,8 +48,11 @@ export class RowEdit {
   touch(name: string, seen: unknown): EditedCell | undefined {
     const draft = !this.cells.value.has(name) && makeCellDraft(this.called, name, seen);
     if (draft) {
-      this.cells.value =
-        new Map(this.cells.value).set(name, {draft, seen, firstText: draft.text.value});
+      this.cells.value = new Map(this.cells.value).set(name, {
+        draft,
+        seen,
+        firstText: draft.text.value,
+      });
     }
     return this.cells.value.get(name);
   }
@@ -67,8 +74,9 @@ export class Edits {
 
   /** Returns the newest entry in a cell, and whether it is sent. */
   findCell(id: string, name: string): [EditedCell, boolean] | undefined {
-    const edit = [...this.sent.value, ...this.open.value]
-      .findLast((one) => one.id === id && one.cells.value.has(name));
+    const edit = [...this.sent.value, ...this.open.value].findLast(
+      (one) => one.id === id && one.cells.value.has(name),
+    );
     return edit && [edit.cells.value.get(name)!, edit !== this.findOpen(id)];
   }
 
@@ -122,8 +130,10 @@ export class Edits {
 
 const all = new Map<string, Edits>();
 walletId.subscribe(() => all.clear());
-addEventListener("beforeunload", (event) =>
-  [...all.values()].some(({open}) => open.value.length > 0) && event.preventDefault());
+addEventListener(
+  "beforeunload",
+  (event) => [...all.values()].some(({open}) => open.value.length > 0) && event.preventDefault(),
+);
 
 export function editsOf(collection: string): Edits {
   if (!all.has(collection)) all.set(collection, new Edits());

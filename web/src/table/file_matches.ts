@@ -6,8 +6,16 @@ const WORDS_MAX = 32;
 
 /** `Müller_007` has the same words as `mueller 7`. */
 const listWords = (text: string): string[] =>
-  (text.normalize().replace(/['’]/g, "").match(/\p{N}+|[\p{L}\p{M}]+/gu) ?? [])
-    .map((word) => fold(word).replace(/^0+(?=\d)/, "").replace(/([aou])e/g, "$1"));
+  (
+    text
+      .normalize()
+      .replace(/['’]/g, "")
+      .match(/\p{N}+|[\p{L}\p{M}]+/gu) ?? []
+  ).map((word) =>
+    fold(word)
+      .replace(/^0+(?=\d)/, "")
+      .replace(/([aou])e/g, "$1"),
+  );
 
 /** Finds items by texts, such as records by the cells of one column. */
 export class NameIndex<T> {

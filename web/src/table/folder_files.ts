@@ -15,8 +15,9 @@ function checkCount(count: number): void {
 }
 
 export function selectFiles(all: Iterable<File>): File[] {
-  const files = [...all].filter(({name, webkitRelativePath: path}) =>
-    ![name, ...path.split("/").slice(1)].some(isHidden));
+  const files = [...all].filter(
+    ({name, webkitRelativePath: path}) => ![name, ...path.split("/").slice(1)].some(isHidden),
+  );
   checkCount(files.length);
   if (files.length === 0) throw new Error(t.folder.empty);
   return files.toSorted((a, b) => compareTexts(a.name, b.name));
@@ -25,7 +26,7 @@ export function selectFiles(all: Iterable<File>): File[] {
 /** A browser returns only some entries at a time. */
 async function readEntries(reader: FileSystemDirectoryReader): Promise<FileSystemEntry[]> {
   const some = await new Promise<FileSystemEntry[]>(reader.readEntries.bind(reader));
-  return some.length > 0 ? [...some, ...await readEntries(reader)] : [];
+  return some.length > 0 ? [...some, ...(await readEntries(reader))] : [];
 }
 
 /** It must be called while the event is handled. */
@@ -35,8 +36,9 @@ export async function readDropped({items}: DataTransfer): Promise<File[]> {
   for (const entry of open) {
     if (entry.isFile) checkCount(files.push(entry as FileSystemFileEntry));
     // oxlint-disable-next-line no-await-in-loop -- the limit must end a huge folder early
-    else for (const inner of await readEntries((entry as FileSystemDirectoryEntry).createReader()))
-      if (!isHidden(inner.name)) open.push(inner);
+    else
+      for (const inner of await readEntries((entry as FileSystemDirectoryEntry).createReader()))
+        if (!isHidden(inner.name)) open.push(inner);
   }
   return selectFiles(await Promise.all(files.map((one) => new Promise<File>(one.file.bind(one)))));
 }

@@ -25,30 +25,40 @@ import {formatList} from "../texts/format";
 import {NameIndex} from "./file_matches";
 
 /** The node keeps an upload only for a while unless a transaction names it. */
-const BATCH_FILES = 16, BATCH_BYTES = 32_000_000;
+const BATCH_FILES = 16,
+  BATCH_BYTES = 32_000_000;
 
 /** `found` has the records that each file mentions. */
 export type Matching = {
-  label: string; found: Map<File, TitledRecord[]>; count: number;
+  label: string;
+  found: Map<File, TitledRecord[]>;
+  count: number;
   /** The last one is that which the table shows. */
   listTexts: (record: TitledRecord) => string[];
 };
 export type Match = {
-  file: File; record?: TitledRecord; kind: keyof typeof t.folder.lists; note?: string;
+  file: File;
+  record?: TitledRecord;
+  kind: keyof typeof t.folder.lists;
+  note?: string;
   replaced?: StoredFile;
 };
 export type Target = {called: LedgerFunction; member: Member};
 
 export const listFileMembers = (called: LedgerFunction, members: Member[]): Member[] =>
   members.filter(({name}) =>
-    takesFiles(propertiesOf(propertyOf(called.params, "record")).get(name) ?? {}));
+    takesFiles(propertiesOf(propertyOf(called.params, "record")).get(name) ?? {}),
+  );
 
 export const listFiles = (record: unknown, {name}: Member): StoredFile[] =>
   [memberOf(record, name)].flat().filter(isFile);
 
 /** Tries each simple column, and a key of several.  The one that fits most files comes first. */
 export function listMatchings(
-  files: File[], records: TitledRecord[], members: Member[], titles: Titles,
+  files: File[],
+  records: TitledRecord[],
+  members: Member[],
+  titles: Titles,
 ): Matching[] {
   function match(label: string, listTexts: Matching["listTexts"]): Matching {
     const index = new NameIndex(records, listTexts);
@@ -58,57 +68,84 @@ export function listMatchings(
   }
   const {collection} = records[0];
   const key = members.filter(({name}) => describeCollection(collection).key.includes(name));
-  const matchings = members.filter((one) => !isRevision(one) && !one.isList &&
-    ["string", "integer"].includes(one.schema.type ?? "")).map((member) =>
-    match(member.label, ({shown}) => {
-      const value = memberOf(shown, member.name) ?? "";
-      return typeof value === "object" ? [] : [String(value), showValue(member, value, titles)];
-    }));
-  if (key.length > 1) matchings.unshift(match(formatList(key.map(({label}) => label)),
-    (record) => [showKey(collection, record.key)]));
+  const matchings = members
+    .filter(
+      (one) =>
+        !isRevision(one) && !one.isList && ["string", "integer"].includes(one.schema.type ?? ""),
+    )
+    .map((member) =>
+      match(member.label, ({shown}) => {
+        const value = memberOf(shown, member.name) ?? "";
+        return typeof value === "object" ? [] : [String(value), showValue(member, value, titles)];
+      }),
+    );
+  if (key.length > 1)
+    matchings.unshift(
+      match(formatList(key.map(({label}) => label)), (record) => [showKey(collection, record.key)]),
+    );
   return matchings.toSorted((a, b) => b.count - a.count);
 }
 
 const hashes = new WeakMap<File, string>();
 
 async function hashFile(file: File): Promise<string> {
-  if (!hashes.has(file)) hashes.set(file,
-    toHex(new Uint8Array(await crypto.subtle.digest("SHA-256", await file.arrayBuffer()))));
+  if (!hashes.has(file))
+    hashes.set(
+      file,
+      toHex(new Uint8Array(await crypto.subtle.digest("SHA-256", await file.arrayBuffer()))),
+    );
   return hashes.get(file)!;
 }
 
 async function compare(
-  file: File, records: TitledRecord[], {called, member}: Target,
+  file: File,
+  records: TitledRecord[],
+  {called, member}: Target,
 ): Promise<Match> {
   if (records.length !== 1)
-    return {file, kind: "missed",
-      note: records.length ? t.folder.severalRecords : t.folder.noRecord};
+    return {
+      file,
+      kind: "missed",
+      note: records.length ? t.folder.severalRecords : t.folder.noRecord,
+    };
   const [record] = records;
   const schema = propertyOf(propertyOf(called.params, "record"), member.name);
   const misfit = findMisfit(file, fileLimits(schema.items ?? schema)!);
   if (misfit) return {file, record, kind: "missed", note: misfit};
   const stored = listFiles(record.shown, member);
   const similar = stored.filter(({size}) => size === file.size).map(fileDetails);
-  const hash = similar.length > 0 && await hashFile(file);
+  const hash = similar.length > 0 && (await hashFile(file));
   if (similar.some((one) => one?.sha256 === hash)) return {file, record, kind: "attached"};
   if (member.isList && similar.includes(undefined))
     return {file, record, kind: "missed", note: t.folder.notComparable};
   const replaced = stored.find((one) => !member.isList || fileDetails(one)?.name === file.name);
-  return !replaced ? {file, record, kind: "new"} : {file, record, replaced, kind: "replaces",
-    note: t.folder.replaces(fileDetails(replaced)?.name ?? "")};
+  return !replaced
+    ? {file, record, kind: "new"}
+    : {
+        file,
+        record,
+        replaced,
+        kind: "replaces",
+        note: t.folder.replaces(fileDetails(replaced)?.name ?? ""),
+      };
 }
 
 export async function planFolder({found}: Matching, target: Target): Promise<Match[]> {
   const matches: Match[] = [];
   for (const [file, records] of found)
     // oxlint-disable-next-line no-await-in-loop -- a file must be in memory to be hashed
-    matches.push(await compare(file, records, target).catch((error: unknown): Match =>
-      ({file, kind: "missed", note: describeUploadFailure(error)})));
+    matches.push(
+      await compare(file, records, target).catch((error: unknown): Match => ({
+        file,
+        kind: "missed",
+        note: describeUploadFailure(error),
+      })),
+    );
   // Subfolders can have files of one name.
   const places = new Map<string, Match[]>();
   for (const match of matches.filter(({kind}) => kind !== "missed")) {
     const place = JSON.stringify([match.record!.key, target.member.isList && match.file.name]);
-    places.set(place, [...places.get(place) ?? [], match]);
+    places.set(place, [...(places.get(place) ?? []), match]);
   }
   for (const rivals of places.values())
     for (const match of rivals.length > 1 ? rivals.filter(({kind}) => kind !== "attached") : [])
@@ -117,7 +154,9 @@ export async function planFolder({found}: Matching, target: Target): Promise<Mat
 }
 
 type Upload = Target & {
-  addReason: (action: Action) => Action; signal: AbortSignal; onUploaded: () => void;
+  addReason: (action: Action) => Action;
+  signal: AbortSignal;
+  onUploaded: () => void;
 };
 
 /** Uploads the files of one record, and returns the update that names them. */
@@ -127,12 +166,19 @@ async function upload(matches: Match[], task: Upload): Promise<Action> {
   const update = (value: unknown): Action =>
     makeUpdate(called, stored, new Map([[member.name, value]]), {shown});
   const readers = textsOf(update(memberOf(shown, member.name))[READERS]);
-  const files = listFiles(shown, member)
-    .filter((one) => !matches.some(({replaced}) => replaced === one));
+  const files = listFiles(shown, member).filter(
+    (one) => !matches.some(({replaced}) => replaced === one),
+  );
   for (const {file} of matches) {
     // oxlint-disable-next-line no-await-in-loop -- a browser has only six connections to a node
-    files.push(await uploadFile(client, file,
-      {action: called.name, argument: `record.${member.name}`, readers, signal}));
+    files.push(
+      await uploadFile(client, file, {
+        action: called.name,
+        argument: `record.${member.name}`,
+        readers,
+        signal,
+      }),
+    );
     task.onUploaded();
   }
   return task.addReason(update(member.isList ? files : files[0]));
@@ -143,25 +189,33 @@ export async function attachFiles(matches: Match[], task: Upload): Promise<Map<F
   const {collection} = matches[0].record!;
   const open = new Map<string, Match[]>();
   for (const match of matches)
-    open.set(match.record!.key, [...open.get(match.record!.key) ?? [], match]);
+    open.set(match.record!.key, [...(open.get(match.record!.key) ?? []), match]);
   const results = new Map<File, string>();
   const note = (key: string, refusal = ""): void =>
     open.get(key)!.forEach(({file}) => results.set(file, refusal));
   const batch = new Map<string, Action>();
   const saving: Promise<void>[] = [];
   async function saveBatch(): Promise<void> {
-    const outcomes = await saveEach(collection, batch, (count) =>
-      ({title: t.folder.saved(t.register.records(count)), link: linkToList(collection)}),
-    [task.called]);
-    saving.push(awaitRefusals(outcomes)
-      .then((refusals) => outcomes.forEach((_, key) => note(key, refusals.get(key)))));
+    const outcomes = await saveEach(
+      collection,
+      batch,
+      (count) => ({title: t.folder.saved(t.register.records(count)), link: linkToList(collection)}),
+      [task.called],
+    );
+    saving.push(
+      awaitRefusals(outcomes).then((refusals) =>
+        outcomes.forEach((_, key) => note(key, refusals.get(key))),
+      ),
+    );
     batch.clear();
   }
   for (const [key, own] of open) {
     if (task.signal.aborted) break;
     // oxlint-disable-next-line no-await-in-loop -- a browser has only six connections to a node
-    await upload(own, task).then((action) => batch.set(key, action),
-      (error: unknown) => task.signal.aborted || note(key, describeUploadFailure(error)));
+    await upload(own, task).then(
+      (action) => batch.set(key, action),
+      (error: unknown) => task.signal.aborted || note(key, describeUploadFailure(error)),
+    );
     const sizes = [...batch.keys()].flatMap((one) => open.get(one)!.map(({file}) => file.size));
     // oxlint-disable-next-line no-await-in-loop -- the transactions have an order
     if (sizes.length >= BATCH_FILES || sizes.reduce((a, b) => a + b, 0) >= BATCH_BYTES)

@@ -21,29 +21,52 @@ export const isDayOrTime = ({schema}: Member): boolean =>
 
 /** Whether the node can compare the values of a member for this user. */
 export const isComparable = (member: Member): boolean =>
-  !member.isList && !!member.schema.type && member.schema.type !== "object" &&
-  !isRevision(member) && !isSignOff(member) && (!member.isPrivate || mayRead(member.scope.name));
+  !member.isList &&
+  !!member.schema.type &&
+  member.schema.type !== "object" &&
+  !isRevision(member) &&
+  !isSignOff(member) &&
+  (!member.isPrivate || mayRead(member.scope.name));
 
 export const listGroupings = (members: Member[]): Grouping[] =>
-  members.filter(isComparable).flatMap((member) => [
-    ...(isDayOrTime(member) ? ["month", "year"] as const : []).map((period) => ({member, period,
-      name: `${period}:${member.name}`, label: t.grid.periods[period](member.label)})),
-    {member, name: member.name, label: member.label},
-  ]);
+  members
+    .filter(isComparable)
+    .flatMap((member) => [
+      ...(isDayOrTime(member) ? (["month", "year"] as const) : []).map((period) => ({
+        member,
+        period,
+        name: `${period}:${member.name}`,
+        label: t.grid.periods[period](member.label),
+      })),
+      {member, name: member.name, label: member.label},
+    ]);
 
 /** A month of a time is that in the reader's zone. */
 const findOffset = (): number => -new Date().getTimezoneOffset() || 0;
 
 export const readTotals = (
-  {collection, options, totals}: ShownList, group?: string, signal?: AbortSignal,
-): Promise<Totals> => client.totals(collection, {...options, group, of: [...totals.keys()], signal,
-  private: mayRead(collection), today: options.view && writeToday(), utc_offset: findOffset()});
+  {collection, options, totals}: ShownList,
+  group?: string,
+  signal?: AbortSignal,
+): Promise<Totals> =>
+  client.totals(collection, {
+    ...options,
+    group,
+    of: [...totals.keys()],
+    signal,
+    private: mayRead(collection),
+    today: options.view && writeToday(),
+    utc_offset: findOffset(),
+  });
 
 function labelGroup({member, period}: Grouping, value: unknown, titles: Titles): string {
   if (value === null) return t.grid.without(member.label);
   if (period !== "month") return period ? String(value) : showValue(member, value, titles);
-  return new Date(`${value}-01`)
-    .toLocaleDateString(t.locale, {year: "numeric", month: "long", timeZone: "UTC"});
+  return new Date(`${value}-01`).toLocaleDateString(t.locale, {
+    year: "numeric",
+    month: "long",
+    timeZone: "UTC",
+  });
 }
 
 /** Returns the last day or second before a month or a year, and the first one after it. */
@@ -54,7 +77,7 @@ function findBounds({member, period}: Grouping, value: string): object {
   end.setUTCMonth(end.getUTCMonth() + (period === "month" ? 1 : 12));
   function write(time: number): string | undefined {
     const text = new Date(time - (isTime ? findOffset() * 60_000 : 0)).toJSON();
-    if (!/^(?!0000)\d{4}-/.test(text)) return undefined;  // No value lies beyond such a bound.
+    if (!/^(?!0000)\d{4}-/.test(text)) return undefined; // No value lies beyond such a bound.
     return isTime ? `${text.slice(0, 19)}Z` : text.slice(0, 10);
   }
   // The user's filter can have `ge` and `le`.
@@ -79,13 +102,24 @@ function compareGroups({member: {schema, target, isOwner}}: Grouping, a: Group, 
 
 /** The list must have a group. */
 export async function readGroups(
-  list: ShownList, signal?: AbortSignal,
+  list: ShownList,
+  signal?: AbortSignal,
 ): Promise<Omit<Totals, "groups"> & {groups: Group[]}> {
   const by = listGroupings(list.members).find(({name}) => name === list.group)!;
   const {groups = [], ...totals} = await readTotals(list, list.group, signal);
-  const titles =
-    await readTitles([by.member], groups.map(({value}) => ({[by.member.name]: value})), {signal});
-  return {...totals, groups: groups.map((group) => ({...group,
-    label: labelGroup(by, group.value, titles), where: whereOfGroup(list, by, group.value)}))
-    .sort((a, b) => compareGroups(by, a, b))};
+  const titles = await readTitles(
+    [by.member],
+    groups.map(({value}) => ({[by.member.name]: value})),
+    {signal},
+  );
+  return {
+    ...totals,
+    groups: groups
+      .map((group) => ({
+        ...group,
+        label: labelGroup(by, group.value, titles),
+        where: whereOfGroup(list, by, group.value),
+      }))
+      .sort((a, b) => compareGroups(by, a, b)),
+  };
 }

@@ -13,7 +13,10 @@ import {explainColumn} from "./read_only";
 import {setWidth} from "./widths";
 import {type Worksheet, isPhone} from "./worksheet";
 
-const GROWTH_PIXELS = new Map([["ArrowLeft", -32], ["ArrowRight", 32]]);
+const GROWTH_PIXELS = new Map([
+  ["ArrowLeft", -32],
+  ["ArrowRight", 32],
+]);
 
 export const CONTROLS = "a[href], button, input";
 export const hasCommandKey = ({ctrlKey, metaKey, altKey}: KeyboardEvent): boolean =>
@@ -23,19 +26,31 @@ const listControls = (cell: Element): HTMLElement[] =>
   [...cell.querySelectorAll<HTMLElement>(CONTROLS)].filter((one) => !one.closest("[popover]"));
 
 function findTarget(
-  event: KeyboardEvent, {line, column}: Position, last: Position, page: number,
+  event: KeyboardEvent,
+  {line, column}: Position,
+  last: Position,
+  page: number,
 ): Position | undefined {
   const isFar = hasCommandKey(event);
   switch (event.key) {
-    case "ArrowUp": return {line: isFar ? 0 : line - 1, column};
-    case "ArrowDown": return {line: isFar ? last.line : line + 1, column};
-    case "ArrowLeft": return {line, column: isFar ? 0 : column - 1};
-    case "ArrowRight": return {line, column: isFar ? last.column : column + 1};
-    case "Home": return {line: isFar ? 0 : line, column: 0};
-    case "End": return {line: isFar ? last.line : line, column: last.column};
-    case "PageUp": return {line: Math.max(0, line - page), column};
-    case "PageDown": return {line: Math.min(last.line, line + page), column};
-    default: return undefined;
+    case "ArrowUp":
+      return {line: isFar ? 0 : line - 1, column};
+    case "ArrowDown":
+      return {line: isFar ? last.line : line + 1, column};
+    case "ArrowLeft":
+      return {line, column: isFar ? 0 : column - 1};
+    case "ArrowRight":
+      return {line, column: isFar ? last.column : column + 1};
+    case "Home":
+      return {line: isFar ? 0 : line, column: 0};
+    case "End":
+      return {line: isFar ? last.line : line, column: last.column};
+    case "PageUp":
+      return {line: Math.max(0, line - page), column};
+    case "PageDown":
+      return {line: Math.min(last.line, line + page), column};
+    default:
+      return undefined;
   }
 }
 
@@ -55,7 +70,8 @@ export function selectUpTo(editing: Editing, {line, column}: Position): void {
 /** Returns the columns of the cursor's row in which the user can type. */
 function listOpenColumns({sheet: {collection, list, line}}: Editing): number[] {
   return list.columns.flatMap(({member}, column) =>
-    explainColumn(collection, !line.row, member) ? [] : column);
+    explainColumn(collection, !line.row, member) ? [] : column,
+  );
 }
 
 /** Saves the row, and goes on in the next one.  A fault keeps the cursor in the row. */
@@ -79,8 +95,11 @@ function handleTab(editing: Editing, step: number): boolean {
   editing.close();
   const {line, column} = editing.sheet.cursor.at.value;
   const open = editing.rowEdit ? listOpenColumns(editing) : [];
-  const next = !editing.rowEdit ? column + step
-    : step > 0 ? open.find((one) => one > column) : open.findLast((one) => one < column);
+  const next = !editing.rowEdit
+    ? column + step
+    : step > 0
+      ? open.find((one) => one > column)
+      : open.findLast((one) => one < column);
   if (next === undefined && step > 0 && editing.rowEdit?.isDue) finishRow(editing, open[0]);
   else if (next === undefined || next < 0 || next > editing.sheet.last.column) return false;
   else move(editing, {line, column: next});
@@ -105,7 +124,10 @@ function handleEditorKey(editing: Editing, event: KeyboardEvent): boolean {
 }
 
 export function openRecord(editing: Editing): void {
-  const {collection, line: {row}} = editing.sheet;
+  const {
+    collection,
+    line: {row},
+  } = editing.sheet;
   editing.leave();
   // The question whether to leave unsaved rows must come after this one is sent.
   if (row) setTimeout(navigate, 0, linkToRecord(collection, row.key));
@@ -113,7 +135,11 @@ export function openRecord(editing: Editing): void {
 
 /** Does what Enter or a double click means in the active cell. */
 export function activate(editing: Editing, cell: Element): void {
-  const {rows, line: {section}, cursor} = editing.sheet;
+  const {
+    rows,
+    line: {section},
+    cursor,
+  } = editing.sheet;
   const controls = listControls(cell);
   if (section) rows.toggleGroup(section.id);
   else if (editing.obstacle === t.grid.readOnly.needsForm) editing.openForm();
@@ -126,8 +152,10 @@ export function activate(editing: Editing, cell: Element): void {
 function handleSpace(editing: Editing, event: KeyboardEvent, cell: Element): void {
   const {sheet} = editing;
   if (event.shiftKey) {
-    readRange(sheet.range).then((rows) => sheet.toggleTicks(rows.map(({key}) => key)),
-      reportFailure(sheet.list.title));
+    readRange(sheet.range).then(
+      (rows) => sheet.toggleTicks(rows.map(({key}) => key)),
+      reportFailure(sheet.list.title),
+    );
   } else if (sheet.member?.schema.type === "boolean" && editing.open()) {
     const {text} = editing.editor.value!.cell.draft;
     text.value = String(text.value !== "true");
@@ -144,7 +172,9 @@ function startTyping(editing: Editing, event: KeyboardEvent): boolean {
 }
 
 function changeRange({collection, range}: Worksheet, change: typeof fillDown, title: string): void {
-  stepsOf(collection).turns.run(() => change(range)).catch(reportFailure(title));
+  stepsOf(collection)
+    .turns.run(() => change(range))
+    .catch(reportFailure(title));
 }
 
 function handleCommand(editing: Editing, key: string): boolean {
@@ -162,18 +192,26 @@ function handleCellKey(editing: Editing, event: KeyboardEvent, cell: Element): b
   const {sheet} = editing;
   if (hasCommandKey(event)) return handleCommand(editing, event.key.toLowerCase());
   switch (event.key) {
-    case "Tab": return handleTab(editing, event.shiftKey ? -1 : 1);
-    case "Enter": case "F2": activate(editing, cell); break;
-    case " ": handleSpace(editing, event, cell); break;
+    case "Tab":
+      return handleTab(editing, event.shiftKey ? -1 : 1);
+    case "Enter":
+    case "F2":
+      activate(editing, cell);
+      break;
+    case " ":
+      handleSpace(editing, event, cell);
+      break;
     case "Escape":
       if (sheet.cursor.corner.value) sheet.cursor.corner.value = undefined;
       else editing.cancel();
       break;
-    case "Delete": case "Backspace":
+    case "Delete":
+    case "Backspace":
       if (sheet.cursor.corner.value) changeRange(sheet, clearRange, t.grid.clear);
       else if (editing.open({text: ""})) editing.close();
       break;
-    default: return /^(.|Dead|Process)$/u.test(event.key) && startTyping(editing, event);
+    default:
+      return /^(.|Dead|Process)$/u.test(event.key) && startTyping(editing, event);
   }
   return true;
 }
@@ -181,8 +219,12 @@ function handleCellKey(editing: Editing, event: KeyboardEvent, cell: Element): b
 /** A button or a link in a cell keeps Enter and Space, and Tab goes to the next one there. */
 function handleControlKey(event: KeyboardEvent, cell: HTMLElement): boolean {
   const controls = listControls(cell);
-  const next = event.key === "Escape" ? cell : event.key !== "Tab" ? undefined
-    : controls[controls.indexOf(event.target as HTMLElement) + (event.shiftKey ? -1 : 1)];
+  const next =
+    event.key === "Escape"
+      ? cell
+      : event.key !== "Tab"
+        ? undefined
+        : controls[controls.indexOf(event.target as HTMLElement) + (event.shiftKey ? -1 : 1)];
   next?.focus();
   return !!next;
 }
@@ -191,8 +233,14 @@ function handleControlKey(event: KeyboardEvent, cell: HTMLElement): boolean {
 export function handleKey(editing: Editing, event: KeyboardEvent, page: number): boolean {
   const target = event.target as HTMLElement;
   const cell = target.closest<HTMLElement>("[data-column]");
-  if (!cell || event.defaultPrevented || event.isComposing || target.closest("[popover]") ||
-    cell.querySelector(":popover-open")) return false;
+  if (
+    !cell ||
+    event.defaultPrevented ||
+    event.isComposing ||
+    target.closest("[popover]") ||
+    cell.querySelector(":popover-open")
+  )
+    return false;
   if (editing.editor.value) return handleEditorKey(editing, event);
   if (target !== cell && ["Enter", " "].includes(event.key)) return false;
   if (target !== cell && handleControlKey(event, cell)) return true;

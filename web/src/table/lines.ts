@@ -6,8 +6,10 @@ import type {LoadedRows, Section} from "./rows";
 
 /** `id` stays the same when other lines come and go. */
 export type Line = {
-  kind: "header" | "totals" | "loading" | "group" | "record" | "new"; id: string;
-  row?: TitledRow; section?: Section;
+  kind: "header" | "totals" | "loading" | "group" | "record" | "new";
+  id: string;
+  row?: TitledRow;
+  section?: Section;
 };
 
 export const HEADER = -1;
@@ -23,7 +25,9 @@ export class Lines {
    * disappear.  `blankId` names the last line, in which the user begins a new record.
    */
   constructor(
-    readonly sections: Section[], loaded: LoadedRows | undefined, edits: RowEdit[],
+    readonly sections: Section[],
+    loaded: LoadedRows | undefined,
+    edits: RowEdit[],
     blankId?: string,
   ) {
     this.#put(HEADER, {kind: "header", id: "header"});
@@ -32,15 +36,18 @@ export class Lines {
     const byId = new Map(sections.map((section) => [section.id, section]));
     for (const {section, offset, rows} of loaded?.chunks.values() ?? []) {
       const {first = 0, count = 0} = byId.get(section) ?? {};
-      rows.slice(0, Math.max(0, count - offset)).forEach((row, index) =>
-        this.#put(first + offset + index, {kind: "record", id: `record ${row.key}`, row}));
+      rows
+        .slice(0, Math.max(0, count - offset))
+        .forEach((row, index) =>
+          this.#put(first + offset + index, {kind: "record", id: `record ${row.key}`, row}),
+        );
     }
     const {first = 0, count = 0} = sections.at(-1) ?? {};
     let end = first + count;
     for (const {id, row} of edits)
       if (!this.#numbers.has(id)) this.#put(end++, {kind: row ? "record" : "new", id, row});
     if (blankId) this.#put(end++, {kind: "new", id: blankId});
-    this.#put(this.count = end, {kind: "totals", id: "totals"});
+    this.#put((this.count = end), {kind: "totals", id: "totals"});
   }
 
   at(line: number): Line {
@@ -53,8 +60,10 @@ export class Lines {
 
   /** Counts the rows of the list that have a line above this one. */
   countRowsAbove(line: number): number {
-    return this.sections
-      .reduce((sum, {first, count}) => sum + Math.max(0, Math.min(count, line - first)), 0);
+    return this.sections.reduce(
+      (sum, {first, count}) => sum + Math.max(0, Math.min(count, line - first)),
+      0,
+    );
   }
 
   /** Two chunks can have the same record for a moment, if the list changed between them. */

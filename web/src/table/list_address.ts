@@ -19,12 +19,18 @@ export const keepPublic = (filters: Filter[], members: Member[]): Filter[] =>
 export function writeView(view: View, members: Member[]): string {
   const {sort, group, columns, totals, filters} = view;
   const parts = [
-    ["sort", sort || "key"], ["group", group || undefined], ["columns", columns?.join()],
+    ["sort", sort || "key"],
+    ["group", group || undefined],
+    ["columns", columns?.join()],
     ...[...totals].map(([name, kind]) => [`total.${name}`, kind]),
     ...keepPublic(filters, members).flatMap(({member, from, to, oneOf, refers, isEmpty}) =>
-      Object.entries({from, to, in: oneOf && JSON.stringify(oneOf), refers, empty: isEmpty})
-        .map(([condition, value]) => [`${condition}.${member}`, value])),
-  ].filter(([, value]) => value !== undefined).map((part) => part.map(String));
+      Object.entries({from, to, in: oneOf && JSON.stringify(oneOf), refers, empty: isEmpty}).map(
+        ([condition, value]) => [`${condition}.${member}`, value],
+      ),
+    ),
+  ]
+    .filter(([, value]) => value !== undefined)
+    .map((part) => part.map(String));
   return String(new URLSearchParams(parts)).replace(/%2C|%3A/g, decodeURIComponent);
 }
 
@@ -39,8 +45,11 @@ function readItems(text: string): unknown[] {
 function readFilter({name: member, schema}: Member, query: URLSearchParams): Filter[] {
   const read = (condition: string): string | undefined =>
     query.get(`${condition}.${member}`) || undefined;
-  const [from, to] = ["from", "to"].map(read).map((text) =>
-    (schema.type ?? "integer") === "integer" && /^-?\d+$/.test(text ?? "") ? Number(text) : text);
+  const [from, to] = ["from", "to"]
+    .map(read)
+    .map((text) =>
+      (schema.type ?? "integer") === "integer" && /^-?\d+$/.test(text ?? "") ? Number(text) : text,
+    );
   const oneOf = readItems(read("in") ?? "");
   if (read("empty")) return [{member, isEmpty: read("empty") === "true"}];
   if (read("refers")) return [{member, refers: read("refers")}];
@@ -51,11 +60,18 @@ function readFilter({name: member, schema}: Member, query: URLSearchParams): Fil
 /** Anyone can write an address.  The page ignores an order, a group or a column that it lacks. */
 export function readView(text: string, members: Member[]): View {
   const query = new URLSearchParams(text);
-  return {...FIRST_VIEW, sort: query.get("sort")?.replace(/^(-?)key$/, "$1") ?? "",
-    group: query.get("group") ?? "", columns: query.get("columns")?.split(","),
-    totals: new Map([...query].filter(([name]) => name.startsWith("total."))
-      .map(([name, kind]) => [name.slice("total.".length), kind])),
-    filters: listPublic(members).flatMap((member) => readFilter(member, query))};
+  return {
+    ...FIRST_VIEW,
+    sort: query.get("sort")?.replace(/^(-?)key$/, "$1") ?? "",
+    group: query.get("group") ?? "",
+    columns: query.get("columns")?.split(","),
+    totals: new Map(
+      [...query]
+        .filter(([name]) => name.startsWith("total."))
+        .map(([name, kind]) => [name.slice("total.".length), kind]),
+    ),
+    filters: listPublic(members).flatMap((member) => readFilter(member, query)),
+  };
 }
 
 /** An address with an arrangement sets it.  One without shows the list as the user has left it. */

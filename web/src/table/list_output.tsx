@@ -30,53 +30,92 @@ async function exportList(list: ShownList, format: ExportFormat): Promise<void> 
   const {collection, options, members, group, totals} = list;
   const {downloadWorkbook, exportRecords} = await import("../records/export");
   const columns = list.columns.flatMap(({member}) => member?.name ?? []);
-  if (format === "xlsx" && isDeclared(collection)) return downloadWorkbook(collection, {
-    ...options, collection, columns, labels: language.value, group: group || undefined,
-    of: [...totals.keys()], today: options.view && writeToday(),
-    utc_offset: -new Date().getTimezoneOffset() || 0,
-  });
+  if (format === "xlsx" && isDeclared(collection))
+    return downloadWorkbook(collection, {
+      ...options,
+      collection,
+      columns,
+      labels: language.value,
+      group: group || undefined,
+      of: [...totals.keys()],
+      today: options.view && writeToday(),
+      utc_offset: -new Date().getTimezoneOffset() || 0,
+    });
   // An import needs the key and the revision.
   const {key} = describeCollection(collection);
-  const hidden = !isDeclared(collection) ? [] : members.filter((member) =>
-    !isRevision(member) && ![...key, ...columns].includes(member.name)).map(({name}) => name);
+  const hidden = !isDeclared(collection)
+    ? []
+    : members
+        .filter((member) => !isRevision(member) && ![...key, ...columns].includes(member.name))
+        .map(({name}) => name);
   return exportRecords(collection, options, format, {hidden});
 }
 
 const showTotals = (
-  {columns, totals}: ShownList, found: Record<string, MemberTotals>,
-): Children[] => columns.map(({member}) => member && totals.has(member.name) &&
-  <Total member={member} kind={totals.get(member.name)!} totals={found[member.name]}/>);
+  {columns, totals}: ShownList,
+  found: Record<string, MemberTotals>,
+): Children[] =>
+  columns.map(
+    ({member}) =>
+      member &&
+      totals.has(member.name) && (
+        <Total member={member} kind={totals.get(member.name)!} totals={found[member.name]} />
+      ),
+  );
 
 /** The node says which rows a group has, so paper and screen agree. */
 async function groupRows(list: ShownList, rows: Row<unknown>[]): Promise<PrintedGroup<unknown>[]> {
   const printed: PrintedGroup<unknown>[] = [];
   for (const {label, where, members} of (await readGroups(list)).groups) {
     // oxlint-disable-next-line no-await-in-loop -- a browser has only six connections to a node
-    const keys = new Set(await client.keys(list.collection, {...list.options, where,
-      private: mayRead(list.collection), today: list.options.view && writeToday()}));
+    const keys = new Set(
+      await client.keys(list.collection, {
+        ...list.options,
+        where,
+        private: mayRead(list.collection),
+        today: list.options.view && writeToday(),
+      }),
+    );
     const own = rows.filter(({key}) => keys.has(key));
-    printed.push({rows: own, totals: showTotals(list, members),
-      label: <><bdi>{showDirections(label)}</bdi> · {t.register.records(own.length)}</>});
+    printed.push({
+      rows: own,
+      totals: showTotals(list, members),
+      label: (
+        <>
+          <bdi>{showDirections(label)}</bdi> · {t.register.records(own.length)}
+        </>
+      ),
+    });
   }
   return printed;
 }
 
 async function printList(whole: ShownList): Promise<void> {
   const {collection, options} = whole;
-  const list = options.key && options.key.length > TICKED_WITH_TOTALS_MAX
-    ? {...whole, group: "", totals: new Map()} : whole;
+  const list =
+    options.key && options.key.length > TICKED_WITH_TOTALS_MAX
+      ? {...whole, group: "", totals: new Map()}
+      : whole;
   const read = await readPrintedRows(collection, {...options, sort: options.sort ?? "key"});
   const rows = await list.extend(read, new AbortController().signal);
   const [groups, totals] = await Promise.all([
     list.group ? groupRows(list, rows) : undefined,
-    list.totals.size > 0 ? readTotals(list) : undefined]);
+    list.totals.size > 0 ? readTotals(list) : undefined,
+  ]);
   const counts = [groups?.flatMap((one) => one.rows).length, totals?.count];
   if (counts.some((count) => (count ?? rows.length) !== rows.length))
     throw new Error(t.batches.changedMeanwhile);
   const caption =
     options.q && `${t.register.records(rows.length)} · ${t.common.search}: ${options.q}`;
-  printout.value = <Printout rows={rows} columns={list.columns} groups={groups} caption={caption}
-    totals={totals && showTotals(list, totals.members)}/>;
+  printout.value = (
+    <Printout
+      rows={rows}
+      columns={list.columns}
+      groups={groups}
+      caption={caption}
+      totals={totals && showTotals(list, totals.members)}
+    />
+  );
 }
 
 export function ListOutput({list}: {list: ShownList}): VNode {
@@ -85,16 +124,23 @@ export function ListOutput({list}: {list: ShownList}): VNode {
   const called = update && listFileMembers(update, members).length > 0 ? update : undefined;
   const isWhole = !options.key;
   useFolderDrop(list, isWhole ? called : undefined);
-  return <>
-    <ExportButtons run={(format) => exportList(list, format)}/>
-    <PrintButton run={() => printList(list)} takesKeys={isWhole}/>
-    {isWhole && called &&
-      <Button icon="paper" onClick={() => showDialog(<FolderSheet list={list} called={called}/>)}>
-        {t.folder.attach}
-      </Button>}
-    {isWhole && nameGenerated(collection, "delete") &&
-      <Button icon="search" onClick={() => showDialog(<DeletedSheet collection={collection}/>)}>
-        {t.restore.deletedRecords}
-      </Button>}
-  </>;
+  return (
+    <>
+      <ExportButtons run={(format) => exportList(list, format)} />
+      <PrintButton run={() => printList(list)} takesKeys={isWhole} />
+      {isWhole && called && (
+        <Button
+          icon="paper"
+          onClick={() => showDialog(<FolderSheet list={list} called={called} />)}
+        >
+          {t.folder.attach}
+        </Button>
+      )}
+      {isWhole && nameGenerated(collection, "delete") && (
+        <Button icon="search" onClick={() => showDialog(<DeletedSheet collection={collection} />)}>
+          {t.restore.deletedRecords}
+        </Button>
+      )}
+    </>
+  );
 }

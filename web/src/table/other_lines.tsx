@@ -17,73 +17,122 @@ import {Total, TotalChoice, listTotalKinds} from "./totals";
 import {WidthHandle} from "./widths";
 
 export function HeaderLine({sorting, ...props}: LineProps & {sorting: Sorting}): VNode {
-  const {editing: {sheet}, columns, active} = props;
+  const {
+    editing: {sheet},
+    columns,
+    active,
+  } = props;
   const isTicked = isAllTicked(sheet);
   const {computed} = describeCollection(sheet.collection);
-  return <tr {...describeLine(props)}>
-    <td class="tick" {...describeCell(TICKS, active === TICKS)}>
-      <input type="checkbox" aria-label={t.grid.selectMatches} checked={isTicked}
-        onClick={(event) => {
-          if (isTicked) sheet.ticked.value = new Set();
-          else {
-            event.preventDefault();
-            void tickAll(sheet);
-          }
-        }}/>
-    </td>
-    {columns.all.map((column, index) =>
-      <ColumnHeader key={column.member?.name ?? column.title} column={column} sorting={sorting}
-        attributes={describeCell(index, index === active)}>
-        {column.member?.isPrivate && <Icon name="lock"/>}
-        {computed.has(column.member?.name ?? "") && <Icon name="function"/>}
-        <WidthHandle sheet={sheet} column={index}/>
-      </ColumnHeader>)}
-  </tr>;
+  return (
+    <tr {...describeLine(props)}>
+      <td class="tick" {...describeCell(TICKS, active === TICKS)}>
+        <input
+          type="checkbox"
+          aria-label={t.grid.selectMatches}
+          checked={isTicked}
+          onClick={(event) => {
+            if (isTicked) sheet.ticked.value = new Set();
+            else {
+              event.preventDefault();
+              void tickAll(sheet);
+            }
+          }}
+        />
+      </td>
+      {columns.all.map((column, index) => (
+        <ColumnHeader
+          key={column.member?.name ?? column.title}
+          column={column}
+          sorting={sorting}
+          attributes={describeCell(index, index === active)}
+        >
+          {column.member?.isPrivate && <Icon name="lock" />}
+          {computed.has(column.member?.name ?? "") && <Icon name="function" />}
+          <WidthHandle sheet={sheet} column={index} />
+        </ColumnHeader>
+      ))}
+    </tr>
+  );
 }
 
-export const LoadingLine = (props: LineProps): VNode => <tr {...describeLine(props)}>
-  <td {...describeCell(props.active ?? 0, props.active !== undefined)}
-    colSpan={props.columns.all.length + 1} aria-label={t.common.loading}/>
-</tr>;
+export const LoadingLine = (props: LineProps): VNode => (
+  <tr {...describeLine(props)}>
+    <td
+      {...describeCell(props.active ?? 0, props.active !== undefined)}
+      colSpan={props.columns.all.length + 1}
+      aria-label={t.common.loading}
+    />
+  </tr>
+);
 
 /** The name of the group takes the columns before the first total. */
 export function GroupLine(props: LineProps): VNode {
-  const {editing: {sheet}, line, columns: {all}, active} = props;
+  const {
+    editing: {sheet},
+    line,
+    columns: {all},
+    active,
+  } = props;
   const {id, group, isOpen} = line.section!;
   const kinds = all.map(({member}) => sheet.list.totals.get(member?.name ?? ""));
   const firstTotal = kinds.findIndex((kind, index) => kind && index > 0);
   const span = firstTotal < 0 ? all.length : firstTotal;
-  return <tr {...describeLine(props)}>
-    <th scope="row" colSpan={span + 1} {...describeCell(0, active !== undefined && active < span)}
-      aria-expanded={isOpen} onClick={() => sheet.rows.toggleGroup(id)}>
-      <div>
-        <Icon name="right"/><bdi>{showDirections(group!.label)}</bdi>{" "}
-        <small>{formatNumber(group!.count)}</small>
-      </div>
-    </th>
-    {all.map(({member}, index) => index >= span &&
-      <td class="number" {...describeCell(index, index === active)}>
-        {kinds[index] &&
-          <Total member={member!} kind={kinds[index]} totals={group!.members[member!.name]}/>}
-      </td>)}
-  </tr>;
+  return (
+    <tr {...describeLine(props)}>
+      <th
+        scope="row"
+        colSpan={span + 1}
+        {...describeCell(0, active !== undefined && active < span)}
+        aria-expanded={isOpen}
+        onClick={() => sheet.rows.toggleGroup(id)}
+      >
+        <div>
+          <Icon name="right" />
+          <bdi>{showDirections(group!.label)}</bdi> <small>{formatNumber(group!.count)}</small>
+        </div>
+      </th>
+      {all.map(
+        ({member}, index) =>
+          index >= span && (
+            <td class="number" {...describeCell(index, index === active)}>
+              {kinds[index] && (
+                <Total member={member!} kind={kinds[index]} totals={group!.members[member!.name]} />
+              )}
+            </td>
+          ),
+      )}
+    </tr>
+  );
 }
 
 export type TotalsProps = {
-  totals: Query<Totals | undefined>; onTotal: (member: string, kind: TotalKind | "") => void;
+  totals: Query<Totals | undefined>;
+  onTotal: (member: string, kind: TotalKind | "") => void;
 };
 
 export function TotalsLine({totals, onTotal, ...props}: LineProps & TotalsProps): VNode {
-  const {editing: {sheet}, columns, active} = props;
+  const {
+    editing: {sheet},
+    columns,
+    active,
+  } = props;
   const isCurrent = !totals.isLoading;
-  return <tr {...describeLine(props)}>
-    <td class="tick" {...describeCell(TICKS, active === TICKS)}/>
-    {columns.all.map(({member, class: align}, index) =>
-      <td class={align} {...describeCell(index, index === active)}>
-        {member && listTotalKinds(member).length > 0 &&
-          <TotalChoice member={member} kind={sheet.list.totals.get(member.name)}
-            totals={isCurrent ? totals.data?.members[member.name] : undefined}
-            onChoose={(kind) => onTotal(member.name, kind)}/>}
-      </td>)}
-  </tr>;
+  return (
+    <tr {...describeLine(props)}>
+      <td class="tick" {...describeCell(TICKS, active === TICKS)} />
+      {columns.all.map(({member, class: align}, index) => (
+        <td class={align} {...describeCell(index, index === active)}>
+          {member && listTotalKinds(member).length > 0 && (
+            <TotalChoice
+              member={member}
+              kind={sheet.list.totals.get(member.name)}
+              totals={isCurrent ? totals.data?.members[member.name] : undefined}
+              onChoose={(kind) => onTotal(member.name, kind)}
+            />
+          )}
+        </td>
+      ))}
+    </tr>
+  );
 }

@@ -48,8 +48,10 @@ function makeJob(plan: PastePlan, title: string, decimalMark?: string): Job {
   const obstacle = plan.fields.some(({isPrivate}) => isPrivate) && findObstacle(plan.called);
   if (obstacle) throw new Error(obstacle);
   const {file, maps} = plan.writeFile();
-  const job = new Job(new Source(plan.called, "clipboard", file,
-    {maps, header_row: 1, decimal_mark: decimalMark}), title);
+  const job = new Job(
+    new Source(plan.called, "clipboard", file, {maps, header_row: 1, decimal_mark: decimalMark}),
+    title,
+  );
   // Both protect against an old file.  This user sees the present rows, and has chosen the place.
   job.allowed.add("revert").add("unnumbered");
   return job;
@@ -57,32 +59,48 @@ function makeJob(plan: PastePlan, title: string, decimalMark?: string): Job {
 
 function listNotes(job: Job, plan: PastePlan, collection: string, before: Records): string[] {
   const findings = job.rows.value.filter(({isLeftOut}) => !isLeftOut).map(({finding}) => finding);
-  const readers = findings.filter(isChange).map(({record, changes: changed = []}) =>
-    warnOfFormerReaders(collection, before.get(keyOf(record))?.value,
-      new Map(changed.map(({member, after}) => [member, after]))));
+  const readers = findings
+    .filter(isChange)
+    .map(({record, changes: changed = []}) =>
+      warnOfFormerReaders(
+        collection,
+        before.get(keyOf(record))?.value,
+        new Map(changed.map(({member, after}) => [member, after])),
+      ),
+    );
   return [...plan.listNotes(findings), ...new Set(readers.filter(Boolean))];
 }
 
 /** A time without a zone is in that of the user, as it is when the user types it. */
 function isDoubtful(job: Job, plan: PastePlan): boolean {
   const {questions, notes} = job.source.layout.value!;
-  return notes.length > 0 || job.reason.draft?.isOptional === false ||
+  return (
+    notes.length > 0 ||
+    job.reason.draft?.isOptional === false ||
     questions.some(({option, proposal}) => option !== "time-zone" || proposal === undefined) ||
-    job.rows.value.some(({status, risk, remark, finding}) =>
-      status === "faulty" || risk || (remark && plan.hasWarning(finding)));
+    job.rows.value.some(
+      ({status, risk, remark, finding}) =>
+        status === "faulty" || risk || (remark && plan.hasWarning(finding)),
+    )
+  );
 }
 
 async function remember(job: Job, {list}: GridRange, before: Records, saved: Row[]) {
-  const corrected = saved.filter(({status}) => status === "corrected")
+  const corrected = saved
+    .filter(({status}) => status === "corrected")
     .map(({finding}) => keyOf(finding.record));
   // Only the receipts have the running numbers.
   const transactions = await Promise.all(
-    [...new Set(saved.filter(({status}) => status === "new")
-      .map((row) => row.receipt!.transaction))]
-      .map((id) => findTransaction(id)));
+    [
+      ...new Set(
+        saved.filter(({status}) => status === "new").map((row) => row.receipt!.transaction),
+      ),
+    ].map((id) => findTransaction(id)),
+  );
   stepsOf(list.collection).add(job.title, [
     ...corrected.map((key) => ({key, before: before.get(key)!.value})),
-    ...transactions.flatMap((one) => listCreatedKeys(one ?? {})).map((key) => ({key}))]);
+    ...transactions.flatMap((one) => listCreatedKeys(one ?? {})).map((key) => ({key})),
+  ]);
 }
 
 /** Returns when the user has closed the dialog.  It closes itself if all rows are saved. */
@@ -94,7 +112,10 @@ async function showPreview(preview: VNode): Promise<void> {
 }
 
 async function paste(
-  range: GridRange, cells: string[][], keys: string[], decimalMark?: string,
+  range: GridRange,
+  cells: string[][],
+  keys: string[],
+  decimalMark?: string,
 ): Promise<void> {
   const {collection, title} = range.list;
   const before = await readBelow(collection, keys);
@@ -106,14 +127,21 @@ async function paste(
   const plan = new PastePlan(range, cells, keys, before);
   if (plan.isEmpty) return;
   const wallet = walletId.value;
-  const job = runningJob.value = makeJob(plan, t.clipboard.pasted(title), decimalMark);
+  const job = (runningJob.value = makeJob(plan, t.clipboard.pasted(title), decimalMark));
   const saved: Row[] = [];
-  const collectSaved = (): unknown => saved.push(...job.rows.value
-    .filter((row) => isChange(row) && row.receipt?.height).map((row) => ({...row})));
+  const collectSaved = (): unknown =>
+    saved.push(
+      ...job.rows.value
+        .filter((row) => isChange(row) && row.receipt?.height)
+        .map((row) => ({...row})),
+    );
   async function send(): Promise<void> {
     // The user can change a key in the preview.
-    await readOthers(job.rows.value.filter(({status}) => status === "corrected")
-      .map(({finding}) => keyOf(finding.record)));
+    await readOthers(
+      job.rows.value
+        .filter(({status}) => status === "corrected")
+        .map(({finding}) => keyOf(finding.record)),
+    );
     job.send();
     if (job.phase.value !== "sending") return;
     await waitUntil(() => isSettled(job));
@@ -129,7 +157,9 @@ async function paste(
     if (isClean && !job.error.value && job.rows.value.every(({status}) => status !== "faulty"))
       return;
     let sending: Promise<void> | undefined;
-    await showPreview(<PastePreview job={job} listNotes={notes} onSend={() => sending = send()}/>);
+    await showPreview(
+      <PastePreview job={job} listNotes={notes} onSend={() => (sending = send())} />,
+    );
     await sending;
   } finally {
     runningJob.value = undefined;
@@ -148,13 +178,18 @@ export function pasteRange(range: GridRange, data: DataTransfer): void {
     const pasted = readRange(plain, html);
     checkSize(Math.max(pasted.length, pasted.length === 1 ? range.rowCount : 0));
     const cells = fillSelection(pasted, range);
-    checkSize(cells.length, cells.flat().reduce((sum, cell) => sum + cell.length, 0));
+    checkSize(
+      cells.length,
+      cells.flat().reduce((sum, cell) => sum + cell.length, 0),
+    );
     const keys = (await range.readRows(cells.length)).map(({key}) => key);
     await pastes.run(() => paste(range, cells, keys, findDecimalMark(html)));
   }
   if (!plain) return;
   ++openPastes.value;
-  const done = start().catch(reportFailure(t.clipboard.paste)).finally(() => --openPastes.value);
+  const done = start()
+    .catch(reportFailure(t.clipboard.paste))
+    .finally(() => --openPastes.value);
   void stepsOf(range.list.collection).turns.run(() => done);
 }
 
@@ -164,10 +199,14 @@ export function PasteStatus(): VNode {
   const isRunning = openPastes.value > 0;
   useLeaveWarning(job?.phase.value === "sending" && !job.error.value && t.import.leaveRunning);
   const rows = job?.phase.value === "sending" ? job.rows.value.filter(isChange) : [];
-  const counts = [rows.filter(({receipt}) => receipt?.height), rows]
-    .map(({length}) => formatNumber(length));
-  return <div class="pasting" role="status" aria-busy={isRunning}>
-    {isRunning && !openDialog.value &&
-      <p>{rows.length > 0 ? t.import.saving(counts[0], counts[1]) : t.clipboard.isRunning}</p>}
-  </div>;
+  const counts = [rows.filter(({receipt}) => receipt?.height), rows].map(({length}) =>
+    formatNumber(length),
+  );
+  return (
+    <div class="pasting" role="status" aria-busy={isRunning}>
+      {isRunning && !openDialog.value && (
+        <p>{rows.length > 0 ? t.import.saving(counts[0], counts[1]) : t.clipboard.isRunning}</p>
+      )}
+    </div>
+  );
 }

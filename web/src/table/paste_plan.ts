@@ -31,8 +31,10 @@ const FIRST_ROW = 2;
 
 /** Repeats the cells if they fit into the selection several times, as a single one does. */
 export function fillSelection(cells: string[][], {rowCount, columnCount}: GridRange): string[][] {
-  const repeat = <T>(items: T[], size: number): T[] => size > 0 && size % items.length === 0
-    ? Array.from({length: size}, (_, index) => items[index % items.length]) : items;
+  const repeat = <T>(items: T[], size: number): T[] =>
+    size > 0 && size % items.length === 0
+      ? Array.from({length: size}, (_, index) => items[index % items.length])
+      : items;
   const fits = rowCount % cells.length === 0 && columnCount % cells[0].length === 0;
   return fits ? repeat(cells, rowCount).map((row) => repeat(row, columnCount)) : cells;
 }
@@ -40,7 +42,8 @@ export function fillSelection(cells: string[][], {rowCount, columnCount}: GridRa
 /** It misses a key in a local spelling.  The importer still finds that record. */
 function writeKey(cells: Cell[]): string {
   const parts = cells.map(([{schema}, text]) =>
-    schema.type === "integer" && /^\d{1,15}$/.test(text) ? Number(text) : cleanText(text));
+    schema.type === "integer" && /^\d{1,15}$/.test(text) ? Number(text) : cleanText(text),
+  );
   return parts.length === 1 ? String(parts[0]) : JSON.stringify(parts);
 }
 
@@ -72,14 +75,24 @@ export class PastePlan {
     if (columns.every((one, at) => fold(one.title) === fold(cells[0][at]?.trim() ?? "")))
       this.#notes.add(t.clipboard.hasHeader);
     const members = columns.flatMap(({member}) => member ?? []);
-    this.#lines = cells.map((row, index) => this.#readLine(
-      columns.flatMap(({member}, at): Cell[] => member && at < row.length ? [[member, row[at]]] : []),
-      known.get(keys[index]), known));
+    this.#lines = cells.map((row, index) =>
+      this.#readLine(
+        columns.flatMap(({member}, at): Cell[] =>
+          member && at < row.length ? [[member, row[at]]] : [],
+        ),
+        known.get(keys[index]),
+        known,
+      ),
+    );
 
     const paths = new Set(listFields((create ?? update)!).map(({path}) => path));
     this.#computed = [...computed.keys()].filter((name) => this.#isPasted(name));
-    const fixed = members.filter(({name}) => this.#isPasted(name) && !computed.has(name) &&
-      (!paths.has(pathOf(name)) || replaced.has(name)));
+    const fixed = members.filter(
+      ({name}) =>
+        this.#isPasted(name) &&
+        !computed.has(name) &&
+        (!paths.has(pathOf(name)) || replaced.has(name)),
+    );
     const isEmpty = this.isEmpty;
     for (const {texts} of this.#lines) for (const {name} of fixed) texts.delete(name);
     if (this.isEmpty && !isEmpty) throw new Error(t.clipboard.noColumns);
@@ -87,12 +100,14 @@ export class PastePlan {
       this.#notes.add(t.clipboard.readOnly(this.#label(fixed.map(({name}) => name))));
 
     const mayAdd = this.#lines.some(({texts, record}) => texts.size > 0 && !record);
-    this.called = (mayAdd ? create ?? update : update ?? create)!;
+    this.called = (mayAdd ? (create ?? update) : (update ?? create))!;
     // The preview gets a cell for each value that a new row lacks.
     const required = this.called === create ? propertyOf(create.params, "record").required : [];
-    this.fields = listFields(this.called).filter(({steps: [argument, name]}) =>
-      argument === "record" &&
-      (key.includes(name) || this.#isPasted(name) || required?.includes(name)));
+    this.fields = listFields(this.called).filter(
+      ({steps: [argument, name]}) =>
+        argument === "record" &&
+        (key.includes(name) || this.#isPasted(name) || required?.includes(name)),
+    );
   }
 
   /** The keys that rows name themselves.  A plan that knows their records is more complete. */
@@ -112,19 +127,28 @@ export class PastePlan {
    */
   writeFile(): {file: Blob; maps: string[]} {
     const paths = this.fields.map(({path}) => path);
-    const lines = this.#lines.map((line) => line.texts.size === 0 ? []
-      : [...this.fields.map((field) => this.#writeCell(line, field)),
-        ...this.#computed.map((name) => line.texts.get(name) ?? "")]);
-    const rows = [[...paths, ...this.#computed], ...lines]
-      .map((cells) => ["", ...cells].map(quoteCell).join("\t") + "\n");
-    return {file: new Blob(["\ufeffsep=\t\n", ...rows]),
-      maps: ["", ...paths].map((path, index) => `#${index + 1}=${path}`)};
+    const lines = this.#lines.map((line) =>
+      line.texts.size === 0
+        ? []
+        : [
+            ...this.fields.map((field) => this.#writeCell(line, field)),
+            ...this.#computed.map((name) => line.texts.get(name) ?? ""),
+          ],
+    );
+    const rows = [[...paths, ...this.#computed], ...lines].map(
+      (cells) => ["", ...cells].map(quoteCell).join("\t") + "\n",
+    );
+    return {
+      file: new Blob(["\ufeffsep=\t\n", ...rows]),
+      maps: ["", ...paths].map((path, index) => `#${index + 1}=${path}`),
+    };
   }
 
   /** Returns a sentence for each surprise that the importer cannot know of. */
   listNotes(findings: Finding[]): string[] {
     const notes = new Set(this.#notes);
-    const stays = new Set<string>(), others = new Set<string>();
+    const stays = new Set<string>(),
+      others = new Set<string>();
     for (const {number, status, changes = []} of findings) {
       const line = this.#lines[number - FIRST_ROW];
       const changed = changes.map(({member}) => member);
@@ -146,25 +170,32 @@ export class PastePlan {
 
   /** The importer also warns of the stored keys and values that the file repeats. */
   hasWarning({warnings = []}: Finding): boolean {
-    return warnings.some(({column = 0}) =>
-      !this.fields[column - 1] || this.#isPasted(this.fields[column - 1].steps[1]));
+    return warnings.some(
+      ({column = 0}) =>
+        !this.fields[column - 1] || this.#isPasted(this.fields[column - 1].steps[1]),
+    );
   }
 
   #readLine(cells: Cell[], below: Row<unknown> | undefined, known: Records): Line {
     const isKey = ([{name}]: Cell): boolean => this.#key.includes(name);
-    const select = (record?: Row<unknown>): Cell[] => cells.filter(([member, text]) => {
-      const shown = copyCell(member, record?.value).text;
-      return text !== shown && text !== escapeFormulas(shown);
-    });
+    const select = (record?: Row<unknown>): Cell[] =>
+      cells.filter(([member, text]) => {
+        const shown = copyCell(member, record?.value).text;
+        return text !== shown && text !== escapeFormulas(shown);
+      });
     const toTexts = (some: Cell[]): Map<string, string> =>
       new Map(some.map(([{name}, text]) => [name, text]));
     const pastedKey = toTexts(select(below).filter((cell) => isKey(cell) && cell[1].trim()));
-    const selectValues = (record?: Row<unknown>): Cell[] => select(record).filter((one) => !isKey(one));
+    const selectValues = (record?: Row<unknown>): Cell[] =>
+      select(record).filter((one) => !isKey(one));
     if (pastedKey.size === 0) return {record: below, texts: toTexts(selectValues(below))};
     if (below) this.#notes.add(t.clipboard.otherKeys(this.#label(this.#key)));
-    const key = this.#key.flatMap((name) => this.#members.filter((one) => one.name === name))
-      .map((member): Cell => [member,
-        pastedKey.get(member.name) ?? escapeFormulas(copyCell(member, below?.value).text)]);
+    const key = this.#key
+      .flatMap((name) => this.#members.filter((one) => one.name === name))
+      .map((member): Cell => [
+        member,
+        pastedKey.get(member.name) ?? escapeFormulas(copyCell(member, below?.value).text),
+      ]);
     const ownKey = writeKey(key);
     const record = known.get(ownKey);
     return {record, ownKey, texts: toTexts([...key, ...selectValues(record)])};
@@ -175,15 +206,19 @@ export class PastePlan {
   }
 
   #label(names: string[]): string {
-    return formatList(names.map((name) =>
-      this.#members.find((member) => member.name === name)?.label ?? name));
+    return formatList(
+      names.map((name) => this.#members.find((member) => member.name === name)?.label ?? name),
+    );
   }
 
   #writeCell({record, texts}: Line, field: Field): string {
     const [, name, ...inner] = field.steps;
     if (texts.has(name)) return texts.get(name)!;
     const member = this.#members.find((one) => one.name === name);
-    return escapeFormulas(member && inner.length === 0 ? copyCell(member, record?.value).text
-      : asText(field.getFrom({record: record?.value})));
+    return escapeFormulas(
+      member && inner.length === 0
+        ? copyCell(member, record?.value).text
+        : asText(field.getFrom({record: record?.value})),
+    );
   }
 }

@@ -20,22 +20,35 @@ export type BothForms = {stored: unknown; shown: unknown};
 const REPORTED_MAX = 100;
 
 export function planUpdate(
-  collection: string, {stored, shown}: BothForms, edits: Map<string, unknown>,
+  collection: string,
+  {stored, shown}: BothForms,
+  edits: Map<string, unknown>,
 ): Plan {
   const called = findUpdate(collection);
   if (!called) throw new Error(t.grid.readOnly.roles);
-  return {actions: [makeUpdate(called, stored, edits, {shown})],
-    warnings: [warnOfSignOffs(collection, stored), warnOfFormerReaders(collection, stored, edits)]};
+  return {
+    actions: [makeUpdate(called, stored, edits, {shown})],
+    warnings: [warnOfSignOffs(collection, stored), warnOfFormerReaders(collection, stored, edits)],
+  };
 }
 
 function reportRefusals(collection: string, title: string, refusals: Map<string, string>): void {
-  showDialog(<Sheet title={title}>
-    <Note kind="warn" title={t.grid.notChanged(refusals.size)}/>
-    <dl class="reasons">{[...refusals].slice(0, REPORTED_MAX).map(([key, refusal]) =>
-      <><dt><bdi>{showKey(collection, key)}</bdi></dt><dd>{refusal}</dd></>)}
-    </dl>
-    {refusals.size > REPORTED_MAX && <p>{t.register.andMore(refusals.size - REPORTED_MAX)}</p>}
-  </Sheet>);
+  showDialog(
+    <Sheet title={title}>
+      <Note kind="warn" title={t.grid.notChanged(refusals.size)} />
+      <dl class="reasons">
+        {[...refusals].slice(0, REPORTED_MAX).map(([key, refusal]) => (
+          <>
+            <dt>
+              <bdi>{showKey(collection, key)}</bdi>
+            </dt>
+            <dd>{refusal}</dd>
+          </>
+        ))}
+      </dl>
+      {refusals.size > REPORTED_MAX && <p>{t.register.andMore(refusals.size - REPORTED_MAX)}</p>}
+    </Sheet>,
+  );
 }
 
 /**
@@ -43,23 +56,35 @@ function reportRefusals(collection: string, title: string, refusals: Map<string,
  * the keys that were saved, or nothing if the user has cancelled.
  */
 export async function savePlans(
-  collection: string, title: string, keys: string[], makePlan: (key: string) => Promise<Plan>,
+  collection: string,
+  title: string,
+  keys: string[],
+  makePlan: (key: string) => Promise<Plan>,
 ): Promise<string[] | undefined> {
   const plans = new Map<string, Plan>();
   const refusals = new Map<string, string>();
   for (const key of keys) {
-    await makePlan(key).then((plan) => plan.actions.length > 0 && plans.set(key, plan),
-      (error: unknown) => refusals.set(key, describeFailure(error)));
+    await makePlan(key).then(
+      (plan) => plan.actions.length > 0 && plans.set(key, plan),
+      (error: unknown) => refusals.set(key, describeFailure(error)),
+    );
   }
   const all = [...plans.values()];
-  const functions = [...new Set(all.flatMap(({actions}) => actions.map(({action}) => action)))]
-    .flatMap((name) => findFunction(name) ?? []);
-  const addReason =
-    await confirmWrite({title, functions, warnings: all.flatMap(({warnings}) => warnings)});
+  const functions = [
+    ...new Set(all.flatMap(({actions}) => actions.map(({action}) => action))),
+  ].flatMap((name) => findFunction(name) ?? []);
+  const addReason = await confirmWrite({
+    title,
+    functions,
+    warnings: all.flatMap(({warnings}) => warnings),
+  });
   if (!addReason) return undefined;
-  const outcomes = await saveEach(collection,
+  const outcomes = await saveEach(
+    collection,
     new Map([...plans].map(([key, {actions}]) => [key, actions.map(addReason)])),
-    () => ({title, link: linkToList(collection)}), functions);
+    () => ({title, link: linkToList(collection)}),
+    functions,
+  );
   for (const [key, refusal] of await awaitRefusals(outcomes)) refusals.set(key, refusal);
   if (refusals.size > 0) reportRefusals(collection, title, refusals);
   return [...plans.keys()].filter((key) => !refusals.has(key));

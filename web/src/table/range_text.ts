@@ -10,7 +10,8 @@ import {escapeFormulas} from "../ui/download";
 export type CopiedCell = {text: string; kind: "text" | "number" | "date"; value?: string};
 
 const ENTITIES = new Map(Object.entries({amp: "&", lt: "<", gt: ">", quot: '"', nbsp: "\u00a0"}));
-const DAY_ZERO_MS = Date.UTC(1899, 11, 30), DAY_MS = 86_400_000;
+const DAY_ZERO_MS = Date.UTC(1899, 11, 30),
+  DAY_MS = 86_400_000;
 
 /** Returns the end of the quoted cell that begins at `start`, or nothing if it is none. */
 function findQuotedEnd(text: string, start: number): number | undefined {
@@ -30,8 +31,11 @@ function splitQuoted(text: string): string[][] {
     const quotedEnd = findQuotedEnd(text, start);
     separator.lastIndex = start;
     const end = quotedEnd ?? separator.exec(text)!.index;
-    rows.at(-1)!.push(quotedEnd ? text.slice(start + 1, end - 1).replaceAll('""', '"')
-      : text.slice(start, end));
+    rows
+      .at(-1)!
+      .push(
+        quotedEnd ? text.slice(start + 1, end - 1).replaceAll('""', '"') : text.slice(start, end),
+      );
     if (text[end] === "\n") rows.push([]);
     start = end + 1;
   }
@@ -42,12 +46,19 @@ function splitQuoted(text: string): string[][] {
 function splitUnquoted(text: string, html: string): string[][] {
   const cells = html.split(/<td\b/).slice(1);
   if (cells.length === 1) return [[text]];
-  const withBreaks = new Map(cells.filter((cell) => cell.includes("<br>")).map((cell) => {
-    const lines = `<${cell.split("</td>")[0]}`.replaceAll("<br>", "\n").replace(/<[^<>]*>/g, "")
-      .replace(/&(\w+);/g, (all, name: string) => ENTITIES.get(name) ?? all);
-    return [lines.replaceAll("\n", " "), lines];
-  }));
-  return text.split("\n")
+  const withBreaks = new Map(
+    cells
+      .filter((cell) => cell.includes("<br>"))
+      .map((cell) => {
+        const lines = `<${cell.split("</td>")[0]}`
+          .replaceAll("<br>", "\n")
+          .replace(/<[^<>]*>/g, "")
+          .replace(/&(\w+);/g, (all, name: string) => ENTITIES.get(name) ?? all);
+        return [lines.replaceAll("\n", " "), lines];
+      }),
+  );
+  return text
+    .split("\n")
     .map((line) => line.split("\t").map((cell) => withBreaks.get(cell) ?? cell));
 }
 
@@ -55,7 +66,8 @@ function splitUnquoted(text: string, html: string): string[][] {
 export function readRange(plain: string, html = ""): string[][] {
   const text = plain.replace(/\r\n?/g, "\n").replace(/\n$/, "");
   return /name="generator" content="LibreOffice/.test(html) && html.includes("<td")
-    ? splitUnquoted(text, html) : splitQuoted(text);
+    ? splitUnquoted(text, html)
+    : splitQuoted(text);
 }
 
 /** Plain text cannot mark a cell as text, so a formula gets the apostrophe of a CSV export. */
@@ -77,19 +89,23 @@ function writeHtmlCell({text, kind, value = ""}: CopiedCell): string {
     // A program that knows neither could run this one.  A telephone number needs no apostrophe.
     const isFormula = /^\s*(=|[+@-].*(\p{L}\w*\s*\(|[|!]))/su.test(text.slice(0, 8192));
     const lines = escapeHtml(isFormula ? `'${text}` : text).split(/\r?\n/);
-    return `<td sdnum="1033;0;@" style="mso-number-format:'\\@';white-space:pre-wrap">${
-      lines.join('<br style="mso-data-placement:same-cell">')}</td>`;
+    return `<td sdnum="1033;0;@" style="mso-number-format:'\\@';white-space:pre-wrap">${lines.join(
+      '<br style="mso-data-placement:same-cell">',
+    )}</td>`;
   }
   const number = kind === "date" ? (Date.parse(value) - DAY_ZERO_MS) / DAY_MS : Number(value);
   const format = kind === "date" ? "YYYY-MM-DD" : value.replace(/^-?\d+/, "0").replace(/\d/g, "0");
-  return `<td sdval="${number}" sdnum="1033;1033;${escapeHtml(format)}" x:num="${number}" ` +
-    `style="mso-number-format:'${escapeHtml(format)}'">${escapeHtml(text)}</td>`;
+  return (
+    `<td sdval="${number}" sdnum="1033;1033;${escapeHtml(format)}" x:num="${number}" ` +
+    `style="mso-number-format:'${escapeHtml(format)}'">${escapeHtml(text)}</td>`
+  );
 }
 
 /** The mark lets a paste read `1,500` without asking. */
 export const writeHtmlRange = (rows: CopiedCell[][], decimalMark: "point" | "comma"): string =>
-  `<meta charset="utf-8"><table data-decimal-mark="${decimalMark}">${
-    rows.map((row) => `<tr>${row.map(writeHtmlCell).join("")}</tr>`).join("")}</table>`;
+  `<meta charset="utf-8"><table data-decimal-mark="${decimalMark}">${rows
+    .map((row) => `<tr>${row.map(writeHtmlCell).join("")}</tr>`)
+    .join("")}</table>`;
 
 export const findDecimalMark = (html: string): string | undefined =>
   /<table data-decimal-mark="(point|comma)"/.exec(html)?.[1];

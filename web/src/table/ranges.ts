@@ -19,7 +19,8 @@ import {explainColumn, explainValue} from "./read_only";
 import type {GridRange} from "./shown_list";
 
 export function readRange({rowCount, readRows}: GridRange): Promise<TitledRow[]> {
-  return rowCount <= BULK_RECORDS_MAX ? readRows(rowCount)
+  return rowCount <= BULK_RECORDS_MAX
+    ? readRows(rowCount)
     : Promise.reject(new Error(t.batches.tooMany(formatNumber(BULK_RECORDS_MAX))));
 }
 
@@ -32,33 +33,44 @@ function listEditable({list: {collection, columns}, column, columnCount}: GridRa
 }
 
 async function setCells(
-  collection: string, title: string, rows: TitledRow[], values: Map<Member, unknown>,
+  collection: string,
+  title: string,
+  rows: TitledRow[],
+  values: Map<Member, unknown>,
 ): Promise<void> {
   const steps = stepsOf(collection);
   const seen = new Map(rows.map((row) => [row.key, row]));
   const current = await readRecords(collection, [...seen.keys()], {private: false});
   const saved = await savePlans(collection, title, [...seen.keys()], async (key) => {
     const [row, stored] = [seen.get(key)!, current.get(key)?.value];
-    const edits =
-      [...values].filter(([{name}, value]) => !isSame(value, memberOf(row.value, name)));
+    const edits = [...values].filter(
+      ([{name}, value]) => !isSame(value, memberOf(row.value, name)),
+    );
     if (!edits.length) return {actions: [], warnings: []};
-    const obstacle = revisionOf(stored) !== revisionOf(row.value) ? t.register.hasChanged
-      : edits.map(([member]) => explainValue(member, row)).find(Boolean);
+    const obstacle =
+      revisionOf(stored) !== revisionOf(row.value)
+        ? t.register.hasChanged
+        : edits.map(([member]) => explainValue(member, row)).find(Boolean);
     if (obstacle) throw new Error(obstacle);
-    return planUpdate(collection, {stored, shown: row.value},
-      new Map(edits.map(([{name}, value]) => [name, value])));
+    return planUpdate(
+      collection,
+      {stored, shown: row.value},
+      new Map(edits.map(([{name}, value]) => [name, value])),
+    );
   });
   steps.add(title, saved?.map((key) => ({key, before: seen.get(key)!.value})) ?? []);
 }
 
 export async function clearRange(range: GridRange): Promise<void> {
   const {collection} = range.list;
-  const values = new Map(listEditable(range).map((member) => {
-    const draft = makeCellDraft(findUpdate(collection)!, member.name)!;
-    draft.text.value = "";
-    if (draft.findFault()) throw new Error(draft.findFault());
-    return [member, draft.value];
-  }));
+  const values = new Map(
+    listEditable(range).map((member) => {
+      const draft = makeCellDraft(findUpdate(collection)!, member.name)!;
+      draft.text.value = "";
+      if (draft.findFault()) throw new Error(draft.findFault());
+      return [member, draft.value];
+    }),
+  );
   await setCells(collection, t.grid.clear, await readRange(range), values);
 }
 

@@ -21,7 +21,8 @@ const REST_SECONDS = 0.3;
 function explainMissingRight(collection: string): string {
   const words = t.grid.readOnly;
   if (!me.value) return words.signIn;
-  const hasUpdate = functions.value.map(({name}) => describeAction(name))
+  const hasUpdate = functions.value
+    .map(({name}) => describeAction(name))
     .some((action) => action?.verb === "update" && action.collection === collection);
   return hasUpdate ? words.roles : words.byActions;
 }
@@ -48,12 +49,19 @@ export const explainValue = ({name}: Member, row?: Row<unknown>): string =>
 
 /** Asks for the conditions that only the contract knows, such as "only a draft can be changed". */
 export async function explainRecord(
-  collection: string, key: string, signal: AbortSignal,
+  collection: string,
+  key: string,
+  signal: AbortSignal,
 ): Promise<string> {
   await sleep(REST_SECONDS, signal);
   const called = findUpdate(collection);
-  const row = called && await readRecord(collection, key, {private: false, signal});
-  const refusal = row && await findRefusal({called, verb: "update", label: ""},
-    {collection, key, stored: row.value}, signal);
+  const row = called && (await readRecord(collection, key, {private: false, signal}));
+  const refusal =
+    row &&
+    (await findRefusal(
+      {called, verb: "update", label: ""},
+      {collection, key, stored: row.value},
+      signal,
+    ));
   return refusal ? describeRefusal(refusal) : "";
 }

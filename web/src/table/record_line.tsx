@@ -25,19 +25,29 @@ export const HINT_ID = "cell-hint";
 export type Columns = {all: TableColumn[]; isOpen: boolean[]; isOpenIfNew: boolean[]};
 
 export type LineProps = {
-  editing: Editing; line: Line; number: number; columns: Columns;
+  editing: Editing;
+  line: Line;
+  number: number;
+  columns: Columns;
   /** The column of the cursor, and the first and last selected ones, if they are in this line. */
-  active?: number; left?: number; right?: number;
+  active?: number;
+  left?: number;
+  right?: number;
 };
 
-export const describeLine = ({number, line}: Pick<LineProps, "number" | "line">): object =>
-  ({"aria-rowindex": number + 2, "data-line": number, class: line.kind});
+export const describeLine = ({number, line}: Pick<LineProps, "number" | "line">): object => ({
+  "aria-rowindex": number + 2,
+  "data-line": number,
+  class: line.kind,
+});
 
 /** Only the active cell is in the order of the Tab key. */
-export const describeCell = (column: number, isActive: boolean): object =>
-  ({"data-column": column, tabIndex: isActive ? 0 : -1});
+export const describeCell = (column: number, isActive: boolean): object => ({
+  "data-column": column,
+  tabIndex: isActive ? 0 : -1,
+});
 
-const flag = (isSet: unknown): string | undefined => isSet ? "" : undefined;
+const flag = (isSet: unknown): string | undefined => (isSet ? "" : undefined);
 
 const made = new WeakMap<TitledRow, Map<string, unknown>>();
 
@@ -55,12 +65,22 @@ function renderValue({member, cell}: TableColumn, index: number, row: TitledRow)
 
 function Entry({member, draft}: {member: Member; draft: Draft}): VNode {
   const {value} = draft;
-  const titles = useQuery([], (signal) =>
-    readTitles([member], [{[member.name]: value}], {signal}), [value]).data;
-  return <div class="cell">
-    {!isSimple(draft) ? "" : draft.findFault() ? <bdi>{draft.text.value}</bdi>
-      : <MemberValue {...{member, value, titles}} isPlain/>}
-  </div>;
+  const titles = useQuery(
+    [],
+    (signal) => readTitles([member], [{[member.name]: value}], {signal}),
+    [value],
+  ).data;
+  return (
+    <div class="cell">
+      {!isSimple(draft) ? (
+        ""
+      ) : draft.findFault() ? (
+        <bdi>{draft.text.value}</bdi>
+      ) : (
+        <MemberValue {...{member, value, titles}} isPlain />
+      )}
+    </div>
+  );
 }
 
 function Editor({draft, isSelected}: {draft: Draft; isSelected: boolean}): VNode {
@@ -70,46 +90,96 @@ function Editor({draft, isSelected}: {draft: Draft; isSelected: boolean}): VNode
     field.focus({preventScroll: true});
     field.setSelectionRange?.(isSelected ? 0 : field.value.length, field.value.length);
   }, [draft]);
-  return <div class="editor" ref={element}>
-    <CellInput draft={draft} control={{"aria-describedby": `${FAULT_ID} ${HINT_ID}`}}/>
-  </div>;
+  return (
+    <div class="editor" ref={element}>
+      <CellInput draft={draft} control={{"aria-describedby": `${FAULT_ID} ${HINT_ID}`}} />
+    </div>
+  );
 }
 
 function renderCell(props: LineProps, column: TableColumn, index: number): VNode {
   const {member} = column;
-  const {editing, line: {id, row}, columns, active, left = 0, right = -1} = props;
+  const {
+    editing,
+    line: {id, row},
+    columns,
+    active,
+    left = 0,
+    right = -1,
+  } = props;
   const [entry, isSent] = (member && editing.sheet.edits.findCell(id, member.name)) ?? [];
   const isActive = index === active;
   const isEdited = isActive && !!entry && editing.editor.value?.cell === entry;
   const fault = entry?.draft.error.value;
   const message = isActive && (fault || editing.remark.value);
-  const isOpen = row ? columns.isOpen[index] && !explainValue(member!, row)
+  const isOpen = row
+    ? columns.isOpen[index] && !explainValue(member!, row)
     : columns.isOpenIfNew[index];
   const Tag = index === 0 && row ? "th" : "td";
-  return <Tag key={index} {...describeCell(index, isActive)} class={column.class}
-    scope={Tag === "th" ? "row" : undefined} data-entry={entry && (isSent ? "sent" : "open")}
-    style={limitWidth(index)} aria-readonly={!isOpen} aria-invalid={fault ? true : undefined}
-    data-raised={flag(isEdited || message)}
-    aria-selected={isActive || (index >= left && index <= right)}
-    aria-describedby={isActive ? `${FAULT_ID} ${HINT_ID}` : undefined}>
-    {entry && !isEdited ? <Entry member={member!} draft={entry.draft}/>
-      : row && renderValue(column, index, row)}
-    {isEdited && <Editor draft={entry.draft} isSelected={editing.editor.value!.isSelected}/>}
-    {message && <p id={FAULT_ID} class={fault ? "bubble bad" : "bubble"} role="alert">{message}</p>}
-  </Tag>;
+  return (
+    <Tag
+      key={index}
+      {...describeCell(index, isActive)}
+      class={column.class}
+      scope={Tag === "th" ? "row" : undefined}
+      data-entry={entry && (isSent ? "sent" : "open")}
+      style={limitWidth(index)}
+      aria-readonly={!isOpen}
+      aria-invalid={fault ? true : undefined}
+      data-raised={flag(isEdited || message)}
+      aria-selected={isActive || (index >= left && index <= right)}
+      aria-describedby={isActive ? `${FAULT_ID} ${HINT_ID}` : undefined}
+    >
+      {entry && !isEdited ? (
+        <Entry member={member!} draft={entry.draft} />
+      ) : (
+        row && renderValue(column, index, row)
+      )}
+      {isEdited && <Editor draft={entry.draft} isSelected={editing.editor.value!.isSelected} />}
+      {message && (
+        <p id={FAULT_ID} class={fault ? "bubble bad" : "bubble"} role="alert">
+          {message}
+        </p>
+      )}
+    </Tag>
+  );
 }
 
 export function RecordLine(props: LineProps & {isTicked: boolean}): VNode {
-  const {editing: {sheet}, line: {id, row}, columns, active, isTicked} = props;
+  const {
+    editing: {sheet},
+    line: {id, row},
+    columns,
+    active,
+    isTicked,
+  } = props;
   const isFaulty = !!sheet.edits.findOpen(id)?.fault;
-  return <tr {...describeLine(props)} data-faulty={flag(isFaulty)} data-ticked={flag(isTicked)}
-    data-active={flag(active !== undefined)}>
-    <td class="tick" {...describeCell(TICKS, active === TICKS)}>
-      {row ? <input type="checkbox" checked={isTicked} onChange={() => sheet.toggleTicks([row.key])}
-        aria-label={t.table.select(makeOnce(row, "title",
-          () => makeTitle(sheet.collection, row.key, row.value, row.titles)))}/>
-        : <span role="img" aria-label={t.grid.newRow}><Icon name="plus"/></span>}
-    </td>
-    {columns.all.map((column, index) => renderCell(props, column, index))}
-  </tr>;
+  return (
+    <tr
+      {...describeLine(props)}
+      data-faulty={flag(isFaulty)}
+      data-ticked={flag(isTicked)}
+      data-active={flag(active !== undefined)}
+    >
+      <td class="tick" {...describeCell(TICKS, active === TICKS)}>
+        {row ? (
+          <input
+            type="checkbox"
+            checked={isTicked}
+            onChange={() => sheet.toggleTicks([row.key])}
+            aria-label={t.table.select(
+              makeOnce(row, "title", () =>
+                makeTitle(sheet.collection, row.key, row.value, row.titles),
+              ),
+            )}
+          />
+        ) : (
+          <span role="img" aria-label={t.grid.newRow}>
+            <Icon name="plus" />
+          </span>
+        )}
+      </td>
+      {columns.all.map((column, index) => renderCell(props, column, index))}
+    </tr>
+  );
 }

@@ -17,13 +17,19 @@ const PAGE_ROWS_MAX = 1000;
 
 /** The rows of one group, or all rows of a list without groups. */
 export type Section = {
-  id: string; group?: Group; isOpen: boolean;
+  id: string;
+  group?: Group;
+  isOpen: boolean;
   /** The line of its first row, and the number of its lines.  Its heading is the line above. */
-  first: number; count: number;
+  first: number;
+  count: number;
 };
 type Chunk = {section: string; offset: number; rows: TitledRow[]};
 export type LoadedRows = {
-  list: ShownList; total: number; groups?: Group[]; chunks: Map<string, Chunk>;
+  list: ShownList;
+  total: number;
+  groups?: Group[];
+  chunks: Map<string, Chunk>;
   /** All of it includes the block at this height. */
   height: number;
   /** The number of records whose computed members follow an earlier formula. */
@@ -56,7 +62,7 @@ function listChunks(sections: Section[], spans: Span[]): Map<string, [Section, n
     for (const section of sections) {
       const begin = Math.max(0, from - section.first);
       const end = Math.min(section.count, to + 1 - section.first);
-      for (let at = begin - begin % CHUNK_ROWS; begin < end && at < end; at += CHUNK_ROWS)
+      for (let at = begin - (begin % CHUNK_ROWS); begin < end && at < end; at += CHUNK_ROWS)
         chunks.set(nameChunk(section, at), [section, at]);
     }
   }
@@ -66,11 +72,24 @@ function listChunks(sections: Section[], spans: Span[]): Map<string, [Section, n
 type Part = {records: Row<unknown>[]; total: number; height: number; outdated?: number};
 
 async function readPart(
-  list: ShownList, section: Section, offset: number, limit: number, signal?: AbortSignal,
+  list: ShownList,
+  section: Section,
+  offset: number,
+  limit: number,
+  signal?: AbortSignal,
 ): Promise<Part> {
   const {collection, options} = list;
-  const {records, total = 0, ...page} = await listRecords(collection,
-    {...options, where: section.group?.where ?? options.where, offset, limit, signal});
+  const {
+    records,
+    total = 0,
+    ...page
+  } = await listRecords(collection, {
+    ...options,
+    where: section.group?.where ?? options.where,
+    offset,
+    limit,
+    signal,
+  });
   const count = records.length;
   // A page also ends at a number of bytes.
   if (count > 0 && count < limit && offset + count < total)
@@ -85,7 +104,8 @@ export class Rows {
   /** The ids of the groups that show only their heading. */
   readonly closed = signal(new Set<string>());
   readonly sections = computed(() =>
-    placeSections(this.loaded.value?.total ?? 0, this.loaded.value?.groups, this.closed.value));
+    placeSections(this.loaded.value?.total ?? 0, this.loaded.value?.groups, this.closed.value),
+  );
   #spans = FIRST_LINES;
   #loadMissing?: () => Promise<void>;
 
@@ -93,7 +113,7 @@ export class Rows {
   follow(list: ShownList, topics: Topic[]): () => void {
     const controller = new AbortController();
     let [isStale, isRunning] = [true, false];
-    const run = this.#loadMissing = async (): Promise<void> => {
+    const run = (this.#loadMissing = async (): Promise<void> => {
       if (isRunning) return;
       isRunning = true;
       try {
@@ -109,7 +129,7 @@ export class Rows {
         if (!controller.signal.aborted) this.#fail(list, error);
       }
       isRunning = false;
-    };
+    });
     const stop = keepRunning(topics, () => {
       isStale = true;
       return run();
@@ -145,9 +165,12 @@ export class Rows {
     for (const section of this.sections.value) {
       for (let at = Math.max(0, line - section.first); at < section.count && rows.length < count;) {
         const limit = Math.min(count - rows.length, section.count - at, PAGE_ROWS_MAX);
-        const found = chunks.get(nameChunk(section, at))?.rows.slice(at % CHUNK_ROWS) ??
-          await list.extend((await readPart(list, section, at, limit)).records,
-            new AbortController().signal);
+        const found =
+          chunks.get(nameChunk(section, at))?.rows.slice(at % CHUNK_ROWS) ??
+          (await list.extend(
+            (await readPart(list, section, at, limit)).records,
+            new AbortController().signal,
+          ));
         rows.push(...found.slice(0, limit));
         at += found.length || Infinity;
       }
@@ -157,8 +180,12 @@ export class Rows {
 
   #lacksChunk(): boolean {
     const loaded = this.loaded.peek();
-    return !!loaded && [...listChunks(this.sections.peek(), this.#spans).keys()]
-      .some((name) => !loaded.chunks.has(name));
+    return (
+      !!loaded &&
+      [...listChunks(this.sections.peek(), this.#spans).keys()].some(
+        (name) => !loaded.chunks.has(name),
+      )
+    );
   }
 
   #fail(list: ShownList, error: unknown): void {
@@ -170,7 +197,9 @@ export class Rows {
 
   /** Adds the chunks that `kept` lacks.  Without `kept`, it counts the rows again. */
   async #load(
-    list: ShownList, kept: LoadedRows | undefined, signal: AbortSignal,
+    list: ShownList,
+    kept: LoadedRows | undefined,
+    signal: AbortSignal,
   ): Promise<LoadedRows> {
     const grouped = !kept && list.group ? await readGroups(list, signal) : undefined;
     const groups = (kept ?? grouped)?.groups;
@@ -178,14 +207,29 @@ export class Rows {
     const wanted = listChunks(sections, this.#spans);
     const missing = [...wanted].filter(([name]) => !kept?.chunks.has(name));
     const parts = await Promise.all(
-      missing.map(([, [section, at]]) => readPart(list, section, at, CHUNK_ROWS, signal)));
-    const rows = await list.extend(parts.flatMap(({records}) => records), signal);
-    const chunks = new Map([...kept?.chunks ?? []].filter(([name], index, all) =>
-      wanted.has(name) || index >= all.length - CHUNKS_KEPT));
+      missing.map(([, [section, at]]) => readPart(list, section, at, CHUNK_ROWS, signal)),
+    );
+    const rows = await list.extend(
+      parts.flatMap(({records}) => records),
+      signal,
+    );
+    const chunks = new Map(
+      [...(kept?.chunks ?? [])].filter(
+        ([name], index, all) => wanted.has(name) || index >= all.length - CHUNKS_KEPT,
+      ),
+    );
     missing.forEach(([name, [{id}, offset]], index) =>
-      chunks.set(name, {section: id, offset, rows: rows.splice(0, parts[index].records.length)}));
-    return kept ? {...kept, chunks} : {list, groups, chunks,
-      total: grouped?.count ?? parts.at(0)?.total ?? 0, outdated: parts.at(0)?.outdated ?? 0,
-      height: Math.min(grouped?.height ?? Infinity, ...parts.map(({height}) => height))};
+      chunks.set(name, {section: id, offset, rows: rows.splice(0, parts[index].records.length)}),
+    );
+    return kept
+      ? {...kept, chunks}
+      : {
+          list,
+          groups,
+          chunks,
+          total: grouped?.count ?? parts.at(0)?.total ?? 0,
+          outdated: parts.at(0)?.outdated ?? 0,
+          height: Math.min(grouped?.height ?? Infinity, ...parts.map(({height}) => height)),
+        };
   }
 }

@@ -37,8 +37,10 @@ class MarkedError extends Error {}
 
 const collectionOf = ({called}: RowEdit): string => scopeOf(called).name;
 
-const titleOf = (edit: RowEdit): string => !edit.row ? labelOf(edit.called.name)
-  : makeTitle(collectionOf(edit), edit.row.key, edit.row.value, edit.row.titles);
+const titleOf = (edit: RowEdit): string =>
+  !edit.row
+    ? labelOf(edit.called.name)
+    : makeTitle(collectionOf(edit), edit.row.key, edit.row.value, edit.row.titles);
 
 /** Returns the height of its block, or throws its refusal. */
 async function awaitBlock(change: Change): Promise<number> {
@@ -50,8 +52,14 @@ async function awaitBlock(change: Change): Promise<number> {
 /** Only the receipt has a running number. */
 function rememberCreation(collection: string, change: Change): void {
   const steps = stepsOf(collection);
-  void steps.turns.run(async () => await change.waitUntilSaved() && steps.add(
-    change.description.title, listCreatedKeys(change.transaction!).map((key) => ({key}))));
+  void steps.turns.run(
+    async () =>
+      (await change.waitUntilSaved()) &&
+      steps.add(
+        change.description.title,
+        listCreatedKeys(change.transaction!).map((key) => ({key})),
+      ),
+  );
 }
 
 /** Opens the form for a new record, which can then be undone like a new row. */
@@ -60,7 +68,7 @@ export function openCreation(called: LedgerFunction, record?: object, onSent?: (
     onSent?.();
     rememberCreation(scopeOf(called).name, change);
   }
-  showDialog(<CallSheet name={called.name} values={record && {record}} onSaved={onSaved}/>);
+  showDialog(<CallSheet name={called.name} values={record && {record}} onSaved={onSaved} />);
 }
 
 const recordOf = (edit: RowEdit): object =>
@@ -74,15 +82,20 @@ async function create(edit: RowEdit, addReason: AddReason): Promise<number> {
   }
   const record = recordOf(edit);
   const readers = isRestricted(called.params) && {[READERS]: []};
-  const change = await save(addReason({action: called.name, record, ...readers}),
-    describeCreation(called, collection, record), [called]);
+  const change = await save(
+    addReason({action: called.name, record, ...readers}),
+    describeCreation(called, collection, record),
+    [called],
+  );
   rememberCreation(collection, change);
   return awaitBlock(change);
 }
 
 async function readBothForms(collection: string, key: string): Promise<BothForms> {
-  const [stored, shown = stored] = await Promise.all([readRecord(collection, key, {private: false}),
-    describeCollection(collection).hasPrivate ? readRecord(collection, key) : undefined]);
+  const [stored, shown = stored] = await Promise.all([
+    readRecord(collection, key, {private: false}),
+    describeCollection(collection).hasPrivate ? readRecord(collection, key) : undefined,
+  ]);
   if (!stored || !shown) throw new Error(t.forms.deletedMeanwhile);
   if (stored.height !== shown.height) throw new RefusedError({code: "record_changed"});
   return {stored: stored.value, shown: shown.value};
@@ -106,7 +119,10 @@ async function markConflicts(edit: RowEdit, shown: unknown): Promise<void> {
 
 /** `seen` is the record for which the user has confirmed the warnings. */
 async function update(
-  edit: RowEdit, seen: unknown, addReason: AddReason, attempt = 1,
+  edit: RowEdit,
+  seen: unknown,
+  addReason: AddReason,
+  attempt = 1,
 ): Promise<number> {
   const [collection, {key}] = [collectionOf(edit), edit.row!];
   const [earlier, steps] = [findChange(collection, key), stepsOf(collection)];
@@ -114,15 +130,20 @@ async function update(
   async function makeActions(): Promise<Action[]> {
     await earlier?.waitUntilSaved();
     const {stored, shown} = await readBothForms(collection, key);
-    await markConflicts(edit, before = shown);
+    await markConflicts(edit, (before = shown));
     const warning = warnOfSignOffs(collection, shown);
     if (warning && warning !== warnOfSignOffs(collection, seen)) throw new Error(warning);
     return [addReason(makeUpdate(edit.called, stored, edit.values, {shown}))];
   }
   const title = t.forms.corrected(titleOf(edit));
   try {
-    const height = await awaitBlock(await save(makeActions,
-      {title, link: linkToRecord(collection, key), records: [{collection, key}]}, [edit.called]));
+    const height = await awaitBlock(
+      await save(
+        makeActions,
+        {title, link: linkToRecord(collection, key), records: [{collection, key}]},
+        [edit.called],
+      ),
+    );
     steps.add(title, [{key, before}]);
     return height;
   } catch (error) {
@@ -157,16 +178,21 @@ export function continueInForm(edit: RowEdit): void {
 export async function saveRow(edit: RowEdit, seen: unknown): Promise<boolean> {
   const [collection, {called}] = [collectionOf(edit), edit];
   const edits = editsOf(collection);
-  const addReason = await confirmWrite({functions: [called],
+  const addReason = await confirmWrite({
+    functions: [called],
     title: edit.row ? t.forms.correctTitle(titleOf(edit)) : titleOf(edit),
-    warnings: !edit.row ? []
-      : [warnOfSignOffs(collection, seen), warnOfFormerReaders(collection, seen, edit.values)]});
+    warnings: !edit.row
+      ? []
+      : [warnOfSignOffs(collection, seen), warnOfFormerReaders(collection, seen, edit.values)],
+  });
   if (!addReason) return true;
   edits.markSent(edit);
   try {
     // A new version could publish a value that was private when the user typed it.
-    const obstacle = findFunction(called.name)?.version === called.version
-      ? findObstacle(called) : t.errors.functionReplaced;
+    const obstacle =
+      findFunction(called.name)?.version === called.version
+        ? findObstacle(called)
+        : t.errors.functionReplaced;
     if (obstacle) throw new Error(obstacle);
     const height = await (edit.row ? update(edit, seen, addReason) : create(edit, addReason));
     edits.markSaved(edit, height);

@@ -25,9 +25,14 @@ function saveOwnView({list, chosen, onSaved}: Props, name: string): void {
   const {collection, members, view} = list;
   const all = listOwnViews();
   const old = all.find((one) => one.collection === collection && one.name === name);
-  const saved = {id: old?.id ?? Date.now().toString(36), collection, name, base: view?.name ?? "",
-    query: writeView(chosen, members)};
-  setOwnViews(old ? all.map((one) => one === old ? saved : one) : [...all, saved]);
+  const saved = {
+    id: old?.id ?? Date.now().toString(36),
+    collection,
+    name,
+    base: view?.name ?? "",
+    query: writeView(chosen, members),
+  };
+  setOwnViews(old ? all.map((one) => (one === old ? saved : one)) : [...all, saved]);
   onSaved();
   setView(addressOfOwnView(saved).join("/"), undefined);
   navigate(linkTo(...addressOfOwnView(saved)));
@@ -39,7 +44,11 @@ export function removeOwnView({id, collection}: OwnView): void {
 }
 
 export function SaveViewSheet(props: Props): VNode {
-  const {list: {collection, members, columns, view, group}, chosen, own} = props;
+  const {
+    list: {collection, members, columns, view, group},
+    chosen,
+    own,
+  } = props;
   const [error, setError] = useState("");
   const filters = keepPublic(chosen.filters, members);
   const words = t.grid.views;
@@ -49,22 +58,49 @@ export function SaveViewSheet(props: Props): VNode {
     setError(name ? "" : t.forms.missing(words.name));
     if (name && answers.get("for") !== "all") saveOwnView(props, name);
     else if (name) {
-      (await import("../designer/propose_view")).proposeView({collection, name, filters, group,
-        base: view, sort: chosen.sort, columns: columns.flatMap(({member}) => member?.name ?? [])});
+      (await import("../designer/propose_view")).proposeView({
+        collection,
+        name,
+        filters,
+        group,
+        base: view,
+        sort: chosen.sort,
+        columns: columns.flatMap(({member}) => member?.name ?? []),
+      });
     }
     return !!name;
   }
-  return <Sheet title={words.save} action={t.common.save} onSubmit={submit}>
-    <Field label={words.name} hint={words.hint} error={error}>{(control) =>
-      <input {...control} name="name" defaultValue={own?.name} maxLength={NAME_CHARACTERS_MAX}
-        autocomplete="off"/>}
-    </Field>
-    {hasRole("admin") && isDeclared(collection) ? <fieldset>
-      <legend>{words.forWhom}</legend>
-      <label class="tickbox"><input type="radio" name="for" defaultChecked/>{words.forMe}</label>
-      <label class="tickbox"><input type="radio" name="for" value="all"/>{words.forAll}</label>
-    </fieldset> : <p>{words.onlyHere}</p>}
-    {(chosen.q || filters.length < chosen.filters.length) &&
-      <Note kind="lock" title={words.leftOut}/>}
-  </Sheet>;
+  return (
+    <Sheet title={words.save} action={t.common.save} onSubmit={submit}>
+      <Field label={words.name} hint={words.hint} error={error}>
+        {(control) => (
+          <input
+            {...control}
+            name="name"
+            defaultValue={own?.name}
+            maxLength={NAME_CHARACTERS_MAX}
+            autocomplete="off"
+          />
+        )}
+      </Field>
+      {hasRole("admin") && isDeclared(collection) ? (
+        <fieldset>
+          <legend>{words.forWhom}</legend>
+          <label class="tickbox">
+            <input type="radio" name="for" defaultChecked />
+            {words.forMe}
+          </label>
+          <label class="tickbox">
+            <input type="radio" name="for" value="all" />
+            {words.forAll}
+          </label>
+        </fieldset>
+      ) : (
+        <p>{words.onlyHere}</p>
+      )}
+      {(chosen.q || filters.length < chosen.filters.length) && (
+        <Note kind="lock" title={words.leftOut} />
+      )}
+    </Sheet>
+  );
 }

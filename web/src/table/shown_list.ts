@@ -11,7 +11,10 @@ import {route} from "../state/router";
 import {walletId} from "../state/session";
 
 export type ShownList = {
-  collection: string; title: string; view?: SavedView; members: Member[];
+  collection: string;
+  title: string;
+  view?: SavedView;
+  members: Member[];
   /** The visible columns, in their order. */
   columns: TableColumn[];
   /** The view, the search, the filters and the order, or the keys of the ticked rows. */
@@ -29,7 +32,8 @@ export type ShownList = {
 export type GridRange = {
   list: ShownList;
   /** The first of them in `list.columns`, and their number. */
-  column: number; columnCount: number;
+  column: number;
+  columnCount: number;
   /** Is 0 in a new row. */
   rowCount: number;
   /** Returns rows from the top of the range as the user sees them, but fewer at the list's end. */
@@ -38,5 +42,5 @@ export type GridRange = {
 
 /** What the browser prints in place of the grid. */
 export const printout = signal<VNode | undefined>(undefined);
-route.subscribe(() => printout.value = undefined);
-walletId.subscribe(() => printout.value = undefined);
+route.subscribe(() => (printout.value = undefined));
+walletId.subscribe(() => (printout.value = undefined));

@@ -16,8 +16,10 @@ type Props = {editing: Editing; viewport: Viewport; onMove: () => void};
 function describeRange({editing: {sheet}, viewport: {first, count}}: Props): string {
   const [lines, total] = [sheet.lines.value, sheet.rows.loaded.value?.total ?? 0];
   const [above, upTo] = [first, first + count].map((line) => lines.countRowsAbove(line));
-  const range = above === upTo ? t.register.records(total)
-    : t.table.range(formatNumber(above + 1), formatNumber(upTo), formatNumber(total));
+  const range =
+    above === upTo
+      ? t.register.records(total)
+      : t.table.range(formatNumber(above + 1), formatNumber(upTo), formatNumber(total));
   return total > ROWS_MAX ? `${range}. ${t.grid.onlyFirst(formatNumber(ROWS_MAX))}` : range;
 }
 
@@ -31,8 +33,9 @@ function findHint(editing: Editing): string {
 
 function goTo({editing, onMove}: Props, edit: RowEdit): void {
   const {lines, list, place} = editing.sheet;
-  const column = list.columns.findIndex(({member}) =>
-    edit.cells.value.get(member?.name ?? "")?.draft.error.value);
+  const column = list.columns.findIndex(
+    ({member}) => edit.cells.value.get(member?.name ?? "")?.draft.error.value,
+  );
   place.hasFocus = true;
   (document.activeElement as HTMLElement).blur();
   editing.moveTo({line: lines.value.find(edit.id)!, column: Math.max(0, column)});
@@ -49,19 +52,29 @@ export function StatusBar(props: Props): VNode {
     editing.cancel();
   }
   // A click on a button must not take the focus from the row, because that would save it.
-  return <div class="pages" onMouseDown={(event) => event.preventDefault()}>
-    <p>{describeRange(props)}</p>
-    <p role="status" class="visually-hidden">
-      {t.register.records(editing.sheet.rows.loaded.value?.total ?? 0)}
-    </p>
-    <p role="status" class="error">{others.length > 0 &&
-      <><Icon name="warn"/> <b>{t.grid.unsaved(others.length)}</b> {others[0].fault}</>}
-    </p>
-    {others.length > 0 && <Button onClick={() => goTo(props, others[0])}>{t.grid.show}</Button>}
-    {own && <>
-      <Button onClick={() => editing.save()}>{t.grid.saveRow}</Button>
-      <Button onClick={discard}>{t.grid.discard}</Button>
-    </>}
-    <p id={HINT_ID} class="wide">{findHint(editing)}</p>
-  </div>;
+  return (
+    <div class="pages" onMouseDown={(event) => event.preventDefault()}>
+      <p>{describeRange(props)}</p>
+      <p role="status" class="visually-hidden">
+        {t.register.records(editing.sheet.rows.loaded.value?.total ?? 0)}
+      </p>
+      <p role="status" class="error">
+        {others.length > 0 && (
+          <>
+            <Icon name="warn" /> <b>{t.grid.unsaved(others.length)}</b> {others[0].fault}
+          </>
+        )}
+      </p>
+      {others.length > 0 && <Button onClick={() => goTo(props, others[0])}>{t.grid.show}</Button>}
+      {own && (
+        <>
+          <Button onClick={() => editing.save()}>{t.grid.saveRow}</Button>
+          <Button onClick={discard}>{t.grid.discard}</Button>
+        </>
+      )}
+      <p id={HINT_ID} class="wide">
+        {findHint(editing)}
+      </p>
+    </div>
+  );
 }

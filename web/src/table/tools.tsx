@@ -39,32 +39,49 @@ export function HeadButtons({list, added, own}: HeadProps): VNode {
   const adding = listAdding(collection).filter(({name}) => mayCall(name) && isOffered(added, name));
   const create = adding.find((called) => called === findCreate(collection));
   const main = create ?? (adding.length === 1 ? adding[0] : undefined);
-  return <>
-    <Menu label={t.navigation.more} icon="dots" class="compact">
-      {create && <Button icon="import" href={linkTo("import", create.name)}>
-        {t.navigation.import}
-      </Button>}
-      <ListOutput list={list}/>
-      <hr/>
-      <AsOfButton collection={collection}/>
-      <Button icon="book" href={linkTo("change-log", collection)}>
-        {t.navigation["change-log"]}
-      </Button>
-      <StatementButton collection={collection}/>
-      {singular && hasRole("admin") &&
-        <Button icon="settings" href={linkTo("design", contract)}>{t.register.change}</Button>}
-      {own &&
-        <Button icon="close" onClick={() => removeOwnView(own)}>{t.grid.views.remove}</Button>}
-    </Menu>
-    {adding.map((called) => called === create
-      ? <Button class="main compact" icon="plus" onClick={() => openCreation(called)}>
-        <span>{labelOf(called.name)}</span>
-      </Button>
-      : <Button class={called === main ? "main" : undefined} onClick={() => openCall(called.name)}>
-        {labelOf(called.name)}
-      </Button>)}
-    {added.buttons}
-  </>;
+  return (
+    <>
+      <Menu label={t.navigation.more} icon="dots" class="compact">
+        {create && (
+          <Button icon="import" href={linkTo("import", create.name)}>
+            {t.navigation.import}
+          </Button>
+        )}
+        <ListOutput list={list} />
+        <hr />
+        <AsOfButton collection={collection} />
+        <Button icon="book" href={linkTo("change-log", collection)}>
+          {t.navigation["change-log"]}
+        </Button>
+        <StatementButton collection={collection} />
+        {singular && hasRole("admin") && (
+          <Button icon="settings" href={linkTo("design", contract)}>
+            {t.register.change}
+          </Button>
+        )}
+        {own && (
+          <Button icon="close" onClick={() => removeOwnView(own)}>
+            {t.grid.views.remove}
+          </Button>
+        )}
+      </Menu>
+      {adding.map((called) =>
+        called === create ? (
+          <Button class="main compact" icon="plus" onClick={() => openCreation(called)}>
+            <span>{labelOf(called.name)}</span>
+          </Button>
+        ) : (
+          <Button
+            class={called === main ? "main" : undefined}
+            onClick={() => openCall(called.name)}
+          >
+            {labelOf(called.name)}
+          </Button>
+        ),
+      )}
+      {added.buttons}
+    </>
+  );
 }
 
 type GroupProps = {list: ShownList; onChoose: (group: string) => void};
@@ -73,16 +90,32 @@ export function GroupMenu({list, onChoose}: GroupProps): VNode | null {
   const {key} = describeCollection(list.collection);
   const all = listGroupings(list.members);
   // Nearly each record has its own key, day, amount or long text.
-  const offered = all.filter(({period, member: {name, schema, type}}) => period ||
-    schema.enum || schema.format?.startsWith("ref:") ||
-    (!key.includes(name) && (!type.cellClass || schema.type === "integer")) ||
-    ["organisation", "wallet"].includes(schema.format ?? ""));
+  const offered = all.filter(
+    ({period, member: {name, schema, type}}) =>
+      period ||
+      schema.enum ||
+      schema.format?.startsWith("ref:") ||
+      (!key.includes(name) && (!type.cellClass || schema.type === "integer")) ||
+      ["organisation", "wallet"].includes(schema.format ?? ""),
+  );
   const chosen = all.find(({name}) => name === list.group);
-  return !offered.length ? null : <Menu icon="group" class={chosen ? "compact chosen" : "compact"}
-    label={chosen ? `${t.grid.groupBy}: ${chosen.label}` : t.grid.groupBy}>
-    {chosen && <><Button onClick={() => onChoose("")}>{t.grid.noGroups}</Button><hr/></>}
-    {offered.map(({name, label}) => <Button onClick={() => onChoose(name)}>{label}</Button>)}
-  </Menu>;
+  return !offered.length ? null : (
+    <Menu
+      icon="group"
+      class={chosen ? "compact chosen" : "compact"}
+      label={chosen ? `${t.grid.groupBy}: ${chosen.label}` : t.grid.groupBy}
+    >
+      {chosen && (
+        <>
+          <Button onClick={() => onChoose("")}>{t.grid.noGroups}</Button>
+          <hr />
+        </>
+      )}
+      {offered.map(({name, label}) => (
+        <Button onClick={() => onChoose(name)}>{label}</Button>
+      ))}
+    </Menu>
+  );
 }
 
 /** Entries that are not sent are the newest step. */
@@ -101,18 +134,33 @@ export function UndoButtons({sheet}: {sheet: Worksheet}): VNode {
   useLayoutEffect(() => {
     function onKeyDown(event: KeyboardEvent): void {
       const key = event.key?.toLowerCase();
-      if (!hasCommandKey(event) || (key !== "z" && key !== "y") || openDialog.value ||
-        (event.target as Element).matches("input:not([type=checkbox]), textarea, select")) return;
+      if (
+        !hasCommandKey(event) ||
+        (key !== "z" && key !== "y") ||
+        openDialog.value ||
+        (event.target as Element).matches("input:not([type=checkbox]), textarea, select")
+      )
+        return;
       event.preventDefault();
       if (!event.repeat) void run(key === "z" && !event.shiftKey ? "undo" : "redo");
     }
     addEventListener("keydown", onKeyDown);
     return () => removeEventListener("keydown", onKeyDown);
   }, [sheet]);
-  return <>{(["undo", "redo"] as const).map((direction) => {
-    const step = stepsOf(sheet.collection)[direction].value.at(-1);
-    return <Button class={step ? "quiet" : "quiet wide"} icon={direction} disabled={!step}
-      label={step ? t.grid.reversed[direction](step.title) : t.grid[direction]}
-      onClick={() => run(direction)}/>;
-  })}</>;
+  return (
+    <>
+      {(["undo", "redo"] as const).map((direction) => {
+        const step = stepsOf(sheet.collection)[direction].value.at(-1);
+        return (
+          <Button
+            class={step ? "quiet" : "quiet wide"}
+            icon={direction}
+            disabled={!step}
+            label={step ? t.grid.reversed[direction](step.title) : t.grid[direction]}
+            onClick={() => run(direction)}
+          />
+        );
+      })}
+    </>
+  );
 }

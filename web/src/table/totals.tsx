@@ -23,11 +23,14 @@ export function listTotalKinds(member?: Member): readonly TotalKind[] {
 
 /** A whole number can be a year, so only decimals have a sum unless the user chooses it. */
 export function findTotals(members: Member[], chosen: View["totals"]): Map<string, TotalKind> {
-  return new Map(members.flatMap((member) => {
-    const wanted = chosen.get(member.name) ?? (member.schema.type === "integer" ? "" : "sum");
-    return listTotalKinds(member).filter((kind) => kind === wanted)
-      .map((kind) => [member.name, kind] as const);
-  }));
+  return new Map(
+    members.flatMap((member) => {
+      const wanted = chosen.get(member.name) ?? (member.schema.type === "integer" ? "" : "sum");
+      return listTotalKinds(member)
+        .filter((kind) => kind === wanted)
+        .map((kind) => [member.name, kind] as const);
+    }),
+  );
 }
 
 export function showTotal(member: Member, kind: TotalKind, totals: MemberTotals): string {
@@ -35,24 +38,32 @@ export function showTotal(member: Member, kind: TotalKind, totals: MemberTotals)
   if (value === undefined) return "–";
   if (kind === "mean") return formatDecimalIn(t.locale, String(value));
   return typeof value === "number" && (kind === "sum" || kind === "count")
-    ? formatNumber(value) : showValue(member, value);
+    ? formatNumber(value)
+    : showValue(member, value);
 }
 
 type TotalProps = {member: Member; kind: TotalKind; totals?: MemberTotals};
 
-export const Total = ({member, kind, totals}: TotalProps): VNode => <>
-  <small>{t.grid.totalKinds[kind]}</small> {totals && showTotal(member, kind, totals)}
-  {!!totals?.lacking && <small> {t.grid.lacking(formatNumber(totals.lacking))}</small>}
-</>;
+export const Total = ({member, kind, totals}: TotalProps): VNode => (
+  <>
+    <small>{t.grid.totalKinds[kind]}</small> {totals && showTotal(member, kind, totals)}
+    {!!totals?.lacking && <small> {t.grid.lacking(formatNumber(totals.lacking))}</small>}
+  </>
+);
 
 type ChoiceProps = Omit<TotalProps, "kind"> & {
-  kind?: TotalKind; onChoose: (kind: TotalKind | "") => void;
+  kind?: TotalKind;
+  onChoose: (kind: TotalKind | "") => void;
 };
 
-export const TotalChoice = ({member, kind, totals, onChoose}: ChoiceProps): VNode =>
-  <Menu class={kind ? "total" : "total unset"}
-    label={kind ? <Total {...{member, kind, totals}}/> : t.grid.total}>
-    {listTotalKinds(member).map((one) =>
-      <Button onClick={() => onChoose(one)}>{t.grid.totalKinds[one]}</Button>)}
+export const TotalChoice = ({member, kind, totals, onChoose}: ChoiceProps): VNode => (
+  <Menu
+    class={kind ? "total" : "total unset"}
+    label={kind ? <Total {...{member, kind, totals}} /> : t.grid.total}
+  >
+    {listTotalKinds(member).map((one) => (
+      <Button onClick={() => onChoose(one)}>{t.grid.totalKinds[one]}</Button>
+    ))}
     {kind && <Button onClick={() => onChoose("")}>{t.grid.noTotal}</Button>}
-  </Menu>;
+  </Menu>
+);

@@ -36,43 +36,56 @@ function planDeletion(collection: string, key: string, {stored}: BothForms): Pla
   const offer = listOffers(collection).find(({verb, argument}) => verb === "delete" && !argument);
   if (!offer) throw new Error(t.grid.mayNotDelete);
   const update = findUpdate(collection);
-  return {warnings: [], actions: [...update ? [makeUpdate(update, stored, new Map())] : [],
-    {action: offer.called.name, ...nameRecord(offer, {collection, key, stored})}]};
+  return {
+    warnings: [],
+    actions: [
+      ...(update ? [makeUpdate(update, stored, new Map())] : []),
+      {action: offer.called.name, ...nameRecord(offer, {collection, key, stored})},
+    ],
+  };
 }
 
 async function planReturn(collection: string, {key, before}: Write, now: BothForms): Promise<Plan> {
   const differences = findDifferences(now.shown, before, listMembers(collection));
   const erased = differences.some(({member}) => member.isPrivate)
-    ? await findErased(collection, key, revisionOf(before)) : new Set<string>();
+    ? await findErased(collection, key, revisionOf(before))
+    : new Set<string>();
   const lost = differences.find(({name, after}) => erased.has(name) || findDigests(after).length);
   if (lost) throw new Error(t.grid.cannotReturn(lost.member.label));
   return planUpdate(collection, now, new Map(differences.map(({name, after}) => [name, after])));
 }
 
 async function isNewest(
-  collection: string, {key, before, isDeleted}: Write, {shown, stored}: BothForms,
+  collection: string,
+  {key, before, isDeleted}: Write,
+  {shown, stored}: BothForms,
 ): Promise<boolean> {
   if (isDeleted || !stored) return !!isDeleted && !stored;
   const now = revisionOf(stored);
-  let made: number | undefined =
-    before ? revisionOf(before) + 1 : await findFirstRevision(collection, key, now);
+  let made: number | undefined = before
+    ? revisionOf(before) + 1
+    : await findFirstRevision(collection, key, now);
   while (made !== undefined && made < now) made = stepsOf(collection).equals.get(`${made}/${key}`);
   return made === now && revisionOf(shown) === now;
 }
 
 /** Returns the writes that it has made, or nothing if the user has cancelled. */
 async function saveReversal(
-  collection: string, step: Step, title: string,
+  collection: string,
+  step: Step,
+  title: string,
 ): Promise<Write[] | undefined> {
   const writes = new Map(step.writes.map((write) => [write.key, write]));
   const [keys, {equals}] = [[...writes.keys()], stepsOf(collection)];
-  const [shown, stored] = await Promise.all(
-    [readRecords(collection, keys), readRecords(collection, keys, {private: false})]);
+  const [shown, stored] = await Promise.all([
+    readRecords(collection, keys),
+    readRecords(collection, keys, {private: false}),
+  ]);
   const incomplete = new Set<string>();
   const saved = await savePlans(collection, title, keys, async (key) => {
     const write = writes.get(key)!;
     const now = {shown: shown.get(key)?.value, stored: stored.get(key)?.value};
-    if (!await isNewest(collection, write, now)) throw new Error(t.grid.changedSince);
+    if (!(await isNewest(collection, write, now))) throw new Error(t.grid.changedSince);
     if (!write.before) return planDeletion(collection, key, now);
     if (!write.isDeleted) return planReturn(collection, write, now);
     const {action, lost} = await planRestore(collection, key);
@@ -94,7 +107,7 @@ export function reverseStep(collection: string, direction: Direction): Promise<v
   return turns.run(async () => {
     const step = from.value.at(-1);
     const writes =
-      step && await saveReversal(collection, step, t.grid.reversed[direction](step.title));
+      step && (await saveReversal(collection, step, t.grid.reversed[direction](step.title)));
     if (!writes) return;
     from.value = from.value.filter((other) => other !== step);
     if (writes.length > 0) to.value = [...to.value, {title: step.title, writes}];

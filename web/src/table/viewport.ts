@@ -15,8 +15,12 @@ function measure(scroller: HTMLElement): Viewport & {pixels: number} {
   const rem = parseFloat(getComputedStyle(document.documentElement).fontSize);
   const linePixels = parseFloat(getComputedStyle(scroller).getPropertyValue("--row")) * rem;
   const pixels = scroller.clientHeight - heightOf(scroller, "thead") - heightOf(scroller, "tfoot");
-  return {first: Math.round(scroller.scrollTop / linePixels), linePixels, pixels,
-    count: Math.max(1, Math.round(pixels / linePixels))};
+  return {
+    first: Math.round(scroller.scrollTop / linePixels),
+    linePixels,
+    pixels,
+    count: Math.max(1, Math.round(pixels / linePixels)),
+  };
 }
 
 /** It also keeps the place in `sheet`, and returns to it. */
@@ -27,8 +31,11 @@ export function useViewport(scroller: RefObject<HTMLElement | null>, sheet: Work
     function update(): void {
       const now = measure(element);
       Object.assign(sheet.place, {top: element.scrollTop, left: element.scrollLeft});
-      setViewport((old) => old.first === now.first && old.count === now.count &&
-        old.linePixels === now.linePixels ? old : now);
+      setViewport((old) =>
+        old.first === now.first && old.count === now.count && old.linePixels === now.linePixels
+          ? old
+          : now,
+      );
     }
     const start = measure(element);
     setViewport({...start, first: Math.round(sheet.place.top / start.linePixels)});
@@ -37,8 +44,10 @@ export function useViewport(scroller: RefObject<HTMLElement | null>, sheet: Work
     element.addEventListener("scroll", update, {passive: true});
     return () => observer.disconnect();
   }, []);
-  useLayoutEffect(() => scroller.current!.scrollTo(sheet.place.left, sheet.place.top),
-    [viewport.linePixels, sheet.place]);
+  useLayoutEffect(
+    () => scroller.current!.scrollTo(sheet.place.left, sheet.place.top),
+    [viewport.linePixels, sheet.place],
+  );
   return viewport;
 }
 
@@ -53,8 +62,10 @@ export function reveal(scroller: HTMLElement, {line, column}: Position, count: n
   if (!head) left = 0;
   else {
     const covered = first.getBoundingClientRect().right - scroller.getBoundingClientRect().left;
-    left = Math.min(head.offsetLeft - covered,
-      Math.max(left, head.offsetLeft + head.offsetWidth - scroller.clientWidth));
+    left = Math.min(
+      head.offsetLeft - covered,
+      Math.max(left, head.offsetLeft + head.offsetWidth - scroller.clientWidth),
+    );
   }
   scroller.scrollTo(left, top);
 }

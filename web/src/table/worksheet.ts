@@ -16,7 +16,7 @@ import {listTotalKinds} from "./totals";
 const PHONE = matchMedia("(max-width: 46rem)");
 /** A phone has too little room for typing in cells, so it uses the forms. */
 export const isPhone = signal(PHONE.matches);
-PHONE.addEventListener("change", () => isPhone.value = PHONE.matches);
+PHONE.addEventListener("change", () => (isPhone.value = PHONE.matches));
 
 export class Worksheet {
   readonly rows = new Rows();
@@ -28,8 +28,12 @@ export class Worksheet {
   readonly lines = computed(() => {
     const {edits, rows} = this;
     const unplaced = [...edits.sent.value.filter(({row}) => !row), ...edits.open.value];
-    return new Lines(rows.sections.value, rows.loaded.value, unplaced,
-      findCreate(this.collection) && !isPhone.value ? edits.blankId : undefined);
+    return new Lines(
+      rows.sections.value,
+      rows.loaded.value,
+      unplaced,
+      findCreate(this.collection) && !isPhone.value ? edits.blankId : undefined,
+    );
   });
   /** The page sets it each time that it renders. */
   list!: ShownList;
@@ -41,13 +45,17 @@ export class Worksheet {
   }
 
   get hasTotals(): boolean {
-    return !!this.rows.loaded.value?.total &&
-      this.list.columns.some(({member}) => listTotalKinds(member).length > 0);
+    return (
+      !!this.rows.loaded.value?.total &&
+      this.list.columns.some(({member}) => listTotalKinds(member).length > 0)
+    );
   }
 
   get last(): Position {
-    return {line: this.lines.value.count - (this.hasTotals ? 0 : 1),
-      column: this.list.columns.length - 1};
+    return {
+      line: this.lines.value.count - (this.hasTotals ? 0 : 1),
+      column: this.list.columns.length - 1,
+    };
   }
 
   get line(): Line {
@@ -62,9 +70,13 @@ export class Worksheet {
     const {top, bottom, left, right} = this.cursor.area;
     const lines = this.lines.value;
     const column = Math.max(0, left);
-    return {list: this.list, column, columnCount: Math.max(0, right) + 1 - column,
+    return {
+      list: this.list,
+      column,
+      columnCount: Math.max(0, right) + 1 - column,
       rowCount: lines.countRowsAbove(bottom + 1) - lines.countRowsAbove(top),
-      readRows: (count) => this.#readRows(top, count)};
+      readRows: (count) => this.#readRows(top, count),
+    };
   }
 
   /** Goes to the top, because the list has other rows or another order now. */

@@ -16,7 +16,8 @@ const texts: AccountTexts = {
     toOffice: "Zur Startseite",
     signOut: "Abmelden",
     chooseFile: "Wählen Sie Ihre Wallet-Datei.",
-    wrongPassphrase: "Diese Passphrase öffnet das Wallet nicht. Wenn sie verloren ist, " +
+    wrongPassphrase:
+      "Diese Passphrase öffnet das Wallet nicht. Wenn sie verloren ist, " +
       "verwenden Sie das Wiederherstellungsblatt mit „jotchain wallet recover“, oder bitten Sie " +
       "einen Admin um einen neuen Schlüssel.",
     noWallet: "Diese Datei ist kein Wallet.",
@@ -24,32 +25,40 @@ const texts: AccountTexts = {
     inHsm: "Diese Datei enthält keinen Schlüssel. Nutzen Sie für ein HSM den Befehl unten.",
     replaced: "Dieser Schlüssel wurde ersetzt. Öffnen Sie Ihre neuere Wallet-Datei.",
     revoked: (day, admins) => `Ihr Wallet wurde am ${day} gesperrt. Fragen Sie ${admins}.`,
-    wrongClock: (minutes, isFast) => `Die Uhr dieses Computers geht ${minutes} Minuten ` +
+    wrongClock: (minutes, isFast) =>
+      `Die Uhr dieses Computers geht ${minutes} Minuten ` +
       `${isFast ? "vor" : "nach"}. Stellen Sie sie richtig und versuchen Sie es erneut.`,
     usePasskey: "Künftig einen Passkey verwenden, ohne Datei und Passphrase",
     continueAs: (name) => `Weiter als ${name}`,
     orFile: "Oder öffnen Sie eine Wallet-Datei:",
-    passkeyFails: "Der Passkey hat das Wallet nicht entsperrt. Versuchen Sie es erneut, oder " +
+    passkeyFails:
+      "Der Passkey hat das Wallet nicht entsperrt. Versuchen Sie es erneut, oder " +
       "öffnen Sie Ihre Wallet-Datei. Dabei können Sie einen neuen Passkey erstellen.",
     yourPasskey: "Ihr Passkey",
     makingPasskey: "Bestätigen Sie die Anfrage Ihres Browsers, und lassen Sie diese Seite offen.",
     passkeyReady: "Ihr Passkey ist bereit.",
     noPasskey: "Es wurde kein Passkey erstellt",
     obstacles: {
-      address: "Ein Passkey ist hier nicht möglich, weil diese Seite eine IP-Adresse und keinen " +
+      address:
+        "Ein Passkey ist hier nicht möglich, weil diese Seite eine IP-Adresse und keinen " +
         "Namen hat.",
-      certificate: "Ein Passkey ist hier nicht möglich, weil der Browser dem Zertifikat dieser " +
+      certificate:
+        "Ein Passkey ist hier nicht möglich, weil der Browser dem Zertifikat dieser " +
         "Seite nicht vertraut.",
       browser: "Dieser Browser kann kein Wallet mit einem Passkey aufbewahren.",
-      device: "Die Passkeys dieses Geräts können kein Wallet verschlüsseln. Ihnen fehlt die " +
+      device:
+        "Die Passkeys dieses Geräts können kein Wallet verschlüsseln. Ihnen fehlt die " +
         "Erweiterung „prf“.",
-      cancelled: "Die Anfrage wurde abgebrochen, hat zu lange gedauert oder ist auf diesem " +
+      cancelled:
+        "Die Anfrage wurde abgebrochen, hat zu lange gedauert oder ist auf diesem " +
         "Computer nicht erlaubt.",
-      tooMany: "Dieser Browser kann keine weiteren Wallets aufbewahren. Entfernen Sie eines " +
+      tooMany:
+        "Dieser Browser kann keine weiteren Wallets aufbewahren. Entfernen Sie eines " +
         "unter Einstellungen.",
     },
     tryAgain: "Erneut versuchen",
-    onlyPassphrase: "Sie sind angemeldet. Dieser Computer kann sich stattdessen Ihre " +
+    onlyPassphrase:
+      "Sie sind angemeldet. Dieser Computer kann sich stattdessen Ihre " +
       "verschlüsselte Datei merken und fragt dann nur nach der Passphrase.",
     rememberInstead: "Verschlüsselte Datei merken",
     passkeys: "Wallets mit Passkey",
@@ -105,18 +114,10 @@ const texts: AccountTexts = {
     saveCopy: "Kopie speichern",
     forget: "Datei vergessen",
     appearance: "Darstellung",
-    themes: {
-      system: "Wie das System",
-      light: "Hell",
-      dark: "Dunkel",
-    },
+    themes: {system: "Wie das System", light: "Hell", dark: "Dunkel"},
     language: "Sprache",
     idle: "Ohne Nutzung abmelden nach",
-    idleTimes: {
-      15: "15 Minuten",
-      60: "1 Stunde",
-      240: "4 Stunden",
-    },
+    idleTimes: {15: "15 Minuten", 60: "1 Stunde", 240: "4 Stunden"},
   },
 };
 export default texts;

@@ -9,16 +9,23 @@ const texts: BackupTexts = {
     title: "Sicherungen",
     last: (time) => `Letzte Sicherung außerhalb dieses Knotens: ${time}.`,
     none: "Noch hat keine Sicherung diesen Knoten verlassen.",
-    about: "Eine heruntergeladene Sicherung enthält alle Daten und Schlüssel dieses Knotens. Nur " +
+    about:
+      "Eine heruntergeladene Sicherung enthält alle Daten und Schlüssel dieses Knotens. Nur " +
       "sein Wiederherstellungsblatt öffnet die Datei.",
     problems: {
-      missing: ["Dieser Knoten hat keine Sicherung.",
-        "Fällt seine Festplatte aus, geht alles verloren, was nur er hat."],
+      missing: [
+        "Dieser Knoten hat keine Sicherung.",
+        "Fällt seine Festplatte aus, geht alles verloren, was nur er hat.",
+      ],
       old: ["Die letzte Sicherung ist alt.", ASK_OPERATOR],
-      new_sheet: ["Das neue Wiederherstellungsblatt öffnet die letzte Sicherung nicht.",
-        "Behalten Sie das alte Blatt, und laden Sie eine neue Sicherung herunter."],
-      no_key: ["Dieser Knoten kann keine Sicherungen erstellen.",
-        "Die Person, die ihn betreibt, muss einmal den Code des Wiederherstellungsblatts eingeben."],
+      new_sheet: [
+        "Das neue Wiederherstellungsblatt öffnet die letzte Sicherung nicht.",
+        "Behalten Sie das alte Blatt, und laden Sie eine neue Sicherung herunter.",
+      ],
+      no_key: [
+        "Dieser Knoten kann keine Sicherungen erstellen.",
+        "Die Person, die ihn betreibt, muss einmal den Code des Wiederherstellungsblatts eingeben.",
+      ],
       failed: ["Die tägliche Sicherung ist fehlgeschlagen.", ASK_OPERATOR],
       damaged: ["Der letzten Sicherung fehlen beschädigte Dateien.", TELL_OPERATOR],
       shared: ["Eine Kopie dieses Knotens schreibt in dieselben Sicherungen.", TELL_OPERATOR],
@@ -26,12 +33,14 @@ const texts: BackupTexts = {
     download: "Sicherung herunterladen",
     downloading: "Wird heruntergeladen …",
     saved: "Die Sicherung ist vollständig.",
-    keep: "Bewahren Sie die Datei getrennt vom Wiederherstellungsblatt auf. Löschen Sie ältere, " +
+    keep:
+      "Bewahren Sie die Datei getrennt vom Wiederherstellungsblatt auf. Löschen Sie ältere, " +
       "denn sie enthalten gelöschte Werte.",
     lacksFiles: "Ihr fehlen Dateien, die auf dem Knoten beschädigt sind. Behalten Sie die älteren.",
     failed: "Es wurde keine Sicherung gespeichert.",
     incomplete: "Die Übertragung wurde unterbrochen. Versuchen Sie es noch einmal.",
-    forbidden: "Das können nur Admins und die Leitung der Organisation dieses Knotens, wenn sie " +
+    forbidden:
+      "Das können nur Admins und die Leitung der Organisation dieses Knotens, wenn sie " +
       "mit ihrem eigenen Wallet angemeldet sind.",
     help: "So funktionieren Sicherungen",
   },

@@ -15,7 +15,8 @@ const texts: DesignerTexts = {
     registerName: "Name des Registers",
     listName: "Name der Liste",
     privateByDefault: "Eine Spalte ist privat, solange Sie sie nicht öffentlich machen.",
-    privateAdvice: "Private Werte liest nur, wen Sie unten wählen, und sie lassen sich löschen. " +
+    privateAdvice:
+      "Private Werte liest nur, wen Sie unten wählen, und sie lassen sich löschen. " +
       "Lassen Sie persönliche Daten privat. Nur eine öffentliche Spalte kann eine Auswahl " +
       "anbieten.",
     leaveSheetOut: "Dieses Blatt auslassen",
@@ -24,29 +25,45 @@ const texts: DesignerTexts = {
     type: "Typ",
     key: "Schlüssel",
     required: "Pflicht",
-    types: {string: "Text", text: "Langer Text", int: "Ganze Zahl", decimal: "Dezimalzahl",
-      date: "Datum", bool: "Ja oder nein", choice: "Auswahl", file: "Datei",
-      time: "Datum und Uhrzeit", organisation: "Organisation", wallet: "Person",
-      number: "Laufende Nummer", computed: "Berechnet"},
+    types: {
+      string: "Text",
+      text: "Langer Text",
+      int: "Ganze Zahl",
+      decimal: "Dezimalzahl",
+      date: "Datum",
+      bool: "Ja oder nein",
+      choice: "Auswahl",
+      file: "Datei",
+      time: "Datum und Uhrzeit",
+      organisation: "Organisation",
+      wallet: "Person",
+      number: "Laufende Nummer",
+      computed: "Berechnet",
+    },
     refersTo: (list) => `Eintrag aus ${list}`,
-    misfits: (count, row) => count === "1" ? `Die Zelle in Zeile ${row} passt nicht.`
-      : `${count} Zellen passen nicht. Die erste steht in Zeile ${row}.`,
-    missedType: (type, count, row) => count === "1"
-      ? `„${type}“ passt zu allen Zellen außer der in Zeile ${row}.`
-      : `„${type}“ passt zu allen Zellen bis auf ${count}. Die erste steht in Zeile ${row}.`,
+    misfits: (count, row) =>
+      count === "1"
+        ? `Die Zelle in Zeile ${row} passt nicht.`
+        : `${count} Zellen passen nicht. Die erste steht in Zeile ${row}.`,
+    missedType: (type, count, row) =>
+      count === "1"
+        ? `„${type}“ passt zu allen Zellen außer der in Zeile ${row}.`
+        : `„${type}“ passt zu allen Zellen bis auf ${count}. Die erste steht in Zeile ${row}.`,
     columnTaken: (name) => `Eine andere Spalte heißt ${name}. Wählen Sie einen anderen Namen.`,
-    countDecimals: (count) => count === 1 ? "1 Nachkommastelle" : `${count} Nachkommastellen`,
+    countDecimals: (count) => (count === 1 ? "1 Nachkommastelle" : `${count} Nachkommastellen`),
     decimalsStay: "Die Zahl der Nachkommastellen lässt sich später nicht ändern.",
     noKey: "Keine Spalte unterscheidet die Zeilen.",
-    noKeyAdvice: "Kreuzen Sie die Spalten an, die es gemeinsam tun. Oder ergänzen Sie in Ihrer " +
+    noKeyAdvice:
+      "Kreuzen Sie die Spalten an, die es gemeinsam tun. Oder ergänzen Sie in Ihrer " +
       "Datei eine Spalte, die jeder Zeile eine eigene Nummer gibt, und wählen Sie sie erneut.",
-    keyFaults: (count) => (count === "1" ? "1 Zeile hat" : `${count} Zeilen haben`) +
-      " keinen eigenen Schlüssel.",
+    keyFaults: (count) =>
+      (count === "1" ? "1 Zeile hat" : `${count} Zeilen haben`) + " keinen eigenen Schlüssel.",
     correctLater: "Sie können das beim Import korrigieren.",
     doubt: (row, remark) => `Zeile ${row}: ${remark}`,
     staysText: "Deshalb bleibt die Spalte Text.",
     missedKey: (column) => `„${column}“ ist nicht der Schlüssel.`,
-    missedKeyAdvice: "Korrigieren Sie Ihre Datei, und wählen Sie sie erneut. Oder machen Sie " +
+    missedKeyAdvice:
+      "Korrigieren Sie Ihre Datei, und wählen Sie sie erneut. Oder machen Sie " +
       "diese Spalte zum Schlüssel, und korrigieren Sie ihre Zeilen beim Import.",
     repeats: (row, other) => `Zeile ${row} wiederholt Zeile ${other}.`,
     lacks: (row) => `Zeile ${row} hat keinen gültigen Wert.`,
@@ -57,9 +74,10 @@ const texts: DesignerTexts = {
       history: "Auch frühere private Werte aufbewahren",
       howLong: "Wie lange",
       untilErased: "Bis jemand sie löscht",
-      years: (count) => count === 1 ? "1 Jahr" : `${count} Jahre`,
+      years: (count) => (count === 1 ? "1 Jahr" : `${count} Jahre`),
       eraseRole: "Rolle derer, die private Werte löschen",
-      periodAdvice: "Die Frist beginnt mit der Korrektur oder der Löschung des Eintrags. Nur " +
+      periodAdvice:
+        "Die Frist beginnt mit der Korrektur oder der Löschung des Eintrags. Nur " +
         "diese Rolle kann sie vorzeitig beenden. Geben Sie sie niemandem, dessen Arbeit geprüft " +
         "wird.",
       reasons: "Für jede Korrektur und Löschung einen Grund verlangen",
@@ -74,15 +92,21 @@ const texts: DesignerTexts = {
     everyoneReads: "Die öffentlichen Spalten können alle lesen, die Zugang zum Netzwerk haben.",
     role: "Rolle derer, die schreiben",
     who: "Wer",
-    rights: {write: "Schreibt", sign: "Zeichnet ab", erase: "Löscht private Werte",
-      read: "Liest private Spalten"},
+    rights: {
+      write: "Schreibt",
+      sign: "Zeichnet ab",
+      erase: "Löscht private Werte",
+      read: "Liest private Spalten",
+    },
     you: "Sie",
     thisNode: "dieser Knoten",
     organisation: "Organisation",
-    tooManyRoles: (names, max) => `Ein Mitglied kann ${max} Rollen haben, und bei ${names} ` +
+    tooManyRoles: (names, max) =>
+      `Ein Mitglied kann ${max} Rollen haben, und bei ${names} ` +
       "wären es mehr. Jede Liste mit privaten Spalten braucht eine zum Lesen. Lassen Sie Listen " +
       "weg, oder entziehen Sie zuerst Rollen unter „Netzwerkmitglieder“.",
-    managersGive: "In einer Organisation gibt die Leitung diese Rollen unter „Organisationen“ an " +
+    managersGive:
+      "In einer Organisation gibt die Leitung diese Rollen unter „Organisationen“ an " +
       "ihr Personal und ihren Knoten weiter. Wenn Sie Ihre leiten, können Sie und dieser " +
       "Knoten sofort schreiben und lesen.",
     whatIsPublic: "Was öffentlich wird",
@@ -94,12 +118,14 @@ const texts: DesignerTexts = {
     download: "Quelltext herunterladen",
     signing: "Das Register wird signiert und gespeichert. Lassen Sie diese Seite offen.",
     nameTaken: "Ein Register mit diesem Namen gibt es schon. Wählen Sie einen anderen Namen.",
-    cannotCreate: "Dieses Register lässt sich nicht anlegen. Benennen Sie seine Listen um, " +
+    cannotCreate:
+      "Dieses Register lässt sich nicht anlegen. Benennen Sie seine Listen um, " +
       "lassen Sie Spalten aus, oder machen Sie einige öffentlich.",
     tooLarge: "Das Register ist zu groß für eine Transaktion. Lassen Sie Spalten aus.",
     error: (line, message, text) => `Zeile ${line} des Quelltexts, „${text}“: ${message}`,
     leave: "Ihr Entwurf ist nicht gespeichert. Seite verlassen?",
-    comeBack: "Danach beginnt der Import. Sie können die Seite schließen und in diesem Browser " +
+    comeBack:
+      "Danach beginnt der Import. Sie können die Seite schließen und in diesem Browser " +
       "wiederkommen.",
     showChange: "Änderung anzeigen",
     giveUp: "Nicht importieren",
@@ -125,15 +151,18 @@ const texts: DesignerTexts = {
     differences: "Was sich ändert",
     programs: "Programme, die sich mit ändern",
     isOld: "Eine frühere Version von jotchain hat dieses Register erstellt.",
-    correctOld: "Seine nächste Version behebt auch bekannte Fehler in seinen Rechten. Sie können " +
+    correctOld:
+      "Seine nächste Version behebt auch bekannte Fehler in seinen Rechten. Sie können " +
       "diese Version erstellen, ohne eine Spalte zu ändern.",
-    recordsStay: "Die Einträge bleiben. Ihr Verlauf behält das Gespeicherte, auch aus einer " +
+    recordsStay:
+      "Die Einträge bleiben. Ihr Verlauf behält das Gespeicherte, auch aus einer " +
       "entfernten Spalte.",
     cannotChange: "Diese Änderung ist hier nicht möglich, nur im Quelltext.",
     apply: "Änderung übernehmen",
     proposeChange: "Änderung vorschlagen",
     changed: "Das Register ist geändert.",
-    needsVersion3: "Laufende Nummern, Formeln, Uhrzeiten, neue Listen und das Ändern eines Typs " +
+    needsVersion3:
+      "Laufende Nummern, Formeln, Uhrzeiten, neue Listen und das Ändern eines Typs " +
       "brauchen Protokollversion 3. Die Admins können das Netzwerk umstellen.",
     number: "Jedem Eintrag eine laufende Nummer geben",
     numberAdvice: "Sie ist der Schlüssel. Keine Spalte muss dann die Zeilen unterscheiden.",
@@ -159,9 +188,15 @@ const texts: DesignerTexts = {
     addSignOff: "Abzeichnung hinzufügen",
     addList: "Liste hinzufügen",
     changeFormula: "Formel ändern",
-    additions: {add: "Neue Spalte", add_choice: "Weitere Werte", compute: "Berechnete Spalte",
-      add_check: "Neue Prüfung", add_sign_off: "Neue Abzeichnung", add_view: "Neue Ansicht",
-      add_collection: "Neue Liste"},
+    additions: {
+      add: "Neue Spalte",
+      add_choice: "Weitere Werte",
+      compute: "Berechnete Spalte",
+      add_check: "Neue Prüfung",
+      add_sign_off: "Neue Abzeichnung",
+      add_view: "Neue Ansicht",
+      add_collection: "Neue Liste",
+    },
     discard: "Verwerfen",
     viewsAndChecks: "Ansichten und Prüfungen",
     removeView: "Ansicht entfernen:",
@@ -173,13 +208,24 @@ const texts: DesignerTexts = {
     condition: {
       column: "Spalte",
       relation: "Bedingung",
-      relations: {eq: "ist", ne: "ist nicht", lt: "ist kleiner als oder vor", le: "ist höchstens",
-        gt: "ist größer als oder nach", ge: "ist mindestens", in: "ist eines von",
-        empty: "ist leer", not_empty: "ist nicht leer"},
+      relations: {
+        eq: "ist",
+        ne: "ist nicht",
+        lt: "ist kleiner als oder vor",
+        le: "ist höchstens",
+        gt: "ist größer als oder nach",
+        ge: "ist mindestens",
+        in: "ist eines von",
+        empty: "ist leer",
+        not_empty: "ist nicht leer",
+      },
       operand: "Verglichen mit",
       aValue: "einem festen Wert",
-      variables: {today: "heute", caller: "der angemeldeten Person",
-        organisation: "der eigenen Organisation"},
+      variables: {
+        today: "heute",
+        caller: "der angemeldeten Person",
+        organisation: "der eigenen Organisation",
+      },
       days: "Plus Tage",
       value: "Wert",
       add: "Bedingung hinzufügen",
@@ -195,7 +241,8 @@ const texts: DesignerTexts = {
       right: "Mit",
       aNumber: "einer festen Zahl",
       number: "Zahl",
-      advice: "Das Ergebnis ist öffentlich. Die Seite schreibt danach jeden Eintrag neu. Ändert " +
+      advice:
+        "Das Ergebnis ist öffentlich. Die Seite schreibt danach jeden Eintrag neu. Ändert " +
         "sich sein Ergebnis, verliert er seine Abzeichnungen.",
     },
     view: {
@@ -211,7 +258,8 @@ const texts: DesignerTexts = {
       propose: "Ansicht zum Register hinzufügen",
       isPublic:
         "Alle erhalten diese Ansicht. Ihr Name und die Werte ihrer Filter werden öffentlich.",
-      privateFilter: (labels) => "Eine Ansicht des Registers ist öffentlich und kann deshalb " +
+      privateFilter: (labels) =>
+        "Eine Ansicht des Registers ist öffentlich und kann deshalb " +
         `nicht nach ${labels} filtern. Entfernen Sie diesen Filter.`,
     },
     refusals: {
@@ -223,9 +271,11 @@ const texts: DesignerTexts = {
         "Eine Formel rechnet mit Zahlen oder zählt ganze Tage oder Monate zu einem Datum.",
       conversion_open: "In dieser Liste wird schon ein Typ geändert. Schließen Sie das zuerst ab.",
       bad_conversion: "Die Spalte kann diesen Typ nicht erhalten.",
-      no_update: "In diesem Register lässt sich nicht jeder Eintrag korrigieren, also auch nicht " +
+      no_update:
+        "In diesem Register lässt sich nicht jeder Eintrag korrigieren, also auch nicht " +
         "umwandeln. Der Typ lässt sich nur im Quelltext ändern.",
-      member_used: "Der Typ lässt sich nicht ändern, solange diese Teile des Registers die " +
+      member_used:
+        "Der Typ lässt sich nicht ändern, solange diese Teile des Registers die " +
         "Spalte verwenden. Ansichten, Prüfungen und berechnete Spalten entfernen Sie unter " +
         "„Register ändern“, alles andere nur im Quelltext.",
     },
@@ -233,8 +283,10 @@ const texts: DesignerTexts = {
       title: "Neu berechnen",
       outdated: (count, list) =>
         `Einträge in ${list}, die den Formeln noch nicht folgen: ${count}.`,
-      saved: (count, list) => count === "1" ? `1 Eintrag in ${list} ist neu berechnet.`
-        : `${count} Einträge in ${list} sind neu berechnet.`,
+      saved: (count, list) =>
+        count === "1"
+          ? `1 Eintrag in ${list} ist neu berechnet.`
+          : `${count} Einträge in ${list} sind neu berechnet.`,
       foreign: (count) => `Für die übrigen ${count} müssen das andere tun.`,
       refused: (count) => `Das Register hat ${count} abgelehnt.`,
     },
@@ -248,10 +300,11 @@ const texts: DesignerTexts = {
       isRequired: (label) => `${label.slice(0, 50)} braucht einen Wert`,
       reason: "Der Typ einer Spalte wurde geändert",
       values: "Die bisherigen Werte",
-      allFit: (count) => count === "1" ? "Der Wert passt." : `Alle ${count} Werte passen.`,
+      allFit: (count) => (count === "1" ? "Der Wert passt." : `Alle ${count} Werte passen.`),
       misfits: (count) =>
         count === "1" ? "1 Eintrag passt nicht." : `${count} Einträge passen nicht.`,
-      misfitAdvice: "Eine Korrektur gilt für alle Einträge ihrer Zeile. Ein leeres Feld lässt " +
+      misfitAdvice:
+        "Eine Korrektur gilt für alle Einträge ihrer Zeile. Ein leeres Feld lässt " +
         "sie ohne Wert.",
       matching: "Ein Text passt, wenn er Schlüssel, Titel oder Name genau eines Eintrags ist.",
       oldValue: "Bisheriger Wert",
@@ -266,11 +319,14 @@ const texts: DesignerTexts = {
       noRecord: (list) => `In ${list} gibt es keinen solchen Eintrag.`,
       severalRecords: (list) => `In ${list} gibt es mehrere solche Einträge.`,
       moreLines: (count) => `Weitere Werte, die nach und nach erscheinen: ${count}.`,
-      correctionsWait: "Ihre Korrekturen werden beim Umwandeln gespeichert. Wenn Sie die Seite " +
+      correctionsWait:
+        "Ihre Korrekturen werden beim Umwandeln gespeichert. Wenn Sie die Seite " +
         "vorher schließen, fragt sie erneut danach.",
-      othersLater: (count) => `Einträge, die Sie nicht lesen oder ändern können: ${count}. ` +
+      othersLater: (count) =>
+        `Einträge, die Sie nicht lesen oder ändern können: ${count}. ` +
         "Wer es kann, muss sie umwandeln, bevor die Änderung endet.",
-      locked: (count) => `Einträge, die eine Abzeichnung sperrt: ${count}. Ihre Abzeichnungen ` +
+      locked: (count) =>
+        `Einträge, die eine Abzeichnung sperrt: ${count}. Ihre Abzeichnungen ` +
         "müssen erst zurückgenommen werden.",
       cannotBeUndone: "Was sich nicht rückgängig machen lässt",
       effects: {
@@ -282,7 +338,8 @@ const texts: DesignerTexts = {
         losesUnique: "Zwei Einträge können dann denselben Wert haben, weil er privat ist.",
         losesDefault: "Neue Einträge erhalten keinen vorgegebenen Wert mehr.",
         losesSignOffs: (count) => `Abgezeichnete Einträge verlieren ihre Abzeichnungen: ${count}.`,
-        writesRecords: "Jeder Eintrag mit einem Wert wird in Ihrem Namen geändert. Die alte " +
+        writesRecords:
+          "Jeder Eintrag mit einem Wert wird in Ihrem Namen geändert. Die alte " +
           "Spalte kommt nicht zurück.",
         newName: (name, old) =>
           `Programme und SQL-Abfragen müssen den Namen ${name} statt ${old} verwenden.`,
@@ -294,7 +351,7 @@ const texts: DesignerTexts = {
       erasing: (done, all) => `${done} von ${all} alten Werten sind gelöscht.`,
       underWay: (label) => `Der Typ von ${label} wird gerade geändert.`,
       resume: "Änderung fortsetzen",
-      convert: (count) => count === "1" ? "1 Eintrag umwandeln" : `${count} Einträge umwandeln`,
+      convert: (count) => (count === "1" ? "1 Eintrag umwandeln" : `${count} Einträge umwandeln`),
       othersLeft: (count) => `Einträge, die auf andere warten: ${count}.`,
       owners: (names) => `Sie gehören ${names}.`,
       othersAdvice: "Wer sie lesen, korrigieren oder löschen darf, muss diese Seite öffnen.",

@@ -14,7 +14,8 @@ const texts: FileTexts = {
     empty: (name) => `${name} ist leer.`,
     onlyOne: "Wählen Sie nur eine Datei.",
     unreadable: "Die Datei wurde geändert oder ist nicht lesbar. Wählen Sie sie erneut.",
-    noRoom: "Dieser Knoten hat keinen Platz für die Datei. Sagen Sie es der Person, die ihn betreibt.",
+    noRoom:
+      "Dieser Knoten hat keinen Platz für die Datei. Sagen Sie es der Person, die ihn betreibt.",
     sending: (name) => `${name} wird gesendet`,
 
     download: "Herunterladen",
@@ -23,7 +24,8 @@ const texts: FileTexts = {
     noPreview: "Für diese Datei gibt es keine Vorschau. Laden Sie sie herunter, um sie zu öffnen.",
     shortened: "Das ist nur der Anfang. Laden Sie die Datei herunter, um den Rest zu lesen.",
     isChecked: "Der Inhalt stimmt mit dem Eintrag überein.",
-    mismatch: "Der Inhalt weicht vom Eintrag ab und wird nicht gezeigt. Versuchen Sie einen anderen Knoten.",
+    mismatch:
+      "Der Inhalt weicht vom Eintrag ab und wird nicht gezeigt. Versuchen Sie einen anderen Knoten.",
     notHere: "Dieser Knoten hat die Datei nicht, und noch kein anderer hat sie gesendet.",
     erased: "Diese Datei wurde gelöscht.",
   },

@@ -7,7 +7,8 @@ const texts: FormTexts = {
     signed: "vom Knoten signiert",
     hint: "Der Knoten der Organisation signiert für diese Person.",
     withOwnKey: (callers) => `${callers}, mit eigenem Schlüssel`,
-    needsOwnKey: "Dafür brauchen Sie einen eigenen Schlüssel, aber der Knoten signiert für Sie. " +
+    needsOwnKey:
+      "Dafür brauchen Sie einen eigenen Schlüssel, aber der Knoten signiert für Sie. " +
       "Übernehmen Sie Ihr Wallet in Ihren Einstellungen, oder bitten Sie jemanden mit eigenem " +
       "Schlüssel.",
   },
@@ -15,14 +16,14 @@ const texts: FormTexts = {
     value: "Wert",
     optional: "optional",
     private: "privat",
-    publicAdvice:
-      "Was nicht als privat markiert ist, ist öffentlich und lässt sich nie löschen.",
+    publicAdvice: "Was nicht als privat markiert ist, ist öffentlich und lässt sich nie löschen.",
     keepHidden: "Lassen Sie das Feld leer, um nichts zu ändern.",
     choose: "Bitte wählen",
     otherId: "Andere ID",
     search: "Geben Sie einen Namen oder eine ID ein.",
     unknownKey: "Kein Eintrag hat diese ID.",
-    looksLike: (other) => `Das sieht aus wie die vorhandene ID „${other}“, ist aber eine andere. ` +
+    looksLike: (other) =>
+      `Das sieht aus wie die vorhandene ID „${other}“, ist aber eine andere. ` +
       "Korrigieren Sie sie, oder senden Sie das Formular noch einmal, um sie trotzdem zu verwenden.",
     add: (list) => `Zu ${list} hinzufügen`,
     remove: (item) => `${item} entfernen`,
@@ -33,7 +34,7 @@ const texts: FormTexts = {
     between: (min, max) => `${min} bis ${max}`,
     date: "ein Datum als Jahr-Monat-Tag wie 2004-02-29",
     noSuchDay: (label) => `${label}: Diesen Tag gibt es nicht. Prüfen Sie Monat und Tag.`,
-    number: (range) => range ? `eine ganze Zahl (${range})` : "eine ganze Zahl",
+    number: (range) => (range ? `eine ganze Zahl (${range})` : "eine ganze Zahl"),
     characters: (range) => `${range} Zeichen`,
     entries: (range) => `${range} Einträge`,
     missing: (label) => `${label} fehlt.`,
@@ -107,7 +108,8 @@ const texts: FormTexts = {
     authors: "Wer wann was geändert hat",
     authorsStay: "Das nennt nur die Mitarbeitenden.",
     deletedRecords: "Gelöschte Einträge",
-    deletedRecordsStay: "Diese Seite findet sie nicht. In einer Liste mit aufbewahrtem Verlauf " +
+    deletedRecordsStay:
+      "Diese Seite findet sie nicht. In einer Liste mit aufbewahrtem Verlauf " +
       "bleiben ihre privaten Werte. Suchen Sie sie im Änderungsprotokoll, und löschen Sie die " +
       "Werte auf der Seite des Eintrags.",
     copies: "Gespeicherte Kopien",

@@ -10,7 +10,8 @@ const texts: GridTexts = {
     show: "Zeigen",
     unsaved: (count) => `${count} ${count === 1 ? "Zeile ist" : "Zeilen sind"} nicht gespeichert.`,
     leaveUnsaved: "Einige Zeilen sind nicht gespeichert. Diese Liste verlassen?",
-    conflict: (label, value) => `Jemand hat ${label} soeben ` +
+    conflict: (label, value) =>
+      `Jemand hat ${label} soeben ` +
       (value ? `in „${value}“ geändert. ` : "geändert oder geleert. ") +
       "Bearbeiten Sie die Zelle erneut, um das zu ersetzen, oder behalten Sie es mit Escape.",
     readOnly: {

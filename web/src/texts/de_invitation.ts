@@ -3,14 +3,17 @@ import type {InvitationTexts} from "./en_invitation";
 
 const texts: InvitationTexts = {
   invitation: {
-    send: "Senden Sie diesen Link. Damit legt ein Befehl die Leitung der Organisation und ihren " +
+    send:
+      "Senden Sie diesen Link. Damit legt ein Befehl die Leitung der Organisation und ihren " +
       "Knoten an.",
-    noPeers: "Knoten auf anderen Computern erreichen diesen nicht. Starten Sie ihn mit " +
+    noPeers:
+      "Knoten auf anderen Computern erreichen diesen nicht. Starten Sie ihn mit " +
       "--listen 0.0.0.0.",
     withoutNode: "Eine Organisation ohne eigenen Knoten",
     title: "Ihre Organisation ist eingeladen",
     run: "Führen Sie diesen Befehl auf Ihrem Server aus. Ersetzen Sie NAME durch seinen Hostnamen.",
-    next: "Er gibt einen Link zu einem Formular aus. Dort benennen Sie Ihre Organisation und " +
+    next:
+      "Er gibt einen Link zu einem Formular aus. Dort benennen Sie Ihre Organisation und " +
       "legen Ihr Wallet an. Danach nennen Sie der Person, die Sie eingeladen hat, einen Code.",
     trial: "Zum Ausprobieren auf Ihrem Computer lassen Sie sudo und --domain NAME weg.",
     manual: "Handbuch lesen",
@@ -18,11 +21,14 @@ const texts: InvitationTexts = {
     join: (network) => `„${network}“ beitreten`,
     onlyManager: "Sie werden Ihre Organisation allein leiten.",
     problem: "Mit dem einladenden Knoten gibt es ein Problem. Dieser Knoten versucht es weiter.",
-    declined: "Sprechen Sie mit der Person, die Sie eingeladen hat. Vielleicht ist der Name oder " +
+    declined:
+      "Sprechen Sie mit der Person, die Sie eingeladen hat. Vielleicht ist der Name oder " +
       "das Kürzel vergeben. Danach können Sie erneut anfragen.",
-    noNews: "Diese Seite erhält gerade keine Auskunft. Auf dem Server sagt „jotchain status“, ob " +
+    noNews:
+      "Diese Seite erhält gerade keine Auskunft. Auf dem Server sagt „jotchain status“, ob " +
       "die Anfrage noch wartet.",
-    starting: "Ihr Knoten startet. Dauert das lange, prüfen Sie, ob er den einladenden Knoten auf " +
+    starting:
+      "Ihr Knoten startet. Dauert das lange, prüfen Sie, ob er den einladenden Knoten auf " +
       "dessen Port für andere Knoten erreicht, meist 6881.",
     ready: "Ihr Knoten ist bereit",
 
@@ -34,7 +40,8 @@ const texts: InvitationTexts = {
     node: "Ihr Knoten",
     promote: "Zum Miner und Zeugen machen",
     safe: "Das Netzwerk arbeitet weiter, wenn ein Knoten ausfällt.",
-    early: "Noch nicht empfohlen: Das Netzwerk könnte stillstehen, sobald dieser Knoten ausfällt. " +
+    early:
+      "Noch nicht empfohlen: Das Netzwerk könnte stillstehen, sobald dieser Knoten ausfällt. " +
       "Die Startseite bietet es an, wenn drei Knoten laufen.",
     admit: "Gleicher Code: aufnehmen",
   },
@@ -53,27 +60,34 @@ const texts: InvitationTexts = {
     twoWitnesses: "Mit zwei Zeugen wird nichts endgültig, solange einer ausfällt.",
     next: "Nächster Schritt:",
     steps: {
-      start: (names) => `Warten Sie auf ${names}. Jeder muss mit --mine laufen und mit diesem ` +
+      start: (names) =>
+        `Warten Sie auf ${names}. Jeder muss mit --mine laufen und mit diesem ` +
         "Knoten verbunden sein.",
       invite: () =>
         "Laden Sie eine Organisation mit eigenem Knoten ein. Das Netzwerk braucht drei.",
       promote: (names) => `Beteiligen Sie ${names} an der Arbeit des ersten Knotens.`,
-      grant: (names) => `Erlauben Sie der Organisation von ${names}, die privaten Werte zu lesen, ` +
+      grant: (names) =>
+        `Erlauben Sie der Organisation von ${names}, die privaten Werte zu lesen, ` +
         "damit ihr Knoten sie aufbewahren kann.",
       read: (names) => `Lassen Sie ${names} die privaten Werte lesen und aufbewahren.`,
-      backup: () => "Sichern Sie diesen Knoten. Andere Knoten bewahren die privaten Werte Ihrer " +
+      backup: () =>
+        "Sichern Sie diesen Knoten. Andere Knoten bewahren die privaten Werte Ihrer " +
         "Organisation verschlüsselt auf, und nur sein Schlüssel öffnet sie.",
-      files: () => "Lassen Sie einen weiteren Knoten die Dateien aufbewahren. Er braucht " +
+      files: () =>
+        "Lassen Sie einen weiteren Knoten die Dateien aufbewahren. Er braucht " +
         "--keep-files all und ein ausreichendes --file-quota.",
-      admins: (names) => `Sorgen Sie für drei Admins${names && `, zum Beispiel mit ${names}`}. ` +
+      admins: (names) =>
+        `Sorgen Sie für drei Admins${names && `, zum Beispiel mit ${names}`}. ` +
         "Wichtige Änderungen brauchen dann zwei, und ein verlorenes Wallet schadet nicht.",
-      alone: () => "Starten Sie diesen Knoten ohne --alone. Wird er abgetrennt, erzeugt er sonst " +
+      alone: () =>
+        "Starten Sie diesen Knoten ohne --alone. Wird er abgetrennt, erzeugt er sonst " +
         "Blöcke, die die anderen ersetzen.",
     },
     give: (roles) => `Rollen geben: ${roles}`,
     byAdmin: "Das kann ein Admin tun.",
     byManager: (name) => `Das kann die Leitung von ${name} tun.`,
-    ownNode: (node, name) => `Wenn ${name} diesen Knoten betreibt, nehmen Sie „${node}“ auf. Der ` +
+    ownNode: (node, name) =>
+      `Wenn ${name} diesen Knoten betreibt, nehmen Sie „${node}“ auf. Der ` +
       "Knoten kann dann Ihre privaten Werte lesen.",
     addNode: "Diesen Knoten in Ihre Organisation aufnehmen",
   },

@@ -18,11 +18,14 @@ const texts: MemberTexts = {
     invite: "Jemanden einladen",
     invitation:
       "Senden Sie diesen Link oder zeigen Sie den Code. Über die Aufnahme entscheidet ein Admin.",
-    localLink: "Diese Adresse funktioniert nur auf diesem Computer. Öffnen Sie diese Seite für " +
+    localLink:
+      "Diese Adresse funktioniert nur auf diesem Computer. Öffnen Sie diese Seite für " +
       "andere unter der Adresse, unter der sie den Knoten erreichen.",
-    needsOwnKey: "Um Mitglieder und Register zu verwalten, brauchen Sie einen eigenen Schlüssel. " +
+    needsOwnKey:
+      "Um Mitglieder und Register zu verwalten, brauchen Sie einen eigenen Schlüssel. " +
       "Ihren verwahrt der Knoten Ihrer Organisation.",
-    isHeld: "Diese Person meldet sich über den Anmeldedienst an, dessen Gruppen ihre Rollen " +
+    isHeld:
+      "Diese Person meldet sich über den Anmeldedienst an, dessen Gruppen ihre Rollen " +
       "bestimmen. Um Leitung oder Admin zu werden, muss sie ihr Wallet erst unter Einstellungen " +
       "übernehmen.",
     needsFile:
@@ -90,11 +93,7 @@ const texts: MemberTexts = {
     count: (count, needed) => `${count} von ${needed} Freigaben`,
     look: "Ansehen",
     waits: "Wartet auf andere",
-    ends: {
-      applied: "Freigegeben",
-      withdrawn: "Zurückgezogen",
-      expired: "Abgelaufen",
-    },
+    ends: {applied: "Freigegeben", withdrawn: "Zurückgezogen", expired: "Abgelaufen"},
     results: {
       applied: "Die Admins haben das freigegeben.",
       withdrawn: "Das wurde zurückgezogen. Es wurde nichts geändert.",

@@ -8,7 +8,8 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
     notForYou: (organisations) => `nur für ${organisations}`,
     otherNode: "Dieser Knoten gehört nicht Ihrer Organisation. Melden Sie sich an Ihrem an.",
     onlyStaff: "Nur das Personal der Organisationen, für die sie bestimmt sind, kann sie lesen.",
-    cutOff: "Das Netzwerk weist diesen Knoten ab. Sie sehen alte Einträge, und Änderungen werden " +
+    cutOff:
+      "Das Netzwerk weist diesen Knoten ab. Sie sehen alte Einträge, und Änderungen werden " +
       "nicht gespeichert. Fragen Sie einen Admin, ob Ihre Organisation gesperrt ist.",
     askManager: (managers) => `Die Leitung Ihrer Organisation kann es erlauben: ${managers}.`,
     unconfirmed: "Die Admins haben für Ihre Organisation eine Leitung eingesetzt",
@@ -41,13 +42,15 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
     onlyMembers:
       "Nur Mitglieder können dieses Netzwerk lesen. Melden Sie sich an, oder treten Sie bei.",
     askToJoin: "Um Aufnahme bitten",
-    notAdmitted: "Dieses Wallet ist nicht aufgenommen, oder es oder seine Organisation ist " +
+    notAdmitted:
+      "Dieses Wallet ist nicht aufgenommen, oder es oder seine Organisation ist " +
       "gesperrt. Wenn es neu ist, bitten Sie um Aufnahme. Sonst fragen Sie Ihre Leitung oder " +
       "einen Admin.",
     hasAsked: "Wenn Sie schon ein Wallet erstellt haben, melden Sie sich damit an.",
     anAdmin: "einem Admin",
     askForLink: "Bitten Sie einen Admin um den Link, mit dem Sie Ihren Schlüssel ersetzen.",
-    noNews: "Diese Seite erfährt nicht, ob eine Anfrage abgelehnt wurde. Fragen Sie nach, " +
+    noNews:
+      "Diese Seite erfährt nicht, ob eine Anfrage abgelehnt wurde. Fragen Sie nach, " +
       "wenn es lange dauert.",
     forgotten: "Ihr Wallet ist wieder verschlossen. Ob Sie aufgenommen sind, zeigt die Anmeldung.",
     wrongClock: "Die Uhr dieses Computers weicht von der des Knotens ab. Stellen Sie sie richtig.",
@@ -62,10 +65,12 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
   organisations: {
     one: "Organisation",
     needsNode: "Private Werte brauchen einen Knoten Ihrer Organisation. Dieser ist keiner.",
-    needsNodeAdvice: "Führen Sie auf seinem Rechner „jotchain wallet new --name NAME“ und diesen " +
+    needsNodeAdvice:
+      "Führen Sie auf seinem Rechner „jotchain wallet new --name NAME“ und diesen " +
       "Befehl aus. Nehmen Sie das Wallet auf, und wählen Sie, was es lesen darf. Starten Sie " +
       "dann „jotchain join“ mit --member.",
-    about: "Jede Organisation verwaltet ihr Personal selbst, mit den Rollen, die ihr die Admins " +
+    about:
+      "Jede Organisation verwaltet ihr Personal selbst, mit den Rollen, die ihr die Admins " +
       "gewährt haben.",
     none: "Es gibt noch keine Organisationen",
     needsVersion: "Organisationen brauchen Version 2 des Protokolls.",
@@ -94,14 +99,16 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
     },
     damagedLink: "Diese Einladung ist beschädigt. Bitten Sie um eine neue.",
     adopt: (name) => `${name} beitreten`,
-    adoptAdvice: "Ihr Wallet gehört dann dauerhaft zu dieser Organisation. Ihre Leitung " +
+    adoptAdvice:
+      "Ihr Wallet gehört dann dauerhaft zu dieser Organisation. Ihre Leitung " +
       "entscheidet über Ihre Rollen und kann das Wallet sperren.",
     isStaff: (name) => `Ihr Wallet gehört zu ${name}`,
     inviter: "der einladenden Person",
     maySendLink: "Diese Person findet Ihre Anfrage unter Netzwerkmitglieder oder mit diesem Link.",
     revoked: (day) =>
       `Seit dem ${day} ist Ihr Wallet oder Ihre Organisation gesperrt. Fragen Sie Ihre Leitung.`,
-    lostKey: "Beim Personal einer Organisation lässt sich der Schlüssel nicht ersetzen. Die " +
+    lostKey:
+      "Beim Personal einer Organisation lässt sich der Schlüssel nicht ersetzen. Die " +
       "Leitung sperrt das Wallet und nimmt ein neues auf. Die Einträge bleiben der Organisation.",
 
     asks: {
@@ -112,7 +119,8 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
         `„${name}“ möchte als Leitung von ${organisation} eingesetzt werden.`,
     },
     forOthers: "Anfragen für ihr Personal beantwortet die Leitung, alle anderen ein Admin.",
-    isRegistered: "Dieses Wallet ist schon Mitglied. Es tritt der Organisation dauerhaft bei und " +
+    isRegistered:
+      "Dieses Wallet ist schon Mitglied. Es tritt der Organisation dauerhaft bei und " +
       "behält seine Rollen als Admin, Miner oder Zeuge.",
     name: "Name der Organisation",
     wrongName: "Der Name der Organisation braucht 1 bis 64 Zeichen.",
@@ -130,36 +138,44 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
     holdsNetworkRoles: (names) => `Diese sind Admins, Miner oder Zeugen: ${names}.`,
     losesNetworkRoles: "Sie verlieren diese Rollen mit derselben Änderung.",
     adminsFirst: "Die Admins müssen diese Rollen zuerst entziehen.",
-    needsFile: "Für Aufgaben der Leitung melden Sie sich mit einer Wallet-Datei an oder " +
+    needsFile:
+      "Für Aufgaben der Leitung melden Sie sich mit einer Wallet-Datei an oder " +
       "nutzen die Kommandozeile.",
 
     copies: "Kopien der eigenen Werte der Organisation",
     copyStates: {
       second_node: "Ein weiterer Knoten, der sie lesen darf, hat sie auch.",
-      backup: "Andere Knoten haben sie verschlüsselt. Um sie zurückzuholen, brauchen Sie eine " +
+      backup:
+        "Andere Knoten haben sie verschlüsselt. Um sie zurückzuholen, brauchen Sie eine " +
         "Sicherung dieses Knotens.",
       once: "Einige gibt es nur auf diesem Knoten.",
     },
 
     appointed: (name) => `Die Admins haben ${name} als Leitung eingesetzt.`,
-    unconfirmed: "Das ist nicht bestätigt. Bis dahin geben die Knoten der Organisation ihre " +
+    unconfirmed:
+      "Das ist nicht bestätigt. Bis dahin geben die Knoten der Organisation ihre " +
       "privaten Werte weder dieser Person noch jemandem, den sie aufnimmt.",
     hasUnconfirmed: "Unbestätigte Leitung",
     confirmedBy: (names) => `Es ist nur für diese Knoten bestätigt: ${names}.`,
-    byOperator: "Hat niemand sonst in der Leitung einen Schlüssel, führt der Betreiber eines " +
+    byOperator:
+      "Hat niemand sonst in der Leitung einen Schlüssel, führt der Betreiber eines " +
       "Knotens diesen Befehl aus:",
     confirm: "Bestätigen",
-    confirmAdvice: "Diese Person kann dann alle privaten Werte der Organisation lesen. " +
+    confirmAdvice:
+      "Diese Person kann dann alle privaten Werte der Organisation lesen. " +
       "Bestätigen Sie nur jemanden, den Sie kennen. " +
       "Lehnen Sie sonst ab, oder sperren Sie das Wallet.",
-    waiting: (time) => `Ab ${time} kann diese Person die Leitung übernehmen und die bisherige ` +
+    waiting: (time) =>
+      `Ab ${time} kann diese Person die Leitung übernehmen und die bisherige ` +
       "absetzen. Bis dahin kann die bisherige Leitung das ablehnen oder bestätigen.",
-    mayTakeOffice: "Diese Person kann die Leitung jetzt übernehmen. Bis dahin kann die " +
+    mayTakeOffice:
+      "Diese Person kann die Leitung jetzt übernehmen. Bis dahin kann die " +
       "bisherige Leitung das ablehnen.",
     reject: "Ablehnen",
     takeOffice: "Leitung übernehmen",
     leaveNetworkRoles: "Sie verlieren diese Rollen. Jede davon müssen auch andere haben.",
-    hasLeft: "Diese Organisation ist ausgetreten, deshalb muss ihre Leitung zustimmen. Bitten " +
+    hasLeft:
+      "Diese Organisation ist ausgetreten, deshalb muss ihre Leitung zustimmen. Bitten " +
       "Sie um die Ausgabe dieses Befehls.",
     managerToken: "Token der Leitung",
 
@@ -180,15 +196,19 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
       guard: (name) =>
         `Ein Admin allein kann eine solche Rolle dann nicht mehr vergeben, und ${name} auch nicht.`,
       grant: "Eine Rolle, die die Organisation verliert, gilt für ihr Personal nicht mehr.",
-      suspend: "Ihr Personal kann sich nicht mehr anmelden und nichts speichern. Ihre Einträge " +
+      suspend:
+        "Ihr Personal kann sich nicht mehr anmelden und nichts speichern. Ihre Einträge " +
         "bleiben.",
       resume: "Ihr Personal kann sich wieder anmelden und seine Rollen nutzen.",
-      appoint: "Tun Sie das nur, wenn die ganze Leitung ihre Schlüssel verloren hat. Die neue " +
+      appoint:
+        "Tun Sie das nur, wenn die ganze Leitung ihre Schlüssel verloren hat. Die neue " +
         "Leitung erhält private Werte erst, wenn die Organisation die Einsetzung bestätigt hat.",
       wait: "Die neue Leitung kann nach 7 Tagen beginnen, wenn die bisherige nicht ablehnt.",
-      reject: "Diese Person übernimmt die Leitung nicht. Die Admins können erneut jemanden " +
+      reject:
+        "Diese Person übernimmt die Leitung nicht. Die Admins können erneut jemanden " +
         "einsetzen.",
-      leave: "Sie und Ihr ganzes Personal können sich nicht mehr anmelden und nichts speichern. " +
+      leave:
+        "Sie und Ihr ganzes Personal können sich nicht mehr anmelden und nichts speichern. " +
         "Ihre Einträge bleiben. Für eine Rückkehr brauchen Sie die Admins.",
     },
   },
@@ -196,7 +216,8 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
   contracts: {
     register: (name, version) => `Den Vertrag ${name} in Version ${version} registrieren`,
     retire: (name) => `Den Vertrag ${name} stilllegen`,
-    registerEffect: "Alle seine Funktionen wechseln zugleich. Sie können jeden Eintrag seiner " +
+    registerEffect:
+      "Alle seine Funktionen wechseln zugleich. Sie können jeden Eintrag seiner " +
       "Sammlungen ändern und löschen.",
     retireEffect: "Niemand kann seine Funktionen mehr nutzen. Seine Einträge bleiben.",
     verified: "Der Quelltext stimmt überein.",
@@ -204,7 +225,8 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
     warnings: {
       contract_unverified: "Dieser Knoten hat nicht bestätigt, dass der Quelltext übereinstimmt.",
       contract_incomplete: "Ein Teil des Vertrags fehlt.",
-      contract_breaks_records: "Stimmen Sie nicht zu: Das könnte vorhandene Einträge unbrauchbar machen.",
+      contract_breaks_records:
+        "Stimmen Sie nicht zu: Das könnte vorhandene Einträge unbrauchbar machen.",
       contract_takeover: "Das betrifft Funktionen außerhalb des Vertrags.",
       stops_network: "Das Netzwerk bliebe stehen.",
       contract_faults: "Dieser Vertrag hat bekannte Fehler.",
@@ -221,12 +243,14 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
     earlierStay: "Wer einen früheren Wert lesen konnte, behält ihn.",
     formerKeep: (names) =>
       `Für ${names} bleiben die privaten Werte von vor dieser Änderung lesbar.`,
-    needsValue: (label) => "Der Kreis der Lesenden ändert sich, daher werden die privaten Werte " +
+    needsValue: (label) =>
+      "Der Kreis der Lesenden ändert sich, daher werden die privaten Werte " +
       `neu gespeichert. „${label}“ können Sie nicht lesen. Geben Sie den Wert neu ein, oder ` +
       "leeren Sie ihn.",
     also: "Auch diese Organisationen dürfen sie lesen. Das lässt sich nicht zurücknehmen.",
     limit: (count) => `Sie können höchstens ${count} wählen.`,
-    common: "Die privaten Werte sind nicht auf Ihre Organisation beschränkt. Jedes Mitglied mit " +
+    common:
+      "Die privaten Werte sind nicht auf Ihre Organisation beschränkt. Jedes Mitglied mit " +
       "Leserecht für diese Sammlung kann sie lesen.",
     notStaff: "Nur das Personal einer Organisation kann das nutzen.",
     otherNode: "Dieser Knoten sähe private Werte, die nicht für seine Organisation bestimmt sind.",

@@ -15,38 +15,47 @@ const texts: PageTexts = {
     whichFunction: "Was soll jede Zeile tun?",
     drop: "Legen Sie hier eine CSV-Datei oder Arbeitsmappe ab",
     dropAdvice: "Arbeitsmappen enden auf .xlsx oder .ods. Eine Zeile sollte die Spalten benennen.",
-    sentToNode: "Ihr Knoten liest die ganze Datei, auch weggelassene Spalten, und behält nichts davon.",
-    unreadable: (code, message) => (({
-      too_large: "Die Datei ist zu groß. Teilen Sie sie auf.",
-      too_many_rows: "Die Datei hat zu viele Zeilen. Teilen Sie sie auf.",
-      too_many_cells: "Die Datei hat zu viele Zellen. Teilen Sie sie auf.",
-      too_many_sheets: "Ein Register kann 15 Blätter haben. Lassen Sie einige weg.",
-      empty: "Die Datei ist leer.",
-      damaged: "Die Datei ist beschädigt. Speichern Sie sie erneut.",
-      encrypted: "Die Datei hat ein Passwort. Speichern Sie eine Kopie ohne Passwort.",
-      other_format: "Speichern Sie die Tabelle als .xlsx, .ods oder CSV.",
-      quotes: "Ein Anführungszeichen steht an der falschen Stelle" +
-        `${/row \d+/i.exec(message)?.[0].replace(/row/i, ", in Zeile") ?? ""}.`,
-      bad_choice: "Diese Auswahl passt nicht zur Datei.",
-      bad_default: "Der Wert für vorhandene Einträge passt nicht zum Typ der Spalte.",
-      bad_role: "Der Name einer Rolle hat nur Kleinbuchstaben, Ziffern und Unterstriche.",
-      no_choices: "Geben Sie mindestens einen Wert zur Auswahl an.",
-      no_meaning: "Geben Sie an, was die Abzeichnung bedeutet, mit höchstens 100 Zeichen.",
-      no_label: "Eine Spalte braucht einen Namen.",
-    })[code] ?? `Der Knoten lehnt das ab. Er meldet auf Englisch: ${message}`),
-    refusedSize: "Der Knoten oder ein Proxy davor lehnt eine so große Datei ab. Teilen Sie sie auf.",
+    sentToNode:
+      "Ihr Knoten liest die ganze Datei, auch weggelassene Spalten, und behält nichts davon.",
+    unreadable: (code, message) =>
+      ({
+        too_large: "Die Datei ist zu groß. Teilen Sie sie auf.",
+        too_many_rows: "Die Datei hat zu viele Zeilen. Teilen Sie sie auf.",
+        too_many_cells: "Die Datei hat zu viele Zellen. Teilen Sie sie auf.",
+        too_many_sheets: "Ein Register kann 15 Blätter haben. Lassen Sie einige weg.",
+        empty: "Die Datei ist leer.",
+        damaged: "Die Datei ist beschädigt. Speichern Sie sie erneut.",
+        encrypted: "Die Datei hat ein Passwort. Speichern Sie eine Kopie ohne Passwort.",
+        other_format: "Speichern Sie die Tabelle als .xlsx, .ods oder CSV.",
+        quotes:
+          "Ein Anführungszeichen steht an der falschen Stelle" +
+          `${/row \d+/i.exec(message)?.[0].replace(/row/i, ", in Zeile") ?? ""}.`,
+        bad_choice: "Diese Auswahl passt nicht zur Datei.",
+        bad_default: "Der Wert für vorhandene Einträge passt nicht zum Typ der Spalte.",
+        bad_role: "Der Name einer Rolle hat nur Kleinbuchstaben, Ziffern und Unterstriche.",
+        no_choices: "Geben Sie mindestens einen Wert zur Auswahl an.",
+        no_meaning: "Geben Sie an, was die Abzeichnung bedeutet, mit höchstens 100 Zeichen.",
+        no_label: "Eine Spalte braucht einen Namen.",
+      })[code] ?? `Der Knoten lehnt das ab. Er meldet auf Englisch: ${message}`,
+    refusedSize:
+      "Der Knoten oder ein Proxy davor lehnt eine so große Datei ab. Teilen Sie sie auf.",
     sheet: "Tabellenblatt",
     headerRow: "Kopfzeile",
     join: "Spalten verbinden",
     answerFirst: "Beantworten Sie zuerst die Fragen oben.",
     moreNotes: (count) => `Es gibt ${count} weitere solche Hinweise.`,
     checksAgain: "Die Zeilen werden erneut geprüft.",
-    choices: {dmy: "Tag, Monat, Jahr", mdy: "Monat, Tag, Jahr", ymd: "Jahr, Monat, Tag",
-      point: "Punkt", comma: "Komma"},
+    choices: {
+      dmy: "Tag, Monat, Jahr",
+      mdy: "Monat, Tag, Jahr",
+      ymd: "Jahr, Monat, Tag",
+      point: "Punkt",
+      comma: "Komma",
+    },
     choose: "Datei auswählen",
     example: "Beispiel speichern",
     tooLarge: (max: number) => `Die Datei hat mehr als ${max} MiB. Teilen Sie sie auf.`,
-    rows: (count: string) => count === "1" ? "1 Zeile" : `${count} Zeilen`,
+    rows: (count: string) => (count === "1" ? "1 Zeile" : `${count} Zeilen`),
     whichColumn: "Welche Spalte enthält was?",
     inFile: "In Ihrer Datei",
     firstRow: "Erste Zeile",
@@ -70,8 +79,10 @@ const texts: PageTexts = {
     ready: (count: string) =>
       count === "1" ? "1 Zeile ist bereit." : `${count} Zeilen sind bereit.`,
     nothingToSave: "Es gibt nichts zu speichern.",
-    overwrites: (count) => count === "1" ? "1 Zeile überschreibt einen vorhandenen Eintrag."
-      : `${count} Zeilen überschreiben vorhandene Einträge.`,
+    overwrites: (count) =>
+      count === "1"
+        ? "1 Zeile überschreibt einen vorhandenen Eintrag."
+        : `${count} Zeilen überschreiben vorhandene Einträge.`,
     overwriteAdvice: "Vergleichen Sie alte und neue Werte. Die ID kann jemand anderem gehören.",
     keepExisting: "Nicht überschreiben",
     keepsExisting: "Zeilen, die einen Eintrag überschreiben würden, werden weggelassen.",
@@ -80,8 +91,12 @@ const texts: PageTexts = {
     faultyAdvice: "Fehlerhafte Zeilen werden weggelassen, wenn Sie sie nicht korrigieren.",
     warningAdvice: "Zeilen mit einer Warnung werden gespeichert.",
     warning: "Warnung:",
-    lists: {attention: "zu prüfen", new: "neu", corrected: "zu überschreiben",
-      unchanged: "unverändert"},
+    lists: {
+      attention: "zu prüfen",
+      new: "neu",
+      corrected: "zu überschreiben",
+      unchanged: "unverändert",
+    },
     is: {new: "Neu", unchanged: "Unverändert", faulty: "Fehlerhaft"},
     row: "Zeile",
     result: "Ergebnis",
@@ -103,14 +118,17 @@ const texts: PageTexts = {
       not_a_time: ({label}) => `„${label}“ muss ein Tag mit Uhrzeit sein, etwa 31.12.2027 14:30.`,
       skipped_time: ({label}) =>
         `„${label}“ ist eine Uhrzeit, die es wegen der Zeitumstellung nicht gibt.`,
-      repeated_time: ({label}) => `„${label}“ kommt wegen der Zeitumstellung zweimal vor. Die ` +
+      repeated_time: ({label}) =>
+        `„${label}“ kommt wegen der Zeitumstellung zweimal vor. Die ` +
         "frühere Zeit wird gespeichert. Ergänzen Sie für die spätere den Versatz, etwa +01:00.",
       no_time: ({label}) => `„${label}“ hat keine Uhrzeit. Gespeichert wird Mitternacht.`,
-      unknown_party: ({label, meant}) => `${label}: Niemand hat diesen Namen oder diese ID.` +
+      unknown_party: ({label, meant}) =>
+        `${label}: Niemand hat diesen Namen oder diese ID.` +
         (meant ? ` Meinten Sie ${meant}?` : ""),
       ambiguous_party: ({label}) => `${label}: Mehrere haben diesen Namen. Schreiben Sie die ID.`,
       similar_party: ({label, meant}) => `„${label}“ wird als ${meant} gelesen.`,
-      no_number: () => "Die Zeile hat keine laufende Nummer, und die Sammlung hat schon Einträge. " +
+      no_number: () =>
+        "Die Zeile hat keine laufende Nummer, und die Sammlung hat schon Einträge. " +
         "Sie könnte einer davon sein.",
       computed_differs: ({label, value}) =>
         `„${label}“ wird berechnet, daher zählt diese Zelle nicht. Das Ergebnis ist ${value || "leer"}.`,
@@ -118,7 +136,8 @@ const texts: PageTexts = {
       decimal_mark: ({label}) => `Welches Zeichen steht in „${label}“ vor den Nachkommastellen?`,
       title_row: ({row}) => `Zeile ${row} sieht wie ein Titel aus und wird übersprungen.`,
       repeated_header: ({row}) => `Zeile ${row} wiederholt die Kopfzeile und wird übersprungen.`,
-      footer_row: ({row}) => `Zeile ${row} sieht wie eine Summe oder Fußnote aus und wird übersprungen.`,
+      footer_row: ({row}) =>
+        `Zeile ${row} sieht wie eine Summe oder Fußnote aus und wird übersprungen.`,
       no_rows: () => "Die Datei hat unter den Namen der Spalten keine Zeilen.",
       hidden_column: ({label}) => `„${label}“ stammt aus einer ausgeblendeten Spalte.`,
       too_many_cells: ({cells, columns}) =>
@@ -147,9 +166,11 @@ const texts: PageTexts = {
         `„${label}“ hat Nachkommastellen, die vielleicht von der Tabellenkalkulation stammen.`,
       rounded_id: ({label}) => `Die Tabellenkalkulation hat „${label}“ vielleicht gerundet.`,
       conflict: () => "Jemand hat diesen Wert geändert, seit Ihre Datei exportiert wurde.",
-      other_unit: ({label}) => `„${label}“ hat eine andere Einheit oder Währung als die Zeilen ` +
+      other_unit: ({label}) =>
+        `„${label}“ hat eine andere Einheit oder Währung als die Zeilen ` +
         "darüber, und eine Zahl behält keine.",
-      last_zero: ({label}) => `In „${label}“ fehlt eine letzte Null, die andere Zellen haben. ` +
+      last_zero: ({label}) =>
+        `In „${label}“ fehlt eine letzte Null, die andere Zellen haben. ` +
         "Als Zahlen sind 1,1 und 1,10 gleich.",
       may_be_list: ({label}) => `„${label}“ ist vielleicht eine Liste aus zwei Zahlen.`,
       truth_word: ({label}) => `„${label}“ ist vielleicht ein Kürzel und nicht Ja oder Nein.`,
@@ -157,10 +178,12 @@ const texts: PageTexts = {
       percent: ({label}) => `„${label}“ ist ein Prozentwert. Eine Zahl speichert 12,5 % als 0,125.`,
       shown_code: ({label}) => `„${label}“ hat führende Nullen, die eine Zahl nicht behält.`,
       was_deleted: () => "Jemand hat diesen Eintrag gelöscht, seit Ihre Datei exportiert wurde.",
-      keeps_private: ({label}) => `„${label}“ ist privat, daher behält eine leere Zelle den ` +
+      keeps_private: ({label}) =>
+        `„${label}“ ist privat, daher behält eine leere Zelle den ` +
         "Wert. Löschen Sie ihn auf der Seite des Eintrags.",
       exponent: ({label}) => `„${label}“ hat einen Exponenten. Schreiben Sie alle Ziffern aus.`,
-      joined_rows: ({label}) => `„${label}“ enthält etwas, das wie eine weitere Zeile aussieht. ` +
+      joined_rows: ({label}) =>
+        `„${label}“ enthält etwas, das wie eine weitere Zeile aussieht. ` +
         "Prüfen Sie die Anführungszeichen.",
       no_table: () => "Dieses Blatt ist keine Tabelle.",
       no_key: () => "Keine Spalten unterscheiden die Zeilen dieses Blatts.",
@@ -168,24 +191,28 @@ const texts: PageTexts = {
       lost_zeros: ({label}) => `In „${label}“ fehlen vielleicht führende Nullen.`,
       became_date: ({label}) =>
         `Die Tabellenkalkulation hat aus „${label}“ vielleicht ein Datum gemacht.`,
-      unlikely_birth: ({label}) => `„${label}“ ist für eine Geburt unwahrscheinlich. Prüfen Sie das Jahr.`,
+      unlikely_birth: ({label}) =>
+        `„${label}“ ist für eine Geburt unwahrscheinlich. Prüfen Sie das Jahr.`,
       guessed_century: ({label}) => `In „${label}“ fehlt das Jahrhundert. Es wurde ergänzt.`,
       unlikely_date: ({label}) => `„${label}“ ist unwahrscheinlich. Prüfen Sie das Jahr.`,
-      time_zone: ({label}) => `„${label}“ hat eine Zeitzone und ist bei Ihnen vielleicht ein anderer Tag.`,
+      time_zone: ({label}) =>
+        `„${label}“ hat eine Zeitzone und ist bei Ihnen vielleicht ein anderer Tag.`,
       swapped_date: ({label}) => `In „${label}“ sind vielleicht Tag und Monat vertauscht.`,
       placeholder: ({label}) => `„${label}“ scheint für einen fehlenden Wert zu stehen.`,
       hidden_character: ({label}) =>
         `„${label}“ enthält einen Tabulator oder ein anderes unsichtbares Zeichen.`,
-      stray_separator: ({label}) => `„${label}“ geht vielleicht in der nächsten Zelle weiter. ` +
+      stray_separator: ({label}) =>
+        `„${label}“ geht vielleicht in der nächsten Zelle weiter. ` +
         "Setzen Sie den Text in Anführungszeichen, oder entfernen Sie das Leerzeichen danach.",
       hidden_row: () => "Die Zeile ist in der Tabelle ausgeblendet.",
       merged_cell: () => "Ein Wert stammt aus einer verbundenen Zelle über der Zeile.",
       half_name: ({label}) => `Eine der Spalten für „${label}“ ist leer.`,
       misspelt: ({label, meant}) =>
         `Keine andere Zeile hat diesen Wert für „${label}“. Meinten Sie ${meant}?`,
-      similar_key: ({key, other}) => key.toLowerCase() === other.toLowerCase()
-        ? `Das weicht nur in der Großschreibung von ${other} ab und wird ein zweiter Eintrag.`
-        : `Das sieht aus wie ${other}, wird aber ein zweiter Eintrag.`,
+      similar_key: ({key, other}) =>
+        key.toLowerCase() === other.toLowerCase()
+          ? `Das weicht nur in der Großschreibung von ${other} ab und wird ein zweiter Eintrag.`
+          : `Das sieht aus wie ${other}, wird aber ein zweiter Eintrag.`,
     },
     savedEarlier: "Ein früherer Import hat diese Zeile gespeichert.",
     allow: {
@@ -194,7 +221,7 @@ const texts: PageTexts = {
       unnumbered: "Zeilen ohne laufende Nummer als neue Einträge anlegen",
       repeat: "Die Zeilen des früheren Imports ein zweites Mal speichern",
     },
-    save: (count: string) => count === "1" ? "1 Zeile speichern" : `${count} Zeilen speichern`,
+    save: (count: string) => (count === "1" ? "1 Zeile speichern" : `${count} Zeilen speichern`),
     leaveEdited: "Ihre Korrekturen sind noch nicht gespeichert. Trotzdem verlassen?",
     leaveRunning: "Der Import ist noch nicht fertig. Trotzdem verlassen?",
     saving: (done: string, all: string) => `${done} von ${all} Zeilen gespeichert`,
@@ -210,7 +237,8 @@ const texts: PageTexts = {
     receiptAdvice:
       "Der Beleg enthält alle Werte Ihrer Datei. Löschen Sie ihn, wenn Sie ihn nicht mehr brauchen.",
     another: "Weitere Datei importieren",
-    notDecided: "Es steht noch nicht fest, ob ein früherer Import Zeilen gespeichert hat. " +
+    notDecided:
+      "Es steht noch nicht fest, ob ein früherer Import Zeilen gespeichert hat. " +
       "Versuchen Sie es später.",
     registerChanged: "Das Register wurde während des Imports geändert. Wählen Sie die Datei neu.",
     walletUsed: "Ihr Wallet hat seit der Prüfung der Zeilen etwas anderes gespeichert.",
@@ -223,7 +251,8 @@ const texts: PageTexts = {
   setup: {
     title: "jotchain einrichten",
     oldLink: "Dieser Link gilt nicht mehr. Führen Sie den Befehl für einen neuen erneut aus.",
-    needsLink: "Öffnen Sie zuerst den Link, den „jotchain setup“ ausgegeben hat. Jeder Start " +
+    needsLink:
+      "Öffnen Sie zuerst den Link, den „jotchain setup“ ausgegeben hat. Jeder Start " +
       "erzeugt einen neuen Link.",
     name: "Name des Netzwerks",
     wrongName: "Der Name braucht 1 bis 64 Zeichen.",
@@ -238,87 +267,149 @@ const texts: PageTexts = {
     create: "Netzwerk anlegen",
     ended: "Dieser Link gilt nicht mehr. Lesen Sie die Meldungen von „jotchain setup“.",
     created: "Ihr Netzwerk ist bereit",
-    signIn: "Melden Sie sich mit Ihrer Datei in Ihrem Büro an. " +
+    signIn:
+      "Melden Sie sich mit Ihrer Datei in Ihrem Büro an. " +
       "Die Adresse steht auch im Terminal. Wenn Sie es schließen, stoppt der Knoten, außer " +
       "mit --detach.",
-    certificate: "Wenn der Knoten sein Zertifikat selbst erzeugt hat, warnen Browser beim ersten " +
+    certificate:
+      "Wenn der Knoten sein Zertifikat selbst erzeugt hat, warnen Browser beim ersten " +
       "Besuch. Das Dokument „HTTPS“ erklärt, wie Sie es prüfen oder ersetzen.",
     isLocal: "Andere Computer erreichen diesen Knoten nicht.",
-    isLocalAdvice: "Stoppen Sie ihn, und starten Sie ihn mit dem Befehl aus dem Terminal und " +
+    isLocalAdvice:
+      "Stoppen Sie ihn, und starten Sie ihn mit dem Befehl aus dem Terminal und " +
       "diesen Optionen: --api 0.0.0.0 --listen 0.0.0.0",
   },
 
   changeWarnings: {
-    lower_finality_timeout: () => ["Stimmen Sie nur zu, wenn ein Zeuge dauerhaft verloren ist.",
+    lower_finality_timeout: () => [
+      "Stimmen Sie nur zu, wenn ein Zeuge dauerhaft verloren ist.",
       "Läuft er noch in einem abgetrennten Teil des Netzwerks, können beide Teile verschiedene " +
-      "Blöcke endgültig machen. Nachweise späterer Daten brauchen auch einen neuen Startblock."],
-    protocol_version: () => ["Dies ändert die Version des Protokolls.",
-      "Es gibt kein Zurück. Knoten mit älterem Programm halten an, bis sie aktualisiert sind."],
-    older_programs: (names) => [`Diese nutzen noch ein älteres Programm: ${names}.`,
-      "Sie sind Miner oder Zeugen. Ihre Knoten sollten vor der Freigabe aktualisiert werden."],
-    unseen_programs: (names) => [`Dieser Knoten sieht nicht, welches Programm diese nutzen: ${names}.`,
-      "Sie sind Miner oder Zeugen und nicht mit ihm verbunden. Fragen Sie dort nach."],
-    too_few_programs: () => ["Ohne sie wird nach dem Wechsel nichts mehr endgültig.",
-      "Dafür braucht es einen Miner und zwei Drittel der Zeugen."],
-    miner_spacing: () => ["Änderungen werden nicht schneller endgültig.",
-      "Ab drei Minern muss dafür der Parameter miner_spacing 1 sein."],
-    checkpoint_interval: () => ["Der Abstand der Prüfpunkte bleibt.",
-      "Er ist unveränderlich. Eine Änderung braucht daher mehr Blöcke als in einem neuen Netzwerk."],
-    trails: () => ["Mit dem Wechsel beginnt der Audit-Trail.",
-      "Er beginnt mit allen vorhandenen Einträgen. Auszüge zeigen nur die Änderungen danach."],
-    ended_approval: (name) => [`Die Zustimmung von ${name} zählt nicht mehr.`,
-      "Der Schlüssel dieser Wallet wurde ersetzt. Eine neue Zustimmung ist möglich."],
-    unsupported_protocol: () => ["Dieser Knoten unterstützt diese Version des Protokolls nicht.",
-      "Er würde anhalten. Installieren Sie auf seinem Rechner zuerst ein neueres jotchain."],
-    replaced_key: (name) => [`Der Schlüssel von ${name} wurde nach der Zustimmung ersetzt.`,
-      "Sie zählt weiter, obwohl sie von einem Dieb stammen kann. Fragen Sie vorher nach."],
-    possibly_replaced_key: (name) => [`Vielleicht hat ein alter Schlüssel von ${name} zugestimmt.`,
-      "Dieser Knoten weiß es noch nicht. Ein Dieb könnte ihn gehabt haben. Fragen Sie nach."],
-    proposer_alone: (name, day) => [`${name} kann dies ab dem ${day} allein anwenden.`,
-      "Ein anderer Admin verhindert das, indem er vorher irgendetwas speichert."],
+        "Blöcke endgültig machen. Nachweise späterer Daten brauchen auch einen neuen Startblock.",
+    ],
+    protocol_version: () => [
+      "Dies ändert die Version des Protokolls.",
+      "Es gibt kein Zurück. Knoten mit älterem Programm halten an, bis sie aktualisiert sind.",
+    ],
+    older_programs: (names) => [
+      `Diese nutzen noch ein älteres Programm: ${names}.`,
+      "Sie sind Miner oder Zeugen. Ihre Knoten sollten vor der Freigabe aktualisiert werden.",
+    ],
+    unseen_programs: (names) => [
+      `Dieser Knoten sieht nicht, welches Programm diese nutzen: ${names}.`,
+      "Sie sind Miner oder Zeugen und nicht mit ihm verbunden. Fragen Sie dort nach.",
+    ],
+    too_few_programs: () => [
+      "Ohne sie wird nach dem Wechsel nichts mehr endgültig.",
+      "Dafür braucht es einen Miner und zwei Drittel der Zeugen.",
+    ],
+    miner_spacing: () => [
+      "Änderungen werden nicht schneller endgültig.",
+      "Ab drei Minern muss dafür der Parameter miner_spacing 1 sein.",
+    ],
+    checkpoint_interval: () => [
+      "Der Abstand der Prüfpunkte bleibt.",
+      "Er ist unveränderlich. Eine Änderung braucht daher mehr Blöcke als in einem neuen Netzwerk.",
+    ],
+    trails: () => [
+      "Mit dem Wechsel beginnt der Audit-Trail.",
+      "Er beginnt mit allen vorhandenen Einträgen. Auszüge zeigen nur die Änderungen danach.",
+    ],
+    ended_approval: (name) => [
+      `Die Zustimmung von ${name} zählt nicht mehr.`,
+      "Der Schlüssel dieser Wallet wurde ersetzt. Eine neue Zustimmung ist möglich.",
+    ],
+    unsupported_protocol: () => [
+      "Dieser Knoten unterstützt diese Version des Protokolls nicht.",
+      "Er würde anhalten. Installieren Sie auf seinem Rechner zuerst ein neueres jotchain.",
+    ],
+    replaced_key: (name) => [
+      `Der Schlüssel von ${name} wurde nach der Zustimmung ersetzt.`,
+      "Sie zählt weiter, obwohl sie von einem Dieb stammen kann. Fragen Sie vorher nach.",
+    ],
+    possibly_replaced_key: (name) => [
+      `Vielleicht hat ein alter Schlüssel von ${name} zugestimmt.`,
+      "Dieser Knoten weiß es noch nicht. Ein Dieb könnte ihn gehabt haben. Fragen Sie nach.",
+    ],
+    proposer_alone: (name, day) => [
+      `${name} kann dies ab dem ${day} allein anwenden.`,
+      "Ein anderer Admin verhindert das, indem er vorher irgendetwas speichert.",
+    ],
   },
 
   guide: {
     introduction: "Alle Büros teilen diese Daten. Jede Änderung zeigt, von wem sie stammt.",
     tasks: {
-      signOn: ["Anmelden", "Wählen Sie den ersten Knopf, und nutzen Sie Ihr gewohntes Konto.",
+      signOn: [
+        "Anmelden",
+        "Wählen Sie den ersten Knopf, und nutzen Sie Ihr gewohntes Konto.",
         "Sie bleiben nach dem Neuladen und in allen Tabs angemeldet.",
-        "Melden Sie sich unter Einstellungen ab. Den Browser zu schließen genügt nicht."],
-      signIn: ["Anmelden", "Wählen Sie Ihre Wallet-Datei und geben Sie die Passphrase ein.",
+        "Melden Sie sich unter Einstellungen ab. Den Browser zu schließen genügt nicht.",
+      ],
+      signIn: [
+        "Anmelden",
+        "Wählen Sie Ihre Wallet-Datei und geben Sie die Passphrase ein.",
         "Geben Sie beides nie weiter. Damit wird in Ihrem Namen signiert.",
         "Mit einem Passkey genügt auf diesem Computer eine Berührung. Behalten Sie die Datei.",
-        "Melden Sie sich unter Einstellungen ab, wenn Sie gehen."],
-      add: ["Datensatz anlegen", "Öffnen Sie die Liste im Menü und wählen Sie dort Anlegen.",
+        "Melden Sie sich unter Einstellungen ab, wenn Sie gehen.",
+      ],
+      add: [
+        "Datensatz anlegen",
+        "Öffnen Sie die Liste im Menü und wählen Sie dort Anlegen.",
         "Füllen Sie das Formular aus. Andere Datensätze finden Sie über einen Teil ihres Namens.",
-        "Speichern Sie."],
-      cells: ["In der Tabelle arbeiten",
+        "Speichern Sie.",
+      ],
+      cells: [
+        "In der Tabelle arbeiten",
         "Gehen Sie zu einer Zelle, und tippen Sie. Beim Verlassen der Zeile wird sie gespeichert.",
         "Die letzte Zeile legt einen Eintrag an. Die Leertaste öffnet einen Eintrag.",
-        "Strg+Z macht eine Änderung rückgängig. Der Verlauf zeigt beides."],
-      filter: ["Datensätze finden", "Öffnen Sie die Liste oder eine Ansicht darunter im Menü.",
+        "Strg+Z macht eine Änderung rückgängig. Der Verlauf zeigt beides.",
+      ],
+      filter: [
+        "Datensätze finden",
+        "Öffnen Sie die Liste oder eine Ansicht darunter im Menü.",
         "Wählen Sie Filter, Spalte und Bedingung. Ein Klick auf eine Überschrift sortiert.",
-        "Spalten und Gruppieren ordnen die Liste. Als Ansicht gespeichert, steht sie im Menü."],
-      several: ["Mehrere Datensätze ändern", "Kreuzen Sie Zeilen an, oder oben alle Treffer.",
+        "Spalten und Gruppieren ordnen die Liste. Als Ansicht gespeichert, steht sie im Menü.",
+      ],
+      several: [
+        "Mehrere Datensätze ändern",
+        "Kreuzen Sie Zeilen an, oder oben alle Treffer.",
         "Wählen Sie in der Leiste eine Aktion und bestätigen Sie.",
-        "Wird ein Datensatz abgelehnt, sehen Sie den Grund. Für die anderen wird die Aktion ausgeführt."],
-      design: ["Register anlegen oder ändern", "Wählen Sie Neues Register und dann eine Tabelle.",
+        "Wird ein Datensatz abgelehnt, sehen Sie den Grund. Für die anderen wird die Aktion ausgeführt.",
+      ],
+      design: [
+        "Register anlegen oder ändern",
+        "Wählen Sie Neues Register und dann eine Tabelle.",
         "Prüfen Sie Namen und Typen, und entscheiden Sie, was öffentlich ist.",
-        "Später wählen Sie über einer seiner Listen Mehr und Register ändern."],
-      correct: ["Datensatz korrigieren", "Drücken Sie / und tippen Sie einen Namen oder eine ID.",
+        "Später wählen Sie über einer seiner Listen Mehr und Register ändern.",
+      ],
+      correct: [
+        "Datensatz korrigieren",
+        "Drücken Sie / und tippen Sie einen Namen oder eine ID.",
         "Öffnen Sie den Datensatz und wählen Sie Korrigieren.",
-        "Speichern Sie. Der Verlauf zeigt Ihre Änderung."],
-      signOff: ["Einen Eintrag abzeichnen", "Öffnen Sie den Eintrag, und wählen Sie „Abzeichnen“.",
+        "Speichern Sie. Der Verlauf zeigt Ihre Änderung.",
+      ],
+      signOff: [
+        "Einen Eintrag abzeichnen",
+        "Öffnen Sie den Eintrag, und wählen Sie „Abzeichnen“.",
         "Prüfen Sie die Werte, und bestätigen Sie mit Passphrase, Passkey oder Konto.",
-        "Wählen Sie nach einem Irrtum „Abzeichnung zurücknehmen“, und nennen Sie den Grund."],
-      import: ["Liste importieren", "Wählen Sie Ihre Datei: .xlsx, .ods oder CSV.",
+        "Wählen Sie nach einem Irrtum „Abzeichnung zurücknehmen“, und nennen Sie den Grund.",
+      ],
+      import: [
+        "Liste importieren",
+        "Wählen Sie Ihre Datei: .xlsx, .ods oder CSV.",
         "Ordnen Sie die Spalten zu und korrigieren Sie die markierten Zeilen.",
-        "Bestätigen Sie. Importieren Sie nach einem Abbruch dieselbe Datei erneut."],
-      request: ["Auskunft erteilen", "Öffnen Sie den Datensatz und wählen Sie Alle Daten.",
+        "Bestätigen Sie. Importieren Sie nach einem Abbruch dieselbe Datei erneut.",
+      ],
+      request: [
+        "Auskunft erteilen",
+        "Öffnen Sie den Datensatz und wählen Sie Alle Daten.",
         "Exportieren Sie die Daten, oder löschen Sie die privaten Werte.",
-        "Öffentliche Werte bleiben dauerhaft. Tragen Sie dort deshalb nie Namen ein."],
+        "Öffentliche Werte bleiben dauerhaft. Tragen Sie dort deshalb nie Namen ein.",
+      ],
     },
     saving: "Speichern",
-    saved: "Eine Änderung ist normalerweise sofort gespeichert. Alle Büros haben sie dann, und " +
+    saved:
+      "Eine Änderung ist normalerweise sofort gespeichert. Alle Büros haben sie dann, und " +
       "sie bleibt. Ein Datensatz ohne Kennzeichen ist gespeichert.",
     badges: "Wenn Sie ein anderes Kennzeichen sehen",
     states: {
@@ -331,11 +422,15 @@ const texts: PageTexts = {
     answers: [
       ["Der Knoten antwortet nicht.", "Lassen Sie den Tab offen. Er sendet Ihre Änderung später."],
       ["Jemand hat dasselbe geändert.", "Sie sehen beide Änderungen und wählen, welche gilt."],
-      ["Namen oder Schaltflächen fehlen.",
-        "Melden Sie sich an, am Knoten Ihrer Organisation, oder bitten Sie um eine Rolle."],
-      ["Wallet oder Passphrase ist verloren.",
+      [
+        "Namen oder Schaltflächen fehlen.",
+        "Melden Sie sich an, am Knoten Ihrer Organisation, oder bitten Sie um eine Rolle.",
+      ],
+      [
+        "Wallet oder Passphrase ist verloren.",
         "Sagen Sie es sofort einem Admin, der Ihren Schlüssel ersetzen kann. In einer " +
-        "Organisation nimmt Ihre Leitung stattdessen ein neues Wallet auf."],
+          "Organisation nimmt Ihre Leitung stattdessen ein neues Wallet auf.",
+      ],
     ],
   },
 

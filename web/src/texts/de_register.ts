@@ -20,8 +20,13 @@ const texts: RegisterTexts = {
     removeFilter: (label) => `Filter für ${label} entfernen`,
     column: "Spalte",
     condition: "Bedingung",
-    conditions: {range: "liegt in einem Bereich", oneOf: "ist einer dieser Werte",
-      refers: "verweist auf", empty: "ist leer", notEmpty: "ist nicht leer"},
+    conditions: {
+      range: "liegt in einem Bereich",
+      oneOf: "ist einer dieser Werte",
+      refers: "verweist auf",
+      empty: "ist leer",
+      notEmpty: "ist nicht leer",
+    },
     from: "Von",
     to: "Bis",
     record: "Eintrag",
@@ -39,28 +44,39 @@ const texts: RegisterTexts = {
       empty: () => "ist leer",
       notEmpty: () => "ist nicht leer",
     },
-    today: (days) => days === 0 ? "heute"
-      : `heute ${days < 0 ? "−" : "+"} ${Math.abs(days)} ${Math.abs(days) === 1 ? "Tag" : "Tage"}`,
+    today: (days) =>
+      days === 0
+        ? "heute"
+        : `heute ${days < 0 ? "−" : "+"} ${Math.abs(days)} ${Math.abs(days) === 1 ? "Tag" : "Tage"}`,
     variables: {caller: "Ihr Wallet", organisation: "Ihre Organisation"},
 
-    verbs: {update: "Korrigieren", delete: "Löschen", erase: "Private Werte löschen",
-      sign: "Abzeichnen", unsign: "Abzeichnung zurücknehmen", recompute: "Neu berechnen"},
+    verbs: {
+      update: "Korrigieren",
+      delete: "Löschen",
+      erase: "Private Werte löschen",
+      sign: "Abzeichnen",
+      unsign: "Abzeichnung zurücknehmen",
+      recompute: "Neu berechnen",
+    },
     onRecord: (verb) => `Öffnen Sie einen Eintrag und wählen Sie „${verb}“`,
     deleteTitle: (what) => `${what} löschen?`,
-    deleteEffect: "Ein gelöschter Eintrag verschwindet aus allen Listen. Sein Verlauf bleibt und " +
+    deleteEffect:
+      "Ein gelöschter Eintrag verschwindet aus allen Listen. Sein Verlauf bleibt und " +
       "zeigt die öffentlichen Werte.",
     lastValues: "Das waren seine letzten Werte.",
     keptBriefly: "Die Knoten bewahren private Werte nur für begrenzte Zeit auf.",
-    valuesStay: (years) => years
-      ? `Die privaten Werte bleiben ${years} ${years === 1 ? "Jahr" : "Jahre"} im Verlauf, ` +
-        "wenn niemand sie eigens löscht."
-      : "Die privaten Werte bleiben im Verlauf, bis jemand sie eigens löscht.",
+    valuesStay: (years) =>
+      years
+        ? `Die privaten Werte bleiben ${years} ${years === 1 ? "Jahr" : "Jahre"} im Verlauf, ` +
+          "wenn niemand sie eigens löscht."
+        : "Die privaten Werte bleiben im Verlauf, bis jemand sie eigens löscht.",
     othersErase: "Ihre Rollen erlauben Ihnen das nicht.",
     deleteAndErase: "Samt privaten Werten löschen",
     deleteAndEraseTitle: (what) => `${what} samt privaten Werten löschen?`,
     erasesEarlier: "Das löscht auch die früheren Werte und die privaten Gründe aller Änderungen.",
     reasonForChange: "Grund der Änderung",
-    publicReason: "Der Grund ist öffentlich und lässt sich nie löschen. Schreiben Sie hier keine " +
+    publicReason:
+      "Der Grund ist öffentlich und lässt sich nie löschen. Schreiben Sie hier keine " +
       "personenbezogenen Daten.",
     privateReason: "Der Grund ist privat. Ihn sieht, wer die privaten Werte lesen darf.",
     eraseTitle: (what) => `${what}: private Werte löschen?`,
@@ -72,14 +88,18 @@ const texts: RegisterTexts = {
     unavailable: "Aktionen, die gerade nicht möglich sind",
     noneRefer: "Noch keine.",
     formerName: (name) => `damals „${name}“`,
-    tooManyToPrint: (max) => `Es lassen sich höchstens ${max} Einträge drucken. Filtern oder ` +
+    tooManyToPrint: (max) =>
+      `Es lassen sich höchstens ${max} Einträge drucken. Filtern oder ` +
       "exportieren Sie die Liste.",
-    onlyOnePage: "Das ist nur ein Teil der Liste. Ihre Schaltfläche „Drucken“ druckt alle Einträge.",
+    onlyOnePage:
+      "Das ist nur ein Teil der Liste. Ihre Schaltfläche „Drucken“ druckt alle Einträge.",
     hasApostrophes: (columns) =>
       `Die Datei hat in Texten von ${columns} einen Apostroph vor =, +, - oder @.`,
-    whyApostrophes: "So führt keine Tabellenkalkulation einen Text als Formel aus. Der Import " +
+    whyApostrophes:
+      "So führt keine Tabellenkalkulation einen Text als Formel aus. Der Import " +
       "entfernt diese Apostrophe.",
-    exactAdvice: "Eine Arbeitsmappe für Excel hat die unveränderten Texte. Verwenden Sie die " +
+    exactAdvice:
+      "Eine Arbeitsmappe für Excel hat die unveränderten Texte. Verwenden Sie die " +
       "unveränderte CSV-Datei nur für andere Programme, und öffnen Sie sie in keiner " +
       "Tabellenkalkulation.",
     exportExact: "Unveränderte CSV-Datei exportieren",
@@ -105,13 +125,16 @@ const texts: RegisterTexts = {
       `${label}: Diese Person ist unbekannt oder kein Mitglied mehr. Wählen Sie eine andere.`,
     readersChanged: (label) =>
       `„${label}“ bekommt andere Lesende. Geben Sie den Wert neu ein, oder leeren Sie ihn.`,
-    readerMissing: (name) => `Die privaten Werte müssen für ${name} lesbar sein. Vielleicht wurde ` +
+    readerMissing: (name) =>
+      `Die privaten Werte müssen für ${name} lesbar sein. Vielleicht wurde ` +
       "der Eintrag gerade geändert. Sehen Sie ihn an, und versuchen Sie es noch einmal.",
-    numberRefused: "Diese laufende Nummer lässt sich nicht wählen. Ohne sie wird die nächste vergeben.",
+    numberRefused:
+      "Diese laufende Nummer lässt sich nicht wählen. Ohne sie wird die nächste vergeben.",
     isNotAddressed: "Dieser Eintrag ist nicht an Ihre Organisation gerichtet.",
     isReplaced: (label) => `„${label}“ wurde ersetzt und nimmt keine neuen Werte an.`,
     isForeign: "Dieser Eintrag gehört einer anderen Organisation.",
-    hasChanged: "Jemand hat diesen Eintrag gerade geändert. Prüfen Sie ihn und versuchen Sie es erneut.",
+    hasChanged:
+      "Jemand hat diesen Eintrag gerade geändert. Prüfen Sie ihn und versuchen Sie es erneut.",
     notSaved: (title) => `Ihre Korrektur von ${title} wurde nicht gespeichert.`,
   },
 
@@ -122,14 +145,16 @@ const texts: RegisterTexts = {
     signedBy: "Abgezeichnet von",
     notSigned: "Nicht abgezeichnet",
     invalid: "ungültig",
-    notCounted: "Diese Abzeichnung ist ungültig. Der Verlauf zeigt nicht, dass die genannte " +
+    notCounted:
+      "Diese Abzeichnung ist ungültig. Der Verlauf zeigt nicht, dass die genannte " +
       "Person sie für die jetzigen Werte gegeben hat.",
     signTitle: (what) => `${what} abzeichnen`,
     meaning: "Bedeutung",
     signer: "Person",
     whatIsSigned: "Sie zeichnen diese Werte ab",
     unreadable: (labels) => `Sie zeichnen auch Werte ab, die Sie nicht lesen können: ${labels}.`,
-    willLock: "Danach kann niemand den Eintrag ändern oder löschen, bis die Abzeichnung " +
+    willLock:
+      "Danach kann niemand den Eintrag ändern oder löschen, bis die Abzeichnung " +
       "zurückgenommen ist.",
     endsWithChange: "Eine spätere Änderung dieser Werte entfernt die Abzeichnung.",
     passphrase: "Passphrase",
@@ -139,12 +164,14 @@ const texts: RegisterTexts = {
     wrongPassphrase: "Das ist nicht die Passphrase Ihres Wallets.",
     notConfirmed: "Sie haben die Abzeichnung nicht bestätigt. Versuchen Sie es erneut.",
     isLocked: (meanings) => `Dieser Eintrag ist durch die Abzeichnung „${meanings}“ gesperrt.`,
-    withdrawFirst: "Er lässt sich erst korrigieren oder löschen, wenn sie mit einem Grund " +
+    withdrawFirst:
+      "Er lässt sich erst korrigieren oder löschen, wenn sie mit einem Grund " +
       "zurückgenommen ist.",
     refusedAsLocked: "Eine Abzeichnung sperrt diesen Eintrag. Sie muss erst zurückgenommen werden.",
     isAuthor: "Sie haben diesen Eintrag geschrieben. Deshalb muss ihn jemand anderes abzeichnen.",
     changeRemoves: (meanings) => `Eine Korrektur entfernt die Abzeichnung „${meanings}“.`,
-    someAreSigned: "Einige dieser Einträge sind abgezeichnet. Eine Korrektur entfernt eine " +
+    someAreSigned:
+      "Einige dieser Einträge sind abgezeichnet. Eine Korrektur entfernt eine " +
       "Abzeichnung oder wird abgelehnt, wenn diese den Eintrag sperrt.",
     hasSigned: (meaning) => `zeichnete als „${meaning}“ ab`,
     hasRemoved: (meaning) => `entfernte die Abzeichnung „${meaning}“`,

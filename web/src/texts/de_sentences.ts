@@ -6,7 +6,7 @@ const subjects = {
   "The member {} of {}": "Die Spalte $1 von $2",
   "The argument {} of {}": "Das Argument $1 von $2",
   "Each value of {}": "Jeder Wert von $1",
-  "public": "öffentlich",
+  public: "öffentlich",
   "private, for all readers of its collection": "privat, für alle Lesenden der Sammlung",
   "private, for its owner and the organisations that it names":
     "privat, für die eigene Organisation und die von ihr genannten",
@@ -252,8 +252,14 @@ const warnings = {
 const texts: NodeSentences = {
   parts: subjects,
   whole: {
-    ...contracts, ...actions, ...collections, ...certificates, ...corrections, ...warnings,
-    ...audit, ...members,
+    ...contracts,
+    ...actions,
+    ...collections,
+    ...certificates,
+    ...corrections,
+    ...warnings,
+    ...audit,
+    ...members,
   },
 };
 export default texts;

@@ -10,7 +10,8 @@ const texts: SignOnTexts = {
     with: (provider) => `Mit ${provider} anmelden`,
     waiting: {
       block: "Ihr Wallet wird vorbereitet.",
-      manager: "Die Leitung Ihrer Organisation muss das bestätigen. Nennen Sie ihr diesen Code, " +
+      manager:
+        "Die Leitung Ihrer Organisation muss das bestätigen. Nennen Sie ihr diesen Code, " +
         "persönlich oder am Telefon.",
     },
     continues: "Diese Seite macht von selbst weiter.",
@@ -18,28 +19,34 @@ const texts: SignOnTexts = {
     providerSays: (provider, text) =>
       `${provider} hat die Anmeldung abgelehnt und meldet: „${text}“`,
     refused: {
-      state: () => "Diese Anmeldung ist abgelaufen oder wurde nicht in diesem Tab begonnen. " +
+      state: () =>
+        "Diese Anmeldung ist abgelaufen oder wurde nicht in diesem Tab begonnen. " +
         "Versuchen Sie es erneut.",
-      origin: () => "Unter dieser Adresse funktioniert Single Sign-on nicht. Öffnen Sie die " +
+      origin: () =>
+        "Unter dieser Adresse funktioniert Single Sign-on nicht. Öffnen Sie die " +
         "übliche Adresse Ihres Knotens.",
-      provider: (provider) => `Der Knoten hat die Antwort von ${provider} nicht angenommen. Wenn ` +
+      provider: (provider) =>
+        `Der Knoten hat die Antwort von ${provider} nicht angenommen. Wenn ` +
         "das wieder passiert, sagen Sie es dem Betreiber. Der Grund steht im Log des Knotens.",
       no_role: (provider) =>
         `Ihr Konto ist in keiner Gruppe, die Zugang hat. Fragen Sie die Admins von ${provider}.`,
       revoked: () => "Ihr Wallet wurde gesperrt. Fragen Sie die Leitung Ihrer Organisation.",
       own_key: () =>
         "Sie verwahren den Schlüssel Ihres Wallets selbst. Melden Sie sich mit seiner Datei an.",
-      privileged: () => "Ihr Wallet ist Leitung, Admin, Miner oder Zeuge, und das verlangt einen " +
+      privileged: () =>
+        "Ihr Wallet ist Leitung, Admin, Miner oder Zeuge, und das verlangt einen " +
         "eigenen Schlüssel. Bitten Sie Ihre Leitung, dieses Recht zurückzunehmen.",
       other_account: () => "Das war das Konto einer anderen Person. Verwenden Sie Ihr eigenes.",
-      not_fresh: (provider) => `${provider} hat keine neue Anmeldung bestätigt. Wenn das wieder ` +
+      not_fresh: (provider) =>
+        `${provider} hat keine neue Anmeldung bestätigt. Wenn das wieder ` +
         "passiert, sagen Sie es dem Betreiber des Knotens.",
       has_wallet: () => "Dieses Konto hat schon ein Wallet.",
     },
     ended: {
       unknown: () => "Ihre Anmeldung ist beendet.",
       expired: () => "Ihre Anmeldung ist abgelaufen.",
-      provider: (provider) => `${provider} hat Ihre Anmeldung beendet. Wenn Sie sich nicht ` +
+      provider: (provider) =>
+        `${provider} hat Ihre Anmeldung beendet. Wenn Sie sich nicht ` +
         "wieder anmelden können, ist Ihr Konto vielleicht deaktiviert.",
     },
     unavailable: {
@@ -48,7 +55,8 @@ const texts: SignOnTexts = {
       ledger: () => "Der Knoten kann zurzeit keine Wallets aufnehmen oder ändern.",
       full: () => "Zu viele Personen melden sich gerade an. Versuchen Sie es später erneut.",
       needs_manager: () => "Die Leitung muss Single Sign-on erst fertig einrichten.",
-      no_backup: () => "Dieser Knoten braucht eine Sicherung, bevor er neue Personen aufnimmt. " +
+      no_backup: () =>
+        "Dieser Knoten braucht eine Sicherung, bevor er neue Personen aufnimmt. " +
         "Sagen Sie es seinem Betreiber.",
       second_node: () =>
         "Ein anderer Knoten Ihrer Organisation bietet Single Sign-on. Verwenden Sie diesen.",
@@ -71,7 +79,8 @@ const texts: SignOnTexts = {
 
     yourKey: "Ihr Schlüssel",
     isOwn: "Sie verwahren Ihren Schlüssel selbst. Niemand sonst kann in Ihrem Namen signieren.",
-    isHeld: (organisation, provider) => `Der Knoten von ${organisation} verwahrt Ihren Schlüssel ` +
+    isHeld: (organisation, provider) =>
+      `Der Knoten von ${organisation} verwahrt Ihren Schlüssel ` +
       `und signiert für Sie. Auch sein Betreiber und die Admins von ${provider} könnten in Ihrem ` +
       "Namen signieren. Um Mitglieder oder Register zu verwalten, brauchen Sie einen eigenen " +
       "Schlüssel.",
@@ -85,26 +94,31 @@ const texts: SignOnTexts = {
         "Niemand kann das rückgängig machen oder eine verlorene Datei ersetzen.",
       ],
       tellCode: "Nennen Sie Ihrer Leitung diesen Code, persönlich oder am Telefon:",
-      next: (file) => "Sobald die Leitung ihn bestätigt hat, werden Sie abgemeldet. Melden Sie " +
+      next: (file) =>
+        "Sobald die Leitung ihn bestätigt hat, werden Sie abgemeldet. Melden Sie " +
         `sich dann mit ${file} an.`,
     },
     link: {
       title: "Konto verknüpfen",
-      about: (provider) => `Verknüpfen Sie Ihr Konto bei ${provider} mit diesem Wallet, damit es ` +
+      about: (provider) =>
+        `Verknüpfen Sie Ihr Konto bei ${provider} mit diesem Wallet, damit es ` +
         "kein zweites erhält. Sie melden sich weiterhin mit Ihrer Wallet-Datei an.",
       action: "Verknüpfen",
       done: "Ihr Konto ist mit diesem Wallet verknüpft.",
     },
 
     manage: {
-      about: "Mitarbeitende melden sich mit ihrem vorhandenen Konto an. Dieser Knoten verwahrt " +
+      about:
+        "Mitarbeitende melden sich mit ihrem vorhandenen Konto an. Dieser Knoten verwahrt " +
         "ihre Schlüssel.",
       onlyManagers: "Diese Seite ist für die Leitung der Organisation dieses Knotens",
       states: {
         ready: "Mitarbeitende können sich anmelden.",
-        needs_manager: "Neue Personen können sich erst anmelden, wenn dieser Knoten die " +
+        needs_manager:
+          "Neue Personen können sich erst anmelden, wenn dieser Knoten die " +
           "Mitarbeitenden verwalten darf.",
-        no_backup: "Neue Personen können sich erst anmelden, wenn eine Sicherung dieses Knotens " +
+        no_backup:
+          "Neue Personen können sich erst anmelden, wenn eine Sicherung dieses Knotens " +
           "an einem anderen Ort liegt.",
         second_node: "Ein anderer Knoten Ihrer Organisation bietet schon Single Sign-on.",
         suspended: "Ihre Organisation ist gesperrt.",
@@ -125,19 +139,22 @@ const texts: SignOnTexts = {
         take_over: (name) => `${name} einen eigenen Schlüssel geben`,
       },
       effects: {
-        node: "Ein eigenes Wallet dieses Knotens wird Teil der Leitung. Es nimmt Personen auf " +
+        node:
+          "Ein eigenes Wallet dieses Knotens wird Teil der Leitung. Es nimmt Personen auf " +
           "und gibt ihnen die Rollen ihrer Gruppen. Wer den Knoten beherrscht, kann dann als " +
           "Leitung handeln. Um das zu beenden, sperren Sie dieses Wallet.",
         add: "Diese Person erhält ein Wallet, dessen Schlüssel der Knoten verwahrt.",
         roles: "Die Gruppen dieser Person haben sich geändert.",
         restore: "Das Wallet war lange ungenutzt, und diese Person hat sich wieder angemeldet.",
         revoke: "Diese Person hat sich lange nicht angemeldet. Sie kann um Rückkehr bitten.",
-        take_over: "Der Anmeldedienst kann den Zugang dieser Person dann nicht mehr beenden und " +
+        take_over:
+          "Der Anmeldedienst kann den Zugang dieser Person dann nicht mehr beenden und " +
           "ihre Rollen nicht mehr ändern. Wenn sie geht, müssen Sie das Wallet selbst sperren. " +
           "Niemand kann das rückgängig machen.",
       },
       compare: "Bestätigen Sie nur, wenn die Person Ihnen diesen Code genannt hat.",
-      sameName: "Wenn es dieselbe Person ist, lehnen Sie ab. Sie kann ihr Konto unter " +
+      sameName:
+        "Wenn es dieselbe Person ist, lehnen Sie ab. Sie kann ihr Konto unter " +
         "Einstellungen verknüpfen.",
       mayAskAgain: "Die Person kann erneut anfragen.",
       provider: "Anmeldedienst",

@@ -5,7 +5,8 @@ const texts: StatementTexts = {
   statement: {
     button: "Nachweis",
     title: "Nachweis für eine Prüfung",
-    about: "Eine Datei belegt alle Zeilen an einem Tag, ihre Summen und alle Änderungen. Sie " +
+    about:
+      "Eine Datei belegt alle Zeilen an einem Tag, ihre Summen und alle Änderungen. Sie " +
       "enthält eine Arbeitsmappe und die öffentlichen Werte aller früheren Einträge.",
     at: "Zeilen am Ende des Tages",
     from: "Änderungen ab",
@@ -16,7 +17,8 @@ const texts: StatementTexts = {
     allOwners: "Alle Organisationen",
     ownerHint: "Von den Einträgen anderer zeigt er nur, wann sie geändert wurden.",
     private: "Private Werte aufnehmen",
-    privateHint: "Wer die Datei erhält, kann die privaten Werte und Gründe darin lesen. Eine " +
+    privateHint:
+      "Wer die Datei erhält, kann die privaten Werte und Gründe darin lesen. Eine " +
       "spätere Löschung erreicht die Datei nicht.",
     files: "Anhänge aufnehmen",
     filesHint: "Für eine private Datei braucht es auch die privaten Werte.",
@@ -30,7 +32,8 @@ const texts: StatementTexts = {
     privateValues: "Private Werte",
     attachedFiles: "Anhänge",
     given: (given, withheld) => `${given} aufgenommen, ${withheld} zurückgehalten`,
-    howToCheck: "Senden Sie die Datei unverändert. Sie wird mit der Seite verify.html oder mit " +
+    howToCheck:
+      "Senden Sie die Datei unverändert. Sie wird mit der Seite verify.html oder mit " +
       "jotchain verify geprüft. Diese ID des Netzwerks muss aus einer anderen Quelle kommen:",
   },
 };

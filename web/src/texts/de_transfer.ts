@@ -11,20 +11,26 @@ const texts: TransferTexts = {
     pasted: (list) => `In ${list} einfügen`,
     isRunning: "Wird eingefügt…",
     preview: "Vor dem Einfügen prüfen",
-    tooLarge: (rows, characters) => `Ein Bereich darf ${rows} Zeilen und ${characters} Zeichen ` +
+    tooLarge: (rows, characters) =>
+      `Ein Bereich darf ${rows} Zeilen und ${characters} Zeichen ` +
       "haben. Nutzen Sie für mehr den Import oder den Export.",
-    notCopied: "Das Lesen der Zeilen hat zu lange gedauert, und nichts wurde kopiert. Versuchen Sie " +
+    notCopied:
+      "Das Lesen der Zeilen hat zu lange gedauert, und nichts wurde kopiert. Versuchen Sie " +
       "es erneut, oder exportieren Sie sie.",
-    notAllowed: "Hier können Sie nichts einfügen. Ihre Rollen oder das Register erlauben das nicht.",
+    notAllowed:
+      "Hier können Sie nichts einfügen. Ihre Rollen oder das Register erlauben das nicht.",
     inTerminal: "Melden Sie sich zum Einfügen mit Ihrer Wallet-Datei an.",
     noColumns: "Keine dieser Spalten nimmt eingefügte Werte an.",
-    tooWide: (number) => "Der Bereich ist zu breit. Seine " +
+    tooWide: (number) =>
+      "Der Bereich ist zu breit. Seine " +
       `${number === 1 ? "letzte Spalte wird" : `letzten ${number} Spalten werden`} ausgelassen.`,
     hasHeader: "Die erste Zeile enthält die Spaltennamen. Kopieren Sie den Bereich ohne sie.",
-    ragged: "Die Zeilen haben verschieden viele Zellen. Prüfen Sie, ob jeder Wert in seiner Spalte steht.",
+    ragged:
+      "Die Zeilen haben verschieden viele Zellen. Prüfen Sie, ob jeder Wert in seiner Spalte steht.",
     readOnly: (labels) =>
       `Diese Spalten nehmen keine eingefügten Werte an und werden ausgelassen: ${labels}.`,
-    otherKeys: (labels) => `${labels} lässt sich nicht ändern. Jede Zeile gilt für den Eintrag, ` +
+    otherKeys: (labels) =>
+      `${labels} lässt sich nicht ändern. Jede Zeile gilt für den Eintrag, ` +
       "den sie nennt, und nicht für die Zeile, auf der Sie sie eingefügt haben.",
     exists: "Einige Zeilen haben den Schlüssel eines vorhandenen Eintrags und gelten für diesen.",
     stays: (labels) => `Eine leere Zelle entfernt den Wert von ${labels} nicht.`,
@@ -37,7 +43,8 @@ const texts: TransferTexts = {
     title: (what) => `${what} wiederherstellen?`,
     done: (what) => `Wiederhergestellt: ${what}`,
     reason: (revision) => `Stellt Version ${revision} wieder her`,
-    effect: (revision, time) => `Der Eintrag erhält seine Werte aus Version ${revision} (${time}). ` +
+    effect: (revision, time) =>
+      `Der Eintrag erhält seine Werte aus Version ${revision} (${time}). ` +
       "Das ist eine neue Änderung in Ihrem Namen, und der Verlauf behält alle anderen.",
     now: "Jetzt",
     afterwards: "Danach",
@@ -59,13 +66,14 @@ const texts: TransferTexts = {
 
     deletedRecords: "Gelöschte Einträge",
     noneDeleted: "Es wurde kein Eintrag gelöscht.",
-    deletedAdvice: "Öffnen Sie einen Eintrag, um seine letzten Werte zu sehen und ihn " +
-      "wiederherzustellen.",
+    deletedAdvice:
+      "Öffnen Sie einen Eintrag, um seine letzten Werte zu sehen und ihn " + "wiederherzustellen.",
     searchShown: "In diesen Einträgen suchen",
   },
 
   batches: {
-    tooMany: (max) => `Das geht für höchstens ${max} Einträge auf einmal. Filtern Sie die Liste, ` +
+    tooMany: (max) =>
+      `Das geht für höchstens ${max} Einträge auf einmal. Filtern Sie die Liste, ` +
       "und wiederholen Sie es für den Rest.",
     progress: (done, all) => `${done} von ${all} Einträgen`,
     stopAdvice: "Lassen Sie diesen Tab offen. „Abbrechen“ hält an, und das Erledigte bleibt.",
@@ -77,7 +85,8 @@ const texts: TransferTexts = {
   folder: {
     attach: "Ordner anhängen",
     drop: "Legen Sie hier einen Ordner ab",
-    advice: "Jede Datei kommt zu dem Eintrag, den ihr Name nennt, etwa mit einer Nummer oder einer " +
+    advice:
+      "Jede Datei kommt zu dem Eintrag, den ihr Name nennt, etwa mit einer Nummer oder einer " +
       "Person. Sie sehen zuerst die Zuordnung.",
     choose: "Ordner wählen",
     chooseFiles: "Dateien wählen",
@@ -89,35 +98,52 @@ const texts: TransferTexts = {
     attachAs: "Anhängen als",
     file: "Datei",
     record: "Eintrag",
-    lists: {new: "anzuhängen", replaces: "als Ersatz", missed: "ausgelassen", attached: "angehängt"},
+    lists: {
+      new: "anzuhängen",
+      replaces: "als Ersatz",
+      missed: "ausgelassen",
+      attached: "angehängt",
+    },
     replaces: (name) => `ersetzt ${name || "eine Datei, die Sie nicht lesen können"}`,
     replace: (number) => `Auch ${files(number)} ersetzen`,
-    without: (number) => `${formatNumber(number)} ${number === 1 ? "Eintrag dieser Liste bleibt"
-      : "Einträge dieser Liste bleiben"} ohne Datei.`,
+    without: (number) =>
+      `${formatNumber(number)} ${
+        number === 1 ? "Eintrag dieser Liste bleibt" : "Einträge dieser Liste bleiben"
+      } ohne Datei.`,
     noRecord: "Kein Eintrag passt zu diesem Namen.",
     severalRecords: "Mehrere Einträge passen zu diesem Namen.",
     severalFiles: "Mehrere Dateien passen zu diesem Eintrag, er nimmt aber nur eine.",
-    notComparable: "Der Eintrag hat eine Datei dieser Größe, die Sie nicht lesen können. Es kann " +
+    notComparable:
+      "Der Eintrag hat eine Datei dieser Größe, die Sie nicht lesen können. Es kann " +
       "dieselbe sein.",
     start: (number) => `${files(number)} anhängen`,
     progress: (done, all) => `${done} von ${all} Dateien`,
-    keepOpen: "Lassen Sie diesen Tab offen. Wählen Sie nach einer Unterbrechung denselben Ordner " +
+    keepOpen:
+      "Lassen Sie diesen Tab offen. Wählen Sie nach einer Unterbrechung denselben Ordner " +
       "erneut. Keine Datei wird doppelt angehängt.",
     done: (number) => `${files(number)} ${number === 1 ? "wurde" : "wurden"} angehängt.`,
     saved: (records) => `Dateien angehängt: ${records}`,
   },
 
   transferGuide: {
-    paste: ["Aus einer Tabelle einfügen", "Kopieren Sie die Zellen in Excel oder LibreOffice.",
+    paste: [
+      "Aus einer Tabelle einfügen",
+      "Kopieren Sie die Zellen in Excel oder LibreOffice.",
       "Gehen Sie zur ersten Zelle, für neue Einträge zur leeren letzten Zeile, und drücken Sie Strg+V.",
-      "Ist etwas zweifelhaft, sehen Sie es zuerst. Strg+Z macht das ganze Einfügen rückgängig."],
-    restore: ["Eintrag wiederherstellen",
+      "Ist etwas zweifelhaft, sehen Sie es zuerst. Strg+Z macht das ganze Einfügen rückgängig.",
+    ],
+    restore: [
+      "Eintrag wiederherstellen",
       "Öffnen Sie den Eintrag. Einen gelöschten finden Sie unter Mehr, Gelöschte Einträge.",
       "Wählen Sie Wiederherstellen, auch bei einer früheren Version im Verlauf.",
-      "Lesen Sie, was nicht zurückkommt, und bestätigen Sie."],
-    folder: ["Ordner mit Dateien anhängen", "Benennen Sie jede Datei nach ihrem Eintrag, etwa seiner Nummer.",
+      "Lesen Sie, was nicht zurückkommt, und bestätigen Sie.",
+    ],
+    folder: [
+      "Ordner mit Dateien anhängen",
+      "Benennen Sie jede Datei nach ihrem Eintrag, etwa seiner Nummer.",
       "Legen Sie den Ordner auf der Liste ab, oder wählen Sie Mehr, Ordner anhängen.",
-      "Prüfen Sie die Zuordnung und bestätigen Sie. Wählen Sie nach einem Abbruch den Ordner erneut."],
+      "Prüfen Sie die Zuordnung und bestätigen Sie. Wählen Sie nach einem Abbruch den Ordner erneut.",
+    ],
   },
 };
 export default texts;

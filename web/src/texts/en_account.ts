@@ -10,14 +10,16 @@ const texts = {
     remember: "Remember the locked file on this computer",
     remembered: "Remembered on this computer",
     otherFile: "Another file",
-    staysHere: "Your wallet is opened on this computer and never leaves it. If it is in an HSM, run",
+    staysHere:
+      "Your wallet is opened on this computer and never leaves it. If it is in an HSM, run",
     haveNone: "I have no wallet",
     lost: "I lost my wallet",
     signedInAs: (name: string) => `Signed in as ${name}`,
     toOffice: "Go to your office",
     signOut: "Sign out",
     chooseFile: "Choose your wallet file.",
-    wrongPassphrase: "This passphrase does not open the wallet. If it is lost, use the " +
+    wrongPassphrase:
+      "This passphrase does not open the wallet. If it is lost, use the " +
       "recovery sheet with “jotchain wallet recover”, or ask an admin for a new key.",
     noWallet: "This file is not a wallet.",
     tooLarge: "This file is not a wallet. A wallet has at most 64 KiB.",
@@ -25,12 +27,14 @@ const texts = {
     replaced: "This key was replaced. Open your newer wallet file.",
     revoked: (day: string, admins: string) =>
       `Your wallet was revoked on ${day}. Ask an admin: ${admins}.`,
-    wrongClock: (minutes: number, isFast: boolean) => `This computer’s clock is ${minutes} ` +
+    wrongClock: (minutes: number, isFast: boolean) =>
+      `This computer’s clock is ${minutes} ` +
       `minutes ${isFast ? "fast" : "slow"}. Set it right, then try again.`,
     usePasskey: "Use a passkey next time, without file and passphrase",
     continueAs: (name: string) => `Continue as ${name}`,
     orFile: "Or open a wallet file:",
-    passkeyFails: "The passkey has not unlocked the wallet. Try again, or open your wallet " +
+    passkeyFails:
+      "The passkey has not unlocked the wallet. Try again, or open your wallet " +
       "file. You can then make a new passkey.",
     yourPasskey: "Your passkey",
     makingPasskey: "Confirm the request of your browser, and keep this page open.",
@@ -38,7 +42,8 @@ const texts = {
     noPasskey: "No passkey was made",
     obstacles: {
       address: "A passkey cannot work here, because this page has an IP address and no name.",
-      certificate: "A passkey cannot work here, because the browser does not trust this page’s " +
+      certificate:
+        "A passkey cannot work here, because the browser does not trust this page’s " +
         "certificate.",
       browser: "This browser cannot keep a wallet with a passkey.",
       device: "The passkeys of this device cannot lock a wallet. They lack the extension “prf”.",
@@ -46,7 +51,8 @@ const texts = {
       tooMany: "This browser cannot keep more wallets. Remove one under Settings.",
     },
     tryAgain: "Try again",
-    onlyPassphrase: "You are signed in. This computer can remember your locked file instead, " +
+    onlyPassphrase:
+      "You are signed in. This computer can remember your locked file instead, " +
       "and then asks only for your passphrase.",
     rememberInstead: "Remember the locked file",
     passkeys: "Wallets with a passkey",
@@ -100,18 +106,10 @@ const texts = {
     saveCopy: "Save a copy",
     forget: "Forget the file",
     appearance: "Appearance",
-    themes: {
-      system: "Match the system",
-      light: "Light",
-      dark: "Dark",
-    },
+    themes: {system: "Match the system", light: "Light", dark: "Dark"},
     language: "Language",
     idle: "Sign out when not used for",
-    idleTimes: {
-      15: "15 minutes",
-      60: "1 hour",
-      240: "4 hours",
-    },
+    idleTimes: {15: "15 minutes", 60: "1 hour", 240: "4 hours"},
   },
 };
 Object.assign(en, texts);

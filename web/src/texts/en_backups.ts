@@ -9,29 +9,38 @@ const texts = {
     title: "Backups",
     last: (time: string): string => `The last backup that has left this node is from ${time}.`,
     none: "No backup has left this node yet.",
-    about: "A downloaded backup has all data and keys of this node. Only its recovery sheet " +
+    about:
+      "A downloaded backup has all data and keys of this node. Only its recovery sheet " +
       "opens the file.",
     problems: {
       missing: ["This node has no backup.", "If its disk fails, all that only it has is lost."],
       old: ["The last backup is old.", ASK_OPERATOR],
-      new_sheet: ["The new recovery sheet does not open the last backup.",
-        "Keep the old sheet, and download a new backup."],
-      no_key: ["This node cannot make backups.",
-        "The person who runs it must enter the code of its recovery sheet once."],
+      new_sheet: [
+        "The new recovery sheet does not open the last backup.",
+        "Keep the old sheet, and download a new backup.",
+      ],
+      no_key: [
+        "This node cannot make backups.",
+        "The person who runs it must enter the code of its recovery sheet once.",
+      ],
       failed: ["The daily backup has failed.", ASK_OPERATOR],
       damaged: ["The last backup lacks damaged files.", "Tell the person who runs this node."],
-      shared: ["A copy of this node writes to the same backups.",
-        "Tell the person who runs this node."],
+      shared: [
+        "A copy of this node writes to the same backups.",
+        "Tell the person who runs this node.",
+      ],
     },
     download: "Download a backup",
     downloading: "Downloading…",
     saved: "The backup is complete.",
-    keep: "Keep the file apart from the recovery sheet. Delete older ones, because they keep " +
+    keep:
+      "Keep the file apart from the recovery sheet. Delete older ones, because they keep " +
       "erased values.",
     lacksFiles: "It lacks files that are damaged on the node, so keep the older ones.",
     failed: "No backup was saved.",
     incomplete: "The download was interrupted. Try again.",
-    forbidden: "Only an admin or a manager of this node's organisation can download one, after " +
+    forbidden:
+      "Only an admin or a manager of this node's organisation can download one, after " +
       "signing in with their own wallet.",
     help: "How backups work",
   },

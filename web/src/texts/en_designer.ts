@@ -18,7 +18,8 @@ const texts = {
     registerName: "Name of the register",
     listName: "Name of the list",
     privateByDefault: "A column is private unless you make it public.",
-    privateAdvice: "Only those whom you choose below can read private values, and they can be " +
+    privateAdvice:
+      "Only those whom you choose below can read private values, and they can be " +
       "erased. Keep personal data private. Only a public column can offer choices.",
     leaveSheetOut: "Leave this sheet out",
     name: "Name",
@@ -26,22 +27,36 @@ const texts = {
     type: "Type",
     key: "Key",
     required: "Required",
-    types: {string: "Text", text: "Long text", int: "Whole number", decimal: "Decimal number",
-      date: "Date", bool: "Yes or no", choice: "Choice", file: "File", time: "Date and time",
-      organisation: "Organisation", wallet: "Person", number: "Running number",
-      computed: "Computed"},
+    types: {
+      string: "Text",
+      text: "Long text",
+      int: "Whole number",
+      decimal: "Decimal number",
+      date: "Date",
+      bool: "Yes or no",
+      choice: "Choice",
+      file: "File",
+      time: "Date and time",
+      organisation: "Organisation",
+      wallet: "Person",
+      number: "Running number",
+      computed: "Computed",
+    },
     refersTo: (list: string): string => `One of ${list}`,
-    misfits: (count: string, row: number): string => count === "1"
-      ? `The cell in row ${row} does not fit.`
-      : `${count} cells do not fit. The first is in row ${row}.`,
-    missedType: (type: string, count: string, row: number): string => count === "1"
-      ? `“${type}” fits all cells but the one in row ${row}.`
-      : `“${type}” fits all cells but ${count}. The first is in row ${row}.`,
+    misfits: (count: string, row: number): string =>
+      count === "1"
+        ? `The cell in row ${row} does not fit.`
+        : `${count} cells do not fit. The first is in row ${row}.`,
+    missedType: (type: string, count: string, row: number): string =>
+      count === "1"
+        ? `“${type}” fits all cells but the one in row ${row}.`
+        : `“${type}” fits all cells but ${count}. The first is in row ${row}.`,
     columnTaken: (name: string): string => `Another column is called ${name}. Choose another name.`,
-    countDecimals: (count: number): string => count === 1 ? "1 decimal" : `${count} decimals`,
+    countDecimals: (count: number): string => (count === 1 ? "1 decimal" : `${count} decimals`),
     decimalsStay: "The number of decimals cannot be changed later.",
     noKey: "No column tells the rows apart.",
-    noKeyAdvice: "Tick the columns that do so together. Or add a column to your file that gives " +
+    noKeyAdvice:
+      "Tick the columns that do so together. Or add a column to your file that gives " +
       "each row its own number, and choose the file again.",
     keyFaults: (count: string): string =>
       count === "1" ? "1 row has no key of its own." : `${count} rows have no key of their own.`,
@@ -49,7 +64,8 @@ const texts = {
     doubt: (row: number, remark: string): string => `Row ${row}: ${remark}`,
     staysText: "So the column stays text.",
     missedKey: (column: string): string => `“${column}” is not the key.`,
-    missedKeyAdvice: "Correct your file and choose it again. Or make that column the key, and " +
+    missedKeyAdvice:
+      "Correct your file and choose it again. Or make that column the key, and " +
       "correct its rows during the import.",
     repeats: (row: number, other: number): string => `Row ${row} repeats row ${other}.`,
     lacks: (row: number): string => `Row ${row} has no valid value.`,
@@ -61,9 +77,10 @@ const texts = {
       history: "Also keep earlier private values",
       howLong: "For how long",
       untilErased: "Until they are erased",
-      years: (count: number): string => count === 1 ? "1 year" : `${count} years`,
+      years: (count: number): string => (count === 1 ? "1 year" : `${count} years`),
       eraseRole: "Role of those who erase",
-      periodAdvice: "The time counts from the correction or the deletion. Only an erasure ends " +
+      periodAdvice:
+        "The time counts from the correction or the deletion. Only an erasure ends " +
         "it early, so give that role to somebody whose work is not audited.",
       reasons: "Require a reason for each correction and deletion",
       sign: "Let a person sign each record",
@@ -96,7 +113,8 @@ const texts = {
     download: "Download the source",
     signing: "The register is being signed and saved. Keep this page open.",
     nameTaken: "A register with this name exists. Choose another name.",
-    cannotCreate: "This register cannot be made. Rename its lists, leave some columns out, or " +
+    cannotCreate:
+      "This register cannot be made. Rename its lists, leave some columns out, or " +
       "make some public.",
     tooLarge: "The register is too large for a transaction. Leave some columns out.",
     error: (line: number, message: string, text: string): string =>
@@ -128,14 +146,16 @@ const texts = {
     differences: "What changes",
     programs: "Programs that change with it",
     isOld: "An earlier version of jotchain has made this register.",
-    correctOld: "Its next version also corrects known faults in its rights. You can make that " +
+    correctOld:
+      "Its next version also corrects known faults in its rights. You can make that " +
       "version without changing a column.",
     recordsStay: "The records stay. Their history keeps what was stored, also of a removed column.",
     cannotChange: "This change is not possible here. A developer can make it in the source.",
     apply: "Apply the change",
     proposeChange: "Propose the change",
     changed: "The register is changed.",
-    needsVersion3: "Running numbers, formulas, times of day, new lists and changes of a type " +
+    needsVersion3:
+      "Running numbers, formulas, times of day, new lists and changes of a type " +
       "need protocol version 3. The admins can switch the network to it.",
     number: "Give each record a running number",
     numberAdvice: "It is the key, so no column has to tell the rows apart.",
@@ -161,9 +181,15 @@ const texts = {
     addSignOff: "Add a sign-off",
     addList: "Add a list",
     changeFormula: "Change the formula",
-    additions: {add: "New column", add_choice: "Further choices", compute: "Computed column",
-      add_check: "New check", add_sign_off: "New sign-off", add_view: "New view",
-      add_collection: "New list"},
+    additions: {
+      add: "New column",
+      add_choice: "Further choices",
+      compute: "Computed column",
+      add_check: "New check",
+      add_sign_off: "New sign-off",
+      add_view: "New view",
+      add_collection: "New list",
+    },
     discard: "Discard",
     viewsAndChecks: "Views and checks",
     removeView: "Remove the view",
@@ -174,9 +200,17 @@ const texts = {
     condition: {
       column: "Column",
       relation: "Condition",
-      relations: {eq: "is", ne: "is not", lt: "is less than or before", le: "is at most",
-        gt: "is more than or after", ge: "is at least", in: "is one of", empty: "is empty",
-        not_empty: "is not empty"},
+      relations: {
+        eq: "is",
+        ne: "is not",
+        lt: "is less than or before",
+        le: "is at most",
+        gt: "is more than or after",
+        ge: "is at least",
+        in: "is one of",
+        empty: "is empty",
+        not_empty: "is not empty",
+      },
       operand: "Compared with",
       aValue: "a fixed value",
       variables: {today: "today", caller: "the user", organisation: "the user’s organisation"},
@@ -195,7 +229,8 @@ const texts = {
       right: "With",
       aNumber: "a fixed number",
       number: "Number",
-      advice: "The result is public. The page then writes each record again, and a record whose " +
+      advice:
+        "The result is public. The page then writes each record again, and a record whose " +
         "result changes loses its sign-offs.",
     },
     view: {
@@ -221,9 +256,11 @@ const texts = {
       bad_formula: "A formula calculates with numbers, or adds whole days or months to a date.",
       conversion_open: "Another type in this list is changing. Finish that first.",
       bad_conversion: "The column cannot get this type.",
-      no_update: "This register does not let users correct every record, so they could not all " +
+      no_update:
+        "This register does not let users correct every record, so they could not all " +
         "be converted. A developer can change the type in the source.",
-      member_used: "The type cannot change while these parts of the register use the column. You " +
+      member_used:
+        "The type cannot change while these parts of the register use the column. You " +
         "can remove a view, a check or a computed column under “Change the register”. The rest " +
         "needs a developer.",
     },
@@ -231,9 +268,10 @@ const texts = {
       title: "Compute again",
       outdated: (count: string, list: string): string =>
         `Records of ${list} that do not follow the formulas yet: ${count}.`,
-      saved: (count: string, list: string): string => count === "1"
-        ? `1 record of ${list} is computed again.`
-        : `${count} records of ${list} are computed again.`,
+      saved: (count: string, list: string): string =>
+        count === "1"
+          ? `1 record of ${list} is computed again.`
+          : `${count} records of ${list} are computed again.`,
       foreign: (count: string): string => `Others must do this for the remaining ${count}.`,
       refused: (count: string): string => `The register has refused ${count}.`,
     },
@@ -251,7 +289,8 @@ const texts = {
         count === "1" ? "The value fits." : `All ${count} values fit.`,
       misfits: (count: string): string =>
         count === "1" ? "1 record does not fit." : `${count} records do not fit.`,
-      misfitAdvice: "A correction applies to all records in its line. An empty field leaves them " +
+      misfitAdvice:
+        "A correction applies to all records in its line. An empty field leaves them " +
         "without a value.",
       matching: "A text fits if it is the key, the title or the name of exactly one record.",
       oldValue: "Present value",
@@ -266,9 +305,11 @@ const texts = {
       noRecord: (list: string): string => `${list} has no such record.`,
       severalRecords: (list: string): string => `${list} has several such records.`,
       moreLines: (count: string): string => `Further values that appear as you go on: ${count}.`,
-      correctionsWait: "Your corrections are saved when the records are converted. If you close " +
+      correctionsWait:
+        "Your corrections are saved when the records are converted. If you close " +
         "this page before that, it asks for them again.",
-      othersLater: (count: string): string => `Records that you cannot read or change: ${count}. ` +
+      othersLater: (count: string): string =>
+        `Records that you cannot read or change: ${count}. ` +
         "Those who can must convert them before the change ends.",
       locked: (count: string): string =>
         `Records that a sign-off locks: ${count}. Their sign-offs must be withdrawn first.`,
@@ -282,7 +323,8 @@ const texts = {
         losesUnique: "Two records can then have the same value, because it is private.",
         losesDefault: "New records no longer get a value by default.",
         losesSignOffs: (count: string): string => `Signed records lose their sign-offs: ${count}.`,
-        writesRecords: "Each record with a value is changed in your name. The old column does " +
+        writesRecords:
+          "Each record with a value is changed in your name. The old column does " +
           "not come back.",
         newName: (name: string, old: string): string =>
           `Programs and SQL queries must use the name ${name} instead of ${old}.`,

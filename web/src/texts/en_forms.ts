@@ -8,7 +8,8 @@ const texts = {
     signed: "signed by the node",
     hint: "The node of the organisation signs for this person.",
     withOwnKey: (callers: string) => `${callers}, with an own key`,
-    needsOwnKey: "This needs a key of your own, but the node signs for you. Take your wallet " +
+    needsOwnKey:
+      "This needs a key of your own, but the node signs for you. Take your wallet " +
       "over in your settings, or ask a colleague who has an own key.",
   },
   forms: {
@@ -21,7 +22,8 @@ const texts = {
     otherId: "Another ID",
     search: "Type a name or an ID.",
     unknownKey: "No record has this ID.",
-    looksLike: (other: string) => `This looks like the existing ID “${other}”, but differs from ` +
+    looksLike: (other: string) =>
+      `This looks like the existing ID “${other}”, but differs from ` +
       "it. Correct it, or send the form again to use it anyway.",
     add: (list: string) => `Add to ${list}`,
     remove: (item: string) => `Remove ${item}`,
@@ -33,7 +35,7 @@ const texts = {
     date: "a date as year-month-day, such as 2004-02-29",
     noSuchDay: (label: string) =>
       `${label} is a day that does not exist. Check the month and the day.`,
-    number: (range: string) => range ? `a whole number (${range})` : "a whole number",
+    number: (range: string) => (range ? `a whole number (${range})` : "a whole number"),
     characters: (range: string) => `${range} characters`,
     entries: (range: string) => `${range} entries`,
     missing: (label: string) => `${label} is missing.`,
@@ -108,7 +110,8 @@ const texts = {
     authors: "Who changed what, and when",
     authorsStay: "This names only the staff.",
     deletedRecords: "Records that were deleted",
-    deletedRecordsStay: "This page does not find them. In a list that keeps its history, their " +
+    deletedRecordsStay:
+      "This page does not find them. In a list that keeps its history, their " +
       "private values stay. Find them under “Change log”, and erase each on its page.",
     copies: "Copies that others saved",
     copiesStay: "The network cannot delete exports, backups or printouts. Delete any you have.",

@@ -13,7 +13,8 @@ const texts = {
     unsaved: (count: number): string =>
       `${count} ${count === 1 ? "row is" : "rows are"} not saved.`,
     leaveUnsaved: "Some rows are not saved. Leave this list?",
-    conflict: (label: string, value: string): string => "Somebody has just " +
+    conflict: (label: string, value: string): string =>
+      "Somebody has just " +
       (value ? `changed ${label} to “${value}”. ` : `changed or emptied ${label}. `) +
       "Edit the cell again to replace that, or press Escape to keep it.",
     readOnly: {

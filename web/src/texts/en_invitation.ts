@@ -9,7 +9,8 @@ const texts = {
     withoutNode: "An organisation without a node of its own",
     title: "Your organisation is invited",
     run: "Run this command on your server. Replace NAME with its host name.",
-    next: "It prints a link to a form, in which you name your organisation and make your wallet. " +
+    next:
+      "It prints a link to a form, in which you name your organisation and make your wallet. " +
       "You then tell one code to the person who invited you.",
     trial: "To try it on your own computer, leave out sudo and --domain NAME.",
     manual: "Read the manual",
@@ -17,11 +18,14 @@ const texts = {
     join: (network: string) => `Join “${network}”`,
     onlyManager: "You will be the only manager of your organisation.",
     problem: "The inviting node causes a problem. This node keeps trying.",
-    declined: "Talk to the person who invited you. The name or the ID may be taken. You can then " +
+    declined:
+      "Talk to the person who invited you. The name or the ID may be taken. You can then " +
       "ask again.",
-    noNews: "This page gets no news now. On the server, “jotchain status” says whether the " +
+    noNews:
+      "This page gets no news now. On the server, “jotchain status” says whether the " +
       "request still waits.",
-    starting: "Your node is starting. If that takes long, check that it can reach the inviting " +
+    starting:
+      "Your node is starting. If that takes long, check that it can reach the inviting " +
       "node on its port for peers, which is usually 6881.",
     ready: "Your node is ready",
 
@@ -33,7 +37,8 @@ const texts = {
     node: "Its node",
     promote: "Make it a miner and a witness",
     safe: "The network keeps working if one node is offline.",
-    early: "Not yet recommended: the network could stop whenever this node is offline. Home " +
+    early:
+      "Not yet recommended: the network could stop whenever this node is offline. Home " +
       "offers it when three nodes run.",
     admit: "Same code: let in",
   },
@@ -56,22 +61,28 @@ const texts = {
         `Wait for ${names}. Each must run with --mine, and be connected to this node.`,
       invite: (_: string) => "Invite an organisation that runs a node. The network needs three.",
       promote: (names: string) => `Let ${names} share the work of the first node.`,
-      grant: (names: string) => `Allow the organisation of ${names} to read the private values, ` +
+      grant: (names: string) =>
+        `Allow the organisation of ${names} to read the private values, ` +
         "so that its node can keep them.",
       read: (names: string) => `Let ${names} read and keep the private values.`,
-      backup: (_: string) => "Back up this node. Other nodes keep your organisation’s private " +
+      backup: (_: string) =>
+        "Back up this node. Other nodes keep your organisation’s private " +
         "values encrypted, and only its key opens them.",
-      files: (_: string) => "Let another node keep the files. Its operator sets --keep-files all, " +
+      files: (_: string) =>
+        "Let another node keep the files. Its operator sets --keep-files all, " +
         "and a --file-quota that is large enough.",
-      admins: (names: string) => `Have three admins${names && `, for example with ${names}`}. ` +
+      admins: (names: string) =>
+        `Have three admins${names && `, for example with ${names}`}. ` +
         "Important changes then need two, and one lost wallet does no harm.",
-      alone: (_: string) => "Start this node without --alone. If it is cut off, it mines blocks " +
+      alone: (_: string) =>
+        "Start this node without --alone. If it is cut off, it mines blocks " +
         "that the others replace.",
     },
     give: (roles: string) => `Give the roles: ${roles}`,
     byAdmin: "An admin can do this.",
     byManager: (name: string) => `A manager of ${name} can do this.`,
-    ownNode: (node: string, name: string) => `If ${name} runs this node, add “${node}” to its ` +
+    ownNode: (node: string, name: string) =>
+      `If ${name} runs this node, add “${node}” to its ` +
       "staff. The node can then read your private values.",
     addNode: "Add this node to your organisation",
   },

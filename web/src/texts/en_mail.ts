@@ -5,7 +5,8 @@ import en from "./en";
 const texts = {
   mail: {
     title: "Daily mail",
-    about: "If records wait for you, this node can tell you by mail once a day. The mail has " +
+    about:
+      "If records wait for you, this node can tell you by mail once a day. The mail has " +
       "only counts and links.",
     noViews: "No view of this register calls for attention yet, so no mail will come for now.",
     address: "Mail address",
@@ -35,8 +36,11 @@ const texts = {
     summary: (subscribers: number, sent: number): string =>
       `${subscribers} subscribed, ${sent} sent since the start`,
     fails: "Fails",
-    guide: ["See what waits for you", "Home lists it under Needs attention.",
-      "The menu and the title of the tab show the number."],
+    guide: [
+      "See what waits for you",
+      "Home lists it under Needs attention.",
+      "The menu and the title of the tab show the number.",
+    ],
     guideStep: "Under Settings, you can ask for a daily mail.",
   },
 };

@@ -18,11 +18,14 @@ const texts = {
     restore: "Reinstate",
     invite: "Invite a colleague",
     invitation: "Send this link, or let them scan the code. Nobody gets in before an admin agrees.",
-    localLink: "This address works only on this computer. For others, open this page under the " +
+    localLink:
+      "This address works only on this computer. For others, open this page under the " +
       "address at which they reach the node.",
-    needsOwnKey: "Managing members and registers needs an own key, and your organisation’s node " +
+    needsOwnKey:
+      "Managing members and registers needs an own key, and your organisation’s node " +
       "holds yours.",
-    isHeld: "This person signs in through the provider, whose groups decide the roles. To become " +
+    isHeld:
+      "This person signs in through the provider, whose groups decide the roles. To become " +
       "a manager or an admin, they must first take over their wallet under Settings.",
     needsFile: "For the work of an admin, sign in with a wallet file, or use the command line.",
     onlyAdmins: (admins: string) => `Only admins can approve: ${admins}.`,
@@ -82,11 +85,7 @@ const texts = {
     count: (count: number, needed: number) => `${count} of ${needed} approvals`,
     look: "Look",
     waits: "Waiting for others",
-    ends: {
-      applied: "Approved",
-      withdrawn: "Withdrawn",
-      expired: "Expired",
-    },
+    ends: {applied: "Approved", withdrawn: "Withdrawn", expired: "Expired"},
     results: {
       applied: "The admins have approved this.",
       withdrawn: "This was withdrawn. Nothing was changed.",

@@ -7,7 +7,8 @@ const texts = {
   closed: {
     onlyMembers: "Only members can read this network. Sign in, or ask to join.",
     askToJoin: "Ask to join",
-    notAdmitted: "This wallet is not admitted, or was revoked, or its organisation is suspended. " +
+    notAdmitted:
+      "This wallet is not admitted, or was revoked, or its organisation is suspended. " +
       "If it is new, ask to join. If it has worked before, talk to your manager or an admin.",
     hasAsked: "If you have made a wallet already, sign in with it instead.",
     anAdmin: "an admin",
@@ -26,7 +27,8 @@ const texts = {
   organisations: {
     one: "Organisation",
     needsNode: "Private values need a node of your organisation, and this is not one.",
-    needsNodeAdvice: "To set one up, run “jotchain wallet new --name NAME” and this command on " +
+    needsNodeAdvice:
+      "To set one up, run “jotchain wallet new --name NAME” and this command on " +
       "its machine. Let that wallet in, and tick what it may read. Then run “jotchain join” " +
       "with --member.",
     about: "Each organisation manages its own staff, with the roles that the admins grant it.",
@@ -54,14 +56,17 @@ const texts = {
     },
     damagedLink: "This invitation is damaged. Ask for a new one.",
     adopt: (name: string) => `Join ${name}`,
-    adoptAdvice: "Your wallet then belongs to this organisation permanently. Its managers decide " +
+    adoptAdvice:
+      "Your wallet then belongs to this organisation permanently. Its managers decide " +
       "about your roles, and can revoke the wallet.",
     isStaff: (name: string) => `Your wallet belongs to ${name}`,
     inviter: "the person who invited you",
     maySendLink: "That person finds your request under Network members, or with this link.",
-    revoked: (day: string) => `Since ${day}, your wallet is revoked or your organisation is ` +
+    revoked: (day: string) =>
+      `Since ${day}, your wallet is revoked or your organisation is ` +
       "suspended. Ask a manager of your organisation.",
-    lostKey: "The key of a member of staff cannot be replaced. A manager revokes the wallet, and " +
+    lostKey:
+      "The key of a member of staff cannot be replaced. A manager revokes the wallet, and " +
       "lets a new one in. The records stay with the organisation.",
 
     asks: {
@@ -72,7 +77,8 @@ const texts = {
         `“${name}” asks to be appointed as a manager of ${organisation}.`,
     },
     forOthers: "Managers answer the requests to join their staff, and admins all others.",
-    isRegistered: "This wallet is a member already. It joins the organisation permanently, and " +
+    isRegistered:
+      "This wallet is a member already. It joins the organisation permanently, and " +
       "keeps its roles as admin, miner or witness.",
     name: "Name of the organisation",
     wrongName: "The name of the organisation needs 1 to 64 characters.",
@@ -100,21 +106,25 @@ const texts = {
     },
 
     appointed: (name: string) => `The admins have appointed ${name} as a manager.`,
-    unconfirmed: "This is not confirmed. Until it is, the organisation’s nodes give its private " +
+    unconfirmed:
+      "This is not confirmed. Until it is, the organisation’s nodes give its private " +
       "values neither to this manager nor to anyone whom this manager lets in.",
     hasUnconfirmed: "Unconfirmed manager",
     confirmedBy: (names: string) => `It is confirmed only for these nodes: ${names}.`,
     byOperator: "If no other manager has a key, the operator of a node runs this command:",
     confirm: "Confirm",
-    confirmAdvice: "This manager can then read all private values of the organisation. Confirm " +
+    confirmAdvice:
+      "This manager can then read all private values of the organisation. Confirm " +
       "only a person whom you know. Otherwise reject the appointment, or revoke the wallet.",
-    waiting: (time: string) => `From ${time} on, this person can take office and remove the ` +
+    waiting: (time: string) =>
+      `From ${time} on, this person can take office and remove the ` +
       "other managers. Until then, a manager can reject the appointment, or confirm it.",
     mayTakeOffice: "This person can take office now. Until then, a manager can reject that.",
     reject: "Reject",
     takeOffice: "Take office",
     leaveNetworkRoles: "They lose these roles. Other members must have each of them.",
-    hasLeft: "This organisation has left, so one of its managers must agree. Ask for the output " +
+    hasLeft:
+      "This organisation has left, so one of its managers must agree. Ask for the output " +
       "of this command.",
     managerToken: "Token of the manager",
 
@@ -137,11 +147,13 @@ const texts = {
       grant: "A role that the organisation loses no longer counts for its staff.",
       suspend: "Its staff can no longer sign in or save anything. Its records stay.",
       resume: "Its staff can sign in and use their roles again.",
-      appoint: "Do this only if all its managers have lost their keys. The new manager gets its " +
+      appoint:
+        "Do this only if all its managers have lost their keys. The new manager gets its " +
         "private values only after the organisation has confirmed the appointment.",
       wait: "The new manager can take office after 7 days, unless a manager rejects this.",
       reject: "This person does not become a manager. The admins can appoint someone again.",
-      leave: "All your staff, and you, can no longer sign in or save anything. " +
+      leave:
+        "All your staff, and you, can no longer sign in or save anything. " +
         "Your records stay. To come back, you need the admins.",
     },
   },
@@ -150,7 +162,8 @@ const texts = {
     register: (name: string, version: number) =>
       `Register the contract ${name}, version ${version}`,
     retire: (name: string) => `Retire the contract ${name}`,
-    registerEffect: "All its functions change at once. They can change and delete every record " +
+    registerEffect:
+      "All its functions change at once. They can change and delete every record " +
       "in its collections.",
     retireEffect: "Nobody can use its functions any more. Its records stay.",
     verified: "The source code matches.",
@@ -175,11 +188,13 @@ const texts = {
     earlierStay: "Anyone who could read an earlier value keeps it.",
     formerKeep: (names: string) =>
       `${names} can still read the private values as they were before this change.`,
-    needsValue: (label: string) => "The readers change, so the private values must be saved " +
+    needsValue: (label: string) =>
+      "The readers change, so the private values must be saved " +
       `again. You cannot read ${label}. Enter it again, or empty it.`,
     also: "Also let these organisations read them. You cannot take that back.",
     limit: (count: number) => `You can choose at most ${count}.`,
-    common: "The private values are not limited to your organisation. Every member with the " +
+    common:
+      "The private values are not limited to your organisation. Every member with the " +
       "right to read this collection can read them.",
     notStaff: "Only the staff of an organisation can use this.",
     otherNode: "This node would see private values that are not for its organisation.",

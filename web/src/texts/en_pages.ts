@@ -20,7 +20,8 @@ const texts = {
     whichFunction: "What should each row do?",
     drop: "Drop a CSV file here, or a workbook",
     dropAdvice: "A workbook is an .xlsx or .ods file. One row should name the columns.",
-    sentToNode: "Your node reads the whole file, also the columns that you leave out, and keeps nothing.",
+    sentToNode:
+      "Your node reads the whole file, also the columns that you leave out, and keeps nothing.",
     unreadable: (_code: string, message: string) => message,
     refusedSize: "The node, or a proxy before it, refuses a file of this size. Split it.",
     sheet: "Sheet",
@@ -29,12 +30,17 @@ const texts = {
     answerFirst: "Answer the questions above first.",
     moreNotes: (count: string) => `There are ${count} more such notes.`,
     checksAgain: "The rows are being checked again.",
-    choices: {dmy: "Day, month, year", mdy: "Month, day, year", ymd: "Year, month, day",
-      point: "Point", comma: "Comma"},
+    choices: {
+      dmy: "Day, month, year",
+      mdy: "Month, day, year",
+      ymd: "Year, month, day",
+      point: "Point",
+      comma: "Comma",
+    },
     choose: "Choose a file",
     example: "Save an example",
     tooLarge: (max: number) => `The file is larger than ${max} MiB. Split it.`,
-    rows: (count: string) => count === "1" ? "1 row" : `${count} rows`,
+    rows: (count: string) => (count === "1" ? "1 row" : `${count} rows`),
     whichColumn: "Which column is which?",
     inFile: "In your file",
     firstRow: "First row",
@@ -55,10 +61,12 @@ const texts = {
       "Your earlier changes are still waiting. The check begins when they are saved.",
     needAttention: (count: string) =>
       count === "1" ? "1 row needs attention." : `${count} rows need attention.`,
-    ready: (count: string) => count === "1" ? "1 row is ready." : `${count} rows are ready.`,
+    ready: (count: string) => (count === "1" ? "1 row is ready." : `${count} rows are ready.`),
     nothingToSave: "There is nothing to save.",
-    overwrites: (count: string) => count === "1" ? "1 row overwrites an existing record."
-      : `${count} rows overwrite existing records.`,
+    overwrites: (count: string) =>
+      count === "1"
+        ? "1 row overwrites an existing record."
+        : `${count} rows overwrite existing records.`,
     overwriteAdvice: "Compare the old and new values. The ID may belong to somebody else.",
     keepExisting: "Do not overwrite",
     keepsExisting: "Rows that would overwrite a record are left out.",
@@ -92,14 +100,16 @@ const texts = {
         `${label} must be a day and a time, such as 2027-12-31 14:30.`,
       skipped_time: ({label}: Values) =>
         `${label} is a time that does not exist, because the clocks were put forward.`,
-      repeated_time: ({label}: Values) => `${label} occurs twice, because the clocks were put ` +
+      repeated_time: ({label}: Values) =>
+        `${label} occurs twice, because the clocks were put ` +
         "back. The earlier one is saved. For the later one, add its offset, such as +01:00.",
       no_time: ({label}: Values) => `${label} has no time of day, so midnight is saved.`,
-      unknown_party: ({label, meant}: Values) => `${label}: nobody has this name or ID.` +
-        (meant ? ` Did you mean ${meant}?` : ""),
+      unknown_party: ({label, meant}: Values) =>
+        `${label}: nobody has this name or ID.` + (meant ? ` Did you mean ${meant}?` : ""),
       ambiguous_party: ({label}: Values) => `${label}: several have this name. Write the ID.`,
       similar_party: ({label, meant}: Values) => `${label} is read as ${meant}.`,
-      no_number: () => "The row has no running number, and the collection already has records. " +
+      no_number: () =>
+        "The row has no running number, and the collection already has records. " +
         "It may be one of them.",
       computed_differs: ({label, value}: Values) =>
         `${label} is calculated, so this cell is ignored. The result is ${value || "empty"}.`,
@@ -154,21 +164,26 @@ const texts = {
       lost_zeros: ({label}: Values) => `${label} may have lost its leading zeros.`,
       became_date: ({label}: Values) => `A spreadsheet may have turned ${label} into a date.`,
       unlikely_birth: ({label}: Values) => `${label} is unlikely for a birth. Check the year.`,
-      guessed_century: ({label}: Values) => `The year in ${label} has no century, so it is guessed.`,
+      guessed_century: ({label}: Values) =>
+        `The year in ${label} has no century, so it is guessed.`,
       unlikely_date: ({label}: Values) => `${label} is unlikely. Check the year.`,
       time_zone: ({label}: Values) => `${label} has a time zone, and may be another day in yours.`,
-      swapped_date: ({label}: Values) => `A spreadsheet may have swapped day and month in ${label}.`,
+      swapped_date: ({label}: Values) =>
+        `A spreadsheet may have swapped day and month in ${label}.`,
       placeholder: ({label}: Values) => `${label} seems to mean a missing value.`,
       hidden_character: ({label}: Values) => `${label} has a tab or another invisible character.`,
-      stray_separator: ({label}: Values) => `${label} may go on in the next cell. In your file, ` +
+      stray_separator: ({label}: Values) =>
+        `${label} may go on in the next cell. In your file, ` +
         "put quotes around it, or remove the space after the separator.",
       hidden_row: () => "The row is hidden in the sheet.",
       merged_cell: () => "A value comes from a merged cell above the row.",
       half_name: ({label}: Values) => `One of the columns of ${label} is empty.`,
-      misspelt: ({label, meant}: Values) => `No other row has this ${label}. Did you mean ${meant}?`,
-      similar_key: ({key, other}: Values) => key.toLowerCase() === other.toLowerCase()
-        ? `This differs from ${other} only in capitalisation, and becomes a second record.`
-        : `This looks like ${other}, but becomes a second record.`,
+      misspelt: ({label, meant}: Values) =>
+        `No other row has this ${label}. Did you mean ${meant}?`,
+      similar_key: ({key, other}: Values) =>
+        key.toLowerCase() === other.toLowerCase()
+          ? `This differs from ${other} only in capitalisation, and becomes a second record.`
+          : `This looks like ${other}, but becomes a second record.`,
     },
     savedEarlier: "An earlier import has saved this row.",
     allow: {
@@ -177,14 +192,13 @@ const texts = {
       unnumbered: "Add the rows without a running number as new records",
       repeat: "Save the rows of the earlier import a second time",
     },
-    save: (count: string) => count === "1" ? "Save 1 row" : `Save ${count} rows`,
+    save: (count: string) => (count === "1" ? "Save 1 row" : `Save ${count} rows`),
     leaveEdited: "Your corrections are not saved yet. Leave anyway?",
     leaveRunning: "The import is not complete yet. Leave anyway?",
     saving: (done: string, all: string) => `${done} of ${all} rows saved`,
     pending: (count: string) => `Waiting: ${count}`,
-    keepOpen:
-      "Keep this tab open. If it closes, import the same file in this browser to continue.",
-    saved: (count: string) => count === "1" ? "1 row is saved." : `${count} rows are saved.`,
+    keepOpen: "Keep this tab open. If it closes, import the same file in this browser to continue.",
+    saved: (count: string) => (count === "1" ? "1 row is saved." : `${count} rows are saved.`),
     wereLeftOut: (count: string) =>
       count === "1" ? "1 row was left out" : `${count} rows were left out`,
     showRecords: "Show the records",
@@ -217,84 +231,149 @@ const texts = {
     create: "Create the network",
     ended: "This link no longer works. Read the messages of “jotchain setup”.",
     created: "Your network is ready",
-    signIn: "Sign in to your office with your file. The terminal shows its address, too. " +
+    signIn:
+      "Sign in to your office with your file. The terminal shows its address, too. " +
       "Closing that terminal stops the node, unless you gave --detach.",
-    certificate: "If the node has made its own certificate, browsers warn about it at the first " +
+    certificate:
+      "If the node has made its own certificate, browsers warn about it at the first " +
       "visit. The document “HTTPS” says how to check or replace it.",
     isLocal: "Colleagues on other computers cannot reach this node.",
-    isLocalAdvice: "Stop it, and start it with the command that the terminal shows and these " +
+    isLocalAdvice:
+      "Stop it, and start it with the command that the terminal shows and these " +
       "options: --api 0.0.0.0 --listen 0.0.0.0",
   },
 
   /** A title and a text for each code of the node. */
   changeWarnings: {
-    lower_finality_timeout: () => ["Approve this only if a witness is permanently lost.",
+    lower_finality_timeout: () => [
+      "Approve this only if a witness is permanently lost.",
       "If it still runs in a part of the network that is cut off, both parts can make " +
-      "different blocks final. Proofs of later records will also need a new pin."],
-    protocol_version: () => ["This changes the version of the protocol.",
-      "The network cannot go back. Nodes with an older program stop until they are upgraded."],
-    older_programs: (names) => [`These still run an older program: ${names}.`,
-      "They are miners or witnesses. Their nodes should be upgraded before you approve."],
-    unseen_programs: (names) => [`This node cannot see which program these run: ${names}.`,
-      "They are miners or witnesses, and are not connected to it. Ask their operators."],
-    too_few_programs: () => ["Without them, nothing becomes final after the switch.",
-      "That needs a miner and two thirds of the witnesses."],
-    miner_spacing: () => ["Changes will not become final faster.",
-      "With three or more miners, that needs the parameter miner_spacing to be 1."],
-    checkpoint_interval: () => ["The interval between checkpoints stays.",
-      "It cannot change, so a change needs more blocks than in a new network."],
-    trails: () => ["The audit trail begins with the switch.",
-      "It begins with all existing records. Statements show only the changes from then on."],
-    ended_approval: (name) => [`The approval of ${name} no longer counts.`,
-      "The key of this wallet was replaced. This admin can approve again."],
-    unsupported_protocol: () => ["This node does not support that version of the protocol.",
-      "It would stop. First install a newer version of jotchain on its machine."],
-    replaced_key: (name) => [`The key of ${name} was replaced after it approved this.`,
-      "That approval still counts, although a thief may have signed it. Ask before you approve."],
-    possibly_replaced_key: (name) => [`An old key of ${name} may have approved this.`,
-      "This node cannot tell yet. A thief may have had that key, so ask before you approve."],
-    proposer_alone: (name, day) => [`${name} can apply this alone from ${day} on.`,
-      "Another admin prevents that by saving anything before."],
+        "different blocks final. Proofs of later records will also need a new pin.",
+    ],
+    protocol_version: () => [
+      "This changes the version of the protocol.",
+      "The network cannot go back. Nodes with an older program stop until they are upgraded.",
+    ],
+    older_programs: (names) => [
+      `These still run an older program: ${names}.`,
+      "They are miners or witnesses. Their nodes should be upgraded before you approve.",
+    ],
+    unseen_programs: (names) => [
+      `This node cannot see which program these run: ${names}.`,
+      "They are miners or witnesses, and are not connected to it. Ask their operators.",
+    ],
+    too_few_programs: () => [
+      "Without them, nothing becomes final after the switch.",
+      "That needs a miner and two thirds of the witnesses.",
+    ],
+    miner_spacing: () => [
+      "Changes will not become final faster.",
+      "With three or more miners, that needs the parameter miner_spacing to be 1.",
+    ],
+    checkpoint_interval: () => [
+      "The interval between checkpoints stays.",
+      "It cannot change, so a change needs more blocks than in a new network.",
+    ],
+    trails: () => [
+      "The audit trail begins with the switch.",
+      "It begins with all existing records. Statements show only the changes from then on.",
+    ],
+    ended_approval: (name) => [
+      `The approval of ${name} no longer counts.`,
+      "The key of this wallet was replaced. This admin can approve again.",
+    ],
+    unsupported_protocol: () => [
+      "This node does not support that version of the protocol.",
+      "It would stop. First install a newer version of jotchain on its machine.",
+    ],
+    replaced_key: (name) => [
+      `The key of ${name} was replaced after it approved this.`,
+      "That approval still counts, although a thief may have signed it. Ask before you approve.",
+    ],
+    possibly_replaced_key: (name) => [
+      `An old key of ${name} may have approved this.`,
+      "This node cannot tell yet. A thief may have had that key, so ask before you approve.",
+    ],
+    proposer_alone: (name, day) => [
+      `${name} can apply this alone from ${day} on.`,
+      "Another admin prevents that by saving anything before.",
+    ],
   } as Record<string, (name: string, day: string) => string[]>,
   guide: {
     introduction: "All offices share these records. Each change names its author.",
     /** Each task has a title and steps. */
     tasks: {
-      signOn: ["Sign in", "Choose the first button, and sign in with your usual account.",
+      signOn: [
+        "Sign in",
+        "Choose the first button, and sign in with your usual account.",
         "You stay signed in after a reload, and in all tabs.",
-        "Sign out under Settings when you leave. Closing the browser is not enough."],
-      signIn: ["Sign in", "Choose your wallet file and type its passphrase.",
+        "Sign out under Settings when you leave. Closing the browser is not enough.",
+      ],
+      signIn: [
+        "Sign in",
+        "Choose your wallet file and type its passphrase.",
         "Give neither to anyone. Together they sign in your name.",
         "With “Use a passkey next time”, one touch is enough on this computer. Keep the file.",
-        "Sign out under Settings when you leave."],
-      add: ["Add a record", "Open its list in the menu, and choose the button that adds one.",
-        "Fill in the form. To refer to another record, type a part of its name.", "Save."],
-      cells: ["Work in the table", "Go to a cell, and type or press Enter. Leaving the row saves it.",
+        "Sign out under Settings when you leave.",
+      ],
+      add: [
+        "Add a record",
+        "Open its list in the menu, and choose the button that adds one.",
+        "Fill in the form. To refer to another record, type a part of its name.",
+        "Save.",
+      ],
+      cells: [
+        "Work in the table",
+        "Go to a cell, and type or press Enter. Leaving the row saves it.",
         "The last row adds a record. Space opens a record.",
-        "Ctrl+Z undoes a change. The history shows both."],
-      filter: ["Find the right records", "Open the list, or one of the views below it in the menu.",
+        "Ctrl+Z undoes a change. The history shows both.",
+      ],
+      filter: [
+        "Find the right records",
+        "Open the list, or one of the views below it in the menu.",
         "Choose Filter, a column and a condition. A click on a heading sorts.",
-        "Columns and Group by arrange the rest. Save as view puts the result into the menu."],
-      several: ["Change several records", "Tick their rows, or all matches in the heading.",
+        "Columns and Group by arrange the rest. Save as view puts the result into the menu.",
+      ],
+      several: [
+        "Change several records",
+        "Tick their rows, or all matches in the heading.",
         "Choose an action in the bar that appears, and confirm it.",
-        "If a record is refused, the page says why. The action is done for the others."],
-      design: ["Make or change a register", "Choose New register, and drop a spreadsheet.",
+        "If a record is refused, the page says why. The action is done for the others.",
+      ],
+      design: [
+        "Make or change a register",
+        "Choose New register, and drop a spreadsheet.",
         "Check the names and types, and decide what is public.",
-        "To change it later, choose More and Change the register above one of its lists."],
-      correct: ["Correct a record", "Press / and type a name or an ID.",
-        "Open the record and choose Correct.", "Save. The history shows your change."],
-      signOff: ["Sign a record", "Open the record, and choose Sign under Sign-offs.",
+        "To change it later, choose More and Change the register above one of its lists.",
+      ],
+      correct: [
+        "Correct a record",
+        "Press / and type a name or an ID.",
+        "Open the record and choose Correct.",
+        "Save. The history shows your change.",
+      ],
+      signOff: [
+        "Sign a record",
+        "Open the record, and choose Sign under Sign-offs.",
         "Check the values, and confirm with your passphrase, passkey or account.",
-        "After a mistake, choose Withdraw sign-off, and give the reason."],
-      import: ["Import a list", "Drop your .xlsx, .ods or CSV file on Import.",
+        "After a mistake, choose Withdraw sign-off, and give the reason.",
+      ],
+      import: [
+        "Import a list",
+        "Drop your .xlsx, .ods or CSV file on Import.",
         "Match the columns, and correct the marked rows.",
-        "Confirm. If it is interrupted, import the same file again."],
-      request: ["Answer a data request", "Open the record and choose All data.",
+        "Confirm. If it is interrupted, import the same file again.",
+      ],
+      request: [
+        "Answer a data request",
+        "Open the record and choose All data.",
         "Export it, or delete the private values.",
-        "Public values stay permanently, so never type a name into a public field."],
+        "Public values stay permanently, so never type a name into a public field.",
+      ],
     },
     saving: "Saving",
-    saved: "A change is normally saved in a moment. All offices then have it, and it stays. " +
+    saved:
+      "A change is normally saved in a moment. All offices then have it, and it stays. " +
       "A record without a badge is saved.",
     badges: "If you see another badge",
     states: {
@@ -307,10 +386,16 @@ const texts = {
     answers: [
       ["The node does not answer.", "Keep this tab open. What you save is sent later."],
       ["A colleague changed it too.", "You see both changes, and choose which one to keep."],
-      ["Names or buttons are missing.", "Sign in, on the node of your organisation if you have " +
-        "one. If that does not help, ask your manager or an admin for a role."],
-      ["Your wallet or passphrase is lost.", "Tell an admin at once, who can replace your key. " +
-        "In an organisation, your manager lets in a new wallet instead."],
+      [
+        "Names or buttons are missing.",
+        "Sign in, on the node of your organisation if you have " +
+          "one. If that does not help, ask your manager or an admin for a role.",
+      ],
+      [
+        "Your wallet or passphrase is lost.",
+        "Tell an admin at once, who can replace your key. " +
+          "In an organisation, your manager lets in a new wallet instead.",
+      ],
     ],
   },
   network: {
@@ -356,7 +441,8 @@ const texts = {
       catchingUp: "(the node is catching up)",
       missing: "Not delivered yet",
       backup: "Last backup",
-      backupState: (time: string, count: number) => `${time}; newer and only on this node: ${count}`,
+      backupState: (time: string, count: number) =>
+        `${time}; newer and only on this node: ${count}`,
       onlyHere: "Only on this node",
       cleared: "Cleared, but not deleted yet",
       forOthers: "Kept encrypted for others",

@@ -22,8 +22,13 @@ const texts = {
     removeFilter: (label: string): string => `Remove the filter of ${label}`,
     column: "Column",
     condition: "Condition",
-    conditions: {range: "is in a range", oneOf: "is one of", refers: "refers to", empty: "is empty",
-      notEmpty: "is not empty"},
+    conditions: {
+      range: "is in a range",
+      oneOf: "is one of",
+      refers: "refers to",
+      empty: "is empty",
+      notEmpty: "is not empty",
+    },
     from: "From",
     to: "To",
     record: "Record",
@@ -42,21 +47,31 @@ const texts = {
       empty: (): string => "is empty",
       notEmpty: (): string => "is not empty",
     },
-    today: (days: number): string => days === 0 ? "today"
-      : `today ${days < 0 ? "−" : "+"} ${Math.abs(days)} ${Math.abs(days) === 1 ? "day" : "days"}`,
+    today: (days: number): string =>
+      days === 0
+        ? "today"
+        : `today ${days < 0 ? "−" : "+"} ${Math.abs(days)} ${Math.abs(days) === 1 ? "day" : "days"}`,
     variables: {caller: "you", organisation: "your organisation"},
 
-    verbs: {update: "Correct", delete: "Delete", erase: "Erase private values", sign: "Sign",
-      unsign: "Withdraw sign-off", recompute: "Recalculate"},
+    verbs: {
+      update: "Correct",
+      delete: "Delete",
+      erase: "Erase private values",
+      sign: "Sign",
+      unsign: "Withdraw sign-off",
+      recompute: "Recalculate",
+    },
     onRecord: (verb: string): string => `Open a record, or tick several, and choose “${verb}”`,
     deleteTitle: (what: string): string => `Delete ${what}?`,
-    deleteEffect: "A deleted record leaves all lists. Its history stays, and shows its public values.",
+    deleteEffect:
+      "A deleted record leaves all lists. Its history stays, and shows its public values.",
     lastValues: "These were its last values.",
     keptBriefly: "Nodes keep the private ones only for a limited time.",
-    valuesStay: (years?: number): string => years
-      ? `The private values stay in the history for ${years} ${years === 1 ? "year" : "years"}, ` +
-        "unless they are erased."
-      : "The private values stay in the history until they are erased.",
+    valuesStay: (years?: number): string =>
+      years
+        ? `The private values stay in the history for ${years} ${years === 1 ? "year" : "years"}, ` +
+          "unless they are erased."
+        : "The private values stay in the history until they are erased.",
     othersErase: "Your roles do not allow you to erase them.",
     deleteAndErase: "Delete and erase",
     deleteAndEraseTitle: (what: string): string => `Delete and erase ${what}?`,
@@ -79,9 +94,11 @@ const texts = {
     onlyOnePage: "This is only a part of the list. Its button “Print” prints all records.",
     hasApostrophes: (columns: string): string =>
       `The file has apostrophes before =, +, - or @ in texts of ${columns}.`,
-    whyApostrophes: "They keep a spreadsheet program from running a text as a formula. The " +
+    whyApostrophes:
+      "They keep a spreadsheet program from running a text as a formula. The " +
       "import removes them.",
-    exactAdvice: "A workbook for Excel has the exact texts. Use the exact CSV file only for " +
+    exactAdvice:
+      "A workbook for Excel has the exact texts. Use the exact CSV file only for " +
       "other programs, and do not open it in a spreadsheet program.",
     exportExact: "Export exact CSV",
 
@@ -106,7 +123,8 @@ const texts = {
       `${label}: this person is unknown or no longer a member. Choose another one.`,
     readersChanged: (label: string): string =>
       `${label} gets other readers. Enter the value again, or empty it.`,
-    readerMissing: (name: string): string => `${name} must be able to read the private values. ` +
+    readerMissing: (name: string): string =>
+      `${name} must be able to read the private values. ` +
       "The record may have changed just now. Look at it, and try again.",
     numberRefused: "This running number cannot be chosen. Leave it out to get the next one.",
     isNotAddressed: "This record is not addressed to your organisation.",
@@ -123,7 +141,8 @@ const texts = {
     signedBy: "Signed by",
     notSigned: "Not signed",
     invalid: "not valid",
-    notCounted: "This sign-off is not valid. The history does not show that its signer has given " +
+    notCounted:
+      "This sign-off is not valid. The history does not show that its signer has given " +
       "it for the present values.",
     signTitle: (what: string): string => `Sign ${what}`,
     meaning: "Meaning",
@@ -138,14 +157,14 @@ const texts = {
     inTerminal: "The terminal will ask for your passphrase.",
     wrongPassphrase: "This is not the passphrase of your wallet.",
     notConfirmed: "You have not confirmed the sign-off. Try again.",
-    isLocked: (meanings: string): string =>
-      `This record is locked by its sign-off “${meanings}”.`,
+    isLocked: (meanings: string): string => `This record is locked by its sign-off “${meanings}”.`,
     withdrawFirst:
       "It can be corrected or deleted after a signer has withdrawn that, with a reason.",
     refusedAsLocked: "A sign-off locks this record. A signer must withdraw it first.",
     isAuthor: "You have written this record, so somebody else must sign it.",
     changeRemoves: (meanings: string): string => `A correction removes the sign-off “${meanings}”.`,
-    someAreSigned: "Some of these records are signed. A correction removes a sign-off, or is " +
+    someAreSigned:
+      "Some of these records are signed. A correction removes a sign-off, or is " +
       "refused if that locks the record.",
     hasSigned: (meaning: string): string => `signed it as “${meaning}”`,
     hasRemoved: (meaning: string): string => `removed the sign-off “${meaning}”`,

@@ -11,7 +11,8 @@ const texts = {
     with: (provider: string): string => `Sign in with ${provider}`,
     waiting: {
       block: "Your wallet is being prepared.",
-      manager: "A manager of your organisation must confirm this. Tell them this code, in person " +
+      manager:
+        "A manager of your organisation must confirm this. Tell them this code, in person " +
         "or on the phone.",
     },
     continues: "This page continues automatically.",
@@ -29,17 +30,20 @@ const texts = {
         `Your account is in no group that has access here. Ask the admins of ${provider}.`,
       revoked: (): string => "Your wallet was revoked. Ask a manager of your organisation.",
       own_key: (): string => "You hold the key of your wallet yourself. Sign in with its file.",
-      privileged: (): string => "Your wallet is a manager, an admin, a miner or a witness, which " +
+      privileged: (): string =>
+        "Your wallet is a manager, an admin, a miner or a witness, which " +
         "needs an own key. Ask a manager of your organisation to take that right back.",
       other_account: (): string => "That was the account of somebody else. Use your own.",
-      not_fresh: (provider: string): string => `${provider} has not confirmed a new login. ` +
+      not_fresh: (provider: string): string =>
+        `${provider} has not confirmed a new login. ` +
         "If it happens again, tell the person who runs the node.",
       has_wallet: (): string => "This account already has a wallet.",
     },
     ended: {
       unknown: (): string => "Your sign-in has ended.",
       expired: (): string => "Your sign-in has expired.",
-      provider: (provider: string): string => `${provider} has ended your sign-in. If you cannot ` +
+      provider: (provider: string): string =>
+        `${provider} has ended your sign-in. If you cannot ` +
         "sign in again, your account may be disabled.",
     },
     unavailable: {
@@ -48,8 +52,8 @@ const texts = {
       ledger: (): string => "The node cannot add or change wallets at the moment.",
       full: (): string => "Too many people are signing in. Try again later.",
       needs_manager: (): string => "A manager must first finish setting up single sign-on.",
-      no_backup: (): string => "This node needs a backup before it lets new people in. Tell the " +
-        "person who runs it.",
+      no_backup: (): string =>
+        "This node needs a backup before it lets new people in. Tell the " + "person who runs it.",
       second_node: (): string =>
         "Another node of your organisation has single sign-on. Use that one.",
       suspended: (): string => "Your organisation is suspended.",
@@ -91,7 +95,8 @@ const texts = {
     },
     link: {
       title: "Link your account",
-      about: (provider: string): string => `Link your account at ${provider} to this wallet, so ` +
+      about: (provider: string): string =>
+        `Link your account at ${provider} to this wallet, so ` +
         "that it cannot get a second one. You still sign in with your wallet file.",
       action: "Link",
       done: "Your account is linked to this wallet.",
@@ -124,14 +129,16 @@ const texts = {
         take_over: (name: string): string => `Give ${name} an own key`,
       },
       effects: {
-        node: "A separate wallet of this node becomes a manager. It lets people in, and gives " +
+        node:
+          "A separate wallet of this node becomes a manager. It lets people in, and gives " +
           "them the roles of their groups. Anyone who controls the node can then act as a " +
           "manager. To end this, revoke that wallet.",
         add: "This person gets a wallet, whose key the node holds.",
         roles: "The groups of this person have changed.",
         restore: "The wallet was long unused, and this person has signed in again.",
         revoke: "This person has not signed in for a long time, and can ask to return.",
-        take_over: "The provider can then no longer end this person’s access or change the " +
+        take_over:
+          "The provider can then no longer end this person’s access or change the " +
           "roles. You must revoke the wallet yourself when the person leaves. This is permanent.",
       },
       compare: "Confirm only if the person has told you this code.",

@@ -6,7 +6,8 @@ const texts = {
   statement: {
     button: "Statement",
     title: "Statement for an inspector",
-    about: "One file proves all rows on a day, their totals and all changes. It has a workbook, " +
+    about:
+      "One file proves all rows on a day, their totals and all changes. It has a workbook, " +
       "and the public values of all earlier entries.",
     at: "Rows at the end of",
     from: "Changes from",
@@ -17,7 +18,8 @@ const texts = {
     allOwners: "All organisations",
     ownerHint: "For the records of others, it shows only when they changed.",
     private: "Include private values",
-    privateHint: "Everyone who gets the file can read the private values and reasons in it. " +
+    privateHint:
+      "Everyone who gets the file can read the private values and reasons in it. " +
       "A later erasure does not reach the file.",
     files: "Include attached files",
     filesHint: "A private file also needs the private values.",
@@ -31,7 +33,8 @@ const texts = {
     privateValues: "Private values",
     attachedFiles: "Attached files",
     given: (given: string, withheld: string): string => `${given} included, ${withheld} withheld`,
-    howToCheck: "Send the file as it is. The inspector checks it with the page verify.html or " +
+    howToCheck:
+      "Send the file as it is. The inspector checks it with the page verify.html or " +
       "with jotchain verify, and needs this id of the network from another source:",
   },
 };

@@ -13,20 +13,23 @@ const texts = {
     pasted: (list: string): string => `Paste into ${list}`,
     isRunning: "Pasting…",
     preview: "Check what you paste",
-    tooLarge: (rows: string, characters: string): string => `A range can have ${rows} rows and ` +
+    tooLarge: (rows: string, characters: string): string =>
+      `A range can have ${rows} rows and ` +
       `${characters} characters. For more, use the import or the export.`,
     notCopied:
       "Nothing was copied, because reading the rows took too long. Try again, or export them.",
     notAllowed: "You cannot paste here. Your roles or the register do not allow such changes.",
     inTerminal: "To paste, sign in with your wallet file.",
     noColumns: "None of these columns takes pasted values.",
-    tooWide: (number: number): string => `The range is too wide. Its last ` +
+    tooWide: (number: number): string =>
+      `The range is too wide. Its last ` +
       `${number === 1 ? "column is" : `${number} columns are`} left out.`,
     hasHeader: "The first row has the names of the columns. Copy the range without it.",
     ragged: "The rows have different numbers of cells. Check that each value is in its column.",
     readOnly: (labels: string): string =>
       `These columns take no pasted values, and are left out: ${labels}.`,
-    otherKeys: (labels: string): string => `${labels} cannot change. Each row goes to the record ` +
+    otherKeys: (labels: string): string =>
+      `${labels} cannot change. Each row goes to the record ` +
       "that it names, and not to the row on which you have pasted it.",
     exists: "Some rows have the key of a record that exists, and apply to that record.",
     stays: (labels: string): string => `An empty cell does not remove the value of ${labels}.`,
@@ -79,7 +82,8 @@ const texts = {
   folder: {
     attach: "Attach a folder",
     drop: "Drop a folder here",
-    advice: "Each file goes to the record that its name mentions, such as an ID or a person. You " +
+    advice:
+      "Each file goes to the record that its name mentions, such as an ID or a person. You " +
       "see the matches first.",
     choose: "Choose a folder",
     chooseFiles: "Choose files",
@@ -91,8 +95,12 @@ const texts = {
     attachAs: "Attach as",
     file: "File",
     record: "Record",
-    lists: {new: "to attach", replaces: "would replace a file", missed: "left out",
-      attached: "attached"},
+    lists: {
+      new: "to attach",
+      replaces: "would replace a file",
+      missed: "left out",
+      attached: "attached",
+    },
     replaces: (name: string): string => `replaces ${name || "a file that you cannot read"}`,
     replace: (number: number): string => `Also replace ${count(number, "file")}`,
     without: (number: number): string =>
@@ -103,7 +111,8 @@ const texts = {
     notComparable: "The record has a file of this size that you cannot read. It may be the same.",
     start: (number: number): string => `Attach ${count(number, "file")}`,
     progress: (done: string, all: string): string => `${done} of ${all} files`,
-    keepOpen: "Keep this tab open. After an interruption, choose the same folder again. No file is " +
+    keepOpen:
+      "Keep this tab open. After an interruption, choose the same folder again. No file is " +
       "attached twice.",
     done: (number: number): string =>
       `${count(number, "file")} ${number === 1 ? "was" : "were"} attached.`,
@@ -111,16 +120,24 @@ const texts = {
   },
 
   transferGuide: {
-    paste: ["Paste from a spreadsheet", "Copy the cells in Excel or LibreOffice.",
+    paste: [
+      "Paste from a spreadsheet",
+      "Copy the cells in Excel or LibreOffice.",
       "Go to the first cell, or to the empty last row for new records, and press Ctrl+V.",
-      "If anything is doubtful, you see it first. Ctrl+Z undoes the whole paste."],
-    restore: ["Restore a record",
+      "If anything is doubtful, you see it first. Ctrl+Z undoes the whole paste.",
+    ],
+    restore: [
+      "Restore a record",
       "Open the record. You find a deleted one under More, Deleted records.",
       "Choose Restore, or Restore at an earlier version in its history.",
-      "Read what cannot come back, and confirm."],
-    folder: ["Attach a folder of files", "Name each file after its record, such as its ID.",
+      "Read what cannot come back, and confirm.",
+    ],
+    folder: [
+      "Attach a folder of files",
+      "Name each file after its record, such as its ID.",
       "Drop the folder on the list, or choose More, Attach a folder.",
-      "Check the matches, and confirm. After an interruption, choose the folder again."],
+      "Check the matches, and confirm. After an interruption, choose the folder again.",
+    ],
   },
 };
 Object.assign(en, texts);

@@ -12,8 +12,9 @@ function keepByKey<T>(make: (key: string) => T): (key: string) => T {
   return (key) => kept.get(key) ?? kept.set(key, make(key)).get(key)!;
 }
 
-const dayFormat =
-  keepByKey((locale) => new Intl.DateTimeFormat(locale, {dateStyle: "medium", timeZone: "UTC"}));
+const dayFormat = keepByKey(
+  (locale) => new Intl.DateTimeFormat(locale, {dateStyle: "medium", timeZone: "UTC"}),
+);
 const numberFormat = keepByKey((locale) => new Intl.NumberFormat(locale));
 
 /** A year before 1000 keeps its zeros, so that `parseDate` can read every result. */
@@ -21,21 +22,32 @@ export const formatDateIn = (locale: string, date: string): string =>
   !isExistingDay(date) || date < "1000" ? date : dayFormat(locale).format(new Date(date));
 
 export const findSign = (locale: string, type: "decimal" | "group"): string =>
-  numberFormat(locale).formatToParts(12_345.6).find((part) => part.type === type)!.value;
+  numberFormat(locale)
+    .formatToParts(12_345.6)
+    .find((part) => part.type === type)!.value;
 
 /** Keeps all digits, which a floating-point number would not. */
 export function formatDecimalIn(locale: string, decimal: string, useGrouping = true): string {
   const [, sign, whole, fraction] = /^(-?)(\d+)\.(\d+)$/.exec(decimal) ?? [];
-  return whole === undefined ? decimal
-    : sign + (useGrouping ? numberFormat(locale).format(BigInt(whole)) : BigInt(whole)) +
-      findSign(locale, "decimal") + fraction;
+  return whole === undefined
+    ? decimal
+    : sign +
+        (useGrouping ? numberFormat(locale).format(BigInt(whole)) : BigInt(whole)) +
+        findSign(locale, "decimal") +
+        fraction;
 }
 
 /** Names the offset of the time zone, which is the user's by default.  Leaves out 0 seconds. */
 export function formatInstantIn(locale: string, instant: string, timeZone?: string): string {
   if (!isExistingDay(instant.slice(0, 10)) || isNaN(Date.parse(instant))) return instant;
   return new Date(instant).toLocaleString(locale, {
-    year: "numeric", month: "short", day: "numeric", hour: "2-digit", minute: "2-digit",
+    year: "numeric",
+    month: "short",
+    day: "numeric",
+    hour: "2-digit",
+    minute: "2-digit",
     second: instant.endsWith(":00Z") ? undefined : "2-digit",
-    timeZone, timeZoneName: timeZone ? "short" : "shortOffset"});
+    timeZone,
+    timeZoneName: timeZone ? "short" : "shortOffset",
+  });
 }

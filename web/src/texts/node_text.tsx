@@ -18,20 +18,36 @@ const PLACEHOLDERS = /\{[…*]?\}/g;
 
 function translateWith(patterns: Patterns, text: string): string | undefined {
   for (const [pattern, translation] of Object.entries(patterns)) {
-    const source = pattern.replace(/[.()]/g, "\\$&")
-      .replace(PLACEHOLDERS, (kind) => kind === "{}" ? "(\\S+?)" : "(.+?)");
+    const source = pattern
+      .replace(/[.()]/g, "\\$&")
+      .replace(PLACEHOLDERS, (kind) => (kind === "{}" ? "(\\S+?)" : "(.+?)"));
     const found = new RegExp(`^${source}$`).exec(text);
     const kinds = pattern.match(PLACEHOLDERS) ?? [];
-    if (found) return translation.replace(/\$(\d)/g, (_, number: number) =>
-      (kinds[number - 1] === "{*}" && translateWith(t.nodeSentences!.parts, found[number])) ||
-      found[number]);
+    if (found)
+      return translation.replace(
+        /\$(\d)/g,
+        (_, number: number) =>
+          (kinds[number - 1] === "{*}" && translateWith(t.nodeSentences!.parts, found[number])) ||
+          found[number],
+      );
   }
 }
 
 export function NodeText({text}: {text: string}): VNode {
   const shown = showInvisible(text);
   if (!t.nodeSentences) return <>{shown}</>;
-  return <>{shown.split(/(?<=\.)( )(?=[A-Z])/).map((sentence) => sentence === " " ? sentence
-    : (sentence.length <= TRANSLATED_LENGTH_MAX && translateWith(t.nodeSentences!.whole, sentence)) ||
-      <span lang="en">{sentence}</span>)}</>;
+  return (
+    <>
+      {shown
+        .split(/(?<=\.)( )(?=[A-Z])/)
+        .map((sentence) =>
+          sentence === " "
+            ? sentence
+            : (sentence.length <= TRANSLATED_LENGTH_MAX &&
+                translateWith(t.nodeSentences!.whole, sentence)) || (
+                <span lang="en">{sentence}</span>
+              ),
+        )}
+    </>
+  );
 }

@@ -15,6 +15,9 @@ export const quoteCell = (text: string): string =>
 export const writeCell = (cell: string): string => quoteCell(escapeFormulas(cell));
 
 export const downloadCsv = (
-  name: string, rows: string[][], separator = ",", write = writeCell,
+  name: string,
+  rows: string[][],
+  separator = ",",
+  write = writeCell,
 ): void =>
   downloadFile(name, "\ufeff" + rows.map((row) => row.map(write).join(separator) + "\n").join(""));

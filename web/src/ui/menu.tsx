@@ -5,7 +5,9 @@ import {useId, useRef} from "preact/hooks";
 import {Icon} from "./basics";
 
 type MenuProps = {
-  label: Children; icon?: string; class?: string;
+  label: Children;
+  icon?: string;
+  class?: string;
   /** They stay mounted while the menu is closed. */
   children: Children;
 };
@@ -17,9 +19,13 @@ function placeList(list: HTMLElement, button: HTMLElement): void {
   const {left, right, top, bottom} = button.getBoundingClientRect();
   const {clientWidth: width, clientHeight: height} = document.documentElement;
   const [isLow, isRight] = [top > height - bottom, left > width - right];
-  const write = (isUsed: boolean, pixels: number): string => isUsed ? `${pixels}px` : "auto";
-  list.style.inset = [write(!isLow, bottom + GAP_PIXELS), write(isRight, width - right),
-    write(isLow, height - top + GAP_PIXELS), write(!isRight, left)].join(" ");
+  const write = (isUsed: boolean, pixels: number): string => (isUsed ? `${pixels}px` : "auto");
+  list.style.inset = [
+    write(!isLow, bottom + GAP_PIXELS),
+    write(isRight, width - right),
+    write(isLow, height - top + GAP_PIXELS),
+    write(!isRight, left),
+  ].join(" ");
   list.style.maxHeight = `${(isLow ? top : height - bottom) - 2 * GAP_PIXELS}px`;
 }
 
@@ -29,11 +35,20 @@ export function Menu({label, icon, children, ...props}: MenuProps): VNode {
   // The list closes first, so that a dialog gives the focus back to the button of the menu.
   const close = ({target}: Event): unknown =>
     (target as Element).closest("a, button") && list.current!.hidePopover();
-  return <>
-    <button type="button" class={props.class} popovertarget={id}
-      onClick={(event) => placeList(list.current!, event.currentTarget)}>
-      {icon && <Icon name={icon}/>}<span>{label}</span>
-    </button>
-    <div id={id} ref={list} class="dropdown" popover="auto" onClickCapture={close}>{children}</div>
-  </>;
+  return (
+    <>
+      <button
+        type="button"
+        class={props.class}
+        popovertarget={id}
+        onClick={(event) => placeList(list.current!, event.currentTarget)}
+      >
+        {icon && <Icon name={icon} />}
+        <span>{label}</span>
+      </button>
+      <div id={id} ref={list} class="dropdown" popover="auto" onClickCapture={close}>
+        {children}
+      </div>
+    </>
+  );
 }

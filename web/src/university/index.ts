@@ -14,11 +14,15 @@ const MARKS = {
 };
 
 export async function loadUniversity(
-  functions: LedgerFunction[], contracts: Contract[],
+  functions: LedgerFunction[],
+  contracts: Contract[],
 ): Promise<Template | undefined> {
-  const parts = Object.entries(MARKS).filter(([collection, marks]) =>
-    !isDeclaredIn(contracts, collection) &&
-    functions.some((one) => marks.includes(one.name) && one.collections.includes(collection)))
+  const parts = Object.entries(MARKS)
+    .filter(
+      ([collection, marks]) =>
+        !isDeclaredIn(contracts, collection) &&
+        functions.some((one) => marks.includes(one.name) && one.collections.includes(collection)),
+    )
     .map(([collection]) => collection)
     .filter((collection, _, all) => collection !== "certificates" || all.includes("students"));
   if (parts.length > 0) return (await import("./template")).makeTemplate(parts);

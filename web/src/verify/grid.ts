@@ -12,7 +12,9 @@ export type Cell = (string | Remark | {text: string; save(): void})[];
 export interface Grid {
   /** The name of its CSV file, without the extension. */
   name: string;
-  title: string; head: string[]; count: number;
+  title: string;
+  head: string[];
+  count: number;
   /** An item has one or more lines.  The cells in `shared` stand before each of them. */
   describe(index: number): {shared: Cell[]; lines: Cell[][]};
   foot?: Cell[];
@@ -24,26 +26,37 @@ const isRemark = (piece: Cell[number]): piece is Remark =>
   typeof piece !== "string" && "remark" in piece;
 
 const showPiece = (piece: Cell[number]): HTMLElement[] =>
-  typeof piece === "string" ? [element("bdi", {}, piece)]
-    : isRemark(piece) ? [element("em", {}, piece.remark)]
-      : [element("bdi", {}, `${piece.text} `),
-        button("Save", piece.save, {"aria-label": `Save ${piece.text}`})];
+  typeof piece === "string"
+    ? [element("bdi", {}, piece)]
+    : isRemark(piece)
+      ? [element("em", {}, piece.remark)]
+      : [
+          element("bdi", {}, `${piece.text} `),
+          button("Save", piece.save, {"aria-label": `Save ${piece.text}`}),
+        ];
 
 const showCell = (cell: Cell, rowspan = 1): HTMLElement =>
   element("td", {rowspan: `${rowspan}`}, element("div", {}, ...cell.flatMap(showPiece)));
 
 function showItem({shared, lines}: ReturnType<Grid["describe"]>): HTMLElement[] {
-  return lines.map((line, index) => element("tr", {},
-    ...index === 0 ? shared.map((cell) => showCell(cell, lines.length)) : [],
-    ...line.map((cell) => showCell(cell))));
+  return lines.map((line, index) =>
+    element(
+      "tr",
+      {},
+      ...(index === 0 ? shared.map((cell) => showCell(cell, lines.length)) : []),
+      ...line.map((cell) => showCell(cell)),
+    ),
+  );
 }
 
 /** A text can imitate a remark in a file, so the last column counts the true ones. */
 function writeLine(cells: Cell[]): string[] {
   const write = (piece: Cell[number]): string =>
     typeof piece === "string" ? piece : isRemark(piece) ? `[${piece.remark}]` : piece.text;
-  return [...cells.map((cell) => cell.map(write).join("")),
-    String(cells.flat().filter(isRemark).length)];
+  return [
+    ...cells.map((cell) => cell.map(write).join("")),
+    String(cells.flat().filter(isRemark).length),
+  ];
 }
 
 function exportGrid({name, head, count, describe}: Grid): void {
@@ -67,8 +80,10 @@ export function showGrid(grid: Grid): HTMLElement {
     const end = Math.min(count, first + length);
     body.replaceChildren();
     for (let index = first; index < end; index++) body.append(...showItem(grid.describe(index)));
-    range.textContent = end - first === count ? `${formatCount(count)} in all`
-      : `${formatCount(first + 1)} to ${formatCount(end)} of ${formatCount(count)}`;
+    range.textContent =
+      end - first === count
+        ? `${formatCount(count)} in all`
+        : `${formatCount(first + 1)} to ${formatCount(end)} of ${formatCount(count)}`;
   }
   function turnTo(wanted: number): void {
     const number = Math.max(1, Math.min(pages, Math.floor(wanted) || 1));
@@ -79,16 +94,37 @@ export function showGrid(grid: Grid): HTMLElement {
 
   page.onchange = () => turnTo(Number(page.value));
   turnTo(1);
-  const shown = element("section", {class: "grid", id: grid.name}, element("h3", {}, title),
-    element("div", {class: "tools"}, range, ...pages > 1 ? [previous, page, next] : [],
-      count > 0 && button("Export CSV", () => exportGrid(grid))),
-    count > 0 && element("div", {class: "scroll", tabindex: "0"}, element("table", {},
-      element("thead", {}, element("tr", {}, ...head.map((text) => element("th", {}, text)))), body,
-      foot && element("tfoot", {}, element("tr", {}, ...foot.map((cell) => showCell(cell)))))));
+  const shown = element(
+    "section",
+    {class: "grid", id: grid.name},
+    element("h3", {}, title),
+    element(
+      "div",
+      {class: "tools"},
+      range,
+      ...(pages > 1 ? [previous, page, next] : []),
+      count > 0 && button("Export CSV", () => exportGrid(grid)),
+    ),
+    count > 0 &&
+      element(
+        "div",
+        {class: "scroll", tabindex: "0"},
+        element(
+          "table",
+          {},
+          element("thead", {}, element("tr", {}, ...head.map((text) => element("th", {}, text)))),
+          body,
+          foot && element("tfoot", {}, element("tr", {}, ...foot.map((cell) => showCell(cell)))),
+        ),
+      ),
+  );
   // Listeners of the window would keep each statement in memory, so `startPage` passes these on.
   shown.addEventListener("beforeprint", () =>
-    showRange(count > PRINTED_ITEMS_MAX ? (Number(page.value) - 1) * PAGE_ITEMS : 0,
-      PRINTED_ITEMS_MAX));
+    showRange(
+      count > PRINTED_ITEMS_MAX ? (Number(page.value) - 1) * PAGE_ITEMS : 0,
+      PRINTED_ITEMS_MAX,
+    ),
+  );
   shown.addEventListener("afterprint", () => turnTo(Number(page.value)));
   return shown;
 }

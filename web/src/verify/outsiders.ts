@@ -7,9 +7,11 @@ import {formatUtc} from "./result";
 
 /** `checkVouchers` refuses a file that has more than 1 MiB. */
 const TRUST_BYTES_READ = 1_048_577;
-const UNTRUSTED = "The proof has a time stamp that does not count, because you have not chosen " +
+const UNTRUSTED =
+  "The proof has a time stamp that does not count, because you have not chosen " +
   "the certificate of its authority.";
-const UNCHECKED = "This page cannot check a time stamp in the proof, because it does not support " +
+const UNCHECKED =
+  "This page cannot check a time stamp in the proof, because it does not support " +
   "the certificates of its authority. The command jotchain verify can check it.";
 export const NO_QUORUM =
   "The outside witnesses that your policy needs have not signed this history.";
@@ -25,7 +27,7 @@ type Trusted = {bytes?: Uint8Array; isRequired: boolean};
 async function readTrusted(id: string, name: string): Promise<Trusted> {
   const [file, isRequired] = [findInput(id).files?.[0], findInput(`require-${id}`).checked];
   if (isRequired && !file) throw new InputError(`Choose ${name}, or do not require it.`);
-  return {bytes: file && await readStart(file, TRUST_BYTES_READ), isRequired};
+  return {bytes: file && (await readStart(file, TRUST_BYTES_READ)), isRequired};
 }
 
 export const readOutsiders = async (): Promise<Record<"authority" | "policy", Trusted>> => ({
@@ -35,9 +37,12 @@ export const readOutsiders = async (): Promise<Record<"authority" | "policy", Tr
 
 export async function showOutsiders(proof: string | Uint8Array): Promise<HTMLElement[]> {
   const {authority, policy} = await readOutsiders();
-  const {stamps, witnesses, quorumTime} =
-    await checkVouchers(proof, {authorities: authority.bytes, policy: policy.bytes});
-  const noStamp = stamps.some(({unchecked}) => unchecked) ? UNCHECKED
+  const {stamps, witnesses, quorumTime} = await checkVouchers(proof, {
+    authorities: authority.bytes,
+    policy: policy.bytes,
+  });
+  const noStamp = stamps.some(({unchecked}) => unchecked)
+    ? UNCHECKED
     : "The proof has no time stamp from an authority that you trust.";
   const hasStamp = stamps.some(({trusted}) => trusted);
   verify(hasStamp || !authority.isRequired, noStamp);
@@ -46,9 +51,11 @@ export async function showOutsiders(proof: string | Uint8Array): Promise<HTMLEle
     `It was recorded no later than ${formatUtc(time)}, according to ${by}.`;
   const sentences = [
     ...stamps.map(({time, by, trusted, unchecked}) =>
-      trusted ? vouch(time, `the authority “${by}”`) : unchecked ? UNCHECKED : UNTRUSTED),
+      trusted ? vouch(time, `the authority “${by}”`) : unchecked ? UNCHECKED : UNTRUSTED,
+    ),
     ...witnesses.map(({time, by}) => vouch(time, `the outside witness “${by}”`)),
-    ...authority.bytes && !hasStamp ? [noStamp] : [],
-    ...policy.bytes && quorumTime === undefined ? [NO_QUORUM] : []];
+    ...(authority.bytes && !hasStamp ? [noStamp] : []),
+    ...(policy.bytes && quorumTime === undefined ? [NO_QUORUM] : []),
+  ];
   return [...new Set(sentences)].map((sentence) => element("p", {}, sentence));
 }

@@ -18,8 +18,11 @@ export const escapeKey = (key: string) =>
  */
 function makeValue(value: unknown) {
   const texts = JSON.stringify(value, null, 2).split(/\[\s+\{\s+"\.\.\.": "[\w-]*"\s+\}\s+\]/);
-  return element("pre", {},
-    ...texts.flatMap((text, i) => [i > 0 && element("em", {}, "not disclosed"), text]));
+  return element(
+    "pre",
+    {},
+    ...texts.flatMap((text, i) => [i > 0 && element("em", {}, "not disclosed"), text]),
+  );
 }
 
 function makeRow({collection, key, value}: RecordName & {value?: Json}) {
@@ -36,13 +39,21 @@ export function describeBasis({start, final}: Proven) {
 
 export function showProven(proven: Proven) {
   const time = new Date(proven.time * 1000).toISOString().slice(0, 16).replace("T", " ");
-  const rows = proven.records?.map(makeRow) ??
-    [element("tr", {}, element("td", {}, makeValue(proven.receipt)))];
-  return [element("p", {class: "verdict yes"}, "Verified"),
-    element("p", {}, proven.records
-      ? `The ledger looked like this after block ${proven.height} (${time} UTC):`
-      : `In block ${proven.height} (${time} UTC), a transaction had this result:`),
-    element("table", {}, ...rows), element("p", {}, describeBasis(proven))];
+  const rows = proven.records?.map(makeRow) ?? [
+    element("tr", {}, element("td", {}, makeValue(proven.receipt))),
+  ];
+  return [
+    element("p", {class: "verdict yes"}, "Verified"),
+    element(
+      "p",
+      {},
+      proven.records
+        ? `The ledger looked like this after block ${proven.height} (${time} UTC):`
+        : `In block ${proven.height} (${time} UTC), a transaction had this result:`,
+    ),
+    element("table", {}, ...rows),
+    element("p", {}, describeBasis(proven)),
+  ];
 }
 
 export const formatUtc = (time: number) =>
@@ -51,24 +62,38 @@ export const formatUtc = (time: number) =>
 export function showNotarised(file: string, notarisation: Notarisation) {
   const {time, name, organisation, held, proven} = notarisation;
   const quote = (text: string) => ["“", element("bdi", {}, text), "”"];
-  return [element("p", {class: "verdict yes"}, "Verified"),
-    element("p", {}, element("bdi", {}, file), ` was recorded on ${formatUtc(time)} by `,
-      ...quote(name), ...organisation ? [" of ", ...quote(organisation)] : [],
+  return [
+    element("p", {class: "verdict yes"}, "Verified"),
+    element(
+      "p",
+      {},
+      element("bdi", {}, file),
+      ` was recorded on ${formatUtc(time)} by `,
+      ...quote(name),
+      ...(organisation ? [" of ", ...quote(organisation)] : []),
       !!held && " (signed by the organisation’s node)",
-      proven.time !== time && `, as the ledger said on ${formatUtc(proven.time)}`, "."),
-    element("p", {}, describeBasis(proven))];
+      proven.time !== time && `, as the ledger said on ${formatUtc(proven.time)}`,
+      ".",
+    ),
+    element("p", {}, describeBasis(proven)),
+  ];
 }
 
 function describeError(error: Error) {
   if (!(error instanceof JotchainError))
-    return crypto.subtle ? `Something went wrong: ${error.message}.`
+    return crypto.subtle
+      ? `Something went wrong: ${error.message}.`
       : "This browser verifies only on pages from https, or from a file.";
   // The library tells a programmer which argument to pass.  Here, the user has to type it.
-  return error.message.replace(/a block (\d+) that you do not know.*/, (_, height) => height === "0"
-    ? "block 0. Type the id of the network instead of a published block."
-    : `block ${height}. Type the published id of this block as HEIGHT.ID. If you did, the proof ` +
-      "belongs to another network, or to another chain.");
+  return error.message.replace(/a block (\d+) that you do not know.*/, (_, height) =>
+    height === "0"
+      ? "block 0. Type the id of the network instead of a published block."
+      : `block ${height}. Type the published id of this block as HEIGHT.ID. If you did, the proof ` +
+        "belongs to another network, or to another chain.",
+  );
 }
 
-export const showError = (error: Error) =>
-  [element("p", {class: "verdict no"}, "Not verified"), element("p", {}, describeError(error))];
+export const showError = (error: Error) => [
+  element("p", {class: "verdict no"}, "Not verified"),
+  element("p", {}, describeError(error)),
+];

@@ -5,8 +5,13 @@ import type {CollectionReport, Sighting, Statement, Table} from "jotchain/statem
 import {button, element} from "../ui/elements";
 import {formatCount, showGrid} from "./grid";
 import {describeBasis} from "./result";
-import {listAuthors, listChangesOfTable, listContractChanges, listRows, listWalletChanges}
-  from "./tables";
+import {
+  listAuthors,
+  listChangesOfTable,
+  listContractChanges,
+  listRows,
+  listWalletChanges,
+} from "./tables";
 import {Wording} from "./wording";
 
 const paragraph = (text: string): HTMLElement => element("p", {}, text);
@@ -14,17 +19,35 @@ const caution = (text: string): HTMLElement => element("p", {class: "caution"}, 
 
 function describeScope({report, scope}: Statement, wording: Wording): HTMLElement[] {
   const {at, from, begins, complete, owner, block} = report;
-  const end = complete === at ? `at ${wording.zonedTime(at)}`
-    : `after block ${block.height} of ${wording.zonedTime(block.iat)}`;
-  const since = from > begins ? `from ${wording.zonedTime(from)} on`
-    : `since their trails began at ${wording.zonedTime(begins)}`;
+  const end =
+    complete === at
+      ? `at ${wording.zonedTime(at)}`
+      : `after block ${block.height} of ${wording.zonedTime(block.iat)}`;
+  const since =
+    from > begins
+      ? `from ${wording.zonedTime(from)} on`
+      : `since their trails began at ${wording.zonedTime(begins)}`;
   return [
-    paragraph(`This statement shows all rows of ${scope.collections.join(", ")} ${end}, and ` +
-      `all their changes ${since}.`),
-    ...block.iat < at ? [caution(`It was made for ${wording.zonedTime(at)}. Changes after its ` +
-      "block are not shown, and it does not prove that there were none.")] : [],
-    ...owner ? [paragraph("Where records belong to organisations, it shows only those of " +
-      `“${owner}”, and those without an owner.`)] : [],
+    paragraph(
+      `This statement shows all rows of ${scope.collections.join(", ")} ${end}, and ` +
+        `all their changes ${since}.`,
+    ),
+    ...(block.iat < at
+      ? [
+          caution(
+            `It was made for ${wording.zonedTime(at)}. Changes after its ` +
+              "block are not shown, and it does not prove that there were none.",
+          ),
+        ]
+      : []),
+    ...(owner
+      ? [
+          paragraph(
+            "Where records belong to organisations, it shows only those of " +
+              `“${owner}”, and those without an owner.`,
+          ),
+        ]
+      : []),
   ];
 }
 
@@ -34,22 +57,32 @@ function describeGaps({report}: Statement): HTMLElement[] {
     "values in rows": collections.reduce((sum, one) => sum + one.undisclosed, 0),
     "values in changes": collections.reduce((sum, one) => sum + one.undisclosed_changes, 0),
     "attached files": report.missing_files,
-  }).filter(([, count]) => count > 0).map(([what, count]) => `${what}: ${formatCount(count)}`);
-  return counts.length === 0 ? [] : [paragraph(
-    `Some content is missing (${counts.join("; ")}). The tables say why in each place.`)];
+  })
+    .filter(([, count]) => count > 0)
+    .map(([what, count]) => `${what}: ${formatCount(count)}`);
+  return counts.length === 0
+    ? []
+    : [
+        paragraph(
+          `Some content is missing (${counts.join("; ")}). The tables say why in each place.`,
+        ),
+      ];
 }
 
 function describeLimits(statement: Statement, wording: Wording): HTMLElement {
   const {report, proven, earlier, hasIgnoredStamps} = statement;
   const sentences = [
     describeBasis(proven) + (report.network ? ` The network has the id ${report.network}.` : ""),
-    earlier ? `It continues the earlier statement of ${wording.zonedTime(earlier.time)}.`
+    earlier
+      ? `It continues the earlier statement of ${wording.zonedTime(earlier.time)}.`
       : "It was not compared with an earlier statement. Only that, or an outside witness, " +
         "excludes a second history.",
-    hasIgnoredStamps && "It has a time stamp that does not count. You have not chosen the " +
-      "certificate of its authority, or only the command jotchain verify supports it.",
-    report.workbook && "This page has not compared the cells of the workbook statement.xlsx. " +
-      "Rely on the tables below, or compare it with the command jotchain verify.",
+    hasIgnoredStamps &&
+      "It has a time stamp that does not count. You have not chosen the " +
+        "certificate of its authority, or only the command jotchain verify supports it.",
+    report.workbook &&
+      "This page has not compared the cells of the workbook statement.xlsx. " +
+        "Rely on the tables below, or compare it with the command jotchain verify.",
     "This page must come from another source than the statement. A copy from the maker of the " +
       "statement could show anything.",
     "A statement does not show what was never entered, or whether an entry was true.",
@@ -58,29 +91,51 @@ function describeLimits(statement: Statement, wording: Wording): HTMLElement {
 }
 
 function describeOutsiders({seen, sealed}: Table, wording: Wording): string {
-  const name = ({time, by}: Sighting): string =>
-    `${wording.zonedTime(time)}, according to “${by}”`;
-  if (!seen) return "No outsider that you trust has vouched for these entries, so their times " +
-    "are those of the network’s own nodes.";
-  return `An outsider first saw the last of these entries no later than ${name(seen)}. ` + (sealed
-    ? `None can have been removed since ${name(sealed)}.`
-    : "No outsider confirms that no further ones were removed.");
+  const name = ({time, by}: Sighting): string => `${wording.zonedTime(time)}, according to “${by}”`;
+  if (!seen)
+    return (
+      "No outsider that you trust has vouched for these entries, so their times " +
+      "are those of the network’s own nodes."
+    );
+  return (
+    `An outsider first saw the last of these entries no later than ${name(seen)}. ` +
+    (sealed
+      ? `None can have been removed since ${name(sealed)}.`
+      : "No outsider confirms that no further ones were removed.")
+  );
 }
 
 function describeHeldKeys({held}: CollectionReport): HTMLElement[] {
-  return !held ? [] : [paragraph("The organisation’s node has signed for the person in " +
-    `${formatCount(held.changes)} of the changes, and in ${formatCount(held.sign_offs)} of the ` +
-    "sign-offs of the rows. The operator of this node could have done that without the person.")];
+  return !held
+    ? []
+    : [
+        paragraph(
+          "The organisation’s node has signed for the person in " +
+            `${formatCount(held.changes)} of the changes, and in ${formatCount(held.sign_offs)} of the ` +
+            "sign-offs of the rows. The operator of this node could have done that without the person.",
+        ),
+      ];
 }
 
 function showTable(table: Table, statement: Statement): HTMLElement[] {
-  const {name, description: {contract}, entryCount, hasNoEntries} = table;
+  const {
+    name,
+    description: {contract},
+    entryCount,
+    hasNoEntries,
+  } = table;
   const wording = new Wording(statement, contract);
   return [
     element("h2", {}, element("bdi", {}, wording.label(name)), " ", element("small", {}, name)),
-    ...!hasNoEntries ? [] : [caution(entryCount > 0
-      ? "This collection has no entry for this time and owner. Check that both are right."
-      : "This collection has never had an entry. Check that its name is the one you expect.")],
+    ...(!hasNoEntries
+      ? []
+      : [
+          caution(
+            entryCount > 0
+              ? "This collection has no entry for this time and owner. Check that both are right."
+              : "This collection has never had an entry. Check that its name is the one you expect.",
+          ),
+        ]),
     paragraph(describeOutsiders(table, wording)),
     ...describeHeldKeys(statement.report.collections[name]),
     ...[listRows(table, wording), ...listChangesOfTable(table, wording)].map(showGrid),
@@ -93,12 +148,18 @@ export function showStatement(statement: Statement): HTMLElement[] {
   const end = block.iat < at ? wording.zonedTime(complete) : `block ${block.height}`;
   return [
     element("p", {class: "verdict yes"}, complete < at ? `Verified up to ${end}` : "Verified"),
-    ...describeScope(statement, wording), ...describeGaps(statement),
+    ...describeScope(statement, wording),
+    ...describeGaps(statement),
     describeLimits(statement, wording),
-    element("div", {class: "statement", "aria-live": "off"}, button("Print", () => print()),
+    element(
+      "div",
+      {class: "statement", "aria-live": "off"},
+      button("Print", () => print()),
       ...statement.tables.flatMap((table) => showTable(table, statement)),
       element("h2", {}, "Contracts and authors"),
-      ...[listContractChanges, listAuthors, listWalletChanges]
-        .map((list) => showGrid(list(statement)))),
+      ...[listContractChanges, listAuthors, listWalletChanges].map((list) =>
+        showGrid(list(statement)),
+      ),
+    ),
   ];
 }

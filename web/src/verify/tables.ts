@@ -21,55 +21,79 @@ interface Form {
 }
 
 /** A record that is no object has one column. */
-const membersOf = (record: unknown): Map<string, unknown> => new Map(
-  isObject(record) ? Object.entries(record) : record === undefined ? [] : [["value", record]]);
+const membersOf = (record: unknown): Map<string, unknown> =>
+  new Map(
+    isObject(record) ? Object.entries(record) : record === undefined ? [] : [["value", record]],
+  );
 
 function formOf({name, description}: Table, wording: Wording): Form {
   return {
     place: {path: name, schema: partOf(description.entry, "schema")},
-    listMembers: (record) => isObject(record) ? description.rename(record) : membersOf(record),
+    listMembers: (record) => (isObject(record) ? description.rename(record) : membersOf(record)),
     label: (member) => wording.label(`${name}.${member}`, member),
   };
 }
 
 function describeSignOffs({record, signOffs}: TableRow, names: string[], wording: Wording): Cell {
-  return joinCells(names.filter((name) => partOf(record, name) !== undefined).map((name): Cell => {
-    const {change} = signOffs.find((one) => one.name === name) ?? {};
-    const [meaning = name] = textsIn([partOf(record, name, "meaning")]);
-    if (!change) return [`${meaning}: `, {remark: "not confirmed by an entry of the signer"}];
-    const signer = wording.signer(change.wallet, change.height);
-    return [`${meaning}: `, ...signer, `, ${wording.time(change.time)}`];
-  }), "\n");
+  return joinCells(
+    names
+      .filter((name) => partOf(record, name) !== undefined)
+      .map((name): Cell => {
+        const {change} = signOffs.find((one) => one.name === name) ?? {};
+        const [meaning = name] = textsIn([partOf(record, name, "meaning")]);
+        if (!change) return [`${meaning}: `, {remark: "not confirmed by an entry of the signer"}];
+        const signer = wording.signer(change.wallet, change.height);
+        return [`${meaning}: `, ...signer, `, ${wording.time(change.time)}`];
+      }),
+    "\n",
+  );
 }
 
-const describeTotal = (total: Total | undefined): Cell => !total ? []
-  : [total.sum ?? {remark: `no total: ${formatCount(total.missing)} missing`}];
+const describeTotal = (total: Total | undefined): Cell =>
+  !total ? [] : [total.sum ?? {remark: `no total: ${formatCount(total.missing)} missing`}];
 
 export function listRows(table: Table, wording: Wording): Grid {
-  const {name, rows, totals, description: {entry}} = table;
+  const {
+    name,
+    rows,
+    totals,
+    description: {entry},
+  } = table;
   const form = formOf(table, wording);
   const signs = listSignOffs(entry).map((sign) => sign.name);
   const members = new Set([...textsIn(entry.members), ...Object.keys(totals)]);
   for (const {record} of rows) for (const member of membersOf(record).keys()) members.add(member);
   const [keyMember, ...further] = textsIn(entry.key);
-  const repeatsKey = keyMember !== undefined && further.length === 0 &&
+  const repeatsKey =
+    keyMember !== undefined &&
+    further.length === 0 &&
     rows.every(({key, record}) => partOf(record, keyMember) === key);
-  const columns =
-    [...members].filter((one) => !signs.includes(one) && !(repeatsKey && one === keyMember));
-  const ifSigned = <Item>(item: Item): Item[] => signs.length > 0 ? [item] : [];
+  const columns = [...members].filter(
+    (one) => !signs.includes(one) && !(repeatsKey && one === keyMember),
+  );
+  const ifSigned = <Item>(item: Item): Item[] => (signs.length > 0 ? [item] : []);
   return {
-    name, title: "Rows", count: rows.length,
-    head: [repeatsKey ? form.label(keyMember) : "Key", ...columns.map(form.label),
-      ...ifSigned("Sign-offs")],
+    name,
+    title: "Rows",
+    count: rows.length,
+    head: [
+      repeatsKey ? form.label(keyMember) : "Key",
+      ...columns.map(form.label),
+      ...ifSigned("Sign-offs"),
+    ],
     describe(index) {
       const row = rows[index];
       const values = membersOf(row.record);
       const cells = columns.map((one) => wording.value(memberOf(form.place, one), values.get(one)));
-      return {shared: [[row.key], ...cells, ...ifSigned(describeSignOffs(row, signs, wording))],
-        lines: [[]]};
+      return {
+        shared: [[row.key], ...cells, ...ifSigned(describeSignOffs(row, signs, wording))],
+        lines: [[]],
+      };
     },
-    foot: Object.keys(totals).length === 0 ? undefined
-      : [["Total"], ...columns.map((one) => describeTotal(partOf(totals, one))), ...ifSigned([])],
+    foot:
+      Object.keys(totals).length === 0
+        ? undefined
+        : [["Total"], ...columns.map((one) => describeTotal(partOf(totals, one))), ...ifSigned([])],
   };
 }
 
@@ -77,7 +101,8 @@ function describeKind({erased, ownerBefore, ownerAfter}: Change): string {
   if (erased) return "Earlier values erased";
   if (ownerBefore === undefined) return "Created";
   if (ownerAfter === undefined) return "Deleted";
-  return ownerBefore === ownerAfter ? "Changed"
+  return ownerBefore === ownerAfter
+    ? "Changed"
     : `Handed over from ${ownerBefore || "nobody"} to ${ownerAfter || "nobody"}`;
 }
 
@@ -89,30 +114,55 @@ function listDifferences(change: Change, form: Form, wording: Wording): Cell[][]
   if (change.erased) return [[[change.erased.join(", ")], [], []]];
   const [before, after] = [change.before, change.after].map(form.listMembers);
   const isUnknown = change.ownerBefore !== undefined && change.before === undefined;
-  const changed = [...new Set([...after.keys(), ...before.keys()])]
-    .filter((member) => !isSameValue(contentOf(before.get(member)), contentOf(after.get(member))));
+  const changed = [...new Set([...after.keys(), ...before.keys()])].filter(
+    (member) => !isSameValue(contentOf(before.get(member)), contentOf(after.get(member))),
+  );
   const shown = changed.length > 1 ? changed.filter((member) => member !== "revision") : changed;
-  return shown.length === 0 ? [[[], [], []]] : shown.map((member) => {
-    const place = memberOf(form.place, member);
-    return [[form.label(member)],
-      isUnknown ? [{remark: "of another owner"}] : wording.value(place, before.get(member)),
-      wording.value(place, after.get(member))];
-  });
+  return shown.length === 0
+    ? [[[], [], []]]
+    : shown.map((member) => {
+        const place = memberOf(form.place, member);
+        return [
+          [form.label(member)],
+          isUnknown ? [{remark: "of another owner"}] : wording.value(place, before.get(member)),
+          wording.value(place, after.get(member)),
+        ];
+      });
 }
 
-function listChanges(name: string, title: string, changes: Change[], form: Form, wording: Wording,
-  nameRecord = (change: Change): string => change.key): Grid {
+function listChanges(
+  name: string,
+  title: string,
+  changes: Change[],
+  form: Form,
+  wording: Wording,
+  nameRecord = (change: Change): string => change.key,
+): Grid {
   return {
-    name, title, count: changes.length,
-    head: [`Time (${wording.zone})`, "Record", "Change", "By", "Reason", "Member", "Old value",
-      "New value"],
+    name,
+    title,
+    count: changes.length,
+    head: [
+      `Time (${wording.zone})`,
+      "Record",
+      "Change",
+      "By",
+      "Reason",
+      "Member",
+      "Old value",
+      "New value",
+    ],
     describe(index) {
       const change = changes[index];
       const actions = new Set(change.actions.map((one) => wording.label(one.name, one.name)));
       return {
-        shared: [[wording.time(change.time)], [nameRecord(change)],
-          [describeKind(change), "\n", `(${[...actions].join(", ")})`], wording.authors(change),
-          wording.reasons(change)],
+        shared: [
+          [wording.time(change.time)],
+          [nameRecord(change)],
+          [describeKind(change), "\n", `(${[...actions].join(", ")})`],
+          wording.authors(change),
+          wording.reasons(change),
+        ],
         lines: listDifferences(change, form, wording),
       };
     },
@@ -122,25 +172,54 @@ function listChanges(name: string, title: string, changes: Change[], form: Form,
 export function listChangesOfTable(table: Table, wording: Wording): Grid[] {
   const {name, changes, otherErasures} = table;
   const form = formOf(table, wording);
-  return [listChanges(`${name}-changes`, "Changes", changes, form, wording),
-    ...otherErasures.length === 0 ? []
-      : [listChanges(`${name}-erasures`, "Erasures at a later time or for another owner",
-        otherErasures, form, wording)]];
+  return [
+    listChanges(`${name}-changes`, "Changes", changes, form, wording),
+    ...(otherErasures.length === 0
+      ? []
+      : [
+          listChanges(
+            `${name}-erasures`,
+            "Erasures at a later time or for another owner",
+            otherErasures,
+            form,
+            wording,
+          ),
+        ]),
+  ];
 }
 
-const plainForm = (wording: Wording, listMembers: Form["listMembers"]): Form =>
-  ({place: {path: "", schema: {}}, listMembers, label: (member) => wording.label("", member)});
+const plainForm = (wording: Wording, listMembers: Form["listMembers"]): Form => ({
+  place: {path: "", schema: {}},
+  listMembers,
+  label: (member) => wording.label("", member),
+});
 
 export function listContractChanges(statement: Statement): Grid {
   const wording = new Wording(statement);
-  const form = plainForm(wording, (contract) => new Map([
-    ...["version", "source", "retired"].map((name) => [name, partOf(contract, name)] as const),
-    ...statement.scope.collections.flatMap((collection) => DESCRIBED.map((name) => [
-      `${collection}.${name}`, JSON.stringify(partOf(contract, "collections", collection, name)),
-    ] as const)),
-  ]));
-  return listChanges("changes-of-contracts", "Changes of contracts", statement.contractChanges,
-    form, wording, ({key}) => key.replace(/^contract\./, ""));
+  const form = plainForm(
+    wording,
+    (contract) =>
+      new Map([
+        ...["version", "source", "retired"].map((name) => [name, partOf(contract, name)] as const),
+        ...statement.scope.collections.flatMap((collection) =>
+          DESCRIBED.map(
+            (name) =>
+              [
+                `${collection}.${name}`,
+                JSON.stringify(partOf(contract, "collections", collection, name)),
+              ] as const,
+          ),
+        ),
+      ]),
+  );
+  return listChanges(
+    "changes-of-contracts",
+    "Changes of contracts",
+    statement.contractChanges,
+    form,
+    wording,
+    ({key}) => key.replace(/^contract\./, ""),
+  );
 }
 
 export function listWalletChanges(statement: Statement): Grid {
@@ -151,13 +230,21 @@ export function listWalletChanges(statement: Statement): Grid {
       members.set("key", `${partOf(wallet, "jwk", "n").slice(0, SHORT_KEY_CHARACTERS)}…`);
     return members;
   });
-  return listChanges("changes-of-wallets", "Changes of the authors’ keys and roles",
-    statement.walletChanges, form, wording, ({key, height}) => wording.author(key, height));
+  return listChanges(
+    "changes-of-wallets",
+    "Changes of the authors’ keys and roles",
+    statement.walletChanges,
+    form,
+    wording,
+    ({key, height}) => wording.author(key, height),
+  );
 }
 
 export function listAuthors({authors}: Statement): Grid {
   return {
-    name: "list-of-authors", title: "Authors", head: ["Name", "Organisation", "Wallet"],
+    name: "list-of-authors",
+    title: "Authors",
+    head: ["Name", "Organisation", "Wallet"],
     count: authors.length,
     describe(index) {
       const {name, organisation = "", id} = authors[index];

@@ -14,11 +14,14 @@ import {formatUtc} from "./result";
 const SHORT_ID_CHARACTERS = 8;
 
 export const joinCells = (cells: Cell[], separator: string): Cell =>
-  cells.flatMap((cell, index) => index > 0 ? [separator, ...cell] : cell);
+  cells.flatMap((cell, index) => (index > 0 ? [separator, ...cell] : cell));
 
 export class Wording {
   /** `contract` has the labels. */
-  constructor(readonly statement: Statement, private contract?: unknown) {}
+  constructor(
+    readonly statement: Statement,
+    private contract?: unknown,
+  ) {}
 
   get zone(): string {
     const minutes = this.statement.scope.utc_offset;
@@ -45,18 +48,26 @@ export class Wording {
   }
 
   signer(wallet: string, height: number): Cell {
-    return !this.statement.wasKeyHeld(wallet, height) ? [this.author(wallet, height)]
+    return !this.statement.wasKeyHeld(wallet, height)
+      ? [this.author(wallet, height)]
       : [`${this.author(wallet, height)} `, {remark: "signed by the organisation’s node"}];
   }
 
   authors({wallet, proposer, approvals = [], height}: Change): Cell {
     const name = (id: string): Cell => this.signer(id, height);
-    return !proposer ? name(wallet) : [...name(wallet), "\nProposed by ", ...name(proposer),
-      "\nApproved by ", ...joinCells(approvals.map(name), ", ")];
+    return !proposer
+      ? name(wallet)
+      : [
+          ...name(wallet),
+          "\nProposed by ",
+          ...name(proposer),
+          "\nApproved by ",
+          ...joinCells(approvals.map(name), ", "),
+        ];
   }
 
   reasons({actions}: Change): Cell {
-    const reasons = actions.flatMap(({reason}) => reason ? [reason] : []);
+    const reasons = actions.flatMap(({reason}) => (reason ? [reason] : []));
     return this.value({path: "", schema: {}}, [...new Set(reasons)]);
   }
 
@@ -64,7 +75,10 @@ export class Wording {
     if (value instanceof PrivateValue)
       return value.missing ? [{remark: this.explain(value)}] : this.value(place, value.value);
     if (Array.isArray(value))
-      return joinCells(value.map((item) => this.value(itemOf(place), item)), "\n");
+      return joinCells(
+        value.map((item) => this.value(itemOf(place), item)),
+        "\n",
+      );
     if (isObject(value))
       return typeof value[FILE_ROOT] === "string" ? this.file(value) : this.object(place, value);
     if (typeof value === "boolean") return [value ? "Yes" : "No"];
@@ -80,28 +94,33 @@ export class Wording {
 
   private explain({missing, erasure}: PrivateValue): string {
     if (!erasure) return missing === "expired" ? "expired: no longer kept" : "withheld";
-    const reasons = textsIn(erasure.actions.map(({reason}) =>
-      reason instanceof PrivateValue ? reason.value : reason));
+    const reasons = textsIn(
+      erasure.actions.map(({reason}) => (reason instanceof PrivateValue ? reason.value : reason)),
+    );
     const by = this.author(erasure.wallet, erasure.height);
     return [`erased on ${this.time(erasure.time)} by ${by}`, ...reasons].join(": ");
   }
 
   private object(place: Place, value: Record<string, unknown>): Cell {
-    return joinCells(Object.entries(value).map(([name, part]) => {
-      const inner = memberOf(place, name);
-      return [`${this.label(inner.path, name)}: `, ...this.value(inner, part)];
-    }), ", ");
+    return joinCells(
+      Object.entries(value).map(([name, part]) => {
+        const inner = memberOf(place, name);
+        return [`${this.label(inner.path, name)}: `, ...this.value(inner, part)];
+      }),
+      ", ",
+    );
   }
 
   private file(value: Record<string, unknown>): Cell {
     const {secret} = value;
     if (secret instanceof PrivateValue && secret.missing) return [{remark: this.explain(secret)}];
-    const details = secret instanceof PrivateValue ? secret.value : secret ?? value;
+    const details = secret instanceof PrivateValue ? secret.value : (secret ?? value);
     const [hash] = textsIn([partOf(details, "sha256")]);
     if (hash === undefined) return [{remark: "no file"}];
     const [name = hash] = textsIn([partOf(details, "name")]);
     const file = this.statement.files.get(hash);
-    return !file ? [`${name} `, {remark: "file withheld"}]
+    return !file
+      ? [`${name} `, {remark: "file withheld"}]
       : [{text: name, save: async () => downloadFile(name, await file.blob())}];
   }
 }

@@ -11,9 +11,11 @@ export type LoadedProps<T> = {query: Query<T>; children: (data: T) => Children};
 /** Shows the data of a query, or that it is loading, or why it has failed. */
 export function Loaded<T>({query, children}: LoadedProps<T>): VNode {
   if (query.data !== undefined) return <>{children(query.data)}</>;
-  if (!query.error) return <Loading/>;
-  const retry = isMissingScript(query.error)
-    ? <Button onClick={() => location.reload()}>{t.common.reload}</Button>
-    : <Button onClick={() => notify()}>{t.common.retry}</Button>;
-  return <Note kind="bad" title={describeError(query.error)} buttons={retry}/>;
+  if (!query.error) return <Loading />;
+  const retry = isMissingScript(query.error) ? (
+    <Button onClick={() => location.reload()}>{t.common.reload}</Button>
+  ) : (
+    <Button onClick={() => notify()}>{t.common.retry}</Button>
+  );
+  return <Note kind="bad" title={describeError(query.error)} buttons={retry} />;
 }

@@ -4,9 +4,17 @@ import type {CertifiedTexts, CommonTexts} from "./en";
 /** Takes a neuter noun and its plural. */
 export const makeCommon = (one: string, many: string): CommonTexts => ({
   certificate: one,
-  states: {issued: "Gültig", outdated: "Veraltet", withdrawn: "Zurückgezogen",
-    replaced: "Ersetzt", incomplete: "Unvollständig", rejected: "Ungültig", expired: "Abgelaufen"},
-  rejected: `Die Website hat dieses ${one} nicht angenommen. Ziehen Sie es zurück und stellen ` +
+  states: {
+    issued: "Gültig",
+    outdated: "Veraltet",
+    withdrawn: "Zurückgezogen",
+    replaced: "Ersetzt",
+    incomplete: "Unvollständig",
+    rejected: "Ungültig",
+    expired: "Abgelaufen",
+  },
+  rejected:
+    `Die Website hat dieses ${one} nicht angenommen. Ziehen Sie es zurück und stellen ` +
     "Sie ein neues aus.",
   mayNotIssue: `Sie können keine ${many} ausstellen`,
   empty: `Noch keine ${many}`,
@@ -56,7 +64,8 @@ export const makeCommon = (one: string, many: string): CommonTexts => ({
   scan: (address: string) => `Scannen Sie den Code. Er öffnet ${address}.`,
   codeLater: "Der Code erscheint hier nach dem Ausstellen.",
   addressHint: `Dort werden ${many} geprüft. Verwenden Sie Ihre eigene Website.`,
-  distrust: "Das Ergebnis gilt nur, wenn die ausstellende Stelle die geöffnete Adresse auf ihrer " +
+  distrust:
+    "Das Ergebnis gilt nur, wenn die ausstellende Stelle die geöffnete Adresse auf ihrer " +
     "Website nennt.",
   changeSite: "Adresse, Name oder Logo ändern",
   signature: "Datum und Unterschrift",
@@ -71,7 +80,8 @@ export const makeCommon = (one: string, many: string): CommonTexts => ({
   showNew: "Neues anzeigen",
   locked: `Diese ${many} enthalten private Werte`,
   search: "Nach Kennung oder Nummer suchen",
-  handOver: "Drucken Sie es oder senden Sie den Link. Prüfbar ist es, sobald die Website " +
+  handOver:
+    "Drucken Sie es oder senden Sie den Link. Prüfbar ist es, sobald die Website " +
     "aktualisiert ist.",
   removeLogo: "Logo entfernen",
 });
@@ -93,7 +103,8 @@ const texts: CertifiedTexts = {
       missing: "Sein Eintrag existiert nicht.",
       condition: "Sein Eintrag ist nicht in einem Zustand, der sich bescheinigen lässt.",
       hidden: "Es zeigt einen privaten Wert, der nicht für Sie ist oder hier noch fehlt.",
-      fileKey: "Es würde den Schlüssel einer Datei verraten, die nicht privat ist. Ein Admin " +
+      fileKey:
+        "Es würde den Schlüssel einer Datei verraten, die nicht privat ist. Ein Admin " +
         "muss das Register ändern.",
       expired: "Sein letzter Tag ist vorbei.",
       foreign: "Sein Eintrag gehört einer anderen Organisation.",

@@ -3,8 +3,15 @@
 /** All kinds of certificate have these.  The university replaces some of them. */
 export const common = {
   certificate: "Certificate",
-  states: {issued: "Valid", outdated: "Out of date", withdrawn: "Withdrawn",
-    replaced: "Replaced", incomplete: "Incomplete", rejected: "Not valid", expired: "Expired"},
+  states: {
+    issued: "Valid",
+    outdated: "Out of date",
+    withdrawn: "Withdrawn",
+    replaced: "Replaced",
+    incomplete: "Incomplete",
+    rejected: "Not valid",
+    expired: "Expired",
+  },
   rejected: "The website has not accepted this certificate. Withdraw it and issue a new one.",
   mayNotIssue: "You cannot issue certificates",
   empty: "No certificates yet",
@@ -87,7 +94,8 @@ const texts = {
       missing: "Its record does not exist.",
       condition: "Its record is not in a state that can be certified.",
       hidden: "It shows a private value that is not for you, or has not arrived.",
-      fileKey: "It would reveal the key of a file that is not private. An admin must change the " +
+      fileKey:
+        "It would reveal the key of a file that is not private. An admin must change the " +
         "register.",
       expired: "Its last day has passed.",
       foreign: "Its record belongs to another organisation.",

@@ -12,7 +12,8 @@ export const formatDate = (date: string): string => formatDateIn(t.locale, date)
 
 function findMonth(word: string): string {
   const names = Array.from({length: 12}, (_, month) =>
-    new Date(2000, month).toLocaleDateString(t.locale, {month: "long"}).toLowerCase());
+    new Date(2000, month).toLocaleDateString(t.locale, {month: "long"}).toLowerCase(),
+  );
   const index = names.findIndex((name) => word.length > 2 && name.startsWith(word.toLowerCase()));
   return index < 0 ? word : String(index + 1);
 }
@@ -20,8 +21,11 @@ function findMonth(word: string): string {
 /** Returns "dmy", "mdy" or "ymd", or nothing for a locale that is not valid. */
 function findDateOrder(locale: string): string | undefined {
   try {
-    return new Intl.DateTimeFormat(locale).formatToParts().filter(({type}) => type !== "literal")
-      .map(({type}) => type[0]).join("");
+    return new Intl.DateTimeFormat(locale)
+      .formatToParts()
+      .filter(({type}) => type !== "literal")
+      .map(({type}) => type[0])
+      .join("");
   } catch {
     return undefined;
   }
@@ -29,7 +33,7 @@ function findDateOrder(locale: string): string | undefined {
 
 /** Says whether the first of two numbers is the month.  It is undefined if that is not known. */
 function isMonthFirst(text: string, first: number, second: number): boolean | undefined {
-  if (text.includes(".")) return false;  // No country that writes dots puts the month first.
+  if (text.includes(".")) return false; // No country that writes dots puts the month first.
   const order = findDateOrder(navigator.language);
   if (order === "mdy" || order === "dmy") return order === "mdy";
   return first > 12 || first === second ? false : second > 12 || undefined;
@@ -44,7 +48,9 @@ export function parseDate(text: string): string {
   if (parts.length !== 3) return text;
   const hasYearFirst = /^\d{4}$/.test(parts[0]);
   const [year, first, second] = hasYearFirst ? parts : [parts[2], parts[0], parts[1]];
-  const hasMonthFirst = hasYearFirst || isNaN(Number(first)) ||
+  const hasMonthFirst =
+    hasYearFirst ||
+    isNaN(Number(first)) ||
     (!isNaN(Number(second)) && isMonthFirst(text, Number(first), Number(second)));
   const [month, day] = hasMonthFirst ? [first, second] : [second, first];
   const date = [year, findMonth(month).padStart(2, "0"), day.padStart(2, "0")].join("-");
@@ -59,14 +65,32 @@ function DateInput({control, label, value, onChange}: InputProps): VNode {
   // The month in words shows how the text was understood.
   const respell = (): unknown =>
     isValid && formatDate(date) !== value && onChange(formatDate(date));
-  return <div class="date">
-    <input {...control} value={value} autocomplete="off" spellcheck={false} onBlur={respell}
-      onInput={(event) => onChange(event.currentTarget.value)}/>
-    <Button class="quiet" icon="calendar" label={t.register.calendar(label)}
-      onClick={() => calendar.current!.showPicker()}/>
-    <input ref={calendar} type="date" tabIndex={-1} aria-hidden="true" value={isValid ? date : ""}
-      onChange={(event) => onChange(formatDate(event.currentTarget.value))}/>
-  </div>;
+  return (
+    <div class="date">
+      <input
+        {...control}
+        value={value}
+        autocomplete="off"
+        spellcheck={false}
+        onBlur={respell}
+        onInput={(event) => onChange(event.currentTarget.value)}
+      />
+      <Button
+        class="quiet"
+        icon="calendar"
+        label={t.register.calendar(label)}
+        onClick={() => calendar.current!.showPicker()}
+      />
+      <input
+        ref={calendar}
+        type="date"
+        tabIndex={-1}
+        aria-hidden="true"
+        value={isValid ? date : ""}
+        onChange={(event) => onChange(formatDate(event.currentTarget.value))}
+      />
+    </div>
+  );
 }
 
 function findFault(value: unknown, label: string, limits: string): string {
@@ -75,13 +99,21 @@ function findFault(value: unknown, label: string, limits: string): string {
 }
 
 export const DATE_TYPE: ValueType = {
-  show: formatDate, edit: formatDate, read: parseDate, findFault, Input: DateInput,
+  show: formatDate,
+  edit: formatDate,
+  read: parseDate,
+  findFault,
+  Input: DateInput,
   describeLimits: () => t.register.date(formatDate("2027-12-31")),
-  condition: "range", cellClass: "whole",
+  condition: "range",
+  cellClass: "whole",
 };
 
 /** A date that is not declared is a text to the contract, so it keeps its stored spelling. */
 export const PRESUMED_DATE_TYPE: ValueType = {
-  read: (text) => text, findFault, describeLimits: () => t.forms.date,
-  Input: (props) => <input {...makeAttributes(props)}/>, condition: "range",
+  read: (text) => text,
+  findFault,
+  describeLimits: () => t.forms.date,
+  Input: (props) => <input {...makeAttributes(props)} />,
+  condition: "range",
 };

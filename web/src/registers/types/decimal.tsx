@@ -18,19 +18,26 @@ function parseDecimal(text: string, decimals: number): string | undefined {
   const [, sign, whole = "", written = ""] = new RegExp(pattern).exec(text) ?? [];
   const fraction = written.replace(/0+$/, "").padEnd(decimals, "0");
   const digits = String(BigInt(whole.replaceAll(group, "")));
-  const isValid = (whole || written) && fraction.length === decimals &&
+  const isValid =
+    (whole || written) &&
+    fraction.length === decimals &&
     String(BigInt(digits + fraction)).length <= DIGITS_MAX;
   if (!isValid) return;
   return `${sign === "-" && BigInt(digits + fraction) > 0 ? "-" : ""}${digits}.${fraction}`;
 }
 
-const Input = (props: InputProps): VNode => <input {...makeAttributes(props)} inputMode="decimal"/>;
+const Input = (props: InputProps): VNode => (
+  <input {...makeAttributes(props)} inputMode="decimal" />
+);
 
 export const makeDecimalType = (decimals: number): ValueType => ({
-  show: (stored) => formatDecimal(stored), edit: (stored) => formatDecimal(stored, false),
+  show: (stored) => formatDecimal(stored),
+  edit: (stored) => formatDecimal(stored, false),
   read: (text) => parseDecimal(text, decimals),
   describeLimits: () =>
     t.register.decimal(decimals, formatDecimal(`12.${"5".padEnd(decimals, "0")}`)),
-  findFault: (value, label, limits) => value === undefined ? t.forms.mustBe(label, limits) : "",
-  Input, condition: "range", cellClass: "number",
+  findFault: (value, label, limits) => (value === undefined ? t.forms.mustBe(label, limits) : ""),
+  Input,
+  condition: "range",
+  cellClass: "number",
 });

@@ -21,6 +21,8 @@ export function typeOf(schema: Schema, name: string, scope: Scope): ValueType {
   if (format === "wallet") return WALLET_TYPE;
   if (format === "decimal" && /^[1-9]$/.test(detail)) return makeDecimalType(Number(detail));
   if (isPresumedDate(name, schema, scope)) return PRESUMED_DATE_TYPE;
-  return makeTextType(schema,
-    !scope.isDescribed && (schema.maxLength ?? 0) > 300 && !/^(id|name|title)$/.test(name));
+  return makeTextType(
+    schema,
+    !scope.isDescribed && (schema.maxLength ?? 0) > 300 && !/^(id|name|title)$/.test(name),
+  );
 }

@@ -12,9 +12,16 @@ const isInstant = (text: string): boolean => !findFormatMismatch("instant", text
 const writeInstant = (time: Date): string => time.toJSON()?.replace(/\.\d+/, "") ?? "";
 
 /** Names the time zone.  `time` counts seconds since 1970. */
-export const formatInstant = (time: number): string => new Date(time * 1000).toLocaleString(
-  t.locale, {year: "numeric", month: "short", day: "numeric", hour: "2-digit", minute: "2-digit",
-    second: "2-digit", timeZoneName: "longOffset"});
+export const formatInstant = (time: number): string =>
+  new Date(time * 1000).toLocaleString(t.locale, {
+    year: "numeric",
+    month: "short",
+    day: "numeric",
+    hour: "2-digit",
+    minute: "2-digit",
+    second: "2-digit",
+    timeZoneName: "longOffset",
+  });
 
 /** Returns the user's local time with its offset, such as "2027-01-25 14:30:00 +01:00". */
 function writeWithOffset(stored: string): string {
@@ -32,7 +39,8 @@ function read(text: string): string {
   const instant = isInstant(`${time}Z`) && writeInstant(new Date(time + zone));
   // The browser would move a time that the clocks skip in spring.
   return instant && (zone || writeWithOffset(instant).startsWith(time.replace("T", " ")))
-    ? instant : text;
+    ? instant
+    : text;
 }
 
 /**
@@ -49,11 +57,15 @@ function edit(stored: string): string {
 function Input(props: InputProps): VNode {
   const respell = (stored = read(props.value.trim())): unknown =>
     isInstant(stored) && edit(stored) !== props.value && props.onChange(edit(stored));
-  return <input {...makeAttributes(props)} onBlur={() => respell()}/>;
+  return <input {...makeAttributes(props)} onBlur={() => respell()} />;
 }
 
 export const INSTANT_TYPE: ValueType = {
-  edit, read, Input, condition: "range", cellClass: "whole",
+  edit,
+  read,
+  Input,
+  condition: "range",
+  cellClass: "whole",
   show: (stored) => formatInstantIn(t.locale, stored),
   describeLimits: () => t.register.instant(`${formatDate("2027-12-31")} 14:30`),
   findFault: (value, label, limits) =>

@@ -16,10 +16,14 @@ function indexParties(all: Party[]): Map<string, Party & {text: string}> {
   const uses = new Map<string, number>();
   for (const {id, name} of all)
     for (const text of new Set([id, cleanText(name)])) uses.set(text, (uses.get(text) ?? 0) + 1);
-  return new Map(all.toSorted((a, b) => compareTexts(a.name, b.name)).map((one) => {
-    const name = cleanText(one.name);
-    return [one.id, {...one, text: name && uses.get(name) === 1 ? name : one.id}];
-  }));
+  return new Map(
+    all
+      .toSorted((a, b) => compareTexts(a.name, b.name))
+      .map((one) => {
+        const name = cleanText(one.name);
+        return [one.id, {...one, text: name && uses.get(name) === 1 ? name : one.id}];
+      }),
+  );
 }
 
 function makePartyType(all: ReadonlySignal<Party[]>): ValueType {
@@ -33,22 +37,51 @@ function makePartyType(all: ReadonlySignal<Party[]>): ValueType {
   function Input({control, value, onChange}: InputProps): VNode {
     const chosen = parties.value.get(read(value));
     const offered = [...parties.value.values()].filter((one) => one.isActive || one === chosen);
-    return <select {...control} value={chosen?.text ?? ""}
-      onChange={(event) => onChange(event.currentTarget.value)}>
-      <option value="">{t.forms.choose}</option>
-      {offered.map(({id, text}) => <option key={id} value={text}>{show(id)}</option>)}
-    </select>;
+    return (
+      <select
+        {...control}
+        value={chosen?.text ?? ""}
+        onChange={(event) => onChange(event.currentTarget.value)}
+      >
+        <option value="">{t.forms.choose}</option>
+        {offered.map(({id, text}) => (
+          <option key={id} value={text}>
+            {show(id)}
+          </option>
+        ))}
+      </select>
+    );
   }
   return {
-    read, show, Input, condition: "oneOf", describeLimits: () => "",
+    read,
+    show,
+    Input,
+    condition: "oneOf",
+    describeLimits: () => "",
     edit: (id) => parties.value.get(id)?.text ?? id,
-    findFault: (id, label) => parties.value.has(String(id)) ? "" : t.register.chooseFromList(label),
+    findFault: (id, label) =>
+      parties.value.has(String(id)) ? "" : t.register.chooseFromList(label),
   };
 }
 
-export const ORGANISATION_TYPE = makePartyType(computed(() => [...organisations.value.values()]
-  .map(({id, name, suspended}) => ({id, name, detail: id, isActive: !suspended}))));
+export const ORGANISATION_TYPE = makePartyType(
+  computed(() =>
+    [...organisations.value.values()].map(({id, name, suspended}) => ({
+      id,
+      name,
+      detail: id,
+      isActive: !suspended,
+    })),
+  ),
+);
 
-export const WALLET_TYPE = makePartyType(computed(() => [...members.value.values()]
-  .map(({id, name, revoked, organisation}) => ({id, name, isActive: !revoked,
-    detail: [organisation ?? [], id.slice(0, 8)].flat().join(", ")}))));
+export const WALLET_TYPE = makePartyType(
+  computed(() =>
+    [...members.value.values()].map(({id, name, revoked, organisation}) => ({
+      id,
+      name,
+      isActive: !revoked,
+      detail: [organisation ?? [], id.slice(0, 8)].flat().join(", "),
+    })),
+  ),
+);

@@ -10,7 +10,9 @@ import type {Control} from "../../ui/field";
 
 export type InputProps = {
   control: Control & {"aria-required": boolean};
-  label: string; value: string; onChange: (text: string) => void;
+  label: string;
+  value: string;
+  onChange: (text: string) => void;
 };
 
 export type ValueType = {
@@ -35,15 +37,19 @@ export type ValueType = {
 
 /** Browsers store what they complete, and some send the text to a server to check its spelling. */
 export const makeAttributes = ({control, value, onChange}: InputProps): object => ({
-  ...control, value, autocomplete: "off", spellcheck: false,
+  ...control,
+  value,
+  autocomplete: "off",
+  spellcheck: false,
   onInput: (event: {currentTarget: {value: string}}) => onChange(event.currentTarget.value),
 });
 
 /** Returns the limits of a number, or of the length of a text or a list. */
-export const rangeOf = (schema: Schema): (number | undefined)[] => [
-  schema.minimum ?? schema.minLength ?? schema.minItems,
-  schema.maximum ?? schema.maxLength ?? schema.maxItems,
-].map((limit) => Math.abs(limit ?? Infinity) < Number.MAX_SAFE_INTEGER ? limit : undefined);
+export const rangeOf = (schema: Schema): (number | undefined)[] =>
+  [
+    schema.minimum ?? schema.minLength ?? schema.minItems,
+    schema.maximum ?? schema.maxLength ?? schema.maxItems,
+  ].map((limit) => (Math.abs(limit ?? Infinity) < Number.MAX_SAFE_INTEGER ? limit : undefined));
 
 export function isInRange(schema: Schema, size: number): boolean {
   const [min = -Infinity, max = Infinity] = rangeOf(schema);
@@ -57,7 +63,8 @@ const formatLimit = (limit: number): string =>
 export function describeRange(min?: number, max?: number): string {
   if (min === undefined) return max === undefined ? "" : t.forms.atMost(formatLimit(max));
   if (max === undefined) return t.forms.atLeast(formatLimit(min));
-  return min === max ? t.forms.exactly(formatLimit(min))
+  return min === max
+    ? t.forms.exactly(formatLimit(min))
     : t.forms.between(formatLimit(min), formatLimit(max));
 }
 
@@ -69,8 +76,11 @@ export function describeLength(schema: Schema, count: (range: string) => string)
 }
 
 export function findLengthFault(
-  schema: Schema, value: unknown, label: string, limits: string,
+  schema: Schema,
+  value: unknown,
+  label: string,
+  limits: string,
 ): string {
-  const size = [...value as Iterable<unknown>].length;
+  const size = [...(value as Iterable<unknown>)].length;
   return isInRange(schema, size) ? "" : t.forms.mustHave(label, limits, size);
 }

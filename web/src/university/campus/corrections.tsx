@@ -19,36 +19,71 @@ import {Sheet, showDialog} from "../../widgets/sheet";
 import {type Enrolment, type Entry, type Seat, titleOf} from "./data";
 
 /** If a grade arrives that the user has not seen, the contract refuses the cancellation. */
-export function CancelSheet({seat: {key, value: {course, student, grade}}}: {seat: Row<Seat>}) {
+export function CancelSheet({
+  seat: {
+    key,
+    value: {course, student, grade},
+  },
+}: {
+  seat: Row<Seat>;
+}) {
   const hasGrade = !!grade && !isEmptyList(grade.value.grade);
   const names = hasGrade ? ["erase_grade", "cancel_enrolment"] : ["cancel_enrolment"];
-  const submit = () => save(names.map((action) => ({action, course, student})), {
-    title: t.campus.cancelled(student, course), link: linkTo("courses", course),
-    records: [{collection: "enrolments", key}],
-  });
-  return <Sheet title={t.campus.cancelEnrolment} action={t.campus.cancelEnrolment}
-    isDangerous={hasGrade} onSubmit={submit}>
-    <p>{t.campus.cancelEffect(student, course)}</p>
-    {hasGrade && <Note kind="warn" title={t.campus.cancelGrade}>{t.campus.certificatesChange}</Note>}
-  </Sheet>;
+  const submit = () =>
+    save(
+      names.map((action) => ({action, course, student})),
+      {
+        title: t.campus.cancelled(student, course),
+        link: linkTo("courses", course),
+        records: [{collection: "enrolments", key}],
+      },
+    );
+  return (
+    <Sheet
+      title={t.campus.cancelEnrolment}
+      action={t.campus.cancelEnrolment}
+      isDangerous={hasGrade}
+      onSubmit={submit}
+    >
+      <p>{t.campus.cancelEffect(student, course)}</p>
+      {hasGrade && (
+        <Note kind="warn" title={t.campus.cancelGrade}>
+          {t.campus.certificatesChange}
+        </Note>
+      )}
+    </Sheet>
+  );
 }
 
 /** The new ID and the first enrolments are one transaction.  Further ones follow it. */
 async function changeId(student: string, newId: string) {
   const enrolments = await listAllRecords<Enrolment>("enrolments", {where: {student}});
-  const actions: Action[] = [{action: "change_student_id", student, new_id: newId},
-    ...enrolments.map(({value: {course}}) =>
-      ({action: "move_enrolment", course, student, new_id: newId}))];
-  const description = {title: t.campus.changedId(student, newId), link: linkTo("students", newId),
-    records: [{collection: "students", key: newId}]};
+  const actions: Action[] = [
+    {action: "change_student_id", student, new_id: newId},
+    ...enrolments.map(({value: {course}}) => ({
+      action: "move_enrolment",
+      course,
+      student,
+      new_id: newId,
+    })),
+  ];
+  const description = {
+    title: t.campus.changedId(student, newId),
+    link: linkTo("students", newId),
+    records: [{collection: "students", key: newId}],
+  };
   for (const [index, part] of splitIntoParts(actions).entries()) {
     try {
       await save(part, description);
     } catch (error) {
       if (index === 0) throw error;
-      return showDialog(<Sheet title={t.campus.correctId}>
-        <Note kind="bad" title={describeError(error)}>{t.campus.partlyMoved(student, newId)}</Note>
-      </Sheet>);
+      return showDialog(
+        <Sheet title={t.campus.correctId}>
+          <Note kind="bad" title={describeError(error)}>
+            {t.campus.partlyMoved(student, newId)}
+          </Note>
+        </Sheet>,
+      );
     }
   }
   navigate(description.link);
@@ -60,16 +95,24 @@ export function ChangeIdSheet({row: {key, value}}: {row: Row<Entry>}) {
   async function submit(form: HTMLFormElement) {
     const newId = cleanText(String(new FormData(form).get("id")));
     const others = newId === warnedOf ? [] : await findKeys([newId]);
-    const similar = findLookAlike(others.filter((one) => one.key !== key), ["students"], newId);
+    const similar = findLookAlike(
+      others.filter((one) => one.key !== key),
+      ["students"],
+      newId,
+    );
     setWarnedOf(newId);
     setError(similar ? t.forms.looksLike(similar) : newId ? "" : t.forms.missing(t.campus.newId));
     return !!newId && !similar && changeId(key, newId);
   }
-  return <Sheet title={t.campus.correctId} action={t.common.save} onSubmit={submit}>
-    <p>{t.campus.changeIdEffect(titleOf("students", key, value.name), key)}</p>
-    <p>{t.campus.certificatesChange}</p>
-    <Field label={t.campus.newId} hint={t.campus.idIsPublic} error={error}>{(control) =>
-      <input {...control} name="id" autocomplete="off" maxLength={32} defaultValue={key}/>}
-    </Field>
-  </Sheet>;
+  return (
+    <Sheet title={t.campus.correctId} action={t.common.save} onSubmit={submit}>
+      <p>{t.campus.changeIdEffect(titleOf("students", key, value.name), key)}</p>
+      <p>{t.campus.certificatesChange}</p>
+      <Field label={t.campus.newId} hint={t.campus.idIsPublic} error={error}>
+        {(control) => (
+          <input {...control} name="id" autocomplete="off" maxLength={32} defaultValue={key} />
+        )}
+      </Field>
+    </Sheet>
+  );
 }

@@ -5,10 +5,16 @@ import type {CampusTexts} from "./en_pages";
 const texts = {
   university: {
     labels: {
-      born: "Date of birth", proposals: "Votes", votes: "Votes cast", nfts: "Tokens",
-      change_student_id: "Change student ID", "certificates.shows": "Name and grades",
+      born: "Date of birth",
+      proposals: "Votes",
+      votes: "Votes cast",
+      nfts: "Tokens",
+      change_student_id: "Change student ID",
+      "certificates.shows": "Name and grades",
       set_nft_picture: "Add the picture of a token",
-      generate_nft: "Make a token", transfer_nft: "Transfer a token", vote_proposal: "Vote",
+      generate_nft: "Make a token",
+      transfer_nft: "Transfer a token",
+      vote_proposal: "Vote",
     } as Record<string, string>,
     add: {students: "Add a student", courses: "Add a course", nfts: "Make a token"},
     student: (id: string) => `Student ${id}`,
@@ -25,9 +31,11 @@ const texts = {
     openVotes: (count: number) => `${count} ${count === 1 ? "vote is" : "votes are"} open`,
     notVoted: "You have not voted yet.",
     vote: "Vote",
-    erasureWarnings: {certificates:
-      "Withdrawing a certificate cannot be undone. The website still shows it as genuine " +
-      "until its next update."},
+    erasureWarnings: {
+      certificates:
+        "Withdrawing a certificate cannot be undone. The website still shows it as genuine " +
+        "until its next update.",
+    },
     roleHints: {publisher: "For nodes: reports updates of the website for certificates"},
     did: {
       register_student: "registered a student",
@@ -43,16 +51,30 @@ const texts = {
       generate_nft: "made a token",
     },
     guide: {
-      cancel: ["Undo an enrolment", "Open the student or the course.",
-        "Choose Cancel enrolment in its row.", "Confirm. The place is free, and a grade is deleted."],
-      changeId: ["Correct a mistyped ID", "Open the student and choose Change ID.",
+      cancel: [
+        "Undo an enrolment",
+        "Open the student or the course.",
+        "Choose Cancel enrolment in its row.",
+        "Confirm. The place is free, and a grade is deleted.",
+      ],
+      changeId: [
+        "Correct a mistyped ID",
+        "Open the student and choose Change ID.",
         "Type the right ID and save. Courses and grades move with it.",
-        "If the student is registered twice, cancel the wrong enrolments instead."],
-      grade: ["Grade a class", "Open the course and choose Enter grades.",
-        "Type each grade and press Enter, or paste a column.", "Save."],
-      certify: ["Issue a certificate", "Open the student and choose Certificate.",
+        "If the student is registered twice, cancel the wrong enrolments instead.",
+      ],
+      grade: [
+        "Grade a class",
+        "Open the course and choose Enter grades.",
+        "Type each grade and press Enter, or paste a column.",
+        "Save.",
+      ],
+      certify: [
+        "Issue a certificate",
+        "Open the student and choose Certificate.",
         "Tick the grades, then issue and print it.",
-        "Others can check it after the next update of the website."],
+        "Others can check it after the next update of the website.",
+      ],
     },
   },
 };

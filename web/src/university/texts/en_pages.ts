@@ -43,7 +43,8 @@ const texts = {
     missing: (count: number) => `${count} missing`,
     all: (count: number) => `All ${count}`,
     faster: "Tips",
-    fasterAdvice: "Enter goes to the next student. You can also paste a column from a " +
+    fasterAdvice:
+      "Enter goes to the next student. You can also paste a column from a " +
       "spreadsheet. First sort both lists by ID, and check that they have the same students.",
     severalColumns: "Nothing was pasted. Copy only the column with the grades.",
     tooManyLines: (lines: number, rows: number) =>
@@ -113,8 +114,7 @@ const texts = {
     student: (id: string) => `Student ID ${id}`,
     course: "Course",
     grade: "Grade",
-    distrust:
-      "Trust the result only if the university’s own website names the address that opens.",
+    distrust: "Trust the result only if the university’s own website names the address that opens.",
   },
 };
 Object.assign(en, texts);
