@@ -9,6 +9,12 @@ jot_module(http USES base jose api store log os LINKS OpenSSL::SSL Threads::Thre
 # The mining kernels need unrolled loops and variables in registers, so every build type optimises them.
 jot_source_properties(miner/kernels.cpp COMPILE_OPTIONS "-O3;-fno-sanitize=all" SKIP_PRECOMPILE_HEADERS ON)
 jot_source_properties(wallet/pkcs11.cpp INCLUDE_DIRECTORIES "${p11kit_INCLUDE_DIRS}")
+# libtorrent configures Boost.Asio with macros.  Without them, `http` would get other definitions of the same inline
+# functions, and the linker would mix them.
+set(asio_macros ${libtorrent_CFLAGS_OTHER})
+list(FILTER asio_macros INCLUDE REGEX "^-DBOOST_ASIO_")
+jot_find_library(http_library http)
+target_compile_options(${http_library} PRIVATE ${asio_macros})
 if(JOT_TESTS)
     target_link_libraries(swarm_test PRIVATE PkgConfig::libtorrent)
 endif()
