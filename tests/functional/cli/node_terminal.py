@@ -23,7 +23,8 @@ def test_a_terminal_shows_texts_escaped_and_a_file_shows_none() -> None:
 
 def test_a_node_says_once_that_it_lacks_the_role_and_when_it_gets_it() -> None:
     terminal.wait_for_text(NO_ROLE)
-    alice.cli("roles", "bob", "registrar,miner")
+    terminal.wait_for_text(" --give miner`.")
+    alice.cli(*terminal.text().partition("An admin can run `jotchain ")[2].partition("`")[0].split())
     terminal.wait_for_text("The wallet of this node has the role miner now.")
     assert terminal.text().count(NO_ROLE) == 1
     assert not alice.event("role_missing") and not alice.event("role_given")

@@ -67,6 +67,11 @@ def test_all_terminals_show_the_events_without_the_private_name() -> None:
     assert any("Generated Block with Nonce" in terminal.text() for terminal in terminals)
 
 
+def test_all_peers_are_healthy() -> None:
+    for peer in peers:
+        peer.cli("status")
+
+
 def test_the_page_quotes_its_files() -> None:
     assert json.loads(find_blocks("json")[0]) == json.loads((EXAMPLES / "university.json").read_text())[0]
     assert find_blocks("jot")[0] in (EXAMPLES / "points.jot").read_text()
@@ -78,6 +83,8 @@ def test_aria2_gets_all_final_blocks_with_the_printed_command() -> None:
     in_page = next(commands for commands in outputs if commands.startswith("aria2c"))
     assert run_shell(f"echo {exported.splitlines()[-1]}") == run_shell(f"echo {in_page}")
     assert f"blocks 0 to {peers[0].status()['finality']['final']['height']} " in exported
+    (FOLDER / "blocks.txt").write_text("an earlier download")
+    run_shell(in_page)
     assert (FOLDER / "blocks.txt").read_bytes() == (peers[0].home / "blocks.txt").read_bytes()
     assert find_output("jotchain verify").startswith("VERIFIED")
 

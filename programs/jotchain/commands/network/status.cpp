@@ -373,7 +373,7 @@ void print_status(const Json& status) {
         status.find("member") != nullptr
             ? "is the member " + text_of(status, "member") +
                   (status.find("organisation") ? " of " + text_of(status, "organisation") : "")
-            : "is a stranger to its peers; with a registered wallet, start it with --member");
+            : "is a stranger to its peers; it needs a registered wallet, and --member or --mine");
     print_row(
         "port",
         std::to_string(number_of(status, "swarm_port")) +

@@ -28,7 +28,9 @@ void print_download_command(const std::string& origin) {
     const auto torrent = origin + "/v1/torrents/blocks.v1.torrent";
     print("torrent " + torrent);
     print("While the node runs, a BitTorrent client can download the file into another folder:");
-    print("  aria2c --follow-torrent=mem --seed-time=0 --enable-dht=false '" + torrent + "'");
+    print(
+        "  aria2c --follow-torrent=mem --seed-time=0 --enable-dht=false --allow-overwrite=true '" +
+        torrent + "'");
 }
 
 void export_blocks(const BlockExportOptions& options) {

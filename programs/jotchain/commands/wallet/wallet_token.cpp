@@ -75,7 +75,9 @@ void send_join_request(const WalletTokenOptions& options, const std::string& nam
 
 void print_wallet_token(const WalletTokenOptions& options) {
     const auto name = options.name.empty() ? wallet_name(options.common) : options.name;
-    if (name.empty()) throw UsageError{"This wallet has no name yet. Pass one with --name."};
+    if (name.empty())
+        throw UsageError{"The wallet " + find_wallet_file(options.common) +
+                         " has no name yet. Pass one with --name."};
     if (options.send) return send_join_request(options, name);
     std::optional<base::NetworkId> network;
     if (!options.network.empty()) network = parse_network_id(unwrap_hex_id(options.network));

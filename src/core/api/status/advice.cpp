@@ -236,7 +236,8 @@ std::string wallet_advice(const engine::View& view, const NodeInfo& info) {
         return problem +
                "its wallet is not registered, and an admin must admit it. "
                "Write the output of `jotchain wallet token --network " +
-               view.genesis->id().hex() + "` to a file. The admin runs `jotchain admit FILE" +
+               view.genesis->id().hex() +
+               "`, with the --home of this node, to a file. The admin runs `jotchain admit FILE" +
                (needed.empty() ? "" : " --role " + needed) + "` with it.";
     if (wallet->revoked)
         return problem + "its wallet was revoked in block " + std::to_string(*wallet->revoked) +
@@ -250,10 +251,8 @@ std::string wallet_advice(const engine::View& view, const NodeInfo& info) {
     if (needed.empty() || wallet->has_role(needed) || wallet->has_role("witness")) return {};
     // The node of an organisation is ready for these roles long before the admins give them.
     if (wallet->staff && !wallet->has_role("miner")) return {};
-    std::string roles;
-    for (const auto& role : wallet->roles) roles += role + ',';
     return problem + "its wallet does not have the role " + needed +
-           ". An admin can run `jotchain roles " + base::text(wallet->id) + ' ' + roles + needed +
+           ". An admin can run `jotchain roles " + base::text(wallet->id) + " --give " + needed +
            "`.";
 }
 
