@@ -160,7 +160,7 @@ def vote_and_hand_on_a_token():
     page.click("Vote", "1 vote is open")
     page.click("Vote for it")
     page.click("Vote for it")
-    page.see("2 of 6 members You voted")
+    page.see("2 of 6 participants You voted")
     page.click("Close")
     page.click("Close the vote")
     page.see("Closed", ".pill")

@@ -57,7 +57,7 @@ def test_change_log() -> None:
     page.visit("#change-log")
     for text in ("Days and times are in UTC+05:30.", "maker from Acme to Apex", "customer from Zoë to Zoë Ng",
                  "the earlier private values of Customer", "Reason: Sold to Yan", FORMULA, "shop Contract",
-                 "Anna Lindqvist Network member"):
+                 "Anna Lindqvist Participant"):
         page.see(text, "main")
     page.check_accessibility("change_log")
     page.fill("What", "Instruments")

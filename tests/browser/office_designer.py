@@ -118,7 +118,7 @@ def change_register() -> None:
     admin.see_no("The program of", "ul.sentences[aria-live]")
     admin.check_accessibility("designer_change")
     admin.click("Propose the change")
-    admin.see("Show the change")
+    admin.see("Show the proposal")
     approve("manufacturer", "location")
     admin.see("The register is changed.")
     admin.wait("the new form", "!document.querySelector('.group')")

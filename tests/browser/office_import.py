@@ -210,7 +210,7 @@ def test_roles():
     page.see("You may not use this.")
     page.sign_out()
     page.go("#import")
-    page.see("Sign in to import a list")
+    page.see("Sign in to import a table")
 
 
 test_480_rows()

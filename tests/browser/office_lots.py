@@ -104,7 +104,7 @@ def print_lists() -> None:
     page.go("#records/lots")
     page.fill("Search", "flour")
     page.see("of 236", ".pages")
-    page.expect("p.printed", ["This is only a part of the list. Its button “Print” prints all records."])
+    page.expect("p.printed", ["This is only a part of the table. Its button “Print” prints all records."])
     page.check_accessibility("lots_table")
     page.run("window.printed = 0; print = () => ++printed; 0")  # No test can close the browser's dialog.
     page.click("Print")

@@ -65,7 +65,7 @@ def expect_sign_in(page):
 
 # A visitor sees only the name of the network, and after the sign-in the page of the address.
 admin = Page(browser, beta_node, "#records/instruments")
-admin.see("Only members can read this network.")
+admin.see("Only participants can read this network.")
 assert admin.text(".brand") == "Calibration Register" and not admin.text("nav")
 admin.check_accessibility("closed_sign_in")
 admin.click("I lost my wallet")
@@ -113,7 +113,7 @@ guest.see("Your wallet then belongs to this organisation permanently.")
 guest.check_accessibility("organisation_adopt")
 guest.click("Ask to join")
 manager.click("It is the same")
-manager.see("This wallet is a member already.")
+manager.see("This wallet is registered already.")
 manager.click("instruments")
 manager.click("Let in")
 guest.see(f"Your wallet belongs to {ALPHA}")
@@ -177,7 +177,7 @@ clerk.see("Query instrument")
 assert "Delete instrument" not in clerk.text("body, .dropdown") and "Update instrument" not in clerk.text()
 clerk.check_accessibility("foreign_record")
 clerk.go("#home")
-clerk.see(f"{WEN.name} {ALPHA} admitted a member of staff")
+clerk.see(f"{WEN.name} {ALPHA} admitted a person to the staff")
 clerk.check_accessibility("organisation_home")
 
 # The manager revokes and reinstates staff, gives roles and appoints managers.

@@ -189,7 +189,7 @@ def delete_and_erase() -> None:
     assert "will be deleted" not in officer.text(".history")
     officer.check_accessibility("deleted_record")
     officer.click("Erase private values")
-    officer.see("The reason is public", "dialog")
+    officer.see("All participants can read the reason", "dialog")
     officer.fill("Reason", "Request 17")
     confirm(officer, "Erase")
     officer.see("Erase private values of sample: S5 Serum")

@@ -92,7 +92,7 @@ def explain_own_key() -> None:
     page.click("Add order")
     page.see("This needs a key of your own", "dialog")
     page.go("#members")
-    page.see("Managing members and registers needs an own key")
+    page.see("Managing people and registers needs an own key")
 
 
 def sign_off() -> None:
@@ -130,7 +130,7 @@ def share_session_between_tabs() -> None:
     page.click("Home")  # This tab was not used for 20 minutes, but the other one was.
     page.see(HOSTILE, ".me")
     page.skip_time(901)
-    page.see("You were signed out, because the page was not used for a while.")
+    page.see("You were signed out, because the application was not used for a while.")
     second.see(BUTTON)
     second.close()
     page.reload()

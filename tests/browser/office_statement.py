@@ -59,11 +59,11 @@ browser = Browser()
 office = Page(browser, register.alpha)
 office.open_wallet(register.alpha.home / "wallet.jwe")
 office.click("Weights")
-office.click("Statement")
+office.click("Audit statement")
 office.fill("Rows at the end of", f"{YEAR}-03-31")
 office.click("Include private values")
 office.click("Include attached files")
-statement = office.download("Make statement")
+statement = office.download("Make audit statement")
 network = register.alpha.network
 for one in register.nodes:
     one.kill()

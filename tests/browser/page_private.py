@@ -60,7 +60,8 @@ assert "Ada " not in tab.run("document.body.textContent")
 
 proof = node.cli("proof", "students/S001", "students/S003", "--disclose", "students/S003/name")
 tab.open((TESTS.parent / "web/verify.html").as_uri())
-tab.wait("the page", "document.title === 'Verify a proof or a statement' && document.readyState === 'complete'")
+tab.wait("the page",
+         "document.title === 'Verify a proof or an audit statement' && document.readyState === 'complete'")
 tab.run(f"update(new Blob([{json.dumps(proof)}]), {{value: '{node.network}'}}, document.querySelector('#result'))")
 wait_for_text("#result", f'"name": "{IMAGE}"')
 assert tab.run("[...document.querySelectorAll('#result em, img')].map((e) => e.textContent)") == ["not disclosed"]

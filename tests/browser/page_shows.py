@@ -82,8 +82,8 @@ for text in "NFT001", "Alice", "2024-11-23", "A rare piece", "peer 2":
 tab.visit("#records/votes")
 assert len(tab.each("tbody tr")) == 3
 tab.visit("#proposals")
-tab.see("P001 Increase Funding 2 of 3 members")
-tab.see("P002 A second library 1 of 3 members")
+tab.see("P001 Increase Funding 2 of 3 participants")
+tab.see("P002 A second library 1 of 3 participants")
 assert sorted(tab.each(".meter b", "Math.round(30 * e.offsetWidth / e.parentElement.offsetWidth)")) == [10, 20]
 
 tab.visit("#network")

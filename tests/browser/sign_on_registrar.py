@@ -64,10 +64,10 @@ def test_a_private_file_and_its_statement() -> None:
     page.click("Save")
     page.see(letter.name, "tbody")
     page.wait_until_saved()
-    page.click("Statement")
+    page.click("Audit statement")
     page.click("Include private values")
     page.click("Include attached files")
-    report = expect_report(page.download("Make statement"), node.network)
+    report = expect_report(page.download("Make audit statement"), node.network)
     assert report["collections"]["letters"]["held"]["changes"] == 1
     page.go("#records/letters/L1")
     assert page.download(f"Download: {letter.name}").read_bytes() == letter.read_bytes()

@@ -88,7 +88,7 @@ const texts: Texts = {
     work: "Arbeit",
     import: "Import",
     functions: "Funktionen",
-    members: "Netzwerkmitglieder",
+    members: "Personen und Knoten",
     organisations: "Organisationen",
     approvals: "Freigaben",
     network: "Netzwerk",
@@ -181,7 +181,7 @@ const texts: Texts = {
 
   home: {
     search: "Alles durchsuchen",
-    searchHint: "Name, ID, Mitglied, Seite…",
+    searchHint: "Name, ID, Person, Seite…",
     searchAdvice: "Prüfen Sie die Schreibweise oder suchen Sie nach einer ID.",
     slash: "Neben Strg K öffnet auch die Taste / diese Suche",
     results: "Treffer",
@@ -196,7 +196,7 @@ const texts: Texts = {
     refused: (count: number) =>
       `${count} Ihrer Änderungen ${count === 1 ? "wurde" : "wurden"} abgelehnt`,
     approvals: (count: number) =>
-      `${count} ${count === 1 ? "Änderung wartet" : "Änderungen warten"} auf Sie`,
+      `${count} ${count === 1 ? "Vorschlag wartet" : "Vorschläge warten"} auf Sie`,
     proposedBy: (names: string) => `Vorgeschlagen von ${names}.`,
     requests: (count: number) =>
       `${count} ${count === 1 ? "Person möchte" : "Personen möchten"} beitreten`,
@@ -205,10 +205,10 @@ const texts: Texts = {
     hasAdvice: "Der Knoten hat Hinweise für die Person, die ihn betreibt.",
     connected: (count: number) =>
       `Mit ${count} ${count === 1 ? "anderem" : "anderen"} Knoten verbunden`,
-    members: (count) => `${count} Netzwerkmitglied${count === 1 ? "" : "er"}`,
+    members: (count) => `${count} Teilnehmer`,
     noRegister: "Dieses Netzwerk hat noch kein Register",
     design: "Mit einer Tabelle beginnen",
-    designAdvice: "Aus jedem Blatt wird eine Liste mit Formularen. Die Zeilen werden importiert.",
+    designAdvice: "Aus jedem Blatt wird eine Tabelle mit Formularen. Die Zeilen werden importiert.",
     askForRegister: (admins) => `Ein Admin kann eines aus einer Tabelle anlegen: ${admins}.`,
     activity: "Letzte Aktivitäten",
     didWith: {
@@ -225,11 +225,11 @@ const texts: Texts = {
     andMore: (count: number) =>
       `und ${count} weitere ${count === 1 ? "Änderung" : "Änderungen"} gespeichert`,
     did: {
-      register_wallet: "hat ein Mitglied aufgenommen",
+      register_wallet: "hat einen Teilnehmer aufgenommen",
       register_function: "hat eine Funktion registriert",
-      set_roles: "hat die Rollen eines Mitglieds geändert",
-      propose_change: "hat eine Änderung vorgeschlagen",
-      approve_change: "hat einer Änderung zugestimmt",
+      set_roles: "hat die Rollen eines Teilnehmers geändert",
+      propose_change: "hat einen Vorschlag gemacht",
+      approve_change: "hat einem Vorschlag zugestimmt",
     },
   },
 };

@@ -65,7 +65,7 @@ const texts: AccountTexts = {
     keepFile: "Bewahren Sie auch die Wallet-Datei auf. Diese Kopie hat nur dieser Browser.",
     forgetWallet: "Aus diesem Browser entfernen",
     notices: {
-      idle: "Sie wurden abgemeldet, weil die Seite eine Weile nicht benutzt wurde.",
+      idle: "Sie wurden abgemeldet, weil die Anwendung eine Weile nicht benutzt wurde.",
       ended: "Ihre Sitzung ist beendet. Melden Sie sich erneut an.",
       linkUsed: "Dieser Link ist abgelaufen oder schon benutzt. Starten Sie den Befehl erneut.",
       signOutFirst: "Um diesen Link zu nutzen, melden Sie sich ab und öffnen Sie ihn erneut.",
@@ -86,7 +86,7 @@ const texts: AccountTexts = {
     notAdmitted: "Noch hat kein Admin dieses Wallet aufgenommen.",
     replacesLost: "Diese Datei ersetzt eine verlorene",
     name: "Ihr Name",
-    nameHint: "Er ist öffentlich und lässt sich später nicht ändern.",
+    nameHint: "Alle Teilnehmer sehen ihn, und er lässt sich später nicht ändern.",
     wrongName: "Ihr Name braucht 1 bis 64 Zeichen.",
     chooseName: "Wählen Sie Ihren Namen.",
     passphraseHint: "Nehmen Sie mindestens vier Wörter, die Sie sich merken können.",
@@ -99,7 +99,7 @@ const texts: AccountTexts = {
     askAdmins: "Admins fragen",
     almost: "Fast geschafft",
     tellCode: (admins) => `Nennen Sie ${admins} diesen Code, persönlich oder am Telefon:`,
-    maySendLink: "Admins finden Ihre Anfrage unter Netzwerkmitglieder oder mit diesem Link.",
+    maySendLink: "Admins finden Ihre Anfrage unter „Personen und Knoten“ oder mit diesem Link.",
     mustSendLink: "Senden Sie auch diesen Link. Er enthält Ihre Anfrage und nichts Geheimes.",
     continues:
       "Es geht von selbst weiter. Sie können sich auch später mit der neuen Datei anmelden.",

@@ -20,7 +20,7 @@ const texts: BackupTexts = {
       old: ["Die letzte Sicherung ist alt.", ASK_OPERATOR],
       new_sheet: [
         "Das neue Wiederherstellungsblatt öffnet die letzte Sicherung nicht.",
-        "Behalten Sie das alte Blatt, und laden Sie eine neue Sicherung herunter.",
+        "Behalten Sie das alte Wiederherstellungsblatt. Laden Sie eine neue Sicherung herunter.",
       ],
       no_key: [
         "Dieser Knoten kann keine Sicherungen erstellen.",

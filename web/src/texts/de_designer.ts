@@ -11,14 +11,14 @@ const texts: DesignerTexts = {
     needsVersion2:
       "Register brauchen Protokollversion 2. Die Admins müssen das Netzwerk erst umstellen.",
     drop: "Legen Sie hier eine Arbeitsmappe oder eine CSV-Datei ab",
-    dropAdvice: "Jedes Blatt wird eine Liste. Eine Zeile sollte seine Spalten benennen.",
+    dropAdvice: "Jedes Blatt wird eine Tabelle. Eine Zeile sollte seine Spalten benennen.",
     registerName: "Name des Registers",
-    listName: "Name der Liste",
+    listName: "Name der Tabelle",
     privateByDefault: "Eine Spalte ist privat, solange Sie sie nicht öffentlich machen.",
     privateAdvice:
       "Private Werte liest nur, wen Sie unten wählen, und sie lassen sich löschen. " +
-      "Lassen Sie persönliche Daten privat. Nur eine öffentliche Spalte kann eine Auswahl " +
-      "anbieten.",
+      "Lassen Sie persönliche Daten privat. Eine öffentliche Spalte können alle Teilnehmer " +
+      "lesen, und ihre Werte bleiben dauerhaft. Nur sie kann eine Auswahl anbieten.",
     leaveSheetOut: "Dieses Blatt auslassen",
     name: "Name",
     examples: "Beispiele",
@@ -102,16 +102,16 @@ const texts: DesignerTexts = {
     thisNode: "dieser Knoten",
     organisation: "Organisation",
     tooManyRoles: (names, max) =>
-      `Ein Mitglied kann ${max} Rollen haben, und bei ${names} ` +
-      "wären es mehr. Jede Liste mit privaten Spalten braucht eine zum Lesen. Lassen Sie Listen " +
-      "weg, oder entziehen Sie zuerst Rollen unter „Netzwerkmitglieder“.",
+      `Eine Person kann ${max} Rollen haben, und bei ${names} ` +
+      "wären es mehr. Jede Tabelle mit privaten Spalten braucht eine zum Lesen. Lassen Sie " +
+      "Tabellen weg, oder entziehen Sie zuerst Rollen unter „Personen und Knoten“.",
     managersGive:
       "In einer Organisation gibt die Leitung diese Rollen unter „Organisationen“ an " +
       "ihr Personal und ihren Knoten weiter. Wenn Sie Ihre leiten, können Sie und dieser " +
       "Knoten sofort schreiben und lesen.",
     whatIsPublic: "Was öffentlich wird",
     keysArePublic:
-      "Schlüssel und Verweise müssen öffentlich sein, ebenso die Namen der Listen und Spalten.",
+      "Schlüssel und Verweise müssen öffentlich sein, ebenso die Namen der Tabellen und Spalten.",
     confirmPublic: "Diese Spalten dürfen dauerhaft öffentlich sein",
     create: "Anlegen und importieren",
     propose: "Register vorschlagen",
@@ -119,7 +119,7 @@ const texts: DesignerTexts = {
     signing: "Das Register wird signiert und gespeichert. Lassen Sie diese Seite offen.",
     nameTaken: "Ein Register mit diesem Namen gibt es schon. Wählen Sie einen anderen Namen.",
     cannotCreate:
-      "Dieses Register lässt sich nicht anlegen. Benennen Sie seine Listen um, " +
+      "Dieses Register lässt sich nicht anlegen. Benennen Sie seine Tabellen um, " +
       "lassen Sie Spalten aus, oder machen Sie einige öffentlich.",
     tooLarge: "Das Register ist zu groß für eine Transaktion. Lassen Sie Spalten aus.",
     error: (line, message, text) => `Zeile ${line} des Quelltexts, „${text}“: ${message}`,
@@ -127,7 +127,7 @@ const texts: DesignerTexts = {
     comeBack:
       "Danach beginnt der Import. Sie können die Seite schließen und in diesem Browser " +
       "wiederkommen.",
-    showChange: "Änderung anzeigen",
+    showChange: "Vorschlag anzeigen",
     giveUp: "Nicht importieren",
     takeRoles: "Rollen des Registers übernehmen",
     needsRole: (role) => `Um die Zeilen zu importieren, brauchen Sie die Rolle ${role}.`,
@@ -162,7 +162,7 @@ const texts: DesignerTexts = {
     proposeChange: "Änderung vorschlagen",
     changed: "Das Register ist geändert.",
     needsVersion3:
-      "Laufende Nummern, Formeln, Uhrzeiten, neue Listen und das Ändern eines Typs " +
+      "Laufende Nummern, Formeln, Uhrzeiten, neue Tabellen und das Ändern eines Typs " +
       "brauchen Protokollversion 3. Die Admins können das Netzwerk umstellen.",
     number: "Jedem Eintrag eine laufende Nummer geben",
     numberAdvice: "Sie ist der Schlüssel. Keine Spalte muss dann die Zeilen unterscheiden.",
@@ -186,7 +186,7 @@ const texts: DesignerTexts = {
     addView: "Ansicht hinzufügen",
     addCheck: "Prüfung hinzufügen",
     addSignOff: "Abzeichnung hinzufügen",
-    addList: "Liste hinzufügen",
+    addList: "Tabelle hinzufügen",
     changeFormula: "Formel ändern",
     additions: {
       add: "Neue Spalte",
@@ -195,7 +195,7 @@ const texts: DesignerTexts = {
       add_check: "Neue Prüfung",
       add_sign_off: "Neue Abzeichnung",
       add_view: "Neue Ansicht",
-      add_collection: "Neue Liste",
+      add_collection: "Neue Tabelle",
     },
     discard: "Verwerfen",
     viewsAndChecks: "Ansichten und Prüfungen",
@@ -242,7 +242,7 @@ const texts: DesignerTexts = {
       aNumber: "einer festen Zahl",
       number: "Zahl",
       advice:
-        "Das Ergebnis ist öffentlich. Die Seite schreibt danach jeden Eintrag neu. Ändert " +
+        "Das Ergebnis ist öffentlich. Die Anwendung schreibt danach jeden Eintrag neu. Ändert " +
         "sich sein Ergebnis, verliert er seine Abzeichnungen.",
     },
     view: {
@@ -269,7 +269,8 @@ const texts: DesignerTexts = {
       private_condition: "Eine Bedingung kann nur öffentliche Spalten verwenden.",
       bad_formula:
         "Eine Formel rechnet mit Zahlen oder zählt ganze Tage oder Monate zu einem Datum.",
-      conversion_open: "In dieser Liste wird schon ein Typ geändert. Schließen Sie das zuerst ab.",
+      conversion_open:
+        "In dieser Tabelle wird schon ein Typ geändert. Schließen Sie das zuerst ab.",
       bad_conversion: "Die Spalte kann diesen Typ nicht erhalten.",
       no_update:
         "In diesem Register lässt sich nicht jeder Eintrag korrigieren, also auch nicht " +

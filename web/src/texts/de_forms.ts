@@ -16,7 +16,8 @@ const texts: FormTexts = {
     value: "Wert",
     optional: "optional",
     private: "privat",
-    publicAdvice: "Was nicht als privat markiert ist, ist öffentlich und lässt sich nie löschen.",
+    publicAdvice:
+      "Was nicht als privat markiert ist, können alle Teilnehmer lesen. Es lässt sich nie löschen.",
     keepHidden: "Lassen Sie das Feld leer, um nichts zu ändern.",
     choose: "Bitte wählen",
     otherId: "Andere ID",
@@ -57,7 +58,7 @@ const texts: FormTexts = {
     function: "Funktion",
     about: "Beschreibung",
     whoMay: "Erlaubt für",
-    everyMember: "Alle Mitglieder",
+    everyMember: "Alle Teilnehmer",
     version: "Version",
     uses: "Verwendet",
     willSign: "Was Sie signieren",
@@ -109,7 +110,7 @@ const texts: FormTexts = {
     authorsStay: "Das nennt nur die Mitarbeitenden.",
     deletedRecords: "Gelöschte Einträge",
     deletedRecordsStay:
-      "Diese Seite findet sie nicht. In einer Liste mit aufbewahrtem Verlauf " +
+      "Diese Seite findet sie nicht. In einer Tabelle mit aufbewahrtem Verlauf " +
       "bleiben ihre privaten Werte. Suchen Sie sie im Änderungsprotokoll, und löschen Sie die " +
       "Werte auf der Seite des Eintrags.",
     copies: "Gespeicherte Kopien",

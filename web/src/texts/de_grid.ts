@@ -9,7 +9,7 @@ const texts: GridTexts = {
     discard: "Verwerfen",
     show: "Zeigen",
     unsaved: (count) => `${count} ${count === 1 ? "Zeile ist" : "Zeilen sind"} nicht gespeichert.`,
-    leaveUnsaved: "Einige Zeilen sind nicht gespeichert. Diese Liste verlassen?",
+    leaveUnsaved: "Einige Zeilen sind nicht gespeichert. Diese Tabelle verlassen?",
     conflict: (label, value) =>
       `Jemand hat ${label} soeben ` +
       (value ? `in „${value}“ geändert. ` : "geändert oder geleert. ") +
@@ -37,7 +37,7 @@ const texts: GridTexts = {
     selectMatches: "Alle Treffer auswählen",
     selectAll: (count) => `Alle ${count} Treffer auswählen`,
     moreActions: "Weitere Aktionen",
-    onlyFirst: (max) => `Nur die ersten ${max} werden gezeigt. Filtern Sie die Liste.`,
+    onlyFirst: (max) => `Nur die ersten ${max} werden gezeigt. Filtern Sie die Tabelle.`,
     notChanged: (count) =>
       `${count} ${count === 1 ? "Eintrag wurde" : "Einträge wurden"} nicht geändert.`,
 
@@ -64,7 +64,7 @@ const texts: GridTexts = {
     views: {
       save: "Als Ansicht speichern",
       name: "Name",
-      hint: "Das Menü erhält eine Liste mit diesen Spalten, Filtern und Gruppen, so sortiert.",
+      hint: "Das Menü erhält eine Ansicht mit diesen Spalten, Filtern und Gruppen, so sortiert.",
       forWhom: "Wer sieht die Ansicht?",
       forMe: "Nur ich, in diesem Browser",
       forAll: "Alle: für das Register vorschlagen",

@@ -78,7 +78,7 @@ const texts: InvitationTexts = {
         "--keep-files all und ein ausreichendes --file-quota.",
       admins: (names) =>
         `Sorgen Sie für drei Admins${names && `, zum Beispiel mit ${names}`}. ` +
-        "Wichtige Änderungen brauchen dann zwei, und ein verlorenes Wallet schadet nicht.",
+        "Vorschläge brauchen dann zwei, und ein verlorenes Wallet schadet nicht.",
       alone: () =>
         "Starten Sie diesen Knoten ohne --alone. Wird er abgetrennt, erzeugt er sonst " +
         "Blöcke, die die anderen ersetzen.",

@@ -6,7 +6,7 @@ const texts: MemberTexts = {
     name: "Name",
     roles: "Rollen",
     mayRead: "Darf lesen",
-    member: "Mitglied",
+    member: "Teilnehmer",
     nothingPrivate: "Nichts Privates",
     reads: (collection) => `Liest „${collection}“`,
     you: "Sie",
@@ -22,7 +22,7 @@ const texts: MemberTexts = {
       "Diese Adresse funktioniert nur auf diesem Computer. Öffnen Sie diese Seite für " +
       "andere unter der Adresse, unter der sie den Knoten erreichen.",
     needsOwnKey:
-      "Um Mitglieder und Register zu verwalten, brauchen Sie einen eigenen Schlüssel. " +
+      "Um Personen und Register zu verwalten, brauchen Sie einen eigenen Schlüssel. " +
       "Ihren verwahrt der Knoten Ihrer Organisation.",
     isHeld:
       "Diese Person meldet sich über den Anmeldedienst an, dessen Gruppen ihre Rollen " +
@@ -38,15 +38,15 @@ const texts: MemberTexts = {
       "Jeder kann diesen Namen angeben. Rufen Sie die Person an und vergleichen Sie den ganzen " +
       "Code:",
     sameCode: "Er stimmt überein",
-    sameName: "Ein anderes Mitglied hat schon diesen Namen oder einen, der ähnlich aussieht.",
+    sameName: "Ein anderer Teilnehmer hat schon diesen Namen oder einen, der ähnlich aussieht.",
     newestOfName: "Neuestes Wallet mit diesem Namen.",
     olderOfName: "Älteres Wallet mit diesem Namen.",
     admittedOn: (time) => `Aufgenommen am ${time}.`,
     admittedBefore: (time) => `Aufgenommen vor dem ${time}.`,
     blankInName: "Der Name enthält Zeichen, die leer aussehen.",
     mixedName: "Der Name mischt Buchstaben verschiedener Alphabete.",
-    fromStart: "Dieses Mitglied gehört dem Netzwerk seit der Gründung an.",
-    admittedBy: (name, time) => `${name} hat dieses Mitglied am ${time} aufgenommen.`,
+    fromStart: "Dieses Wallet gehört dem Netzwerk seit der Gründung an.",
+    admittedBy: (name, time) => `${name} hat dieses Wallet am ${time} aufgenommen.`,
     keyReplacedBy: (name, time) => `${name} hat dessen Schlüssel am ${time} ersetzt.`,
     admit: "Aufnehmen",
     decline: "Ablehnen",
@@ -63,7 +63,7 @@ const texts: MemberTexts = {
     tickReading: (names) => `Um das zu erlauben, wählen Sie unter „Darf lesen“: ${names}.`,
     important: "Wichtige Rollen",
     roleHints: {
-      admin: "Mitglieder, Rollen und Funktionen",
+      admin: "Teilnehmer, Rollen und Funktionen",
       miner: "Für Knoten: schreibt Blöcke",
       witness: "Für Knoten: macht Blöcke endgültig",
     },
@@ -81,11 +81,10 @@ const texts: MemberTexts = {
     revokeFirst: "Falls die alte Datei gestohlen sein könnte, sperren Sie das Wallet jetzt auch.",
     alsoRestored: "Dieses Wallet ist gesperrt und wird entsperrt.",
 
-    oneAdmin: "Es gibt nur einen Admin. Daher gelten alle Änderungen sofort.",
-    majority: (needed, all) => `Wichtige Änderungen brauchen ${needed} der ${all} Admins.`,
+    oneAdmin: "Es gibt nur einen Admin. Daher gelten alle Vorschläge sofort.",
+    majority: (needed, all) => `Vorschläge brauchen ${needed} der ${all} Admins.`,
     theft: "Wer Ihr Wallet stiehlt, kontrolliert dieses Netzwerk.",
-    inviteAdmins:
-      "Laden Sie zwei weitere Admins ein. Dann brauchen wichtige Änderungen zwei von Ihnen.",
+    inviteAdmins: "Laden Sie zwei weitere Admins ein. Dann brauchen Vorschläge zwei von Ihnen.",
     open: "Offen",
     ended: "Zuletzt beendet",
     nothingWaits: "Nichts wartet auf Freigabe.",
@@ -103,7 +102,7 @@ const texts: MemberTexts = {
     withdraw: "Zurückziehen",
     missing: (count) => `${count} ${count === 1 ? "Freigabe fehlt" : "Freigaben fehlen"}.`,
     onlyYours: "Nur Ihre Freigabe fehlt.",
-    withYours: "Mit ihr wird die Änderung wirksam.",
+    withYours: "Mit ihr wird der Vorschlag wirksam.",
     youApproved: "Ihre Freigabe ist gezählt.",
     canApprove: (admins) => `${admins} kann es freigeben.`,
     impossible: "Das kann nicht mehr freigegeben werden.",
@@ -114,7 +113,7 @@ const texts: MemberTexts = {
     endsOn: (day) => `Es endet am ${day}, wenn zu wenige zustimmen.`,
     notHere: "Auf diesem Knoten ist keine Zustimmung möglich.",
     acknowledge: "Ich habe es gesehen",
-    acknowledged: "Offene Änderungen gesehen",
+    acknowledged: "Offene Vorschläge gesehen",
     content: "Was es ändert",
     what: "Was",
     now: "Jetzt",
@@ -125,15 +124,16 @@ const texts: MemberTexts = {
     none: "Keine",
     code: "Code des neuen Schlüssels",
     walletId: "ID des Wallets:",
-    newMember: "neues Mitglied",
-    everyMember: "Jedes Mitglied",
+    newMember: "neuer Teilnehmer",
+    everyMember: "Alle Teilnehmer",
     schema: "Grenzen der Felder",
     source: "Quelltext laut Vorschlag",
-    exact: "Der genaue Text der Änderung",
+    exact: "Der genaue Text des Vorschlags",
     unchecked: "Ein Programm kann von seinem Quelltext abweichen.",
     checkProgram:
       "Diese Seite kann beide nicht vergleichen. Starten Sie vor der Freigabe diesen Befehl.",
-    unknownAction: "Diese Seite kann die Änderung nicht beschreiben. Nutzen Sie die Kommandozeile.",
+    unknownAction:
+      "Diese Seite kann den Vorschlag nicht beschreiben. Nutzen Sie die Kommandozeile.",
     andMore: (title, count) => `${title} und ${count} weitere`,
     titles: {
       admit: (name) => `„${name}“ aufnehmen`,
@@ -151,15 +151,15 @@ const texts: MemberTexts = {
       restore: "Wer den Schlüssel dieses Wallets hat, kann wieder mit dessen Rollen signieren.",
       setKey:
         "Wer den neuen Schlüssel hat, handelt unter diesem Namen mit allen Rollen. Der alte gilt " +
-        "nicht mehr. Vergleichen Sie den Code selbst mit dem Mitglied.",
-      registerFunction: "Das Programm kann jeden Eintrag dieser Sammlungen ändern und löschen.",
+        "nicht mehr. Vergleichen Sie den Code selbst mit der Person.",
+      registerFunction: "Das Programm kann jeden Eintrag dieser Tabellen ändern und löschen.",
       retireFunction: "Niemand kann sie mehr nutzen. Ihre Einträge bleiben.",
       setParams: (blocks, time) =>
         `Das gilt ${time && `${time} und mindestens `}${blocks} Blöcke nach der letzten ` +
         `Freigabe. Schon geplante Regeln gelten dann ab demselben Block.`,
     },
     roleEffects: {
-      admin: "Ein Admin nimmt Mitglieder auf und zählt bei jeder Freigabe.",
+      admin: "Ein Admin nimmt Personen auf und zählt bei jeder Freigabe.",
       miner: "Ein Miner schreibt Blöcke und kann Änderungen verzögern.",
       witness: "Nichts wird endgültig, wenn nicht zwei Drittel der Witnesses abstimmen.",
       reads: "Wer lesen darf, sieht die privaten Werte aller Einträge, auch früherer Jahre.",
@@ -167,7 +167,7 @@ const texts: MemberTexts = {
     functionParts: {
       version: "Version",
       roles: "Wer sie nutzen darf",
-      collections: "Sammlungen",
+      collections: "Tabellen",
       publicFields: "Öffentliche Felder",
       privateFields: "Private Felder",
       gas: "Gas-Grenze",

@@ -40,7 +40,7 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
 
   closed: {
     onlyMembers:
-      "Nur Mitglieder können dieses Netzwerk lesen. Melden Sie sich an, oder treten Sie bei.",
+      "Nur Teilnehmer können dieses Netzwerk lesen. Melden Sie sich an, oder treten Sie bei.",
     askToJoin: "Um Aufnahme bitten",
     notAdmitted:
       "Dieses Wallet ist nicht aufgenommen, oder es oder seine Organisation ist " +
@@ -55,7 +55,7 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
     forgotten: "Ihr Wallet ist wieder verschlossen. Ob Sie aufgenommen sind, zeigt die Anmeldung.",
     wrongClock: "Die Uhr dieses Computers weicht von der des Knotens ab. Stellen Sie sie richtig.",
     question: "Wer darf die Einträge lesen?",
-    closed: "Nur Mitglieder (empfohlen)",
+    closed: "Nur Teilnehmer (empfohlen)",
     closedHint: "Ein geschlossenes Netzwerk. Andere erhalten nur verschlüsselte Dateien.",
     open: "Alle, die den Link haben",
     openHint: "Ein offenes Netzwerk. Nur private Werte sind verborgen.",
@@ -83,7 +83,7 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
 
     invite: "Organisation einladen",
     id: "Kürzel",
-    idHint: "Kleinbuchstaben, Ziffern und _, etwa labor_nord. Es ist öffentlich und dauerhaft.",
+    idHint: "Kleinbuchstaben, Ziffern und _, etwa labor_nord. Alle Teilnehmer sehen es dauerhaft.",
     wrongId:
       "Beginnen Sie mit einem Kleinbuchstaben. Erlaubt sind bis zu 64 Zeichen: a–z, 0–9 und _.",
     takenId: "Eine Organisation hat dieses Kürzel schon.",
@@ -104,7 +104,8 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
       "entscheidet über Ihre Rollen und kann das Wallet sperren.",
     isStaff: (name) => `Ihr Wallet gehört zu ${name}`,
     inviter: "der einladenden Person",
-    maySendLink: "Diese Person findet Ihre Anfrage unter Netzwerkmitglieder oder mit diesem Link.",
+    maySendLink:
+      "Diese Person findet Ihre Anfrage unter „Personen und Knoten“ oder mit diesem Link.",
     revoked: (day) =>
       `Seit dem ${day} ist Ihr Wallet oder Ihre Organisation gesperrt. Fragen Sie Ihre Leitung.`,
     lostKey:
@@ -120,7 +121,7 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
     },
     forOthers: "Anfragen für ihr Personal beantwortet die Leitung, alle anderen ein Admin.",
     isRegistered:
-      "Dieses Wallet ist schon Mitglied. Es tritt der Organisation dauerhaft bei und " +
+      "Dieses Wallet ist schon aufgenommen. Es tritt der Organisation dauerhaft bei und " +
       "behält seine Rollen als Admin, Miner oder Zeuge.",
     name: "Name der Organisation",
     wrongName: "Der Name der Organisation braucht 1 bis 64 Zeichen.",
@@ -136,7 +137,7 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
     managerHint: "Nimmt Personal auf, vergibt Rollen und sperrt Wallets",
     ownRoles: (name) => `Alle anderen Rollen vergibt die Leitung von ${name}.`,
     holdsNetworkRoles: (names) => `Diese sind Admins, Miner oder Zeugen: ${names}.`,
-    losesNetworkRoles: "Sie verlieren diese Rollen mit derselben Änderung.",
+    losesNetworkRoles: "Sie verlieren diese Rollen mit demselben Vorschlag.",
     adminsFirst: "Die Admins müssen diese Rollen zuerst entziehen.",
     needsFile:
       "Für Aufgaben der Leitung melden Sie sich mit einer Wallet-Datei an oder " +
@@ -218,7 +219,7 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
     retire: (name) => `Den Vertrag ${name} stilllegen`,
     registerEffect:
       "Alle seine Funktionen wechseln zugleich. Sie können jeden Eintrag seiner " +
-      "Sammlungen ändern und löschen.",
+      "Tabellen ändern und löschen.",
     retireEffect: "Niemand kann seine Funktionen mehr nutzen. Seine Einträge bleiben.",
     verified: "Der Quelltext stimmt überein.",
     verifiedAdvice: "Dieser Knoten hat ihn übersetzt und die vorgeschlagenen Funktionen erhalten.",
@@ -250,8 +251,8 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
     also: "Auch diese Organisationen dürfen sie lesen. Das lässt sich nicht zurücknehmen.",
     limit: (count) => `Sie können höchstens ${count} wählen.`,
     common:
-      "Die privaten Werte sind nicht auf Ihre Organisation beschränkt. Jedes Mitglied mit " +
-      "Leserecht für diese Sammlung kann sie lesen.",
+      "Die privaten Werte sind nicht auf Ihre Organisation beschränkt. Jeder Teilnehmer mit " +
+      "Leserecht für diese Tabelle kann sie lesen.",
     notStaff: "Nur das Personal einer Organisation kann das nutzen.",
     otherNode: "Dieser Knoten sähe private Werte, die nicht für seine Organisation bestimmt sind.",
     otherNodeAdvice: (name) => `Melden Sie sich an einem Knoten von ${name} an.`,

@@ -4,7 +4,7 @@ import type {PageTexts} from "./en_pages";
 const texts: PageTexts = {
   import: {
     steps: ["Datei", "Spalten", "Prüfen", "Speichern"],
-    signIn: "Melden Sie sich an, um eine Liste zu importieren",
+    signIn: "Melden Sie sich an, um eine Tabelle zu importieren",
     noFunctions: "Dieses Netzwerk hat noch keine Funktionen",
     notAllowed: "Das dürfen Sie nicht verwenden.",
     needsRole: (roles: string, admins: string) =>
@@ -128,7 +128,7 @@ const texts: PageTexts = {
       ambiguous_party: ({label}) => `${label}: Mehrere haben diesen Namen. Schreiben Sie die ID.`,
       similar_party: ({label, meant}) => `„${label}“ wird als ${meant} gelesen.`,
       no_number: () =>
-        "Die Zeile hat keine laufende Nummer, und die Sammlung hat schon Einträge. " +
+        "Die Zeile hat keine laufende Nummer, und die Tabelle hat schon Einträge. " +
         "Sie könnte einer davon sein.",
       computed_differs: ({label, value}) =>
         `„${label}“ wird berechnet, daher zählt diese Zelle nicht. Das Ergebnis ist ${value || "leer"}.`,
@@ -312,7 +312,7 @@ const texts: PageTexts = {
     ],
     trails: () => [
       "Mit dem Wechsel beginnt der Audit-Trail.",
-      "Er beginnt mit allen vorhandenen Einträgen. Auszüge zeigen nur die Änderungen danach.",
+      "Er beginnt mit allen vorhandenen Einträgen. Prüfauszüge zeigen nur die Änderungen danach.",
     ],
     ended_approval: (name) => [
       `Die Zustimmung von ${name} zählt nicht mehr.`,
@@ -354,7 +354,7 @@ const texts: PageTexts = {
       ],
       add: [
         "Datensatz anlegen",
-        "Öffnen Sie die Liste im Menü und wählen Sie dort Anlegen.",
+        "Öffnen Sie die Tabelle im Menü und wählen Sie dort Anlegen.",
         "Füllen Sie das Formular aus. Andere Datensätze finden Sie über einen Teil ihres Namens.",
         "Speichern Sie.",
       ],
@@ -366,9 +366,9 @@ const texts: PageTexts = {
       ],
       filter: [
         "Datensätze finden",
-        "Öffnen Sie die Liste oder eine Ansicht darunter im Menü.",
+        "Öffnen Sie die Tabelle oder eine Ansicht darunter im Menü.",
         "Wählen Sie Filter, Spalte und Bedingung. Ein Klick auf eine Überschrift sortiert.",
-        "Spalten und Gruppieren ordnen die Liste. Als Ansicht gespeichert, steht sie im Menü.",
+        "Spalten und Gruppieren ordnen die Tabelle. Als Ansicht gespeichert, steht sie im Menü.",
       ],
       several: [
         "Mehrere Datensätze ändern",
@@ -380,7 +380,7 @@ const texts: PageTexts = {
         "Register anlegen oder ändern",
         "Wählen Sie Neues Register und dann eine Tabelle.",
         "Prüfen Sie Namen und Typen, und entscheiden Sie, was öffentlich ist.",
-        "Später wählen Sie über einer seiner Listen Mehr und Register ändern.",
+        "Später wählen Sie über einer seiner Tabellen Mehr und Register ändern.",
       ],
       correct: [
         "Datensatz korrigieren",
@@ -395,7 +395,7 @@ const texts: PageTexts = {
         "Wählen Sie nach einem Irrtum „Abzeichnung zurücknehmen“, und nennen Sie den Grund.",
       ],
       import: [
-        "Liste importieren",
+        "Tabelle importieren",
         "Wählen Sie Ihre Datei: .xlsx, .ods oder CSV.",
         "Ordnen Sie die Spalten zu und korrigieren Sie die markierten Zeilen.",
         "Bestätigen Sie. Importieren Sie nach einem Abbruch dieselbe Datei erneut.",
@@ -471,7 +471,7 @@ const texts: PageTexts = {
     difficulty: "Schwierigkeit",
     thisNode: "Dieser Knoten",
     knownAs: "Verbindet sich als",
-    member: "Mitglied",
+    member: "Teilnehmer",
     stranger: "Unbekannter",
     started: "Läuft seit",
     version: "Version",
@@ -532,7 +532,7 @@ const texts: PageTexts = {
     notChecked: "Alle anderen Angaben erscheinen so, wie der Knoten sie meldet.",
     verifying: "Wird geprüft",
     notVerified: "Dies wurde nicht geprüft.",
-    unknownKey: "Die Signatur wurde nicht geprüft. Derzeit hat kein Mitglied diesen Schlüssel:",
+    unknownKey: "Die Signatur wurde nicht geprüft. Derzeit hat kein Teilnehmer diesen Schlüssel:",
     wrongKey: "Die Signatur wurde nicht geprüft. Der Knoten lieferte einen falschen Schlüssel für:",
     signature: (name: string, isValid: boolean) =>
       `Die Signatur von ${name} ist ${isValid ? "gültig" : "ungültig"}.`,

@@ -61,8 +61,8 @@ const texts: RegisterTexts = {
     onRecord: (verb) => `Öffnen Sie einen Eintrag und wählen Sie „${verb}“`,
     deleteTitle: (what) => `${what} löschen?`,
     deleteEffect:
-      "Ein gelöschter Eintrag verschwindet aus allen Listen. Sein Verlauf bleibt und " +
-      "zeigt die öffentlichen Werte.",
+      "Ein gelöschter Eintrag verschwindet aus der Tabelle und ihren Ansichten. Sein Verlauf " +
+      "bleibt und zeigt die öffentlichen Werte.",
     lastValues: "Das waren seine letzten Werte.",
     keptBriefly: "Die Knoten bewahren private Werte nur für begrenzte Zeit auf.",
     valuesStay: (years) =>
@@ -76,8 +76,8 @@ const texts: RegisterTexts = {
     erasesEarlier: "Das löscht auch die früheren Werte und die privaten Gründe aller Änderungen.",
     reasonForChange: "Grund der Änderung",
     publicReason:
-      "Der Grund ist öffentlich und lässt sich nie löschen. Schreiben Sie hier keine " +
-      "personenbezogenen Daten.",
+      "Alle Teilnehmer können den Grund lesen, und er lässt sich nie löschen. " +
+      "Schreiben Sie hier keine personenbezogenen Daten.",
     privateReason: "Der Grund ist privat. Ihn sieht, wer die privaten Werte lesen darf.",
     eraseTitle: (what) => `${what}: private Werte löschen?`,
     erase: "Werte löschen",
@@ -90,9 +90,9 @@ const texts: RegisterTexts = {
     formerName: (name) => `damals „${name}“`,
     tooManyToPrint: (max) =>
       `Es lassen sich höchstens ${max} Einträge drucken. Filtern oder ` +
-      "exportieren Sie die Liste.",
+      "exportieren Sie die Tabelle.",
     onlyOnePage:
-      "Das ist nur ein Teil der Liste. Ihre Schaltfläche „Drucken“ druckt alle Einträge.",
+      "Das ist nur ein Teil der Tabelle. Ihre Schaltfläche „Drucken“ druckt alle Einträge.",
     hasApostrophes: (columns) =>
       `Die Datei hat in Texten von ${columns} einen Apostroph vor =, +, - oder @.`,
     whyApostrophes:
@@ -122,7 +122,7 @@ const texts: RegisterTexts = {
     unknownOrganisation: (label) =>
       `${label}: Diese Organisation ist unbekannt oder gesperrt. Wählen Sie eine andere.`,
     unknownWallet: (label) =>
-      `${label}: Diese Person ist unbekannt oder kein Mitglied mehr. Wählen Sie eine andere.`,
+      `${label}: Diese Person ist unbekannt oder kein Teilnehmer mehr. Wählen Sie eine andere.`,
     readersChanged: (label) =>
       `„${label}“ bekommt andere Lesende. Geben Sie den Wert neu ein, oder leeren Sie ihn.`,
     readerMissing: (name) =>

@@ -82,7 +82,7 @@ const texts: SignOnTexts = {
     isHeld: (organisation, provider) =>
       `Der Knoten von ${organisation} verwahrt Ihren Schlüssel ` +
       `und signiert für Sie. Auch sein Betreiber und die Admins von ${provider} könnten in Ihrem ` +
-      "Namen signieren. Um Mitglieder oder Register zu verwalten, brauchen Sie einen eigenen " +
+      "Namen signieren. Um Personen oder Register zu verwalten, brauchen Sie einen eigenen " +
       "Schlüssel.",
     takeOver: {
       title: "Wallet selbst übernehmen",
@@ -119,7 +119,7 @@ const texts: SignOnTexts = {
           "Mitarbeitenden verwalten darf.",
         no_backup:
           "Neue Personen können sich erst anmelden, wenn eine Sicherung dieses Knotens " +
-          "an einem anderen Ort liegt.",
+          "außerhalb seines Rechners liegt.",
         second_node: "Ein anderer Knoten Ihrer Organisation bietet schon Single Sign-on.",
         suspended: "Ihre Organisation ist gesperrt.",
         no_organisation: "Single Sign-on braucht einen Knoten, der zu einer Organisation gehört.",

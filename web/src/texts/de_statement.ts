@@ -3,8 +3,8 @@ import type {StatementTexts} from "./en_statement";
 
 const texts: StatementTexts = {
   statement: {
-    button: "Nachweis",
-    title: "Nachweis für eine Prüfung",
+    button: "Prüfauszug",
+    title: "Prüfauszug für ein Audit",
     about:
       "Eine Datei belegt alle Zeilen an einem Tag, ihre Summen und alle Änderungen. Sie " +
       "enthält eine Arbeitsmappe und die öffentlichen Werte aller früheren Einträge.",
@@ -22,8 +22,8 @@ const texts: StatementTexts = {
       "spätere Löschung erreicht die Datei nicht.",
     files: "Anhänge aufnehmen",
     filesHint: "Für eine private Datei braucht es auch die privaten Werte.",
-    make: "Nachweis erstellen",
-    making: "Der Knoten erstellt den Nachweis.",
+    make: "Prüfauszug erstellen",
+    making: "Der Knoten erstellt den Prüfauszug.",
     saved: (name) => `${name} wurde gespeichert.`,
     complete: "Vollständig bis",
     incomplete: "Der Tag ist im Register noch nicht zu Ende. Spätere Änderungen können fehlen.",

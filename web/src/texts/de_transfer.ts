@@ -73,11 +73,11 @@ const texts: TransferTexts = {
 
   batches: {
     tooMany: (max) =>
-      `Das geht für höchstens ${max} Einträge auf einmal. Filtern Sie die Liste, ` +
+      `Das geht für höchstens ${max} Einträge auf einmal. Filtern Sie die Tabelle, ` +
       "und wiederholen Sie es für den Rest.",
     progress: (done, all) => `${done} von ${all} Einträgen`,
     stopAdvice: "Lassen Sie diesen Tab offen. „Abbrechen“ hält an, und das Erledigte bleibt.",
-    changedMeanwhile: "Jemand hat die Liste währenddessen geändert. Versuchen Sie es erneut.",
+    changedMeanwhile: "Jemand hat die Tabelle währenddessen geändert. Versuchen Sie es erneut.",
     allGroups: "Alle Gruppen",
     stopped: "Sie haben vor diesem Eintrag abgebrochen.",
   },
@@ -108,7 +108,7 @@ const texts: TransferTexts = {
     replace: (number) => `Auch ${files(number)} ersetzen`,
     without: (number) =>
       `${formatNumber(number)} ${
-        number === 1 ? "Eintrag dieser Liste bleibt" : "Einträge dieser Liste bleiben"
+        number === 1 ? "Eintrag dieser Tabelle bleibt" : "Einträge dieser Tabelle bleiben"
       } ohne Datei.`,
     noRecord: "Kein Eintrag passt zu diesem Namen.",
     severalRecords: "Mehrere Einträge passen zu diesem Namen.",
@@ -141,7 +141,7 @@ const texts: TransferTexts = {
     folder: [
       "Ordner mit Dateien anhängen",
       "Benennen Sie jede Datei nach ihrem Eintrag, etwa seiner Nummer.",
-      "Legen Sie den Ordner auf der Liste ab, oder wählen Sie Mehr, Ordner anhängen.",
+      "Legen Sie den Ordner auf der Tabelle ab, oder wählen Sie Mehr, Ordner anhängen.",
       "Prüfen Sie die Zuordnung und bestätigen Sie. Wählen Sie nach einem Abbruch den Ordner erneut.",
     ],
   },

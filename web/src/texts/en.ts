@@ -53,7 +53,7 @@ const texts = {
     work: "Work",
     import: "Import",
     functions: "Functions",
-    members: "Network members",
+    members: "People and nodes",
     organisations: "Organisations",
     approvals: "Approvals",
     network: "Network",
@@ -142,7 +142,7 @@ const texts = {
 
   home: {
     search: "Search everything",
-    searchHint: "Name, ID, member, page…",
+    searchHint: "Name, ID, person, page…",
     searchAdvice: "Check the spelling, or search for an ID. Accents do not matter.",
     slash: "Press / or Ctrl+K to open this search",
     results: "Results",
@@ -156,7 +156,7 @@ const texts = {
     look: "Look",
     refused: (count: number) => `${count} of your changes ${count === 1 ? "was" : "were"} refused`,
     approvals: (count: number) =>
-      `${count} ${count === 1 ? "change is" : "changes are"} waiting for you`,
+      `${count} ${count === 1 ? "proposal is" : "proposals are"} waiting for you`,
     proposedBy: (names: string) => `Proposed by ${names}.`,
     requests: (count: number) =>
       `${count} ${count === 1 ? "person is asking" : "people are asking"} to join`,
@@ -165,7 +165,7 @@ const texts = {
     hasAdvice: "The node has advice for the person who runs it.",
     connected: (count: number) =>
       `${count} other ${count === 1 ? "node is" : "nodes are"} connected`,
-    members: (count: number) => `${count} network ${count === 1 ? "member" : "members"}`,
+    members: (count: number) => `${count} ${count === 1 ? "participant" : "participants"}`,
     noRegister: "This network has no register yet",
     design: "Start from a spreadsheet",
     designAdvice: "Each sheet of a workbook becomes a table with forms. Its rows are imported.",
@@ -184,11 +184,11 @@ const texts = {
     tried: (label: string) => `tried “${label}”`,
     andMore: (count: number) => `and made ${count} more ${count === 1 ? "change" : "changes"}`,
     did: {
-      register_wallet: "admitted a member",
+      register_wallet: "admitted a participant",
       register_function: "registered a function",
-      set_roles: "changed the roles of a member",
-      propose_change: "proposed a change",
-      approve_change: "approved a change",
+      set_roles: "changed the roles of a participant",
+      propose_change: "made a proposal",
+      approve_change: "approved a proposal",
     } as Record<string, string>,
   },
 
@@ -216,11 +216,11 @@ const texts = {
       "organisation.leave": "took the organisation out of the network",
       "organisation.resume": "resumed an organisation",
       "organisation.suspend": "suspended an organisation",
-      "staff.add": "admitted a member of staff",
-      "staff.restore": "reinstated a member of staff",
-      "staff.revoke": "revoked a member of staff",
+      "staff.add": "admitted a person to the staff",
+      "staff.restore": "reinstated a person on the staff",
+      "staff.revoke": "revoked a person on the staff",
       "staff.set_manager": "changed who is a manager",
-      "staff.set_roles": "changed the roles of a member of staff",
+      "staff.set_roles": "changed the roles of a person on the staff",
     },
   },
 

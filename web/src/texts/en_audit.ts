@@ -25,7 +25,7 @@ const texts = {
     until: "Until",
     what: "What",
     all: "All",
-    rights: "Members and rights",
+    rights: "Participants and rights",
     contracts: "Contracts and functions",
     person: "Person",
     organisation: "Organisation",
@@ -41,7 +41,7 @@ const texts = {
     fromSnapshot: (block: string): string =>
       `The changes up to block ${block} are missing. This node is still checking them.`,
     time: "Time",
-    collection: "List",
+    collection: "Table",
     record: "Record",
     change: "Change",
     member: "Column",
@@ -57,7 +57,7 @@ const texts = {
       `Proposed by ${proposer}, approved by ${admins}`,
     /** The records of the protocol, and their members. */
     subjects: {
-      wallet: "Network member",
+      wallet: "Participant",
       role: "Role",
       organisation: "Organisation",
       organisations: "Organisations",
@@ -79,7 +79,7 @@ const texts = {
       version: "Version",
       source: "Source",
       functions: "Functions",
-      collections: "Lists",
+      collections: "Tables",
       description: "Description",
       held: "Key held by the node",
       held_until: "Key held by the node up to block",

@@ -17,7 +17,7 @@ const texts = {
       old: ["The last backup is old.", ASK_OPERATOR],
       new_sheet: [
         "The new recovery sheet does not open the last backup.",
-        "Keep the old sheet, and download a new backup.",
+        "Keep the old recovery sheet, and download a new backup.",
       ],
       no_key: [
         "This node cannot make backups.",

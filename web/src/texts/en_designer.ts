@@ -14,13 +14,14 @@ const texts = {
     needsVersion2:
       "Registers need protocol version 2. The admins must switch the network to it first.",
     drop: "Drop a workbook here, or a CSV file",
-    dropAdvice: "Each sheet becomes a list. One row should name its columns.",
+    dropAdvice: "Each sheet becomes a table. One row should name its columns.",
     registerName: "Name of the register",
-    listName: "Name of the list",
+    listName: "Name of the table",
     privateByDefault: "A column is private unless you make it public.",
     privateAdvice:
       "Only those whom you choose below can read private values, and they can be " +
-      "erased. Keep personal data private. Only a public column can offer choices.",
+      "erased. Keep personal data private. All participants can read a public column, and its " +
+      "values are permanent. Only a public column can offer choices.",
     leaveSheetOut: "Leave this sheet out",
     name: "Name",
     examples: "Examples",
@@ -99,14 +100,15 @@ const texts = {
     thisNode: "this node",
     organisation: "organisation",
     tooManyRoles: (names: string, max: number): string =>
-      `A member can have ${max} roles, and ${names} would get more. Each list with private ` +
-      "columns needs one for reading. Leave out lists, or first take roles away under " +
-      "“Network members”.",
+      `A person can have ${max} roles, and ${names} would get more. Each table with private ` +
+      "columns needs one for reading. Leave out tables, or first take roles away under " +
+      "“People and nodes”.",
     managersGive:
       "In an organisation, a manager passes these roles on to its staff and its node, " +
       "under Organisations. If you manage yours, you and this node can write and read at once.",
     whatIsPublic: "What becomes public",
-    keysArePublic: "Keys and references must be public, and so are the names of lists and columns.",
+    keysArePublic:
+      "Keys and references must be public, and so are the names of tables and columns.",
     confirmPublic: "These columns may be public permanently",
     create: "Create and import",
     propose: "Propose the register",
@@ -114,7 +116,7 @@ const texts = {
     signing: "The register is being signed and saved. Keep this page open.",
     nameTaken: "A register with this name exists. Choose another name.",
     cannotCreate:
-      "This register cannot be made. Rename its lists, leave some columns out, or " +
+      "This register cannot be made. Rename its tables, leave some columns out, or " +
       "make some public.",
     tooLarge: "The register is too large for a transaction. Leave some columns out.",
     error: (line: number, message: string, text: string): string =>
@@ -122,7 +124,7 @@ const texts = {
     leave: "Your design is not saved. Leave this page?",
     comeBack:
       "The import begins afterwards. You can close this page, and come back in this browser.",
-    showChange: "Show the change",
+    showChange: "Show the proposal",
     giveUp: "Do not import",
     takeRoles: "Take the roles of the register",
     needsRole: (role: string): string => `To import the rows, you need the role ${role}.`,
@@ -155,7 +157,7 @@ const texts = {
     proposeChange: "Propose the change",
     changed: "The register is changed.",
     needsVersion3:
-      "Running numbers, formulas, times of day, new lists and changes of a type " +
+      "Running numbers, formulas, times of day, new tables and changes of a type " +
       "need protocol version 3. The admins can switch the network to it.",
     number: "Give each record a running number",
     numberAdvice: "It is the key, so no column has to tell the rows apart.",
@@ -179,7 +181,7 @@ const texts = {
     addView: "Add a view",
     addCheck: "Add a check",
     addSignOff: "Add a sign-off",
-    addList: "Add a list",
+    addList: "Add a table",
     changeFormula: "Change the formula",
     additions: {
       add: "New column",
@@ -188,7 +190,7 @@ const texts = {
       add_check: "New check",
       add_sign_off: "New sign-off",
       add_view: "New view",
-      add_collection: "New list",
+      add_collection: "New table",
     },
     discard: "Discard",
     viewsAndChecks: "Views and checks",
@@ -230,7 +232,7 @@ const texts = {
       aNumber: "a fixed number",
       number: "Number",
       advice:
-        "The result is public. The page then writes each record again, and a record whose " +
+        "The result is public. The application then writes each record again, and a record whose " +
         "result changes loses its sign-offs.",
     },
     view: {
@@ -254,7 +256,7 @@ const texts = {
       bad_condition: "Complete each condition.",
       private_condition: "A condition can use only public columns.",
       bad_formula: "A formula calculates with numbers, or adds whole days or months to a date.",
-      conversion_open: "Another type in this list is changing. Finish that first.",
+      conversion_open: "Another type in this table is changing. Finish that first.",
       bad_conversion: "The column cannot get this type.",
       no_update:
         "This register does not let users correct every record, so they could not all " +

@@ -16,7 +16,8 @@ const texts = {
     value: "Value",
     optional: "optional",
     private: "private",
-    publicAdvice: "What is not marked as private is public and can never be deleted.",
+    publicAdvice:
+      "What is not marked as private can be read by all participants, and can never be deleted.",
     keepHidden: "Leave it empty to keep it as it is.",
     choose: "Choose",
     otherId: "Another ID",
@@ -59,7 +60,7 @@ const texts = {
     function: "Function",
     about: "About",
     whoMay: "Who may use it",
-    everyMember: "Every member",
+    everyMember: "Every participant",
     version: "Version",
     uses: "Uses",
     willSign: "What you will sign",
@@ -111,7 +112,7 @@ const texts = {
     authorsStay: "This names only the staff.",
     deletedRecords: "Records that were deleted",
     deletedRecordsStay:
-      "This page does not find them. In a list that keeps its history, their " +
+      "This page does not find them. In a table that keeps its history, their " +
       "private values stay. Find them under “Change log”, and erase each on its page.",
     copies: "Copies that others saved",
     copiesStay: "The network cannot delete exports, backups or printouts. Delete any you have.",

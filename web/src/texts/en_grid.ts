@@ -12,7 +12,7 @@ const texts = {
     show: "Show",
     unsaved: (count: number): string =>
       `${count} ${count === 1 ? "row is" : "rows are"} not saved.`,
-    leaveUnsaved: "Some rows are not saved. Leave this list?",
+    leaveUnsaved: "Some rows are not saved. Leave this table?",
     conflict: (label: string, value: string): string =>
       "Somebody has just " +
       (value ? `changed ${label} to “${value}”. ` : `changed or emptied ${label}. `) +
@@ -40,7 +40,7 @@ const texts = {
     selectMatches: "Select all that match",
     selectAll: (count: string): string => `Select all ${count} that match`,
     moreActions: "More actions",
-    onlyFirst: (max: string): string => `Only the first ${max} are shown. Filter the list.`,
+    onlyFirst: (max: string): string => `Only the first ${max} are shown. Filter the table.`,
     notChanged: (count: number): string =>
       `${count} ${count === 1 ? "record was" : "records were"} not changed.`,
 
@@ -70,7 +70,7 @@ const texts = {
     views: {
       save: "Save as view",
       name: "Name",
-      hint: "The menu gets a list with these columns, filters and groups, in this order.",
+      hint: "The menu gets a view with these columns, filters and groups, in this order.",
       forWhom: "Who sees the view?",
       forMe: "Only I, in this browser",
       forAll: "Everyone: propose it for the register",

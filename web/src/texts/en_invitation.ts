@@ -73,7 +73,7 @@ const texts = {
         "and a --file-quota that is large enough.",
       admins: (names: string) =>
         `Have three admins${names && `, for example with ${names}`}. ` +
-        "Important changes then need two, and one lost wallet does no harm.",
+        "Proposals then need two, and one lost wallet does no harm.",
       alone: (_: string) =>
         "Start this node without --alone. If it is cut off, it mines blocks " +
         "that the others replace.",

@@ -7,7 +7,7 @@ const texts = {
     name: "Name",
     roles: "Roles",
     mayRead: "May read",
-    member: "Member",
+    member: "Participant",
     nothingPrivate: "Nothing private",
     reads: (collection: string) => `Reads “${collection}”`,
     you: "You",
@@ -22,7 +22,7 @@ const texts = {
       "This address works only on this computer. For others, open this page under the " +
       "address at which they reach the node.",
     needsOwnKey:
-      "Managing members and registers needs an own key, and your organisation’s node " +
+      "Managing people and registers needs an own key, and your organisation’s node " +
       "holds yours.",
     isHeld:
       "This person signs in through the provider, whose groups decide the roles. To become " +
@@ -33,14 +33,14 @@ const texts = {
     asksForKey: (name: string) => `Somebody asks for a new key for ${name}.`,
     compare: "Anyone can use this name. Call the person, and compare the whole code:",
     sameCode: "It is the same",
-    sameName: "Another member already has this name, or one that looks like it.",
+    sameName: "Another participant already has this name, or one that looks like it.",
     newestOfName: "Newest wallet with this name.",
     olderOfName: "Older wallet with this name.",
     admittedOn: (time: string): string => `Admitted on ${time}.`,
     admittedBefore: (time: string): string => `Admitted before ${time}.`,
     blankInName: "The name contains characters that look blank.",
     mixedName: "The name mixes letters of different alphabets.",
-    fromStart: "This wallet has been a member since the network was created.",
+    fromStart: "This wallet has been a participant since the network was created.",
     admittedBy: (name: string, time: string) => `${name} let this wallet in on ${time}.`,
     keyReplacedBy: (name: string, time: string) => `${name} replaced its key on ${time}.`,
     admit: "Let in",
@@ -52,12 +52,13 @@ const texts = {
     requestEnded: "This request was answered or has expired.",
     damagedLink: "This link is damaged, or is for another network. Ask for a new one.",
     everyday: "Everyday roles",
-    noRole: "Nothing is ticked. This person sees no names, and can do only what every member can.",
+    noRole:
+      "Nothing is ticked. This person sees no names, and can do only what every participant can.",
     cannotRead: "This person could enter private values, but not see or search them.",
     tickReading: (names: string) => `To allow that, tick under “May read”: ${names}.`,
     important: "Important roles",
     roleHints: {
-      admin: "Members, roles and functions",
+      admin: "Participants, roles and functions",
       miner: "For nodes: writes blocks",
       witness: "For nodes: makes blocks final",
     } as Record<string, string>,
@@ -73,11 +74,10 @@ const texts = {
     revokeFirst: "If the old file may have been stolen, also revoke the wallet now.",
     alsoRestored: "This wallet is revoked, and will be reinstated.",
 
-    oneAdmin: "There is only one admin, so all changes take effect at once.",
-    majority: (needed: number, all: number) =>
-      `Important changes need ${needed} of the ${all} admins.`,
+    oneAdmin: "There is only one admin, so all proposals take effect at once.",
+    majority: (needed: number, all: number) => `Proposals need ${needed} of the ${all} admins.`,
     theft: "Anyone who steals your wallet controls this network.",
-    inviteAdmins: "Invite two more admins. Then important changes need two of you.",
+    inviteAdmins: "Invite two more admins. Then proposals need two of you.",
     open: "Open",
     ended: "Recently ended",
     nothingWaits: "Nothing is awaiting approval.",
@@ -96,7 +96,7 @@ const texts = {
     missing: (count: number) =>
       `${count} ${count === 1 ? "approval is" : "approvals are"} missing.`,
     onlyYours: "Only your approval is missing.",
-    withYours: "With it, the change takes effect.",
+    withYours: "With it, the proposal takes effect.",
     youApproved: "Your approval is counted.",
     canApprove: (admins: string) => `${admins} can approve it.`,
     impossible: "This can no longer be approved.",
@@ -107,7 +107,7 @@ const texts = {
     endsOn: (day: string) => `It ends on ${day} if too few approve.`,
     notHere: "It cannot be approved on this node.",
     acknowledge: "I have seen it",
-    acknowledged: "Saw the open changes",
+    acknowledged: "Saw the open proposals",
     content: "What it changes",
     what: "What",
     now: "Now",
@@ -118,14 +118,14 @@ const texts = {
     none: "None",
     code: "Code of the new key",
     walletId: "ID of the wallet:",
-    newMember: "new member",
-    everyMember: "Every member",
+    newMember: "new participant",
+    everyMember: "Every participant",
     schema: "Limits of the fields",
     source: "Source code, as the proposer states it",
-    exact: "The exact text of the change",
+    exact: "The exact text of the proposal",
     unchecked: "A program can differ from its source code.",
     checkProgram: "This page cannot compare them. Before you approve, run this command.",
-    unknownAction: "This page cannot describe the change. Use the command line.",
+    unknownAction: "This page cannot describe the proposal. Use the command line.",
     andMore: (title: string, count: number) => `${title}, and ${count} more`,
     titles: {
       admit: (name: string) => `Let “${name}” in`,
@@ -143,15 +143,15 @@ const texts = {
       restore: "Anyone who has the key of this wallet can sign with its roles again.",
       setKey:
         "The holder of the new key acts under this name, with all its roles. The old key stops " +
-        "working. Compare the code with the member yourself.",
-      registerFunction: "The program can change and delete every record in these collections.",
+        "working. Compare the code with the person yourself.",
+      registerFunction: "The program can change and delete every record in these tables.",
       retireFunction: "Nobody can use it any more. Its records stay.",
       setParams: (blocks: string, time: string) =>
         `This applies ${time && `${time} and at least `}${blocks} blocks after the last ` +
         `approval. Rules that are already planned move to the same block.`,
     },
     roleEffects: {
-      admin: "An admin lets members in, and counts in every approval.",
+      admin: "An admin lets people in, and counts in every approval.",
       miner: "A miner writes blocks, and can delay changes.",
       witness: "Nothing becomes final unless two thirds of the witnesses vote.",
       reads: "A reader sees the private values of all records, also those of past years.",
@@ -159,7 +159,7 @@ const texts = {
     functionParts: {
       version: "Version",
       roles: "Who may use it",
-      collections: "Collections",
+      collections: "Tables",
       publicFields: "Public fields",
       privateFields: "Private fields",
       gas: "Gas limit",

@@ -5,7 +5,7 @@ import en from "./en";
 
 const texts = {
   closed: {
-    onlyMembers: "Only members can read this network. Sign in, or ask to join.",
+    onlyMembers: "Only participants can read this network. Sign in, or ask to join.",
     askToJoin: "Ask to join",
     notAdmitted:
       "This wallet is not admitted, or was revoked, or its organisation is suspended. " +
@@ -14,10 +14,10 @@ const texts = {
     anAdmin: "an admin",
     askForLink: "Ask an admin for the link with which you replace your key.",
     noNews: "This page cannot tell whether a request was declined. If it takes long, ask.",
-    forgotten: "The page has locked your wallet. To see whether you were let in, sign in.",
+    forgotten: "The application has locked your wallet. To see whether you were let in, sign in.",
     wrongClock: "This computer’s clock differs from that of the node. Set it right.",
     question: "Who may read the records?",
-    closed: "Only members (recommended)",
+    closed: "Only participants (recommended)",
     closedHint: "A closed network. Others get only encrypted files.",
     open: "Anyone with the link",
     openHint: "An open network. Only private values are hidden.",
@@ -43,7 +43,7 @@ const texts = {
 
     invite: "Invite an organisation",
     id: "Short ID",
-    idHint: "Small letters, digits and _, for example north_lab. It is public and permanent.",
+    idHint: "Small letters, digits and _, such as north_lab. All participants see it permanently.",
     wrongId: "Begin with a small letter, and use at most 64 small letters, digits and _.",
     takenId: "An organisation has this ID already.",
     invitation: "Send this link to its first manager. You then let the organisation in.",
@@ -61,12 +61,12 @@ const texts = {
       "about your roles, and can revoke the wallet.",
     isStaff: (name: string) => `Your wallet belongs to ${name}`,
     inviter: "the person who invited you",
-    maySendLink: "That person finds your request under Network members, or with this link.",
+    maySendLink: "That person finds your request under “People and nodes”, or with this link.",
     revoked: (day: string) =>
       `Since ${day}, your wallet is revoked or your organisation is ` +
       "suspended. Ask a manager of your organisation.",
     lostKey:
-      "The key of a member of staff cannot be replaced. A manager revokes the wallet, and " +
+      "A lost key of staff cannot be replaced. A manager revokes the wallet, and " +
       "lets a new one in. The records stay with the organisation.",
 
     asks: {
@@ -78,7 +78,7 @@ const texts = {
     },
     forOthers: "Managers answer the requests to join their staff, and admins all others.",
     isRegistered:
-      "This wallet is a member already. It joins the organisation permanently, and " +
+      "This wallet is registered already. It joins the organisation permanently, and " +
       "keeps its roles as admin, miner or witness.",
     name: "Name of the organisation",
     wrongName: "The name of the organisation needs 1 to 64 characters.",
@@ -94,7 +94,7 @@ const texts = {
     managerHint: "Lets staff in, gives roles and revokes wallets",
     ownRoles: (name: string) => `The managers of ${name} give all other roles, and revoke wallets.`,
     holdsNetworkRoles: (names: string) => `These are admins, miners or witnesses: ${names}.`,
-    losesNetworkRoles: "They lose these roles in the same change.",
+    losesNetworkRoles: "They lose these roles with the same proposal.",
     adminsFirst: "The admins must take these roles first.",
     needsFile: "For the work of a manager, sign in with a wallet file, or use the command line.",
 
@@ -122,7 +122,7 @@ const texts = {
     mayTakeOffice: "This person can take office now. Until then, a manager can reject that.",
     reject: "Reject",
     takeOffice: "Take office",
-    leaveNetworkRoles: "They lose these roles. Other members must have each of them.",
+    leaveNetworkRoles: "They lose these roles. Other participants must have each of them.",
     hasLeft:
       "This organisation has left, so one of its managers must agree. Ask for the output " +
       "of this command.",
@@ -164,7 +164,7 @@ const texts = {
     retire: (name: string) => `Retire the contract ${name}`,
     registerEffect:
       "All its functions change at once. They can change and delete every record " +
-      "in its collections.",
+      "in its tables.",
     retireEffect: "Nobody can use its functions any more. Its records stay.",
     verified: "The source code matches.",
     verifiedAdvice: "This node has compiled it, and got the proposed functions.",
@@ -194,8 +194,8 @@ const texts = {
     also: "Also let these organisations read them. You cannot take that back.",
     limit: (count: number) => `You can choose at most ${count}.`,
     common:
-      "The private values are not limited to your organisation. Every member with the " +
-      "right to read this collection can read them.",
+      "The private values are not limited to your organisation. Every participant with the " +
+      "right to read this table can read them.",
     notStaff: "Only the staff of an organisation can use this.",
     otherNode: "This node would see private values that are not for its organisation.",
     otherNodeAdvice: (name: string) => `Sign in on a node of ${name}.`,

@@ -10,7 +10,7 @@ type Values = Record<string, string>;
 const texts = {
   import: {
     steps: ["File", "Columns", "Check", "Save"],
-    signIn: "Sign in to import a list",
+    signIn: "Sign in to import a table",
     noFunctions: "This network has no functions yet",
     notAllowed: "You may not use this.",
     needsRole: (roles: string, admins: string) =>
@@ -109,7 +109,7 @@ const texts = {
       ambiguous_party: ({label}: Values) => `${label}: several have this name. Write the ID.`,
       similar_party: ({label, meant}: Values) => `${label} is read as ${meant}.`,
       no_number: () =>
-        "The row has no running number, and the collection already has records. " +
+        "The row has no running number, and the table already has records. " +
         "It may be one of them.",
       computed_differs: ({label, value}: Values) =>
         `${label} is calculated, so this cell is ignored. The result is ${value || "empty"}.`,
@@ -276,7 +276,7 @@ const texts = {
     ],
     trails: () => [
       "The audit trail begins with the switch.",
-      "It begins with all existing records. Statements show only the changes from then on.",
+      "It begins with all existing records. Audit statements show only the changes from then on.",
     ],
     ended_approval: (name) => [
       `The approval of ${name} no longer counts.`,
@@ -318,7 +318,7 @@ const texts = {
       ],
       add: [
         "Add a record",
-        "Open its list in the menu, and choose the button that adds one.",
+        "Open its table in the menu, and choose the button that adds one.",
         "Fill in the form. To refer to another record, type a part of its name.",
         "Save.",
       ],
@@ -330,7 +330,7 @@ const texts = {
       ],
       filter: [
         "Find the right records",
-        "Open the list, or one of the views below it in the menu.",
+        "Open the table, or one of the views below it in the menu.",
         "Choose Filter, a column and a condition. A click on a heading sorts.",
         "Columns and Group by arrange the rest. Save as view puts the result into the menu.",
       ],
@@ -338,13 +338,13 @@ const texts = {
         "Change several records",
         "Tick their rows, or all matches in the heading.",
         "Choose an action in the bar that appears, and confirm it.",
-        "If a record is refused, the page says why. The action is done for the others.",
+        "If a record is refused, the application says why. The action is done for the others.",
       ],
       design: [
         "Make or change a register",
         "Choose New register, and drop a spreadsheet.",
         "Check the names and types, and decide what is public.",
-        "To change it later, choose More and Change the register above one of its lists.",
+        "To change it later, choose More and Change the register above one of its tables.",
       ],
       correct: [
         "Correct a record",
@@ -359,7 +359,7 @@ const texts = {
         "After a mistake, choose Withdraw sign-off, and give the reason.",
       ],
       import: [
-        "Import a list",
+        "Import a table",
         "Drop your .xlsx, .ods or CSV file on Import.",
         "Match the columns, and correct the marked rows.",
         "Confirm. If it is interrupted, import the same file again.",
@@ -422,7 +422,7 @@ const texts = {
     difficulty: "difficulty",
     thisNode: "This node",
     knownAs: "Connects as",
-    member: "Member",
+    member: "Participant",
     stranger: "Stranger",
     started: "Running since",
     version: "Version",

@@ -64,7 +64,7 @@ const texts = {
     onRecord: (verb: string): string => `Open a record, or tick several, and choose “${verb}”`,
     deleteTitle: (what: string): string => `Delete ${what}?`,
     deleteEffect:
-      "A deleted record leaves all lists. Its history stays, and shows its public values.",
+      "A deleted record leaves its table. Its history stays, and shows its public values.",
     lastValues: "These were its last values.",
     keptBriefly: "Nodes keep the private ones only for a limited time.",
     valuesStay: (years?: number): string =>
@@ -77,7 +77,8 @@ const texts = {
     deleteAndEraseTitle: (what: string): string => `Delete and erase ${what}?`,
     erasesEarlier: "This also erases the earlier values, and the private reasons of all changes.",
     reasonForChange: "Reason for the change",
-    publicReason: "The reason is public, and can never be deleted. Write no personal data here.",
+    publicReason:
+      "All participants can read the reason, and it is permanent. Write no personal data here.",
     privateReason: "The reason is private. It is for those who may read the private values.",
     eraseTitle: (what: string): string => `Erase private values of ${what}?`,
     erase: "Erase",
@@ -90,8 +91,8 @@ const texts = {
     noneRefer: "None yet.",
     formerName: (name: string): string => `then “${name}”`,
     tooManyToPrint: (max: string): string =>
-      `At most ${max} records can be printed. Filter the list, or export it.`,
-    onlyOnePage: "This is only a part of the list. Its button “Print” prints all records.",
+      `At most ${max} records can be printed. Filter the table, or export it.`,
+    onlyOnePage: "This is only a part of the table. Its button “Print” prints all records.",
     hasApostrophes: (columns: string): string =>
       `The file has apostrophes before =, +, - or @ in texts of ${columns}.`,
     whyApostrophes:
@@ -120,7 +121,7 @@ const texts = {
     unknownOrganisation: (label: string): string =>
       `${label}: this organisation is unknown or suspended. Choose another one.`,
     unknownWallet: (label: string): string =>
-      `${label}: this person is unknown or no longer a member. Choose another one.`,
+      `${label}: this person is unknown or no longer a participant. Choose another one.`,
     readersChanged: (label: string): string =>
       `${label} gets other readers. Enter the value again, or empty it.`,
     readerMissing: (name: string): string =>

@@ -79,7 +79,7 @@ const texts = {
     isHeld: (organisation: string, provider: string): string =>
       `The node of ${organisation} holds your key, and signs for you. Its operator and the ` +
       `admins of ${provider} could sign in your name too. ` +
-      "To manage members or registers, you need an own key.",
+      "To manage people or registers, you need an own key.",
     takeOver: {
       title: "Take over your wallet",
       effects: (provider: string): string[] => [
@@ -108,7 +108,8 @@ const texts = {
       states: {
         ready: "Staff can sign in.",
         needs_manager: "Nobody new can sign in until you let this node manage the staff.",
-        no_backup: "Nobody new can sign in until a backup of this node is kept in another place.",
+        no_backup:
+          "Nobody new can sign in until a backup of this node is kept outside its machine.",
         second_node: "Another node of your organisation already has single sign-on.",
         suspended: "Your organisation is suspended.",
         no_organisation: "This node belongs to no organisation, which single sign-on needs.",

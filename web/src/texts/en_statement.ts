@@ -4,8 +4,8 @@ import en from "./en";
 
 const texts = {
   statement: {
-    button: "Statement",
-    title: "Statement for an inspector",
+    button: "Audit statement",
+    title: "Audit statement for an inspector",
     about:
       "One file proves all rows on a day, their totals and all changes. It has a workbook, " +
       "and the public values of all earlier entries.",
@@ -23,8 +23,8 @@ const texts = {
       "A later erasure does not reach the file.",
     files: "Include attached files",
     filesHint: "A private file also needs the private values.",
-    make: "Make statement",
-    making: "The node is making the statement.",
+    make: "Make audit statement",
+    making: "The node is making the audit statement.",
     saved: (name: string): string => `${name} was saved.`,
     complete: "Complete up to",
     incomplete: "The day has not ended in the ledger, so later changes may be missing.",

@@ -71,10 +71,10 @@ const texts = {
 
   batches: {
     tooMany: (max: string): string =>
-      `This works for at most ${max} records at once. Filter the list, and repeat it for the rest.`,
+      `This works for at most ${max} records at once. Filter the table, and repeat for the rest.`,
     progress: (done: string, all: string): string => `${done} of ${all} records`,
     stopAdvice: "Keep this tab open. “Cancel” stops, and what is done stays.",
-    changedMeanwhile: "Somebody has changed the list while it was read. Try again.",
+    changedMeanwhile: "Somebody has changed the table while it was read. Try again.",
     allGroups: "All groups",
     stopped: "You have stopped before this record.",
   },
@@ -104,7 +104,7 @@ const texts = {
     replaces: (name: string): string => `replaces ${name || "a file that you cannot read"}`,
     replace: (number: number): string => `Also replace ${count(number, "file")}`,
     without: (number: number): string =>
-      `${count(number, "record")} of this list ${number === 1 ? "has" : "have"} no file, and no match.`,
+      `${count(number, "record")} here ${number === 1 ? "has" : "have"} no file, and no match.`,
     noRecord: "No record matches this name.",
     severalRecords: "Several records match this name.",
     severalFiles: "Several files match this record, but it takes only one.",
@@ -135,7 +135,7 @@ const texts = {
     folder: [
       "Attach a folder of files",
       "Name each file after its record, such as its ID.",
-      "Drop the folder on the list, or choose More, Attach a folder.",
+      "Drop the folder on the table, or choose More, Attach a folder.",
       "Check the matches, and confirm. After an interruption, choose the folder again.",
     ],
   },

@@ -132,8 +132,8 @@ function showTable(table: Table, statement: Statement): HTMLElement[] {
       : [
           caution(
             entryCount > 0
-              ? "This collection has no entry for this time and owner. Check that both are right."
-              : "This collection has never had an entry. Check that its name is the one you expect.",
+              ? "This table has no entry for this time and owner. Check that both are right."
+              : "This table has never had an entry. Check that its name is the one you expect.",
           ),
         ]),
     paragraph(describeOutsiders(table, wording)),

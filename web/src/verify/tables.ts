@@ -148,7 +148,7 @@ function listChanges(
       "Change",
       "By",
       "Reason",
-      "Member",
+      "Column",
       "Old value",
       "New value",
     ],

@@ -90,7 +90,7 @@ const texts: CertifiedTexts = {
   certified: {
     ...makeCommon("Zertifikat", "Zertifikate"),
     onlyStaff: "Jede Organisation hat ihre eigenen Zertifikate",
-    signInAsStaff: "Melden Sie sich als Mitglied ihres Personals an.",
+    signInAsStaff: "Melden Sie sich mit einem Wallet ihres Personals an.",
     askIssuer: "Wer Zertifikate ausstellen darf, kann sie festlegen.",
     howToIssue: (list) => `Öffnen Sie zum Ausstellen einen Eintrag unter ${list}.`,
     reveals: "Seine Datei enthält auch alle Angaben dieser Einträge, die nicht privat sind.",

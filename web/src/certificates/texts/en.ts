@@ -81,15 +81,15 @@ const texts = {
   certified: {
     ...common,
     onlyStaff: "Each organisation has its own certificates",
-    signInAsStaff: "Sign in as a member of its staff.",
+    signInAsStaff: "Sign in as one of its staff.",
     askIssuer: "Someone who may issue certificates can set it.",
     howToIssue: (list: string) => `To issue one, open a record in ${list}.`,
-    reveals: "Its file also contains all members of these records that are not private.",
+    reveals: "Its file also contains all values of these records that are not private.",
     existing: "This record has a valid certificate already.",
     show: "Show",
     link: "Link for the holder",
     linkHint: "Anyone who has it sees the certificate, and can save it as a file.",
-    changed: "A member that it shows has changed.",
+    changed: "A value that it shows has changed.",
     obstacles: {
       missing: "Its record does not exist.",
       condition: "Its record is not in a state that can be certified.",

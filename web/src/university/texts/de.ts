@@ -64,8 +64,8 @@ const texts: UniversityTexts = {
     },
     add: {students: "Person einschreiben", courses: "Kurs anlegen", nfts: "Token erzeugen"},
     student: (id: string) => `Person ${id}`,
-    importList: "Liste importieren",
-    importOrAdd: "Importieren Sie Ihre Liste oder beginnen Sie von Hand.",
+    importList: "Tabelle importieren",
+    importOrAdd: "Importieren Sie Ihre Tabelle oder beginnen Sie von Hand.",
     enterGrades: "Noten eintragen",
     enrol: "Belegen",
     oldContract: "Der Vertrag für Studierende und Kurse muss aktualisiert werden",
@@ -73,7 +73,7 @@ const texts: UniversityTexts = {
     addCourses: "Legen Sie Ihre Kurse an",
     addStudents: "Schreiben Sie Ihre Studierenden ein",
     missingGrades: (count: number) => `${count} ${count === 1 ? "Note fehlt" : "Noten fehlen"}`,
-    missingAdvice: "Die Liste der Kurse zeigt, wo.",
+    missingAdvice: "Die Tabelle der Kurse zeigt, wo.",
     openVotes: (count: number) =>
       `${count} ${count === 1 ? "Abstimmung läuft" : "Abstimmungen laufen"}`,
     notVoted: "Sie haben noch nicht abgestimmt.",
@@ -166,7 +166,7 @@ const texts: UniversityTexts = {
     faster: "Schneller",
     fasterAdvice:
       "Enter führt zur nächsten Person. Sie können auch eine Tabellenspalte " +
-      "einfügen. Sortieren Sie vorher beide Listen nach ID, und vergleichen Sie die Personen.",
+      "einfügen. Sortieren Sie vorher beide Tabellen nach ID, und vergleichen Sie die Personen.",
     severalColumns: "Nichts wurde eingefügt. Kopieren Sie nur die Spalte mit den Noten.",
     tooManyLines: (lines: number, rows: number) =>
       `Nichts wurde eingefügt. Sie haben ${lines} Zeilen kopiert, ab hier gibt es nur ${rows}.`,
@@ -182,12 +182,12 @@ const texts: UniversityTexts = {
     gradedMeanwhile: (name: string) => `${name} hat inzwischen eine andere Note gespeichert:`,
     keepTheirs: "Diese Note behalten",
     useMine: "Meine verwenden",
-    votesAdvice: "Jedes Mitglied hat eine Stimme. Sie ist öffentlich und unwiderruflich.",
+    votesAdvice: "Jeder Teilnehmer hat eine Stimme. Sie ist öffentlich und unwiderruflich.",
     propose: "Etwas vorschlagen",
     openVote: "Vorschlagen und dafür stimmen",
     voteFor: "Dafür stimmen",
     youVoted: "Abgestimmt",
-    voters: (count: string, total: string) => `${count} von ${total} Mitgliedern`,
+    voters: (count: string, total: string) => `${count} von ${total} Teilnehmern`,
     closed: "Geschlossen",
     closeVote: "Abstimmung schließen",
     closeAdvice: "Danach kann niemand mehr abstimmen. Das lässt sich nicht rückgängig machen.",

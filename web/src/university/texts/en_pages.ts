@@ -45,10 +45,10 @@ const texts = {
     faster: "Tips",
     fasterAdvice:
       "Enter goes to the next student. You can also paste a column from a " +
-      "spreadsheet. First sort both lists by ID, and check that they have the same students.",
+      "spreadsheet. First sort both tables by ID, and check that they have the same students.",
     severalColumns: "Nothing was pasted. Copy only the column with the grades.",
     tooManyLines: (lines: number, rows: number) =>
-      `Nothing was pasted. You copied ${lines} lines, and the list has only ${rows} from here on.`,
+      `Nothing was pasted. You copied ${lines} lines, and the table has only ${rows} from here on.`,
     notSaved: "Not saved",
     didYouMean: (grade: string) => `Did you mean ${grade}?`,
     unusualGrade: "This is unlike the other grades. You can still save it.",
@@ -61,12 +61,12 @@ const texts = {
     gradedMeanwhile: (name: string) => `${name} saved another grade meanwhile:`,
     keepTheirs: "Keep that grade",
     useMine: "Use mine",
-    votesAdvice: "One member, one vote. A vote is public and cannot be taken back.",
+    votesAdvice: "One participant, one vote. A vote is public and cannot be taken back.",
     propose: "Propose something",
     openVote: "Propose and vote for it",
     voteFor: "Vote for it",
     youVoted: "You voted",
-    voters: (count: string, total: string) => `${count} of ${total} members`,
+    voters: (count: string, total: string) => `${count} of ${total} participants`,
     closed: "Closed",
     closeVote: "Close the vote",
     closeAdvice: "Nobody can vote afterwards, and it cannot be opened again.",
