@@ -198,7 +198,7 @@ admin.go(address)
 for text in ("and 7 more", "deleted after 7 days 1 day", "100 blocks", "2. Let “<img src=x>\\u{202e}” in", impostor.id,
              "(new participant)", "Gets Admin", "4. Replace the key of Anna Lindqvist", "5. Revoke Ines",
              "6. Reinstate Ines",
-             "Every participant", "Private fields grade None", "jotchain changes --source",
+             "Every participant", "Private fields grade None", "jotchain proposals --source",
              "8. Retire the function erase_student"):
     admin.see(text)
 assert "\u202e" not in admin.text() and admin.run("document.images.length") == 0

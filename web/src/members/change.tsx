@@ -139,7 +139,7 @@ function Decision({change, title}: {change: OpenChange; title: string}) {
 
 const ProgramWarning = ({id}: {id: string}) => <>
   <Note kind="warn" title={t.members.unchecked}>{t.members.checkProgram}</Note>
-  <Copyable text={`jotchain changes --source ${id}`}/>
+  <Copyable text={`jotchain proposals --source ${id}`}/>
 </>;
 
 type LayoutProps = {change: OpenChange | EndedChange; children: Children};
