@@ -12,7 +12,7 @@ def list_pages():
     """Returns the first parts of all addresses.  #login only leads to another page."""
     files = "shell/pages.ts", "university/template.ts"
     source = "".join((TESTS.parent / "web/src" / name).read_text() for name in files)
-    return set(re.findall(r'^ +\["([\w-]+)", {', source, re.M)) - {"login"}
+    return set(re.findall(r'\[\s*"([\w-]+)",\s*{\s*load:', source)) - {"login"}
 
 
 def set_certificate_site(node, issuer):

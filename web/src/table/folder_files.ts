@@ -35,8 +35,8 @@ export async function readDropped({items}: DataTransfer): Promise<File[]> {
   const files: FileSystemFileEntry[] = [];
   for (const entry of open) {
     if (entry.isFile) checkCount(files.push(entry as FileSystemFileEntry));
-    // oxlint-disable-next-line no-await-in-loop -- the limit must end a huge folder early
     else
+      // oxlint-disable-next-line no-await-in-loop -- the limit must end a huge folder early
       for (const inner of await readEntries((entry as FileSystemDirectoryEntry).createReader()))
         if (!isHidden(inner.name)) open.push(inner);
   }

@@ -133,8 +133,8 @@ async function compare(
 export async function planFolder({found}: Matching, target: Target): Promise<Match[]> {
   const matches: Match[] = [];
   for (const [file, records] of found)
-    // oxlint-disable-next-line no-await-in-loop -- a file must be in memory to be hashed
     matches.push(
+      // oxlint-disable-next-line no-await-in-loop -- a file must be in memory to be hashed
       await compare(file, records, target).catch((error: unknown): Match => ({
         file,
         kind: "missed",
@@ -170,8 +170,8 @@ async function upload(matches: Match[], task: Upload): Promise<Action> {
     (one) => !matches.some(({replaced}) => replaced === one),
   );
   for (const {file} of matches) {
-    // oxlint-disable-next-line no-await-in-loop -- a browser has only six connections to a node
     files.push(
+      // oxlint-disable-next-line no-await-in-loop -- a browser has only six connections to a node
       await uploadFile(client, file, {
         action: called.name,
         argument: `record.${member.name}`,
@@ -217,8 +217,8 @@ export async function attachFiles(matches: Match[], task: Upload): Promise<Map<F
       (error: unknown) => task.signal.aborted || note(key, describeUploadFailure(error)),
     );
     const sizes = [...batch.keys()].flatMap((one) => open.get(one)!.map(({file}) => file.size));
-    // oxlint-disable-next-line no-await-in-loop -- the transactions have an order
     if (sizes.length >= BATCH_FILES || sizes.reduce((a, b) => a + b, 0) >= BATCH_BYTES)
+      // oxlint-disable-next-line no-await-in-loop -- the transactions have an order
       await saveBatch();
   }
   await saveBatch();

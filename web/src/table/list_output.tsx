@@ -67,8 +67,8 @@ const showTotals = (
 async function groupRows(list: ShownList, rows: Row<unknown>[]): Promise<PrintedGroup<unknown>[]> {
   const printed: PrintedGroup<unknown>[] = [];
   for (const {label, where, members} of (await readGroups(list)).groups) {
-    // oxlint-disable-next-line no-await-in-loop -- a browser has only six connections to a node
     const keys = new Set(
+      // oxlint-disable-next-line no-await-in-loop -- a browser has only six connections to a node
       await client.keys(list.collection, {
         ...list.options,
         where,
