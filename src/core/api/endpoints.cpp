@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <limits>
 #include <optional>
 
 #include "api/access/backup_access.hpp"
@@ -39,6 +40,7 @@
 #include "base/bencode.hpp"
 #include "base/torrent.hpp"
 #include "chain/genesis.hpp"
+#include "jose/jws.hpp"
 #include "ledger/limits.hpp"
 
 namespace api {
@@ -163,8 +165,14 @@ Outcome ask_worker(const NodeRequest&) {
     return request;
 }
 
-Outcome check_import(const NodeRequest& request) { return TableRequest{request.path.at("action")}; }
-Outcome ask_table_service(const NodeRequest&) { return TableRequest{}; }
+Outcome check_import(const NodeRequest& request) {
+    return TableRequest{TableRequest::Kind::check_import, request.path.at("action")};
+}
+
+template <TableRequest::Kind kind>
+Outcome ask_table_jobs(const NodeRequest&) {
+    return TableRequest{kind};
+}
 
 template <AttachmentRequest::Kind kind>
 Outcome ask_attachments(const NodeRequest&) {
@@ -340,8 +348,33 @@ Outcome export_blocks(const NodeRequest& request) {
 
 using enum Access;
 
+constexpr std::string_view kNoBody;
+constexpr BodyLimit kBatchBody{kBatchBytesMax, "A batch has at most 512 KiB. Split it."};
+
+constexpr Policy kStartPage{.is_link_target = true};
+constexpr Policy kLivenessCheck{.is_health_check = true, .works_during_rebuild = true};
+constexpr Policy kReadinessCheck{.is_health_check = true};
+constexpr Policy kAlsoDuringRebuild{.works_during_rebuild = true};
+/// BitTorrent clients refuse a tracker with a self-signed certificate.
+constexpr Policy kAlsoWithoutTls{.works_without_tls = true};
+constexpr Policy kLogsIn{.logging = Logging::login};
+/// The thief of a token could prevent its revocation by using up the budget of the wallet.
+constexpr Policy kLogsOut{.logging = Logging::logout, .is_paid_by_address = true};
+constexpr Policy kReadsPrivateValues{.logging = Logging::private_read};
+constexpr Policy kNamesTransaction{.subject = Subject::transaction_id};
+constexpr Policy kSubmitsTransaction{.subject = Subject::transaction};
+constexpr Policy kSubmitsBatch{
+    .cost = Cost::by_size, .body = kBatchBody, .subject = Subject::batch};
+constexpr Policy kTriesActions{.cost = Cost::read, .subject = Subject::dry_run};
+constexpr Policy kSignsBatch{.body = kBatchBody};
+constexpr Policy kSignsToken{.body = {2 * jose::kProofBytesMax, "The node signs at most 2 MiB."}};
+constexpr Policy kTakesTable{
+    .body = {kTableBodyBytesMax, "The file is larger than 32 MiB. Split it."}};
+/// The module `attachments` limits a file, because it knows the caller's quota and the free space.
+constexpr Policy kTakesFile{.body = {std::numeric_limits<std::uint64_t>::max()}};
+
 constexpr std::array kEndpoints{
-    Endpoint{"GET", "/", get_page, outsiders, "Returns the web page."},
+    Endpoint{"GET", "/", get_page, outsiders, "Returns the web page.", kNoBody, kStartPage},
     Endpoint{"GET", "/app/main.css", get_style_sheet, outsiders,
              "Returns the style sheet of the web page."},
     Endpoint{"GET", "/app/pages.css", get_further_styles, outsiders,
@@ -352,9 +385,11 @@ constexpr std::array kEndpoints{
              "Returns the style sheet of the documents."},
     Endpoint{"GET", "/docs/{document}", get_docs_page, outsiders,
              "Returns a document as a web page."},
-    Endpoint{"GET", "/healthz", get_health, outsiders, "Says whether the loop of the node runs."},
+    Endpoint{"GET", "/healthz", get_health, outsiders, "Says whether the loop of the node runs.",
+             kNoBody, kLivenessCheck},
     Endpoint{"GET", "/readyz", get_readiness, outsiders,
-             "Says whether the node is synchronised and takes transactions."},
+             "Says whether the node is synchronised and takes transactions.", kNoBody,
+             kReadinessCheck},
     Endpoint{"GET", "/v1/openapi.json", get_openapi, outsiders,
              "Describes this API in OpenAPI 3.1."},
     Endpoint{"GET", "/v1/errors/{code}", get_error_page, outsiders,
@@ -362,25 +397,26 @@ constexpr std::array kEndpoints{
     Endpoint{"GET", "/metrics", get_metrics, monitoring,
              "Returns the metrics of this node in the text format of Prometheus."},
     Endpoint{"GET", "/announce", ask_tracker, outsiders,
-             "Answers BitTorrent clients, as the tracker for the torrents of this node."},
+             "Answers BitTorrent clients, as the tracker for the torrents of this node.", kNoBody,
+             kAlsoWithoutTls},
     Endpoint{"GET", "/.well-known/jwks.json", get_jwks, anyone,
              "Returns the public keys of the registered wallets as a JWK Set."},
     Endpoint{"GET", "/v1/login/challenge", ask_logins<LoginRequest::challenge>, outsiders,
              "Returns a challenge for a login."},
     Endpoint{"POST", "/v1/login", ask_logins<LoginRequest::log_in>, outsiders,
-             "Exchanges a signed challenge for an access token.", "application/jwt"},
+             "Exchanges a signed challenge for an access token.", "application/jwt", kLogsIn},
     Endpoint{"GET", "/v1/login/jwks.json", ask_logins<LoginRequest::keys>, outsiders,
              "Returns the key that verifies access tokens."},
     Endpoint{"GET", "/v1/sessions", ask_logins<LoginRequest::sessions>, signed_in,
              "Lists the access tokens that the caller may revoke."},
     Endpoint{"POST", "/v1/logout", ask_logins<LoginRequest::log_out>, signed_in,
-             "Revokes access tokens.", "application/json"},
+             "Revokes access tokens.", "application/json", kLogsOut},
     Endpoint{"POST", "/v1/browser/open", ask_logins<LoginRequest::open_browser>, browser_command,
              "Opens a browser session.", "application/json"},
     Endpoint{"POST", "/v1/browser/poll", ask_logins<LoginRequest::poll_browser>, browser_command,
              "Returns and answers the signing request of the page.", "application/json"},
     Endpoint{"POST", "/v1/browser/enter", ask_logins<LoginRequest::enter_page>, outsiders,
-             "Exchanges a one-time code for an access token.", "application/json"},
+             "Exchanges a one-time code for an access token.", "application/json", kLogsIn},
     Endpoint{"POST", "/v1/browser/renew", ask_logins<LoginRequest::renew_page>, browser_page,
              "Replaces the access token of the page.", "application/json"},
     Endpoint{"POST", "/v1/browser/request", ask_logins<LoginRequest::ask_signature>, browser_page,
@@ -401,9 +437,10 @@ constexpr std::array kEndpoints{
              "Exchanges the code of a fresh login for the confirmation of sign-offs.",
              "application/json"},
     Endpoint{"POST", "/v1/sign-on/sign", ask_sign_on<SignOnRequest::sign>, held_key,
-             "Signs actions of contracts, and returns tickets for them.", "application/json", true},
+             "Signs actions of contracts, and returns tickets for them.", "application/json",
+             kSignsBatch},
     Endpoint{"POST", "/v1/sign-on/token", ask_sign_on<SignOnRequest::token>, held_key,
-             "Signs a journal, a proof or a credential.", "application/json", true},
+             "Signs a journal, a proof or a credential.", "application/json", kSignsToken},
     Endpoint{"POST", "/v1/sign-on/take-over", ask_sign_on<SignOnRequest::take_over>, held_key,
              "Asks to replace the key that the node holds by an own one.", "application/json"},
     Endpoint{"POST", "/v1/sign-on/link", ask_sign_on<SignOnRequest::link>, signed_in,
@@ -418,7 +455,8 @@ constexpr std::array kEndpoints{
     Endpoint{"GET", "/v1/network", get_network, anyone,
              "Returns the name, the parameters and the magnet link of the network."},
     Endpoint{"GET", "/v1/status", get_status, anyone,
-             "Returns the status of this node, and what its operator should do."},
+             "Returns the status of this node, and what its operator should do.", kNoBody,
+             kAlsoDuringRebuild},
     Endpoint{"GET", "/v1/chain", get_chain, anyone, "Returns the best chain and its branches."},
     Endpoint{"GET", "/v1/events", get_events, anyone,
              "Sends changes of blocks, records and transactions as server-sent events."},
@@ -428,40 +466,41 @@ constexpr std::array kEndpoints{
     Endpoint{"GET", "/v1/blocks/{block}", get_block, anyone,
              "Returns the block with this height or id."},
     Endpoint{"GET", "/v1/transactions/{transaction}", get_transaction, anyone,
-             "Returns a transaction and its status."},
+             "Returns a transaction and its status.", kNoBody, kNamesTransaction},
     Endpoint{"GET", "/v1/applied", list_applied, anyone,
              "Says which of the given transactions recent blocks have applied."},
     Endpoint{"POST", "/v1/dry-run", ask_worker<WorkerRequest::dry_run>, anyone,
-             "Says what a transaction would change.", "application/json"},
+             "Says what a transaction would change.", "application/json", kTriesActions},
     Endpoint{"POST", "/v1/protocol-check", get_switch_warnings, anyone,
              "Says what stands against a change of the protocol version.", "application/json"},
     Endpoint{"POST", "/v1/import/{action}", check_import, signed_in,
              "Reads a spreadsheet, and says what its rows would change.",
-             "application/octet-stream", true},
-    Endpoint{"POST", "/v1/workbook", ask_table_service, signed_in, "Returns rows as an .xlsx file.",
-             "application/json", true},
-    Endpoint{"POST", "/v1/statements", ask_table_service, signed_in,
+             "application/octet-stream", kTakesTable},
+    Endpoint{"POST", "/v1/workbook", ask_table_jobs<TableRequest::Kind::workbook>, signed_in,
+             "Returns rows as an .xlsx file.", "application/json", kTakesTable},
+    Endpoint{"POST", "/v1/statements", ask_table_jobs<TableRequest::Kind::statement>, signed_in,
              "Makes a file that proves whole collections and their changes.", "application/json"},
-    Endpoint{"POST", "/v1/design/proposal", ask_table_service, signed_in,
+    Endpoint{"POST", "/v1/design/proposal", ask_table_jobs<TableRequest::Kind::proposal>, signed_in,
              "Reads a spreadsheet, and proposes the source of a register for it.",
-             "application/octet-stream", true},
-    Endpoint{"POST", "/v1/design/compile", ask_table_service, signed_in,
+             "application/octet-stream", kTakesTable},
+    Endpoint{"POST", "/v1/design/compile", ask_table_jobs<TableRequest::Kind::compile>, signed_in,
              "Edits and compiles a source, and says what registering it would change.",
              "application/json"},
-    Endpoint{"POST", "/v1/design/cells", ask_table_service, signed_in,
-             "Says which texts an import could not convert to a type.", "application/json", true},
+    Endpoint{"POST", "/v1/design/cells", ask_table_jobs<TableRequest::Kind::cells>, signed_in,
+             "Says which texts an import could not convert to a type.", "application/json",
+             kTakesTable},
     Endpoint{"GET", "/v1/attention", ask_worker<WorkerRequest::attention>, anyone,
              "Lists waiting and refused transactions, open changes and requests to join."},
     Endpoint{"GET", "/v1/attention/views", list_waiting_views, signed_in,
              "Counts the records that wait for the caller, in each view that calls for attention."},
-    Endpoint{"GET", "/v1/mail", ask_worker<WorkerRequest::mail>, signed_in,
+    Endpoint{"GET", "/v1/mail", ask_worker<WorkerRequest::describe_mail>, signed_in,
              "Says whether the caller gets the daily mail."},
-    Endpoint{"POST", "/v1/mail/subscribe", ask_worker<WorkerRequest::mail>, signed_in,
+    Endpoint{"POST", "/v1/mail/subscribe", ask_worker<WorkerRequest::subscribe_mail>, signed_in,
              "Sends a code to a new address, or changes the language of the daily mail.",
              "application/json"},
-    Endpoint{"POST", "/v1/mail/confirm", ask_worker<WorkerRequest::mail>, signed_in,
+    Endpoint{"POST", "/v1/mail/confirm", ask_worker<WorkerRequest::confirm_mail>, signed_in,
              "Confirms an address with its code.", "application/json"},
-    Endpoint{"POST", "/v1/mail/unsubscribe", ask_worker<WorkerRequest::mail>, signed_in,
+    Endpoint{"POST", "/v1/mail/unsubscribe", ask_worker<WorkerRequest::unsubscribe_mail>, signed_in,
              "Ends the daily mail, and deletes the address.", "application/json"},
     Endpoint{"GET", "/v1/join-requests", ask_worker<WorkerRequest::list_join_requests>, anyone,
              "Lists the requests to join that wait on this node."},
@@ -470,8 +509,9 @@ constexpr std::array kEndpoints{
     Endpoint{"POST", "/v1/join-requests/decline", ask_worker<WorkerRequest::decline_join_requests>,
              signed_in, "Removes requests to join, for an admin, a manager or the operator.",
              "application/json"},
-    Endpoint{"POST", "/v1/organisation-requests", ask_worker<WorkerRequest::add_join_request>,
-             outsiders, "Keeps the request of a new organisation, with its manager and its node.",
+    Endpoint{"POST", "/v1/organisation-requests",
+             ask_worker<WorkerRequest::add_organisation_request>, outsiders,
+             "Keeps the request of a new organisation, with its manager and its node.",
              "application/json"},
     Endpoint{"GET", "/v1/organisation-requests/{request}",
              ask_worker<WorkerRequest::find_join_request>, outsiders,
@@ -492,15 +532,19 @@ constexpr std::array kEndpoints{
              "Returns the records of a collection of the protocol."},
     Endpoint{"GET", "/v1/state/{collection}/{key}", get_record, anyone, "Returns a record."},
     Endpoint{"GET", "/v1/private/{collection}", list_private_records, reader,
-             "Lists, sorts and searches records with their private values."},
+             "Lists, sorts and searches records with their private values.", kNoBody,
+             kReadsPrivateValues},
     Endpoint{"GET", "/v1/private/{collection}/{key}/history", list_private_versions, reader,
-             "Lists the versions of a record with their private values."},
+             "Lists the versions of a record with their private values.", kNoBody,
+             kReadsPrivateValues},
     Endpoint{"GET", "/v1/private/{collection}/{key}", get_private_record, reader,
-             "Returns a record with its private values."},
+             "Returns a record with its private values.", kNoBody, kReadsPrivateValues},
     Endpoint{"POST", "/v1/disclosures", find_disclosures, reader,
-             "Returns private values that records had at given heights.", "application/json"},
+             "Returns private values that records had at given heights.", "application/json",
+             kReadsPrivateValues},
     Endpoint{"GET", "/v1/disclosures/{transaction}", get_disclosures, reader,
-             "Returns the private values of a lost transaction to its sender."},
+             "Returns the private values of a lost transaction to its sender.", kNoBody,
+             kReadsPrivateValues},
     Endpoint{"GET", "/v1/collections", list_collections, anyone,
              "Lists the collections, and counts their records."},
     Endpoint{"GET", "/v1/records/{collection}", list_records, anyone,
@@ -508,11 +552,13 @@ constexpr std::array kEndpoints{
     Endpoint{"GET", "/v1/totals/{collection}", get_totals, anyone,
              "Counts and adds up the records that a list would have, also in groups."},
     Endpoint{"GET", "/v1/totals/{collection}/private", get_private_totals, reader,
-             "Counts, adds up and groups records with their private values."},
+             "Counts, adds up and groups records with their private values.", kNoBody,
+             kReadsPrivateValues},
     Endpoint{"GET", "/v1/keys/{collection}", list_keys, anyone,
              "Lists the keys of all records that a list would have."},
     Endpoint{"GET", "/v1/keys/{collection}/private", list_private_keys, reader,
-             "Lists the keys of the records that meet conditions on private values."},
+             "Lists the keys of the records that meet conditions on private values.", kNoBody,
+             kReadsPrivateValues},
     Endpoint{"POST", "/v1/keys", find_keys, anyone,
              "Finds the keys of records that are the given texts, or look like them.",
              "application/json"},
@@ -523,7 +569,8 @@ constexpr std::array kEndpoints{
     Endpoint{"GET", "/v1/change-log", list_change_log, anyone,
              "Lists the changes of a period with their authors and reasons, newest first."},
     Endpoint{"GET", "/v1/change-log/private", list_private_change_log, reader,
-             "Lists the changes of a period with their private values and reasons."},
+             "Lists the changes of a period with their private values and reasons.", kNoBody,
+             kReadsPrivateValues},
     Endpoint{"GET", "/v1/trails/{collection}", get_trail, anyone,
              "Returns the final entries of a trail, as lines of a label and a body."},
     Endpoint{
@@ -543,7 +590,7 @@ constexpr std::array kEndpoints{
              "Says whether the node would take a file of this size from the caller."},
     Endpoint{"POST", "/v1/files", ask_attachments<AttachmentRequest::Kind::upload>, signed_in,
              "Stores a file, and returns the value with which a record names it.",
-             "application/octet-stream", true},
+             "application/octet-stream", kTakesFile},
     Endpoint{"GET", "/v1/files/{file}", get_seeded_file, outsiders,
              "Returns an attached file, or a file of blocks or a range of its bytes."},
     Endpoint{"GET", "/v1/files/{file}/status", get_file_status, anyone,
@@ -555,10 +602,10 @@ constexpr std::array kEndpoints{
     Endpoint{"GET", "/v1/torrents/{file}", get_torrent, outsiders,
              "Returns a .torrent file that names this node as the tracker."},
     Endpoint{"POST", "/v1/tokens", submit_token, anyone, "Submits a transaction.",
-             "application/jwt"},
+             "application/jwt", kSubmitsTransaction},
     Endpoint{"POST", "/v1/batches", submit_tokens, anyone,
              "Submits transactions in their order, until one is refused.", "application/json",
-             true},
+             kSubmitsBatch},
     Endpoint{"POST", "/v1/backup", download_backup, reader,
              "Returns a backup that only the recovery sheet of the node opens.",
              "application/json"},

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <span>
 #include <string>
@@ -69,9 +68,6 @@ using Outcome =
                  WorkerRequest, LoginRequest, EventRequest, MetricsRequest, TableRequest,
                  AttachmentRequest, SubmitBatch, SignOnRequest, BackupRequest>;
 
-/// The decoded values of the parameters in a path, by name.
-using PathValues = std::map<std::string_view, std::string>;
-
 /// A request for blocks or records.  The response to it depends on nothing else, so clients that
 /// send the same request can share one response until the tip changes.
 struct ChainRequest {
@@ -94,11 +90,11 @@ using NodeHandler = Outcome (*)(const NodeRequest&);
 struct Endpoint {
     std::string_view method;  // "GET", which includes HEAD, or "POST"
     std::string_view path;    // {name} matches one segment, for example /v1/blocks/{block}
-    std::variant<ChainHandler, NodeHandler> handler;
+    std::variant<ChainHandler, NodeHandler> handler;  // it answers, or names the service that does
     Access access;
     std::string_view summary;         // one sentence
     std::string_view body_type = {};  // of a POST: the Content-Type that the request must have
-    bool takes_upload = false;        // its body can exceed the limit of an ordinary request
+    Policy policy = {};
 };
 
 /// All endpoints of the HTTP API.

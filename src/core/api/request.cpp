@@ -13,6 +13,14 @@ constexpr std::size_t kSegmentsMax = 8;
 
 }  // namespace
 
+void Request::set_target(std::string_view new_method, std::string_view target) {
+    const auto mark = std::min(target.find('?'), target.size());
+    method = new_method;
+    path = target.substr(0, mark);
+    query = target.substr(std::min(mark + 1, target.size()));
+    route = find_route(method, path);
+}
+
 base::Result<std::vector<std::string>> split_path(std::string_view path) {
     if (!path.starts_with('/')) return base::Fault::bad_hex;
     std::vector<std::string> segments;

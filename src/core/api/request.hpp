@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "api/route.hpp"
 #include "base/id.hpp"
 #include "base/result.hpp"
 
@@ -42,6 +43,11 @@ struct Request {
     bool tls = false;                // the connection is encrypted
     Caller caller = {};              // set by the node, from `authorization` or `cookie`
     std::string file_key = {};       // header File-Key
+    /// A request is matched once, when it is made.  Use `set_target` to change its method or path.
+    Route route = find_route(method, path);
+
+    /// Sets the method, the path, the query and the route.  `target` is PATH or PATH?QUERY.
+    void set_target(std::string_view new_method, std::string_view target);
 };
 
 struct Response {
@@ -65,7 +71,6 @@ base::Result<std::vector<std::string>> query_values(std::string_view query, std:
 std::optional<std::string> query_value(std::string_view query, std::string_view name);
 
 inline constexpr std::size_t kHttpHeaderBytesMax = 16 * 1024;
-inline constexpr std::size_t kHttpBodyBytesMax = 128 * 1024;
 inline constexpr std::size_t kHttpConnectionsMax = 256;
 inline constexpr std::size_t kHttpConnectionsPerAddressMax = 128;
 

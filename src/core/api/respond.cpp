@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <optional>
 #include <utility>
-#include <vector>
 
 #include "api/access/credentials.hpp"
 #include "api/access/same_origin.hpp"
@@ -26,43 +25,15 @@ Response document(int status, std::string type, const Json& json) {
     return {status, std::move(type), base::write_json(json) + '\n', {}};
 }
 
-/// The values of the parameters if the path matches the pattern, otherwise nullopt.
-std::optional<PathValues> match(std::string_view pattern, const std::vector<std::string>& path) {
-    PathValues values;
-    for (const auto& segment : path) {
-        if (pattern.empty()) return std::nullopt;
-        pattern.remove_prefix(1);  // the slash
-        const auto expected = pattern.substr(0, pattern.find('/'));
-        pattern.remove_prefix(expected.size());
-        if (expected.starts_with('{'))
-            values.emplace(expected.substr(1, expected.size() - 2), segment);
-        else if (expected != segment)
-            return std::nullopt;
-    }
-    if (!pattern.empty()) return std::nullopt;
-    return values;
-}
-
-struct Match {
-    const Endpoint* endpoint;
-    PathValues path;
-};
-
-/// Returns 404 or 405 if there is no such endpoint.
-std::variant<Match, Response> find_endpoint(const Request& request) {
+/// Returns 400, 404 or 405 for a request that has no row.
+Response refuse_unknown_endpoint(const Request& request) {
     const auto path = split_path(request.path);
     if (!path)
         return refused({Fault::bad_hex, "percent-encoding of the path, or more than 8 segments"});
-    std::string_view method{request.method};
-    if (method == "HEAD") method = "GET";
     std::string allowed;
-    for (const Endpoint& endpoint : endpoints()) {
-        auto values = match(endpoint.path, *path);
-        if (!values) continue;
-        if (endpoint.method == method) return Match{&endpoint, std::move(*values)};
-        if (!allowed.empty()) allowed += ", ";
-        allowed += endpoint.method == "GET" ? "GET, HEAD" : endpoint.method;
-    }
+    if (find_route("GET", request.path).endpoint != nullptr) allowed = "GET, HEAD";
+    if (find_route("POST", request.path).endpoint != nullptr)
+        allowed += allowed.empty() ? "POST" : ", POST";
     std::string name = request.method + ' ';
     for (const auto& segment : *path) name += '/' + base::percent_encode(segment);
     if (allowed.empty())
@@ -109,11 +80,10 @@ bool is_outsider(const Request& request, const engine::View& view) {
 
 std::optional<Response> refuse_outsider(const Request& request, const engine::View& view) {
     if (!is_outsider(request, view)) return std::nullopt;
+    const auto* endpoint = request.route.endpoint;
+    if (endpoint == nullptr) return refuse_unknown_endpoint(request);
     // The other kinds of access refuse such a caller with a sentence of their own.
-    const auto found = find_endpoint(request);
-    const auto* match = std::get_if<Match>(&found);
-    if (match != nullptr && match->endpoint->access != Access::anyone) return std::nullopt;
-    if (match == nullptr) return std::get<Response>(found);
+    if (endpoint->access != Access::anyone) return std::nullopt;
     return members_only();
 }
 
@@ -126,9 +96,8 @@ Response members_only() {
 
 Outcome respond(const Request& request, const engine::View& view, const NodeInfo& info) {
     if (auto refusal = refuse_outsider(request, view)) return std::move(*refusal);
-    auto found = find_endpoint(request);
-    if (auto* error = std::get_if<Response>(&found)) return std::move(*error);
-    const auto& [endpoint, path] = std::get<Match>(found);
+    const auto& [endpoint, path] = request.route;
+    if (endpoint == nullptr) return refuse_unknown_endpoint(request);
     if (auto refusal = refuse_access(endpoint->access, request)) return std::move(*refusal);
     if (!endpoint->body_type.empty())
         if (auto refusal = refuse_other_type(request, endpoint->body_type))
@@ -139,25 +108,11 @@ Outcome respond(const Request& request, const engine::View& view, const NodeInfo
 }
 
 bool depends_only_on_state(const Request& request) {
-    const auto found = find_endpoint(request);
-    const auto* match = std::get_if<Match>(&found);
+    const auto* endpoint = request.route.endpoint;
     // A shared response is sent without any check of access but `refuse_outsider`.
-    return match != nullptr &&
-           (match->endpoint->access == Access::anyone ||
-            match->endpoint->access == Access::outsiders) &&
-           std::holds_alternative<ChainHandler>(match->endpoint->handler);
-}
-
-std::string_view route_of(const Request& request) {
-    const auto found = find_endpoint(request);
-    const auto* match = std::get_if<Match>(&found);
-    return match == nullptr ? "" : match->endpoint->path;
-}
-
-bool takes_upload(const Request& request) {
-    const auto found = find_endpoint(request);
-    const auto* match = std::get_if<Match>(&found);
-    return match != nullptr && match->endpoint->takes_upload;
+    return endpoint != nullptr &&
+           (endpoint->access == Access::anyone || endpoint->access == Access::outsiders) &&
+           std::holds_alternative<ChainHandler>(endpoint->handler);
 }
 
 Response refused(const base::Refusal& why) {

@@ -22,11 +22,6 @@ Response members_only();
 /// request can then share one response until the tip changes.
 bool depends_only_on_state(const Request& request);
 
-/// The path of the request's row in the table of endpoints.  Empty if there is no such endpoint.
-std::string_view route_of(const Request& request);
-/// Returns whether that row allows a large body.
-bool takes_upload(const Request& request);
-
 /// The response to a command, from the engine's answer.
 Response to_response(const engine::Answer& answer);
 

@@ -21,14 +21,20 @@ enum class WorkerRequest : std::uint8_t {
     attention,
     list_join_requests,
     add_join_request,
+    add_organisation_request,
     find_join_request,
     decline_join_requests,
-    mail,  // any endpoint below /v1/mail
+    describe_mail,
+    subscribe_mail,
+    confirm_mail,
+    unsubscribe_mail,
 };
 
-/// A request to read or write a spreadsheet.  Its body can be larger than that of any other.
+/// A request that runs a task of the client inside the node (node::TableJobs).
 struct TableRequest {
-    std::optional<std::string> action = {};  // of an import; nullopt: write a workbook
+    enum class Kind : std::uint8_t { check_import, workbook, statement, proposal, compile, cells };
+    Kind kind = Kind::check_import;
+    std::optional<std::string> action = {};  // of an import
 };
 
 /// A request for an encrypted backup, or the client's word that it has all of it.

@@ -31,7 +31,10 @@ struct JoinRequestsTest : testing::Test {
         const auto token = testnet::sign_wallet(net.signer("carol"), name, &tip.network, net.now,
                                                 {net.now.seconds + 600});
         const Request request{"POST", "", "", token, address, ""};
-        return requests.add(request, chain::next_block_context(tip, net.now), cache).status;
+        return requests
+            .add(WorkerRequest::add_join_request, request, chain::next_block_context(tip, net.now),
+                 cache)
+            .status;
     }
     Json::Array list() const { return requests.list(net.chain->tip()->state, net.now); }
 };

@@ -90,12 +90,8 @@ class HttpRequestReader {
     /// Returns the request without its body.  Requires: `read_header` has returned kComplete.
     [[nodiscard]] api::Request describe_request(const std::string& client, bool loopback) const {
         const auto& header = parser_.get();
-        const std::string target = to_std_string(header.target());
-        const auto mark = std::min(target.find('?'), target.size());
         api::Request request;
-        request.method = to_std_string(header.method_string());
-        request.path = target.substr(0, mark);
-        if (mark < target.size()) request.query = target.substr(mark + 1);
+        request.set_target(to_std_string(header.method_string()), to_std_string(header.target()));
         request.client = client;
         request.host = to_std_string(header[http::field::host]);
         request.loopback = loopback;

@@ -331,8 +331,7 @@ struct HttpServer::Impl {
 
     [[nodiscard]] bool needs_tls(const api::Request& request) const {
         return !request.tls && !request.loopback &&
-               (request.method != "GET" || options.plain_path.empty() ||
-                request.path != options.plain_path);
+               (request.method != "GET" || !request.route.policy().works_without_tls);
     }
 
     /// A redirect would hide the mistake from a client that has just sent a token without TLS.

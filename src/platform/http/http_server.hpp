@@ -39,7 +39,6 @@ struct HttpOptions {
     /// The certificate for new connections.  Without one, the server does not offer TLS.
     const base::Latest<TlsIdentity>* identity = nullptr;
     std::int64_t handshakes_per_second = 0;  // for each address; 0: no limit
-    std::string plain_path = {};  // the only path that other machines can get without TLS
     /// Called on a thread of the server for each complete request, when its response is ready.
     std::function<void(const api::Request&, int status, double seconds)> on_response = {};
     /// An upload is a request whose Content-Length exceeds the limit for bodies.  This function
@@ -105,7 +104,8 @@ using Handler = std::function<void(const api::Request&, Respond)>;
 /// An HTTP/1.1 server.  api/request.hpp has the limits for headers, bodies and connections.
 ///
 /// One port accepts connections with and without TLS.  Clients that do not come from a loopback
-/// address must use TLS.  The server can always be reached on loopback, whatever its address is.
+/// address must use TLS, unless the endpoint works without it.  The server can always be reached on
+/// loopback, whatever its address is.
 class HttpServer {
   public:
     /// Starts to listen.  Throws std::system_error if that fails.

@@ -48,8 +48,9 @@ http::UploadDecision FileApi::accept(const api::Request& request, std::uint64_t 
 }
 
 http::Respond FileApi::with_copies(const api::Request& request, http::Respond respond) {
+    const auto subject = request.route.policy().subject;
     if (keeper_ == nullptr ||
-        (!request.path.starts_with("/v1/transactions/") && request.path != "/v1/tokens") ||
+        (subject != api::Subject::transaction_id && subject != api::Subject::transaction) ||
         keeper_->info().stored == 0)
         return respond;
     return [this, respond = std::move(respond)](http::Reply reply) {

@@ -7,7 +7,6 @@
 
 #include "api/handler_checks.hpp"
 #include "api/json_response.hpp"
-#include "api/respond.hpp"
 #include "base/loose_json.hpp"
 #include "mail/address.hpp"
 #include "mail/letters.hpp"
@@ -57,9 +56,8 @@ std::optional<api::Response> change_subscription(const MailCall& call,
             409, "Conflict",
             "This node sends no mail. Its operator can set that up with --mail-server.");
     const auto wallet = call.request.caller.wallet.value();
-    const auto route = api::route_of(call.request);
     const auto body = base::parse_json(call.request.body).value_or(Json{});
-    if (route == "/v1/mail/unsubscribe") {
+    if (call.what == api::WorkerRequest::unsubscribe_mail) {
         if (!base::has_members(body, {})) return api::bad_request("The body must be {}.");
         subscriptions->unsubscribe(wallet);
         return std::nullopt;
@@ -68,7 +66,7 @@ std::optional<api::Response> change_subscription(const MailCall& call,
         return api::problem(403, "Forbidden",
                             "This node sends mail only to people of its own organisation. Ask at a "
                             "node of yours.");
-    if (route == "/v1/mail/confirm") {
+    if (call.what == api::WorkerRequest::confirm_mail) {
         if (!base::has_members(body, {"code"}) || body.find("code")->string() == nullptr)
             return api::bad_request(R"(The body must be {"code":"12345678"}.)");
         const auto code = text::unwrap_token(loose::text_or_empty(body, "code"));
@@ -111,7 +109,7 @@ bool may_get_mail(const ledger::State& state, const base::WalletId& wallet,
 api::Response answer_mail_request(const MailCall& call, Subscriptions* subscriptions) {
     if (!call.request.caller.wallet)
         return api::problem(403, "Forbidden", "Mail belongs to a person. Log in with a wallet.");
-    if (call.request.method == "POST")
+    if (call.what != api::WorkerRequest::describe_mail)
         if (auto error = change_subscription(call, subscriptions)) return std::move(*error);
     auto response = api::json_response(describe_subscription(call, subscriptions));
     response.headers.emplace_back("Cache-Control", "no-store");

@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "api/request.hpp"
+#include "api/service_requests.hpp"
 #include "ledger/state.hpp"
 #include "mail/subscriptions.hpp"
 
@@ -15,6 +16,7 @@ bool may_get_mail(const ledger::State& state, const base::WalletId& wallet,
                   const std::optional<base::KeyId>& node);
 
 struct MailCall {
+    api::WorkerRequest what;
     const api::Request& request;
     base::Time now;
     bool has_right = false;   // see `may_get_mail`

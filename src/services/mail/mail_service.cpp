@@ -92,12 +92,14 @@ MailService::MailService(Settings settings, NodeAccess node)
                    }});
 }
 
-api::Response MailService::answer(const api::Request& request, base::Time now) {
+api::Response MailService::answer(api::WorkerRequest what, const api::Request& request,
+                                  base::Time now) {
     if (!subscriptions_)
         return api::problem(500, "Internal Server Error", api::mail_advice(info()));
     const auto& wallet = request.caller.wallet;
     auto response = answer_mail_request(
-        {request, now, wallet && has_right(*wallet), !info().problem.empty()}, &*subscriptions_);
+        {what, request, now, wallet && has_right(*wallet), !info().problem.empty()},
+        &*subscriptions_);
     if (request.method == "POST") worker_.wake();
     return response;
 }

@@ -30,7 +30,7 @@ class MailService final : MailerHost {
     MailService(Settings settings, NodeAccess node);
 
     /// Answers a request below /v1/mail.  Waits for the disk, but not for the mail server.
-    api::Response answer(const api::Request& request, base::Time now);
+    api::Response answer(api::WorkerRequest what, const api::Request& request, base::Time now);
     /// Waits for nothing.
     [[nodiscard]] api::MailInfo info() const { return *info_.get(); }
 

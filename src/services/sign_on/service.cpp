@@ -170,7 +170,7 @@ api::Response Service::answer(api::SignOnRequest what, const api::Request& reque
         parts_->dispatch(what, {request, std::move(origins), read_request_body(request)}, *this);
     // A failure of the provider is in the log once.
     if (!result && result.error().reason != Reason::provider_down)
-        node_.log.write("sign_on", fmt::format("Refused {} from {}: {}", api::route_of(request),
+        node_.log.write("sign_on", fmt::format("Refused {} from {}: {}", request.route.name(),
                                                request.client, result.error().text()));
     auto response = result ? std::move(*result) : result.error().to_response();
     response.headers.emplace_back("Cache-Control", "no-store");
@@ -205,13 +205,13 @@ std::optional<base::Hash> Service::find_session(api::SignOnRequest what,
 std::optional<api::Response> Service::open_tickets(api::Request& request) const {
     // A ticket has no encrypted key between its first two dots.
     if (parts_ == nullptr || request.method != "POST" || !request.body.contains("..")) return {};
-    const auto route = api::route_of(request);
-    if (route == "/v1/tokens") {
+    const auto subject = request.route.policy().subject;
+    if (subject == api::Subject::transaction) {
         auto opened = parts_->open(request.body, request.caller);
         if (!opened) return opened.error().to_response();
         request.body = std::move(*opened);
     }
-    auto body = route == "/v1/batches" ? read_request_body(request) : Json{};
+    auto body = subject == api::Subject::batch ? read_request_body(request) : Json{};
     auto texts = loose::items_or_none(loose::member_or_null(body, "transactions"));
     if (texts.empty() || texts.size() > api::kBatchTransactionsMax) return {};
     for (Json& text : texts) {

@@ -81,12 +81,16 @@ api::Response ApiServices::answer(api::WorkerRequest what, const api::Request& r
         case list_join_requests:
             return api::json_response(base::Json::object({{"join_requests", list()}}));
         case add_join_request:
-            return join_requests_.add(request, chain::next_block_context(tip, now), cache_);
+        case add_organisation_request:
+            return join_requests_.add(what, request, chain::next_block_context(tip, now), cache_);
         case find_join_request: return join_requests_.find(request, tip.state, now);
         case decline_join_requests: return join_requests_.decline(request, tip.state);
-        case mail:
-            return mail_ != nullptr ? mail_->answer(request, now)
-                                    : ::mail::answer_mail_request({request, now}, nullptr);
+        case describe_mail:
+        case subscribe_mail:
+        case confirm_mail:
+        case unsubscribe_mail:
+            return mail_ != nullptr ? mail_->answer(what, request, now)
+                                    : mail::answer_mail_request({what, request, now}, nullptr);
     }
     std::unreachable();
 }

@@ -11,7 +11,6 @@
 #include "api/access/limits.hpp"
 #include "api/access/outsiders.hpp"
 #include "api/access/same_origin.hpp"
-#include "api/batch_limits.hpp"
 #include "api/handler_checks.hpp"
 #include "api/problems.hpp"
 #include "api/records/entry_search.hpp"
@@ -101,8 +100,6 @@ struct HttpApi::Impl {
                   .port = options.port,
                   .identity = options.identity,
                   .handshakes_per_second = options.rate,
-                  // BitTorrent clients refuse a tracker with a self-signed certificate.
-                  .plain_path = "/announce",
                   .on_response = std::bind_front(&Metrics::record_request, &metrics),
                   .accept_upload = std::bind_front(&Impl::accept_upload, this),
                   .is_behind_proxy = options.is_behind_proxy},
@@ -193,37 +190,31 @@ struct HttpApi::Impl {
     /// Checks the header as `handle` does, so only a member can make the node keep a body that is
     /// larger than a batch.
     http::UploadDecision accept_upload(api::Request request, std::uint64_t bytes) {
-        if (!api::takes_upload(request))
+        if (request.route.policy().body.bytes <= api::kHttpBodyBytesMax)
             return std::unexpected{api::problem(413, "Payload Too Large")};
         http::UploadDecision decision;
-        auto error = api::catch_unreadable([&] {
-            auto refusal = admit(request, bytes);
-            if (!refusal && api::route_of(request) == "/v1/batches") {
-                decision = accept_batch(request, bytes);
-                return;
-            }
-            auto outcome = refusal ? api::Outcome{std::move(*refusal)}
-                                   : api::respond(request, *view.get(), *present_info());
-            if (const auto* what = std::get_if<api::TableRequest>(&outcome))
-                decision = tables.accept(request, *what, bytes);
-            else if (std::holds_alternative<api::AttachmentRequest>(outcome))
-                decision = files.accept(request, bytes);
-            else if (std::holds_alternative<api::SignOnRequest>(outcome))
-                decision = accept_batch(request, bytes);
-            else
-                decision = std::unexpected{std::get<api::Response>(std::move(outcome))};
-        });
-        if (error) return std::unexpected{std::move(*error)};
+        if (auto error =
+                api::catch_unreadable([&] { decision = find_receiver(std::move(request), bytes); }))
+            return std::unexpected{std::move(*error)};
         return decision;
     }
 
-    http::UploadDecision accept_batch(api::Request request, std::uint64_t bytes) {
-        const bool is_token = api::route_of(request) == "/v1/sign-on/token";
-        if (bytes > (is_token ? 2 * jose::kProofBytesMax : api::kBatchBytesMax))
-            return std::unexpected{api::problem(413, "Payload Too Large",
-                                                is_token
-                                                    ? "The node signs at most 2 MiB."
-                                                    : "A batch has at most 512 KiB. Split it.")};
+    http::UploadDecision find_receiver(api::Request request, std::uint64_t bytes) {
+        if (auto refusal = admit(request, bytes)) return std::unexpected{std::move(*refusal)};
+        const auto policy = request.route.policy();
+        // The handler of a batch needs the body.  The others only name their service.
+        auto outcome = policy.subject == api::Subject::batch
+                           ? api::Outcome{api::SubmitBatch{}}
+                           : api::respond(request, *view.get(), *present_info());
+        if (auto* refusal = std::get_if<api::Response>(&outcome))
+            return std::unexpected{std::move(*refusal)};
+        if (bytes > policy.body.bytes)
+            return std::unexpected{
+                api::problem(413, "Payload Too Large", std::string{policy.body.refusal})};
+        if (const auto* what = std::get_if<api::TableRequest>(&outcome))
+            return tables.accept(request, *what, bytes);
+        if (std::holds_alternative<api::AttachmentRequest>(outcome))
+            return files.accept(request, bytes);
         return http::Upload{[this, request = std::move(request)](
                                 std::string body, const http::Respond& respond) mutable {
             request.body = std::move(body);
@@ -257,11 +248,12 @@ struct HttpApi::Impl {
         if (const auto bearer = api::find_bearer(request);
             bearer && MetricsTokens::has_prefix(*bearer))
             return answer_metrics_token(request, *bearer);
+        const auto policy = request.route.policy();
+        if (options.only_status && !policy.works_during_rebuild) return rebuilding();
         // These answers cost no more than a refusal.  Strangers who share the address of the
         // checker must not be able to make a check fail.
-        if (request.path == "/healthz" || (request.path == "/readyz" && !options.only_status))
+        if (policy.is_health_check)
             return std::get<api::Response>(api::respond(request, *view.get(), *present_info()));
-        if (options.only_status && request.path != "/v1/status") return rebuilding();
         if (options.only_status && is_closed) {
             request.caller.has_api_key =
                 api::is_same_secret(api::find_bearer(request).value_or(""), options.api_key);
@@ -359,7 +351,8 @@ struct HttpApi::Impl {
                     "This metrics token was revoked, or belongs to another node. "
                     "Create a new one with `jotchain metrics-token create NAME`."));
         if (!charge_scrape(*name)) return api::too_many_requests(1);
-        if (api::route_of(request) != "/metrics")
+        const auto* endpoint = request.route.endpoint;
+        if (endpoint == nullptr || endpoint->access != api::Access::monitoring)
             return api::problem(403, "Forbidden", "A metrics token opens only GET /metrics.");
         return metrics.scrape(*view.get(), *info.get(), heartbeat);
     }
@@ -405,9 +398,11 @@ struct HttpApi::Impl {
     void ask_worker(api::WorkerRequest what, const api::Request& request,
                     const http::Respond& respond) {
         std::optional<api::Response> for_outsider;
-        if (is_closed && what == api::WorkerRequest::add_join_request &&
-            !request.caller.has_api_key && !request.caller.wallet) {
-            for_outsider = api::answer_outsider_join(request, *view.get()->genesis, wall_clock());
+        const bool asks_to_join = what == api::WorkerRequest::add_join_request ||
+                                  what == api::WorkerRequest::add_organisation_request;
+        if (asks_to_join && api::is_outsider(request, *view.get())) {
+            for_outsider =
+                api::answer_outsider_join(what, request, *view.get()->genesis, wall_clock());
             if (for_outsider->status != 202) return respond(std::move(*for_outsider));
         }
         services.submit(what, request, [this, respond, for_outsider](api::Response response) {
@@ -461,14 +456,12 @@ struct HttpApi::Impl {
         return std::nullopt;
     }
 
-    /// A wallet pays instead of its address, which it may share with strangers behind a proxy.  The
-    /// exception is a revocation, which the thief of a token could otherwise prevent.
+    /// A wallet pays instead of its address, which it may share with strangers behind a proxy.
     std::optional<api::Response> charge(const api::Request& request, std::size_t body_bytes) {
         if (request.caller.has_api_key) return std::nullopt;
         const auto cost = api::cost_of(request, body_bytes);
-        if (request.caller.wallet)
-            if (const auto route = api::route_of(request); route != "/v1/logout")
-                return logins.charge(request, route, cost, steady_ms());
+        if (request.caller.wallet && !request.route.policy().is_paid_by_address)
+            return logins.charge(request, request.route.name(), cost, steady_ms());
         const std::scoped_lock lock{mutex};
         const auto seconds = limits.charge(request, cost, steady_ms());
         return seconds ? std::optional{api::too_many_requests(*seconds)} : std::nullopt;

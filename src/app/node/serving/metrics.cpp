@@ -10,7 +10,6 @@
 #include <string>
 #include <system_error>
 
-#include "api/respond.hpp"
 #include "node/tick.hpp"
 
 namespace node {
@@ -51,7 +50,7 @@ void Metrics::record_tip(const chain::ValidBlock& old_tip, const chain::ValidBlo
 
 void Metrics::record_request(const api::Request& request, int status, double elapsed_seconds) {
     // A client chooses the path, but not the routes.  So the number of series is limited.
-    std::string route{api::route_of(request)};
+    std::string route{request.route.name()};
     if (route.empty()) route = "other";
     registry_.increment(api::kHttpRequestsMetric, {std::to_string(status), route});
     registry_.observe(api::kHttpDurationMetric, {route}, elapsed_seconds);

@@ -104,10 +104,7 @@ class TableJobs::Job {
     void begin_request(std::string_view method, std::string_view target,
                        const http::HttpBody& body) {
         stream_.keep_alive();
-        const auto mark = std::min(target.find('?'), target.size());
-        request_.method = method;
-        request_.path = target.substr(0, mark);
-        request_.query = target.substr(std::min(mark + 1, target.size()));
+        request_.set_target(method, target);  // also finds the row of the endpoint
         request_.content_type = body.type;
         request_.body = body.bytes;
         request_.file_key.clear();
@@ -198,7 +195,7 @@ http::UploadDecision TableJobs::accept(api::Request request, const api::TableReq
         if (stop_.stop_requested())
             return respond(ask_uploader_to_wait(503, "The node is stopping or reopening."));
         tables::TableCall call{
-            std::string{api::route_of(request)}, what.action, caller, std::move(body), {}};
+            std::string{request.route.name()}, what.action, caller, std::move(body), {}};
         start(std::make_unique<Job>(*this, std::move(slot), std::move(request), std::move(call),
                                     std::move(respond)));
     };

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/access/access_log.hpp"
 
-#include "api/respond.hpp"
 #include "api/status/history_status.hpp"
+#include "base/json.hpp"
 #include "base/percent.hpp"
 
 namespace api {
@@ -33,20 +33,19 @@ std::optional<std::string> describe_access(const Request& request, const Respons
                                            const ledger::State& state) {
     auto wallet = request.caller.wallet;
     if (!wallet && !request.caller.has_api_key && request.method != "POST") return std::nullopt;
-    const auto route = route_of(request);
-    const bool is_read = route.starts_with("/v1/private/") ||
-                         route.starts_with("/v1/disclosures") || route.ends_with("/private");
+    const auto logging = request.route.policy().logging;
+    const bool is_read = logging == Logging::private_read;
     const bool has_succeeded = response.status == 200;
     std::string what;
     if (is_read && response.status == 403 && response.body.contains(kNoPrivateValuesYet)) {
         what = "cannot read " + path_for_log(request) + " until the history is validated";
     } else if (is_read && (has_succeeded || response.status == 403)) {
         what = (has_succeeded ? "has read " : "was not allowed to read ") + path_for_log(request);
-    } else if (has_succeeded && (route == "/v1/login" || route == "/v1/browser/enter")) {
+    } else if (has_succeeded && logging == Logging::login) {
         const auto session = *base::parse_json(response.body);
         wallet = *base::id_from_text<base::WalletId>(*session.find("wallet")->string());
         what = "has logged in, token " + *session.find("jti")->string();
-    } else if (has_succeeded && route == "/v1/logout") {
+    } else if (has_succeeded && logging == Logging::logout) {
         const auto target = *base::parse_json(request.body);
         what = target.members()->empty() ? "has logged out"
                                          : "has revoked the tokens of " + base::write_json(target);

@@ -160,12 +160,12 @@ void JoinRequests::load_line(std::string_view line) {
         entries_.push_back({whole->manager, whole->manager_token, *address, {*received}, whole});
 }
 
-Response JoinRequests::add(const Request& request, const ledger::TxContext& context,
-                           ledger::ValidationCache& cache) {
+Response JoinRequests::add(WorkerRequest what, const Request& request,
+                           const ledger::TxContext& context, ledger::ValidationCache& cache) {
     Entry added{{}, request.body, address_key(request.client), context.time};
     if (added.token.ends_with('\n')) added.token.pop_back();
     std::vector tokens{added.token};
-    if (request.path == kOrganisationRequestsPath) {
+    if (what == WorkerRequest::add_organisation_request) {
         added.organisation =
             read_organisation_request(base::parse_json(request.body).value_or(Json{}));
         if (!added.organisation)
@@ -193,7 +193,7 @@ Response JoinRequests::add(const Request& request, const ledger::TxContext& cont
 
 Response JoinRequests::find(const Request& request, const ledger::State& state,
                             base::Time now) const {
-    const auto code = parse_join_code(request.path.substr(request.path.rfind('/') + 1));
+    const auto code = parse_join_code(request.route.values.at("request"));
     const bool is_waiting = std::ranges::any_of(entries_, [&](const Entry& entry) {
         return entry.organisation && entry.applicant.code == code && entry.is_open(state, now);
     });

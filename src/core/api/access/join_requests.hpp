@@ -8,6 +8,7 @@
 
 #include "api/access/join_code.hpp"
 #include "api/request.hpp"
+#include "api/service_requests.hpp"
 #include "ledger/apply.hpp"
 
 namespace api {
@@ -38,7 +39,7 @@ class JoinRequests {
 
     /// Answers POST /v1/join-requests and /v1/organisation-requests.  `context` is that of the next
     /// block.
-    Response add(const Request& request, const ledger::TxContext& context,
+    Response add(WorkerRequest what, const Request& request, const ledger::TxContext& context,
                  ledger::ValidationCache& cache);
     /// Answers GET /v1/organisation-requests/CODE.  Outsiders may ask, so it says only whether the
     /// request still waits.  `state` is that of the tip: a block that makes the new node a miner

@@ -2,19 +2,23 @@
 #include "api/access/limits.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "api/access/address_key.hpp"
-#include "api/batch_limits.hpp"
-#include "api/respond.hpp"
 
 namespace api {
 
 std::int64_t cost_of(const Request& request, std::size_t body_bytes) {
-    if (request.method != "POST") return kReadCost;
-    const auto route = route_of(request);
-    if (route == "/v1/dry-run") return kReadCost;
-    const auto bytes = route == "/v1/batches" ? std::min(body_bytes, kBatchBytesMax) : 0;
-    return kCommandCost + static_cast<std::int64_t>(bytes / kBatchBytesPerUnit);
+    const auto policy = request.route.policy();
+    switch (policy.cost) {
+        case Cost::by_method: return request.method == "POST" ? kCommandCost : kReadCost;
+        case Cost::read: return kReadCost;
+        case Cost::by_size: {
+            const auto bytes = std::min<std::uint64_t>(body_bytes, policy.body.bytes);
+            return kCommandCost + static_cast<std::int64_t>(bytes / kBatchBytesPerUnit);
+        }
+    }
+    std::unreachable();
 }
 
 std::optional<std::int64_t> Limits::charge(const Request& request, std::int64_t cost,

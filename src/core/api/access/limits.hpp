@@ -17,8 +17,7 @@ inline constexpr std::int64_t kCommandCost = 4;  // verifies a signature and run
 inline constexpr std::size_t kBatchBytesPerUnit = 65'536;
 inline constexpr std::size_t kAddressesMax = 4'096;
 
-/// Returns the units that a request costs.  A batch also pays for its size, which is known before
-/// the node reads its body.  A dry run pays for its processor time instead (node::ApiWorker).
+/// Returns the units that a request costs.  The size of its body is known before the node reads it.
 std::int64_t cost_of(const Request& request, std::size_t body_bytes);
 
 /// Takes the units, or returns the seconds until the budget allows that.  A batch can leave a debt,

@@ -22,7 +22,7 @@ std::optional<std::int64_t> charge(Limits& limits, const Request& request, std::
 
 TEST(Limits, charges_a_batch_for_its_bytes_even_with_a_low_rate) {
     auto batch = from("10.0.0.1", "POST");
-    batch.path = "/v1/%62atches";
+    batch.set_target("POST", "/v1/%62atches");
     EXPECT_EQ(cost_of(batch, 1'000), kCommandCost);
     EXPECT_EQ(cost_of(batch, 512 << 10), kCommandCost + 8);
     Limits limits{1};

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include "api/request.hpp"
+#include "api/service_requests.hpp"
 #include "chain/valid_block.hpp"
 
 namespace api {
 
 /// Answers a request to join a closed network as if that had only block 0.  The real answer would
 /// show whether a key is registered, or how many wallets there are.
-Response answer_outsider_join(const Request& request, const chain::ValidBlock& genesis,
-                              base::Time now);
+Response answer_outsider_join(WorkerRequest what, const Request& request,
+                              const chain::ValidBlock& genesis, base::Time now);
 
 }  // namespace api

@@ -52,9 +52,9 @@ Response forbidden(std::string why) { return problem(403, "Forbidden", std::move
 std::optional<Response> refuse_foreign_page(const Request& request,
                                             const std::vector<std::string>& names,
                                             const std::vector<std::string>& origins) {
+    const auto policy = request.route.policy();
     // A checker uses any name that leads to the node, and these answers are no secret.
-    const bool is_check = request.path == "/healthz" || request.path == "/readyz";
-    if (!is_check && !is_allowed_host(request.host, names))
+    if (!policy.is_health_check && !is_allowed_host(request.host, names))
         return forbidden("This node does not answer requests for the host name " +
                          std::string{name_of(request.host)} +
                          ". Use its IP address, or start the node with --api-name and this name.");
@@ -64,7 +64,7 @@ std::optional<Response> refuse_foreign_page(const Request& request,
                          ". Only the node's own page may use its API in a browser. Behind a proxy, "
                          "start the node with --api-origin and the address of the proxy.");
     const bool opens_page =
-        request.method == "GET" && request.path == "/" && request.fetch_mode == "navigate";
+        request.method == "GET" && policy.is_link_target && request.fetch_mode == "navigate";
     if (request.fetch_site == "cross-site" && !opens_page)
         return forbidden("This request came from a page of another site. Only the node's own page "
                          "may use its API in a browser. To open this address, type it in.");

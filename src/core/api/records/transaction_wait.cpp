@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "api/handler_checks.hpp"
-#include "api/respond.hpp"
 #include "ledger/members.hpp"
 
 namespace api {
@@ -39,9 +38,9 @@ std::string_view name_of(WaitGoal goal) {
 
 std::expected<std::optional<TransactionWait>, std::string> parse_wait(const Request& request) {
     if (!request.query.contains("wait=")) return std::nullopt;
-    const auto route = route_of(request);
-    const bool is_submission = route == "/v1/tokens";
-    if (!is_submission && route != "/v1/transactions/{transaction}") return std::nullopt;
+    const auto subject = request.route.policy().subject;
+    const bool is_submission = subject == Subject::transaction;
+    if (!is_submission && subject != Subject::transaction_id) return std::nullopt;
     const auto goals = query_values(request.query, "wait");
     if (goals && goals->empty()) return std::nullopt;
     const auto goal = goals && goals->size() == 1 ? parse_wait_goal(goals->front()) : std::nullopt;
@@ -54,7 +53,7 @@ std::expected<std::optional<TransactionWait>, std::string> parse_wait(const Requ
                                            "{}. To wait longer, repeat the request.",
                                            kWaitSecondsMax)};
     if (is_submission) return wait;
-    const auto id = base::id_from_hex<base::EntryId>(split_path(request.path)->back());
+    const auto id = base::id_from_hex<base::EntryId>(request.route.values.at("transaction"));
     if (!id) return std::unexpected{"With `wait`, the path must end with the id of a transaction."};
     wait.id = *id;
     return wait;
