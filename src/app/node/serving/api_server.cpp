@@ -36,13 +36,13 @@ void ApiServer::listen(int swarm_port, bool only_status) {
     http_.reset();
     options_.before_listening();
     http_ = std::make_unique<HttpApi>(
-        HttpApiOptions{options_.api_address, port_, swarm_port, options_.api_rate,
-                       options_.api_names, options_.home, key_.text(), options_.api_origins,
-                       certificate_.identity(), services_ ? services_->lists() : nullptr,
-                       only_status, services_ ? services_->files() : nullptr,
-                       services_ ? services_->mail() : nullptr,
-                       services_ && options_.sign_on != nullptr ? &options_ : nullptr,
-                       options_.is_behind_proxy},
+        ApiOptions{options_.api_address, port_, swarm_port, options_.api_rate, options_.api_names,
+                   options_.home, key_.text(), options_.api_origins, certificate_.identity(),
+                   services_ ? services_->lists() : nullptr, only_status,
+                   services_ ? services_->files() : nullptr,
+                   services_ ? services_->mail() : nullptr,
+                   services_ && options_.sign_on != nullptr ? &options_ : nullptr,
+                   options_.is_behind_proxy},
         queue_, view_, info_, metrics_, log_, heartbeat_);
     port_ = http_->port();
     if (options_.sign_on != nullptr) publish(api::NodeInfo{*info_.get()});
@@ -86,7 +86,7 @@ void ApiServer::publish(std::shared_ptr<const engine::View> view) {
     if (is_open()) metrics_.record_tip(*view_.get()->tip, *view->tip);
     const bool may_end_waits = is_open() && api::may_end_waits(*view_.get(), *view);
     view_.set(std::move(view));
-    if (may_end_waits) http_->update_waits();
+    if (may_end_waits) http_->dispatcher().update_waits();
 }
 
 void ApiServer::publish(api::NodeInfo info) {
@@ -95,7 +95,7 @@ void ApiServer::publish(api::NodeInfo info) {
     info.api_port = port_;
     info.tls = certificate_.info();
     if (services_) services_->describe(info);
-    if (is_open()) http_->describe(info);
+    if (is_open()) http_->dispatcher().describe(info);
     info_.set(std::make_shared<api::NodeInfo>(std::move(info)));
 }
 

@@ -39,7 +39,7 @@ class ApiServer {
     /// Treats the token like one that a client at this address has posted.  Requires: the API is
     /// open.
     void add_join_request(std::string token, const std::string& address) {
-        http_->add_join_request(std::move(token), address);
+        http_->dispatcher().add_join_request(std::move(token), address);
     }
     /// Waits for all threads that read views, and releases the last view.
     void close();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <atomic>
+#include <functional>
 #include <mutex>
 
 #include "api/access/join_requests.hpp"
@@ -26,8 +27,8 @@ class ApiServices {
   public:
     /// See ApiWorker for `rate`.  `daily_mail` may be null.
     ApiServices(const std::string& home, std::int64_t rate, mail::MailService* daily_mail,
-                const base::Latest<engine::View>& view, const base::Latest<api::NodeInfo>& info,
-                const logging::Logger& log);
+                std::function<base::Time()> now, const base::Latest<engine::View>& view,
+                const base::Latest<api::NodeInfo>& info, const logging::Logger& log);
 
     std::shared_ptr<const api::Response> describe(const api::FunctionRequest& request);
     /// Returns at once.  Requires: the table of endpoints allows the request.
@@ -43,6 +44,7 @@ class ApiServices {
 
     const std::string path_;
     mail::MailService* const mail_;
+    const std::function<base::Time()> now_;
     const base::Latest<engine::View>& view_;
     const base::Latest<api::NodeInfo>& info_;
     const logging::Logger& log_;

@@ -1,0 +1,492 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "node/serving/dispatcher.hpp"
+
+#include <atomic>
+#include <chrono>
+#include <functional>
+#include <mutex>
+
+#include "api/access/access_log.hpp"
+#include "api/access/credentials.hpp"
+#include "api/access/limits.hpp"
+#include "api/access/outsiders.hpp"
+#include "api/access/same_origin.hpp"
+#include "api/handler_checks.hpp"
+#include "api/problems.hpp"
+#include "api/records/entry_search.hpp"
+#include "api/records/old_blocks.hpp"
+#include "api/respond.hpp"
+#include "api/status/health.hpp"
+#include "attachments/file_api.hpp"
+#include "base/buckets.hpp"
+#include "base/overloaded.hpp"
+#include "chain/genesis.hpp"
+#include "node/auth/logins.hpp"
+#include "node/auth/metrics_tokens.hpp"
+#include "node/auth/own_origins.hpp"
+#include "node/peers/torrent_files.hpp"
+#include "node/serving/api_services.hpp"
+#include "node/serving/backup_downloads.hpp"
+#include "node/serving/batches.hpp"
+#include "node/serving/event_streams.hpp"
+#include "node/serving/file_reply.hpp"
+#include "node/serving/metrics.hpp"
+#include "node/serving/page.hpp"
+#include "node/serving/shared_responses.hpp"
+#include "node/serving/sign_on_endpoints.hpp"
+#include "node/serving/table_jobs.hpp"
+#include "node/serving/tracker_service.hpp"
+#include "node/serving/transaction_waits.hpp"
+
+namespace node {
+
+namespace {
+
+constexpr std::int64_t kScrapesPerSecond = 10;  // for each metrics token
+constexpr std::int64_t kScrapesBurst = 50;
+
+using OnAnswer = std::function<void(engine::Answer)>;
+
+}  // namespace
+
+struct Dispatcher::Impl {
+    ApiOptions options;
+    EventQueue& queue;
+    const base::Latest<engine::View>& view;
+    const base::Latest<api::NodeInfo>& info;
+    Metrics& metrics;
+    const logging::Logger& log;
+    const Heartbeat& heartbeat;
+    std::mutex mutex;
+    api::Limits limits;                                       // guarded by mutex
+    base::Buckets scrapes{kScrapesPerSecond, kScrapesBurst};  // guarded by mutex
+    MetricsTokens metrics_tokens{options.home};
+    const bool is_closed = chain::is_closed(*view.get()->genesis);
+    Logins logins{options.home, options.api_key, options.rate};
+    SharedResponses responses;
+    ApiServices services{options.home, options.rate, options.mail, options.now, view, info, log};
+    attachments::FileApi files{options.files, is_closed, options.swarm_port};
+    TrackerService tracker{files, options.swarm_port};
+    // The answer to a submission can arrive after the API has closed.
+    std::shared_ptr<TransactionWaits> waits = std::make_shared<TransactionWaits>(
+        view, std::bind_front(&attachments::FileApi::is_copying, files));
+    EventStreams events{view, [this] { return services.join_revision(); }};
+    OwnOrigins origins{options.address, options.names, options.origins};
+    TableJobs tables{view, std::bind_front(&Impl::dispatch_for_job, this), responses, log};
+    BackupDownloads backups{options.home, log};
+    const std::unique_ptr<SignOnEndpoints> sign_on =
+        options.sign_on == nullptr
+            ? nullptr
+            : std::make_unique<SignOnEndpoints>(*options.sign_on, queue, logins, view, info, log);
+    std::atomic<int> own_port = 0;  // the threads of a server start before it can be asked
+    std::atomic<int> local_port = 0;
+
+    Impl(ApiOptions o, EventQueue& q, const base::Latest<engine::View>& v,
+         const base::Latest<api::NodeInfo>& i, Metrics& m, const logging::Logger& l,
+         const Heartbeat& h)
+        : options{std::move(o)},
+          queue{q},
+          view{v},
+          info{i},
+          metrics{m},
+          log{l},
+          heartbeat{h},
+          limits{options.rate} {
+        files.set_listener(std::bind_front(&TransactionWaits::update, waits));
+    }
+
+    void stop() {
+        waits->stop();
+        tables.stop();
+        backups.stop();
+        if (options.lists != nullptr) options.lists->stop_answering();
+    }
+
+    void handle(api::Request request, const http::Respond& respond) {
+        if (auto response = admit(request, request.body.size()))
+            return respond(std::move(*response));
+        if (auto refusal = open_tickets(request)) return respond(std::move(*refusal));
+        const auto wait = api::parse_wait(request);
+        if (!wait) return respond(api::bad_request(wait.error()));
+        if (!*wait) return dispatch(request, respond);
+        const auto [goal, seconds, id] = **wait;
+        const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds{seconds};
+        TransactionWaits::Waiter waiter{
+            id.value_or(base::EntryId{}),     goal, deadline, request.client,
+            unless_revoked(request, respond), {}};
+        if (id) return wait_for_transaction(request, std::move(waiter));
+        dispatch(request, respond, wait_if_accepted(std::move(waiter)));
+    }
+
+    /// In a closed network, a wallet that is revoked while it waits gets no answer but 401.
+    [[nodiscard]] http::Respond unless_revoked(const api::Request& request,
+                                               const http::Respond& respond) const {
+        if (!is_closed || !request.caller.wallet) return respond;
+        return [&view = view, id = *request.caller.wallet, respond](http::Reply reply) {
+            const auto now = view.get();  // null if the API has closed meanwhile
+            if (now == nullptr) return respond(busy());
+            const auto wallet = ledger::find_wallet(now->tip->state, id);
+            if (wallet && !wallet->revoked) return respond(std::move(reply));
+            respond(
+                api::unauthorized("The access token has ended, because its wallet was revoked."));
+        };
+    }
+
+    /// In a closed network, a stream of events ends with the token of its listener.
+    ListenerGroup::MayListen while_signed_in(const api::Caller& caller) {
+        if (!is_closed || caller.has_api_key) return nullptr;
+        return [this, id = caller.token_id] {
+            return logins.is_active(id, *view.get()->tip, options.now());
+        };
+    }
+
+    /// A transaction that is not in memory may be about to arrive, or be in an old block.  The
+    /// search for it can take seconds, so the request waits meanwhile.
+    void wait_for_transaction(const api::Request& request, TransactionWaits::Waiter waiter) {
+        const auto id = waiter.id;
+        const auto respond = waiter.respond;
+        waiter.respond_if_unknown = [this, request, respond] {
+            if (auto error = api::catch_unreadable([&] { dispatch(request, respond); }))
+                respond(std::move(*error));
+        };
+        const auto ticket = waits->add(std::move(waiter));
+        if (!ticket || api::is_in_memory(*view.get(), id)) return;
+        dispatch(request, [&view = view, waits = waits, id, ticket, respond](http::Reply found) {
+            const bool is_answer = found->status == 200 || found->status == 400;
+            if (!is_answer || api::is_in_memory(*view.get(), id)) return;
+            respond(std::move(found));
+            waits->cancel(*ticket);
+        });
+    }
+
+    [[nodiscard]] OnAnswer wait_if_accepted(TransactionWaits::Waiter waiter) const {
+        return [waits = waits, waiter = std::move(waiter)](engine::Answer answer) mutable {
+            const auto* accepted = std::get_if<engine::Acceptance>(&answer);
+            if (accepted == nullptr) return answer_with(waiter.respond)(std::move(answer));
+            waiter.id = accepted->id;
+            waiter.respond_if_unknown = std::bind_front(answer_with(waiter.respond), answer);
+            waits->add(std::move(waiter));
+        };
+    }
+
+    /// Checks the header as `handle` does, so only a member can make the node keep a body that is
+    /// larger than a batch.
+    http::UploadDecision accept_upload(api::Request request, std::uint64_t bytes) {
+        if (request.route.policy().body.bytes <= api::kHttpBodyBytesMax)
+            return std::unexpected{api::problem(413, "Payload Too Large")};
+        http::UploadDecision decision;
+        if (auto error =
+                api::catch_unreadable([&] { decision = find_receiver(std::move(request), bytes); }))
+            return std::unexpected{std::move(*error)};
+        return decision;
+    }
+
+    http::UploadDecision find_receiver(api::Request request, std::uint64_t bytes) {
+        if (auto refusal = admit(request, bytes)) return std::unexpected{std::move(*refusal)};
+        const auto policy = request.route.policy();
+        // The handler of a batch needs the body.  The others only name their service.
+        auto outcome = policy.subject == api::Subject::batch
+                           ? api::Outcome{api::SubmitBatch{}}
+                           : api::respond(request, *view.get(), *present_info());
+        if (auto* refusal = std::get_if<api::Response>(&outcome))
+            return std::unexpected{std::move(*refusal)};
+        if (bytes > policy.body.bytes)
+            return std::unexpected{
+                api::problem(413, "Payload Too Large", std::string{policy.body.refusal})};
+        if (const auto* what = std::get_if<api::TableRequest>(&outcome))
+            return tables.accept(request, *what, bytes);
+        if (std::holds_alternative<api::AttachmentRequest>(outcome))
+            return files.accept(request, bytes);
+        return http::Upload{[this, request = std::move(request)](
+                                std::string body, const http::Respond& respond) mutable {
+            request.body = std::move(body);
+            auto error = api::catch_unreadable([&] {
+                if (auto refusal = open_tickets(request)) return respond(std::move(*refusal));
+                dispatch(request, respond);
+            });
+            if (error) respond(std::move(*error));
+        }};
+    }
+
+    std::optional<api::Response> open_tickets(api::Request& request) const {
+        return sign_on ? sign_on->service().open_tickets(request) : std::nullopt;
+    }
+
+    void ask_sign_on(api::SignOnRequest what, const api::Request& request,
+                     const http::Respond& respond) {
+        if (sign_on == nullptr)
+            return respond(
+                api::problem(api::kSignOnOff,
+                             "Sign in with a wallet, or ask at the node of your organisation."));
+        sign_on->submit(what, request, login_call(request, *view.get()->tip).context.origins,
+                        respond);
+    }
+
+    /// Finds and charges the caller.  Returns the response if the request goes no further.
+    std::optional<api::Response> admit(api::Request& request, std::size_t body_bytes) {
+        // Before the rate limit, so that a page of another site cannot use up the user's budget.
+        if (auto refusal = api::refuse_foreign_page(request, options.names, options.origins))
+            return refusal;
+        if (const auto bearer = api::find_bearer(request);
+            bearer && MetricsTokens::has_prefix(*bearer))
+            return answer_metrics_token(request, *bearer);
+        const auto policy = request.route.policy();
+        if (options.only_status && !policy.works_during_rebuild) return rebuilding();
+        // These answers cost no more than a refusal.  Strangers who share the address of the
+        // checker must not be able to make a check fail.
+        if (policy.is_health_check)
+            return std::get<api::Response>(api::respond(request, *view.get(), *present_info()));
+        if (options.only_status && is_closed) {
+            request.caller.has_api_key =
+                api::is_same_secret(api::find_bearer(request).value_or(""), options.api_key);
+            if (!request.caller.has_api_key && api::find_bearer(request)) return rebuilding();
+        }
+        auto invalid_credential =
+            options.only_status ? std::nullopt : set_caller(request, *view.get()->tip);
+        if (auto refusal = charge(request, body_bytes)) return refusal;
+        return invalid_credential ? invalid_credential : api::refuse_outsider(request, *view.get());
+    }
+
+    /// The token is checked again, because it may have been revoked since the job began.
+    void dispatch_for_job(api::Request request, const http::Respond& respond) {
+        if (auto refusal = set_caller(request, *view.get()->tip))
+            return respond(std::move(*refusal));
+        dispatch(request, respond);
+    }
+
+    /// If the request is a command, `on_answer` can take over the answer of the engine.
+    void dispatch(const api::Request& request, const http::Respond& respond,
+                  OnAnswer on_answer = {}) {
+        const auto now = view.get();
+        const std::string target = request.path + '?' + request.query;
+        const bool shared = api::depends_only_on_state(request);
+        if (shared)
+            if (auto same = responses.find(now->tip, target)) return respond(std::move(same));
+        auto outcome = api::respond(request, *now, *present_info());
+        std::visit(
+            base::Overloaded{
+                [&](api::Response& response) {
+                    log_access(request, response);
+                    auto sent = shared ? responses.add(now->tip, target, std::move(response))
+                                       : responses.admit(std::move(response));
+                    respond(sent ? http::Reply{std::move(sent)}
+                                 : http::Reply{too_many_responses()});
+                },
+                [&](api::Command& command) {
+                    if (!on_answer) on_answer = answer_with(respond);
+                    if (!queue.push(ApiCommand{std::move(command), std::move(on_answer)}))
+                        respond(busy());
+                },
+                [&](api::SubmitBatch& batch) { submit_batch(std::move(batch), queue, respond); },
+                [&](api::Query& query) { ask_read_model(request, std::move(query), respond); },
+                [&](api::LoginRequest what) {
+                    auto response = logins.respond(what, login_call(request, *now->tip));
+                    log_access(request, response);
+                    if (sign_on && what == api::LoginRequest::log_out && response.status == 200)
+                        sign_on->service().follow_logout(request);
+                    respond(std::move(response));
+                },
+                [&](api::SignOnRequest what) { ask_sign_on(what, request, respond); },
+                [&](api::FunctionRequest& what) { respond(services.describe(what)); },
+                [&](api::WorkerRequest what) { ask_worker(what, request, respond); },
+                [&](api::TableRequest& what) {
+                    auto upload = tables.accept(request, what, request.body.size());
+                    if (!upload) return respond(std::move(upload.error()));
+                    upload->receive(request.body, respond);
+                },
+                [&](api::AttachmentRequest& what) { files.answer(what, request, respond); },
+                [&](api::BackupRequest what) {
+                    const auto& state = now->tip->state;
+                    backups.answer(what, request.body,
+                                   api::describe_client(request, request.caller.wallet, state),
+                                   respond);
+                },
+                [&](api::SeededFile& file) {
+                    respond(
+                        reply_with_file(seeded_file_path(options.home, file.name), request.range));
+                },
+                [&](api::EventRequest& what) {
+                    respond(events.open(request, std::move(what), while_signed_in(request.caller)));
+                },
+                [&](api::PageFile& file) { respond(page(file.name, request.if_none_match)); },
+                [&](api::MetricsRequest) { respond(metrics.scrape(*now, *info.get(), heartbeat)); },
+                [&](api::TrackerRequest) { respond(tracker.announce(request, *info.get())); }},
+            outcome);
+    }
+
+    /// A loop that hangs cannot publish this fact itself.
+    [[nodiscard]] std::shared_ptr<const api::NodeInfo> present_info() const {
+        const auto seconds = heartbeat.silence().count();
+        if (seconds < api::kLoopStepSecondsMax) return info.get();
+        auto stalled = std::make_shared<api::NodeInfo>(*info.get());
+        stalled->stalled_seconds = seconds;
+        return stalled;
+    }
+
+    /// A metrics token depends neither on the ledger nor on `logins`, which may wait for the disk.
+    /// So it also works during a rebuild.  It has its own budget, which strangers cannot use up.
+    api::Response answer_metrics_token(const api::Request& request, std::string_view token) {
+        const auto name = metrics_tokens.verify(token);
+        if (!name)
+            return charge(request, 0)
+                .value_or(api::unauthorized(
+                    "This metrics token was revoked, or belongs to another node. "
+                    "Create a new one with `jotchain metrics-token create NAME`."));
+        if (!charge_scrape(*name)) return api::too_many_requests(1);
+        const auto* endpoint = request.route.endpoint;
+        if (endpoint == nullptr || endpoint->access != api::Access::monitoring)
+            return api::problem(403, "Forbidden", "A metrics token opens only GET /metrics.");
+        return metrics.scrape(*view.get(), *info.get(), heartbeat);
+    }
+
+    bool charge_scrape(const std::string& token_name) {
+        const std::scoped_lock lock{mutex};
+        const auto now_ms = steady_ms();
+        return scrapes.of(token_name, now_ms).take(1, now_ms);
+    }
+
+    void log_access(const api::Request& request, const api::Response& response) const {
+        if (const auto line = api::describe_access(request, response, view.get()->tip->state))
+            log.write("access", *line);
+    }
+
+    void ask_read_model(const api::Request& request, api::Query query,
+                        const http::Respond& respond) {
+        if (options.lists == nullptr)
+            return respond(query.without_read_model.value_or(
+                api::problem(501, "Not Implemented",
+                             "This node has no lists and histories, because it runs with "
+                             "--read-model off. Ask another node.")));
+        options.lists->ask(
+            request, std::move(query), [this, request, respond](api::Response response) {
+                // Private values are not sent without their line in the log.
+                if (auto error = api::catch_unreadable([&] { log_access(request, response); }))
+                    response = std::move(*error);
+                auto sent = responses.admit(std::move(response));
+                respond(sent ? http::Reply{std::move(sent)} : http::Reply{too_many_responses()});
+            });
+    }
+
+    /// The response may explain why a contract failed.  For this, the source of the contract is
+    /// compiled, which would take too long for the thread of the engine.
+    static OnAnswer answer_with(const http::Respond& respond) {
+        return [respond](engine::Answer answer) {
+            respond(http::Reply{std::function<api::Response()>{[answer = std::move(answer)] {
+                return api::answer_if_readable([&] { return api::to_response(answer); });
+            }}});
+        };
+    }
+
+    void ask_worker(api::WorkerRequest what, const api::Request& request,
+                    const http::Respond& respond) {
+        std::optional<api::Response> for_outsider;
+        const bool asks_to_join = what == api::WorkerRequest::add_join_request ||
+                                  what == api::WorkerRequest::add_organisation_request;
+        if (asks_to_join && api::is_outsider(request, *view.get())) {
+            for_outsider =
+                api::answer_outsider_join(what, request, *view.get()->genesis, options.now());
+            if (for_outsider->status != 202) return respond(std::move(*for_outsider));
+        }
+        services.submit(what, request, [this, respond, for_outsider](api::Response response) {
+            // Only a full list and a failure of the node are no verdict on the token.
+            if (for_outsider && (response.status == 202 || response.body.contains(R"("rule":)")))
+                response = *for_outsider;
+            auto sent = responses.admit(std::move(response));
+            respond(sent ? http::Reply{std::move(sent)} : http::Reply{too_many_responses()});
+        });
+    }
+
+    static api::Response rebuilding() {
+        auto response = api::problem(
+            503, "Service Unavailable",
+            "The node rebuilds its state from its blocks. `jotchain status` shows the progress.");
+        response.headers.emplace_back("Retry-After", "2");
+        return response;
+    }
+
+    static api::Response busy() {
+        return api::problem(503, "Service Unavailable", "The node is busy. Try again.");
+    }
+
+    static api::Response too_many_responses() {
+        auto response = api::problem(503, "Service Unavailable",
+                                     "Other clients are still reading large responses. Try again.");
+        response.headers.emplace_back("Retry-After", "5");
+        return response;
+    }
+
+    static std::int64_t steady_ms() {
+        return std::chrono::steady_clock::now().time_since_epoch() / std::chrono::milliseconds{1};
+    }
+
+    Logins::Call login_call(const api::Request& request, const chain::ValidBlock& tip) const {
+        const auto now = options.now();
+        return {request,
+                tip,
+                {origins.of(request, request.tls ? own_port : local_port), now},
+                steady_ms(),
+                is_closed};
+    }
+
+    /// Returns 401 if the request has a credential that is not valid.
+    std::optional<api::Response> set_caller(api::Request& request, const chain::ValidBlock& tip) {
+        const auto bearer = api::find_bearer(request);
+        if (!bearer) return std::nullopt;
+        auto caller = logins.identify(*bearer, login_call(request, tip));
+        if (!caller) return std::move(caller.error());
+        request.caller = std::move(*caller);
+        return std::nullopt;
+    }
+
+    /// A wallet pays instead of its address, which it may share with strangers behind a proxy.
+    std::optional<api::Response> charge(const api::Request& request, std::size_t body_bytes) {
+        if (request.caller.has_api_key) return std::nullopt;
+        const auto cost = api::cost_of(request, body_bytes);
+        if (request.caller.wallet && !request.route.policy().is_paid_by_address)
+            return logins.charge(request, request.route.name(), cost, steady_ms());
+        const std::scoped_lock lock{mutex};
+        const auto seconds = limits.charge(request, cost, steady_ms());
+        return seconds ? std::optional{api::too_many_requests(*seconds)} : std::nullopt;
+    }
+};
+
+Dispatcher::Dispatcher(ApiOptions options, EventQueue& queue,
+                       const base::Latest<engine::View>& view,
+                       const base::Latest<api::NodeInfo>& info, Metrics& metrics,
+                       const logging::Logger& log, const Heartbeat& heartbeat)
+    : impl_{
+          std::make_unique<Impl>(std::move(options), queue, view, info, metrics, log, heartbeat)} {}
+Dispatcher::~Dispatcher() = default;
+
+void Dispatcher::handle(const api::Request& request, const http::Respond& respond) {
+    if (auto error = api::catch_unreadable(
+            [&] { impl_->handle(request, impl_->files.with_copies(request, respond)); }))
+        respond(std::move(*error));
+}
+
+http::UploadDecision Dispatcher::accept_upload(const api::Request& request, std::uint64_t bytes) {
+    return impl_->accept_upload(request, bytes);
+}
+
+void Dispatcher::set_ports(int port, int local_port) {
+    impl_->own_port = port;
+    impl_->local_port = local_port;
+}
+
+void Dispatcher::stop() { impl_->stop(); }
+void Dispatcher::update_waits() { impl_->waits->update(); }
+void Dispatcher::add_join_request(std::string token, const std::string& address) {
+    auto host = address.substr(0, address.rfind(':'));
+    if (host.starts_with('[')) host = host.substr(1, host.size() - 2);
+    const api::Request request{"POST",           "/v1/join-requests", "",
+                               std::move(token), std::move(host),     ""};
+    impl_->services.submit(api::WorkerRequest::add_join_request, request,
+                           [](const api::Response&) {});
+}
+
+void Dispatcher::describe(api::NodeInfo& info) const {
+    if (impl_->sign_on)
+        info.sign_on = std::make_shared<api::SignOnInfo>(impl_->sign_on->service().info());
+}
+
+}  // namespace node
