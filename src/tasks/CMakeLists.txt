@@ -4,10 +4,10 @@ jot_module(client
     TESTS_USE testnet)
 jot_module(backup USES base jose text chain chain_store api store wallet log attachments webhooks client os)
 jot_module(tables
-    USES base jose text csv sheets contract registers ledger api store read_model log http client templates lang os)
+    USES base jose text csv sheets contract registers ledger api read_model log http client templates lang os)
 jot_module(statement_files
-    USES base jose archive sheets contract ledger chain lang registers statements api wallet http client tables)
-jot_module(design USES base text sheets contract ledger lang api http client tables TESTS_USE registers workbench)
+    USES base jose archive sheets contract ledger chain lang registers statements api wallet client tables)
+jot_module(design USES base text sheets contract ledger lang api client tables TESTS_USE registers workbench)
 jot_module(certificates
     USES base jose text archive contract registers lang ledger api store log client os
     TESTS_USE chain testnet)

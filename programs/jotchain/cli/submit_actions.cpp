@@ -30,18 +30,19 @@ const char* describe_private_copies(const Json& transaction) {
 
 }  // namespace
 
-bool submit_actions(const CommonOptions& common, std::vector<Json> actions,
+bool submit_actions(const cli::CommonOptions& common, std::vector<Json> actions,
                     const WaitOptions& options, const std::string& idempotency_key) {
-    (void)node_url(common);  // if there is no node, do not ask for the passphrase
+    (void)common.node();  // if there is no node, do not ask for the passphrase
     return submit_actions(common, *open_wallet(common), std::move(actions), options,
                           idempotency_key);
 }
 
-bool submit_actions(const CommonOptions& common, jose::Signer& signer, std::vector<Json> actions,
-                    const WaitOptions& options, const std::string& idempotency_key) {
-    const auto url = node_url(common);
+bool submit_actions(const cli::CommonOptions& common, jose::Signer& signer,
+                    std::vector<Json> actions, const WaitOptions& options,
+                    const std::string& idempotency_key) {
+    const auto& node = common.node();
     const auto submitted =
-        submit_or_propose(signer, url, std::move(actions), {}, idempotency_key, common.force);
+        submit_or_propose(signer, node, std::move(actions), {}, idempotency_key, common.force);
     const auto& id = submitted.id;
     if (!common.json) print("accepted " + id);
     if (options.no_wait) {
@@ -57,7 +58,7 @@ bool submit_actions(const CommonOptions& common, jose::Signer& signer, std::vect
     const auto elapsed = [begin] {
         return std::to_string((steady_clock::now() - begin) / 1s) + " s";
     };
-    auto found = wait_until_saved(url, id, options.block_seconds);
+    auto found = wait_until_saved(node, id, options.block_seconds);
     if (!common.json) {
         print("in block " + std::to_string(number_of(found, "height")) + " after " + elapsed());
         for (const Json& event : list_of(member_of(found, "receipt"), "events"))
@@ -70,22 +71,22 @@ bool submit_actions(const CommonOptions& common, jose::Signer& signer, std::vect
                       : "files: only on this node so far; see `jotchain status`");
     }
     if (options.final)
-        found = wait_until_final(url, found, options.final_seconds, common.json ? nullptr : print);
+        found = wait_until_final(node, found, options.final_seconds, common.json ? nullptr : print);
     // Scripts read the last line of stdout, so only --final adds one.
     if (!common.json && flag_of(found, "final"))
         (options.final ? print : print_error)("final after " + elapsed());
     if (submitted.is_proposal)
-        return report_change(url, id, "Proposed.", common.json, options.shown_warnings);
+        return report_change(node, id, "Proposed.", common.json, options.shown_warnings);
     if (common.json) print_json(found);
     return true;
 }
 
-void submit_revocation(const CommonOptions& common, jose::Signer& signer, Json action,
+void submit_revocation(const cli::CommonOptions& common, jose::Signer& signer, Json action,
                        const std::function<bool(const Json&)>& is_revoked) {
-    const auto url = node_url(common);
-    const auto status = get(url, "/v1/status");
+    const auto& node = common.node();
+    const auto status = node.get("/v1/status");
     const auto is_affected = [&](const std::string& key) {
-        const auto wallet = find(url, "/v1/wallets/" + key);
+        const auto wallet = node.find("/v1/wallets/" + key);
         return wallet && is_revoked(*wallet);
     };
     const bool is_cut_off =
@@ -97,9 +98,9 @@ void submit_revocation(const CommonOptions& common, jose::Signer& signer, Json a
                     "result. Keep the node running until another member has confirmed it.");
 }
 
-bool report_change(const std::string& url, const std::string& id, const std::string& done,
-                   bool json, const Json::Array& shown) {
-    const OpenChanges changes{url};
+bool report_change(const Node& node, const std::string& id, const std::string& done, bool json,
+                   const Json::Array& shown) {
+    const OpenChanges changes{node};
     const auto* open = changes.find(id);
     if (json) {
         auto result = Json::object({{"applied", open == nullptr}, {"id", id}});
@@ -119,7 +120,7 @@ bool report_change(const std::string& url, const std::string& id, const std::str
         }
         print(done + ' ' +
               (open == nullptr ? "The change was applied." : changes.describe_approvals(*open)));
-        const auto rules = get(url, "/v1/state/params");
+        const auto rules = node.get("/v1/state/params");
         if (const Json* next = rules.find("next"); open == nullptr && next != nullptr)
             print("New parameters of the network apply " + describe_plan_start(*next) + '.');
     }

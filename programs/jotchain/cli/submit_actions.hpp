@@ -5,7 +5,8 @@
 #include <vector>
 
 #include "base/json.hpp"
-#include "client/common_options.hpp"
+#include "cli/common_options.hpp"
+#include "client/node.hpp"
 #include "client/transactions.hpp"
 #include "jose/jws.hpp"
 
@@ -25,25 +26,25 @@ struct WaitOptions {
 
 /// Submits the actions, waits as the options say, and prints the result.  Returns true if they were
 /// applied, and false if other admins must approve them first or if it has not waited.
-bool submit_actions(const client::CommonOptions& common, jose::Signer& signer,
+bool submit_actions(const cli::CommonOptions& common, jose::Signer& signer,
                     std::vector<base::Json> actions, const WaitOptions& options = {},
                     const std::string& idempotency_key = {});
 
 /// Does the same with the wallet that the options name.
-bool submit_actions(const client::CommonOptions& common, std::vector<base::Json> actions,
+bool submit_actions(const cli::CommonOptions& common, std::vector<base::Json> actions,
                     const WaitOptions& options = {}, const std::string& idempotency_key = {});
 
 /// Submits an action that revokes the wallets for which `is_revoked` returns true; it gets the
 /// node's description of a wallet.  A closed network does not tell them the result, so the command
 /// does not wait if the signer or the node is among them.
-void submit_revocation(const client::CommonOptions& common, jose::Signer& signer, base::Json action,
+void submit_revocation(const cli::CommonOptions& common, jose::Signer& signer, base::Json action,
                        const std::function<bool(const base::Json&)>& is_revoked);
 
 /// Tells the user whether the change was applied by now, or who must still approve it.  With
 /// `json`, prints {"applied", "id"}, and also "approvals" and "needed" if it is open.  `done` says
 /// what has just happened, for example "Proposed.".  It leaves out the warnings in `shown`. Returns
 /// true if it was applied.
-bool report_change(const std::string& url, const std::string& id, const std::string& done,
+bool report_change(const client::Node& node, const std::string& id, const std::string& done,
                    bool json, const base::Json::Array& shown = {});
 
 }  // namespace programs

@@ -8,6 +8,7 @@
 #include "cli/command_line.hpp"
 #include "client/changes/as_of.hpp"
 #include "client/errors.hpp"
+#include "client/node.hpp"
 #include "lang/utc_offset.hpp"
 #include "registers/period.hpp"
 
@@ -46,14 +47,14 @@ struct AsOfOptions {
             "2027-03-31T12:00:00Z, or after the block with this height (default: now)");
         zone.add_to(command);
     }
-    /// Returns nullopt without `--at`.  Throws as the requests of client.hpp do, and UsageError.
-    [[nodiscard]] std::optional<client::AsOf> request(const std::string& url,
+    /// Returns nullopt without `--at`.  Throws as the requests of client::Node do, and UsageError.
+    [[nodiscard]] std::optional<client::AsOf> request(const client::Node& node,
                                                       const std::string& collection) const {
         const auto named = zone.parse();
         if (text.empty()) return std::nullopt;
         if (const auto height = api::parse_number(text)) return client::AsOf{*height};
         if (registers::Moment::parse(text))
-            return client::request_as_of(url, collection, text, named);
+            return client::request_as_of(node, collection, text, named);
         throw client::UsageError{std::string{"--at must be the height of a block, "} +
                                  registers::kMomentForms + '.'};
     }

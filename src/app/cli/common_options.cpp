@@ -2,6 +2,11 @@
 #include "cli/common_options.hpp"
 
 #include <cstdlib>
+#include <filesystem>
+#include <fstream>
+
+#include "client/errors.hpp"
+#include "store/config_location.hpp"
 
 namespace cli {
 
@@ -16,7 +21,30 @@ std::string default_home() {
     return std::string{user == nullptr ? "." : user} + "/.jotchain";
 }
 
+std::string find_node_url(const CommonOptions& common) {
+    if (!common.node_url.empty()) return common.node_url;
+    if (const char* set = std::getenv("JOTCHAIN_NODE"); set != nullptr && *set != '\0') return set;
+    if (!std::filesystem::exists(common.home))
+        throw UsageError{"The data directory " + common.home +
+                         " does not exist. Choose another one with --home, or pass the address of "
+                         "a node with --node." +
+                         (std::filesystem::is_symlink(store::kServiceHome)
+                              ? " The service has " + std::string{store::kServiceHome} + '.'
+                              : "")};
+    std::ifstream in{common.home + "/api.url"};
+    std::string url;
+    if (!std::getline(in, url))
+        throw UsageError{"No node has been started in " + common.home +
+                         ". Start one with `jotchain node`, or pass its address with --node."};
+    return url;
+}
+
 }  // namespace
+
+const Node& CommonOptions::node() const {
+    if (!node_) node_.emplace(find_node_url(*this), *this);
+    return *node_;
+}
 
 void add_common_options(Command& command, CommonOptions& options, CommandUses uses) {
     options.home = default_home();

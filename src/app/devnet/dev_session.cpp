@@ -59,7 +59,7 @@ class DevSession {
     DevSession(const DevOptions& options, DevNetwork& network)
         : network_{network},
           log_{options.json ? logging::Logger::Style::json : logging::Logger::Style::plain},
-          signer_{open_wallet(network.common())} {
+          signer_{open_wallet(network.founder_wallet())} {
         for (const auto& file : options.files)
             files_.push_back({file, read_bytes(file, text::kContractLimit), {}});
     }
@@ -67,7 +67,7 @@ class DevSession {
     void add_sample() const {
         log_.write("importing", "Importing the sample data.");
         log_.write("imported",
-                   import_sample(network_.common(), *signer_, *network_.contracts().built_in()));
+                   import_sample(network_.node(), *signer_, *network_.contracts().built_in()));
     }
 
     void print_instructions() const {
@@ -90,10 +90,10 @@ class DevSession {
                         "  export JOTCHAIN_HOME={} JOTCHAIN_PASSPHRASE={}\n"
                         "  jotchain submit --wallet {} ACTION FIELD=VALUE …\n"
                         "Press Control-C to stop the network{}.",
-                        network_.url(), table, quote(network_.home()), DevNetwork::kPassphrase,
-                        network_.wallets().back().name,
+                        network_.node().address(), table, quote(network_.home()),
+                        DevNetwork::kPassphrase, network_.wallets().back().name,
                         network_.keeps_home() ? "; its files remain" : " and delete its files"),
-            Json::object({{"api", network_.url()},
+            Json::object({{"api", network_.node().address()},
                           {"home", network_.home()},
                           {"passphrase", DevNetwork::kPassphrase},
                           {"wallets", std::move(wallets)}}));
@@ -147,14 +147,15 @@ class DevSession {
 
     /// Lets the wallet of the node read the private values of the contract.
     void give_reader_roles(const Source& source) {
-        const auto& url = network_.url();
+        const auto& node = network_.node();
         const auto& founder = network_.wallets().front();
         auto roles = find_reader_roles(source.contract.file);
-        const auto wallet = get(url, "/v1/wallets/" + founder.id);
+        const auto wallet = node.get("/v1/wallets/" + founder.id);
         for (const auto& role : texts_of(wallet, "roles")) roles.erase(role);
         if (roles.empty() || wallet.find("organisation")) return;  // its manager decides
-        const auto given = submit_or_propose(*signer_, url, {give_roles_action(founder.id, roles)});
-        wait_for_block(url, given.id, kBlockSeconds);
+        const auto given =
+            submit_or_propose(*signer_, node, {give_roles_action(founder.id, roles)});
+        wait_for_block(node, given.id, kBlockSeconds);
         log_.write("roles", "the wallet " + founder.name + " can now read private values with " +
                                 join({roles.begin(), roles.end()}));
     }
@@ -162,10 +163,10 @@ class DevSession {
     /// Registers a contract with the next free version.  Returns false if nothing has changed.
     bool register_unit(Source source) {
         const auto begin = Clock::now();
-        const auto& url = network_.url();
-        if (ComparedContract{url, source}.difference.sentences.empty()) return false;
+        const auto& node = network_.node();
+        if (ComparedContract{node, source}.difference.sentences.empty()) return false;
         auto version = source.contract.file.version;
-        const auto functions = get(url, "/v1/state/functions");
+        const auto functions = node.get("/v1/state/functions");
         for (const auto& [name, current] : members_of(functions)) {
             const Json* owner = current.find("contract");
             if ((owner && *owner == Json{source.contract.file.name}) ||
@@ -174,14 +175,14 @@ class DevSession {
         }
         source.text = lang::with_version(source.text, version);
         source.contract = lang::compile(source.text).value();
-        const ComparedContract contract{url, source};
+        const ComparedContract contract{node, source};
         if (!contract.difference.obstacles.empty())
             throw RefusedError{join(contract.difference.obstacles, " ") +
                                (contract.difference.hazards.empty()
                                     ? ""
                                     : " To begin without records, restart `jotchain dev`.")};
         const auto id =
-            submit_or_propose(*signer_, url, upload_contract(url, *signer_, source, contract)).id;
+            submit_or_propose(*signer_, node, upload_contract(node, *signer_, source, contract)).id;
         for (const auto& action : source.contract.actions)
             report_registration(source, action.name, version, id, begin);
         return true;
@@ -190,7 +191,7 @@ class DevSession {
     /// Waits for the block of the transaction with this id.
     void report_registration(const Source& source, const std::string& name, std::int64_t version,
                              const std::string& id, Clock::time_point begin) const {
-        const auto height = number_of(wait_for_block(network_.url(), id, kBlockSeconds), "height");
+        const auto height = number_of(wait_for_block(network_.node(), id, kBlockSeconds), "height");
         const std::chrono::duration<double> elapsed = Clock::now() - begin;
         log_.write(
             "registered",
@@ -208,8 +209,8 @@ class DevSession {
             std::string id;
         };
         const auto begin = Clock::now();
-        const auto functions = get(network_.url(), "/v1/state/functions");
-        for (const auto& hazard : find_single_function_hazards(network_.url(), source))
+        const auto functions = network_.node().get("/v1/state/functions");
+        for (const auto& hazard : find_single_function_hazards(network_.node(), source))
             log_.write("warning", "calls can fail on existing records: " + hazard);
         std::vector<Registration> submitted;
         for (auto action : source.contract.actions) {
@@ -218,10 +219,11 @@ class DevSession {
                                   ? source.text
                                   : lang::with_version(source.text, action.version);
             const auto token =
-                sign_payload(*signer_, jose::Typ::function, lang::payload(action, text));
+                sign_payload(*signer_, jose::Typ::function, lang::payload(action, text),
+                             network_.node().clock().now());
             const auto accepted = submit_token(
-                network_.url(), sign_transaction(*signer_, network_.url(),
-                                                 {ledger::register_function_action(token)}));
+                network_.node(), sign_transaction(*signer_, network_.node(),
+                                                  {ledger::register_function_action(token)}));
             submitted.push_back({action.name, action.version, text_of(accepted, "id")});
         }
         for (const auto& [name, version, id] : submitted)

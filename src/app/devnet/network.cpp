@@ -84,14 +84,14 @@ DevNetwork::DevNetwork(const DevNetworkOptions& options)
     }
     for (const auto& option : options.wallets) add_wallet(option);
     if (options.sample) add_sample_wallets();
-    common_.home = options.home.empty() ? temporary_home() : new_home(options.home);
-    common_.passphrase_file = common_.home + "/passphrase";
+    founder_.home = options.home.empty() ? temporary_home() : new_home(options.home);
+    founder_.passphrase_file = founder_.home + "/passphrase";
 }
 
 DevNetwork::~DevNetwork() {
-    node_.reset();
+    process_.reset();
     std::error_code ignored;
-    if (!keeps_home_) fs::remove_all(common_.home, ignored);
+    if (!keeps_home_) fs::remove_all(founder_.home, ignored);
 }
 
 void DevNetwork::add_sample_wallets() {
@@ -134,7 +134,7 @@ void DevNetwork::add_wallet(const std::string& option) {
 }
 
 bool DevNetwork::start(const StopSignals& signals) {
-    os::write_file(common_.passphrase_file, std::string{kPassphrase} + '\n', 0600);
+    os::write_file(founder_.passphrase_file, std::string{kPassphrase} + '\n', 0600);
     for (auto& wallet : wallets_) {
         if (signals.wait({})) return false;
         create_wallet(wallet);
@@ -150,13 +150,14 @@ bool DevNetwork::start(const StopSignals& signals) {
 }
 
 void DevNetwork::create_wallet(Wallet& wallet) const {
-    wallet.file = common_.home + '/' + wallet.name + ".jwe";
+    wallet.file = founder_.home + '/' + wallet.name + ".jwe";
     std::vector<std::string> arguments{
-        "wallet", "new",        "--no-recovery-sheet", "--json",
-        "--home", common_.home, "--passphrase-file",   common_.passphrase_file};
+        "wallet", "new",         "--no-recovery-sheet", "--json",
+        "--home", founder_.home, "--passphrase-file",   founder_.passphrase_file};
     if (wallet.name != kFounder)
-        arguments.insert(arguments.end(), {"--wallet", wallet.name, "--name", wallet.name,
-                                           "--token", common_.home + '/' + wallet.name + ".token"});
+        arguments.insert(arguments.end(),
+                         {"--wallet", wallet.name, "--name", wallet.name, "--token",
+                          founder_.home + '/' + wallet.name + ".token"});
     wallet.id = text_of(*base::parse_json(launch::run(arguments).at(0)), "id");
 }
 
@@ -167,9 +168,9 @@ void DevNetwork::create_network() const {
                                        "create",
                                        "--json",
                                        "--home",
-                                       common_.home,
+                                       founder_.home,
                                        "--passphrase-file",
-                                       common_.passphrase_file,
+                                       founder_.passphrase_file,
                                        "--name",
                                        "dev",
                                        "--founder",
@@ -184,32 +185,31 @@ void DevNetwork::create_network() const {
         arguments.insert(arguments.end(), {"--organisation", kOrganisation});
     for (const auto& wallet : wallets_) {
         if (wallet.name == kFounder) continue;
-        std::string option = common_.home + '/' + wallet.name + ".token=";
+        std::string option = founder_.home + '/' + wallet.name + ".token=";
         for (const auto& role : wallet.roles) option += (option.ends_with('=') ? "" : ",") + role;
         arguments.insert(arguments.end(), {"--wallet", option});
     }
     launch::run(arguments);
-    for (const auto& wallet : wallets_) fs::remove(common_.home + '/' + wallet.name + ".token");
+    for (const auto& wallet : wallets_) fs::remove(founder_.home + '/' + wallet.name + ".token");
 }
 
 void DevNetwork::start_node() {
-    node_ = std::make_unique<launch::Process>(
-        std::vector<std::string>{"node", "--json", "--home", common_.home, "--passphrase-file",
-                                 common_.passphrase_file, "--mine", "--alone", "--listen",
+    process_ = std::make_unique<launch::Process>(
+        std::vector<std::string>{"node", "--json", "--home", founder_.home, "--passphrase-file",
+                                 founder_.passphrase_file, "--mine", "--alone", "--listen",
                                  "127.0.0.1", "--port", "-1", "--api", "127.0.0.1", "--api-port",
                                  std::to_string(api_port_), "--api-rate", "0", "--no-config"},
         false);
-    const auto ready = node_->wait_for("ready", std::chrono::seconds{60});
-    url_ = "http://127.0.0.1:" + std::to_string(number_of(ready, "api"));
-    common_.node_url = url_;  // $JOTCHAIN_NODE may name the node of a real network
+    const auto ready = process_->wait_for("ready", std::chrono::seconds{60});
+    node_.emplace("http://127.0.0.1:" + std::to_string(number_of(ready, "api")), founder_);
 }
 
 void DevNetwork::add_staff() const {
-    const auto network = request_network_id(url_);
-    const auto manager = open_wallet(common_);
+    const auto network = request_network_id(*node_);
+    const auto manager = open_wallet(founder_);
     for (const auto& wallet : wallets_) {
         if (wallet.name == kFounder) continue;
-        auto own = common_;
+        auto own = founder_;
         own.wallet = wallet.name;
         const bool is_staff = wallet.own_organisation.empty();
         const auto token = sign_staff_token(
@@ -218,17 +218,17 @@ void DevNetwork::add_staff() const {
         auto roles = wallet.roles;
         std::erase_if(roles, ledger::is_network_role);
         const auto answer = submit_transaction(
-            *manager, url_,
+            *manager, *node_,
             is_staff ? make_staff_actions(roles, token)
-                     : create_organisation_actions(url_, wallet.name, wallet.own_organisation,
+                     : create_organisation_actions(*node_, wallet.name, wallet.own_organisation,
                                                    roles, token));
-        wait_for_block(url_, text_of(answer, "id"), kStaffWaitSeconds);
+        wait_for_block(*node_, text_of(answer, "id"), kStaffWaitSeconds);
     }
 }
 
 std::vector<std::string> DevNetwork::take_warnings(std::chrono::milliseconds quiet_time) {
     std::vector<std::string> warnings;
-    while (const auto line = node_->read_line(quiet_time)) {
+    while (const auto line = process_->read_line(quiet_time)) {
         const Json* text = line->find("text");
         const Json* level = line->find("level");
         if (text == nullptr || text->string() == nullptr) continue;
@@ -236,8 +236,8 @@ std::vector<std::string> DevNetwork::take_warnings(std::chrono::milliseconds qui
         last_warning_ = *text->string();
         warnings.push_back(last_warning_);
     }
-    if (!node_->ended()) return warnings;
-    throw std::runtime_error{"The node has ended: " + node_->describe_end() + '.' +
+    if (!process_->ended()) return warnings;
+    throw std::runtime_error{"The node has ended: " + process_->describe_end() + '.' +
                              (last_warning_.empty() ? "" : " Its last warning: " + last_warning_)};
 }
 

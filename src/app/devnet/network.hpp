@@ -3,10 +3,12 @@
 #include <chrono>
 #include <csignal>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
-#include "client/common_options.hpp"
+#include "client/node.hpp"
+#include "client/wallets/wallet_location.hpp"
 #include "launch/process.hpp"
 #include "setup/network_template.hpp"
 
@@ -63,10 +65,10 @@ class DevNetwork {
 
     /// The first one created the network.
     [[nodiscard]] const std::vector<Wallet>& wallets() const { return wallets_; }
-    [[nodiscard]] const std::string& url() const { return url_; }
-    [[nodiscard]] const std::string& home() const { return common_.home; }
+    [[nodiscard]] const client::Node& node() const { return *node_; }
+    [[nodiscard]] const std::string& home() const { return founder_.home; }
     /// Options for commands that sign with the first wallet.
-    [[nodiscard]] const client::CommonOptions& common() const { return common_; }
+    [[nodiscard]] const client::WalletLocation& founder_wallet() const { return founder_; }
     [[nodiscard]] const setup::NetworkTemplate& contracts() const { return contracts_; }
     [[nodiscard]] bool keeps_home() const { return keeps_home_; }
 
@@ -78,14 +80,14 @@ class DevNetwork {
     void start_node();
     void add_staff() const;
 
-    client::CommonOptions common_;
+    client::WalletLocation founder_;
     std::string template_name_;
     setup::NetworkTemplate contracts_;
     int api_port_;
     bool keeps_home_;
     std::vector<Wallet> wallets_;
-    std::string url_;
-    std::unique_ptr<launch::Process> node_;
+    std::optional<client::Node> node_;  // set once it runs
+    std::unique_ptr<launch::Process> process_;
     std::string last_warning_;  // of the node
 };
 

@@ -17,30 +17,30 @@ using namespace client;
 namespace {
 
 /// Submits the rows in one transaction, because an import refuses sign-offs.  Returns their number.
-std::size_t submit_sample_rows(CommonOptions options, const std::string& wallet,
+std::size_t submit_sample_rows(const Node& founders_node, const std::string& wallet,
                                const tables::ImportFile& file) {
-    options.wallet = wallet;
+    auto location = founders_node.wallet().value();
+    location.wallet = wallet;
     NormalTexts texts{[](const auto&) { return StoredKeys{}; }};
     std::vector<base::Json> actions;
     for (const auto& row : file.read_rows(texts)) actions.push_back(row.action);
-    const auto url = node_url(options);
-    const auto answer = submit_transaction(*open_wallet(options), url, actions);
-    wait_for_block(url, text_of(answer, "id"), kBlockWaitSeconds);
+    const auto node = founders_node.with_wallet(location);
+    const auto answer = submit_transaction(*open_wallet(location), node, actions);
+    wait_for_block(node, text_of(answer, "id"), kBlockWaitSeconds);
     return actions.size();
 }
 
 }  // namespace
 
-std::string import_sample(const CommonOptions& common, jose::Signer& signer,
-                          const templates::BuiltIn& used) {
+std::string import_sample(const Node& node, jose::Signer& signer, const templates::BuiltIn& used) {
     std::vector<std::string> counts;
     for (const auto& [action, noun, csv, wallet, organisation] : used.sample) {
-        const tables::ImportFile file{csv, ArgumentFields::request(node_url(common), action), {}};
+        const tables::ImportFile file{csv, ArgumentFields::request(node, action), {}};
         if (!wallet.empty()) {
-            counts.push_back(fmt::format("{} {}", submit_sample_rows(common, wallet, file), noun));
+            counts.push_back(fmt::format("{} {}", submit_sample_rows(node, wallet, file), noun));
             continue;
         }
-        tables::Import job{common, {.action = action, .prints_warning = false}, file, {}};
+        tables::Import job{node, {.action = action, .prints_warning = false}, file, {}};
         job.check(signer, {});
         job.send(signer, {});
         for (const auto& row : job.rows())

@@ -2,7 +2,7 @@
 #pragma once
 #include <string>
 
-#include "client/common_options.hpp"
+#include "client/node.hpp"
 #include "jose/jws.hpp"
 #include "templates/catalog.hpp"
 
@@ -10,7 +10,7 @@ namespace devnet {
 
 /// Imports the sample data of the network's template.  The wallet needs the roles of the founder.
 /// Returns a sentence about the records when all are in blocks.
-std::string import_sample(const client::CommonOptions& common, jose::Signer& signer,
+std::string import_sample(const client::Node& node, jose::Signer& signer,
                           const templates::BuiltIn& used);
 
 }  // namespace devnet

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "cli/command_line.hpp"
+#include "cli/common_options.hpp"
 #include "cli/settings.hpp"
 #include "client/wallets/key_files.hpp"
 #include "client/wallets/passphrases.hpp"
@@ -18,7 +19,7 @@ namespace launch {
 // What the commands `node`, `join` and `setup` share.
 
 struct NodeOptions {
-    client::CommonOptions common;
+    cli::CommonOptions common;
     node::Options node;
     bool detach = false;            // return when the node is ready; it continues in the background
     client::Passphrase passphrase;  // of the wallet, if the user has entered it already

@@ -104,14 +104,14 @@ TEST(SignOnSettings, no_group_gives_power_over_the_network_and_no_address_is_an_
 
 TEST(PrivateRegister, it_is_created_once_and_only_in_a_new_directory) {
     const TemporaryFolder folder;
-    client::CommonOptions common;
-    common.home = folder / "register";
-    EXPECT_TRUE(create_private_register(common, "Ada"));
-    EXPECT_FALSE(create_private_register(common, "Ada"));
-    EXPECT_THAT([&] { create_private_register(common, "Bob"); },
+    client::WalletLocation location;
+    location.home = folder / "register";
+    EXPECT_TRUE(create_private_register(location, "Ada"));
+    EXPECT_FALSE(create_private_register(location, "Ada"));
+    EXPECT_THAT([&] { create_private_register(location, "Bob"); },
                 ThrowsMessage<UsageError>(HasSubstr("is the register of Ada")));
-    common.home = folder.path();
-    EXPECT_THAT([&] { create_private_register(common, "Ada"); },
+    location.home = folder.path();
+    EXPECT_THAT([&] { create_private_register(location, "Ada"); },
                 ThrowsMessage<UsageError>(HasSubstr("is not empty")));
 }
 

@@ -10,7 +10,6 @@
 #include <filesystem>
 
 #include "backup/backup_manifest.hpp"
-#include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
 #include "client/wallets/wallet_files.hpp"
@@ -46,11 +45,11 @@ void lock_register(const os::File& mark) {
 }
 
 /// Uses the register's own passphrase, if it has one.
-CommonOptions with_register_passphrase(CommonOptions common) {
-    if (const auto file = common.home + kRegisterPassphrase;
-        common.passphrase_file.empty() && common.wallet.empty() && fs::exists(file))
-        common.passphrase_file = file;
-    return common;
+WalletLocation with_register_passphrase(WalletLocation location) {
+    if (const auto file = location.home + kRegisterPassphrase;
+        location.passphrase_file.empty() && location.wallet.empty() && fs::exists(file))
+        location.passphrase_file = file;
+    return location;
 }
 
 void mark_as_register(const std::string& home, const std::string& name) {
@@ -68,8 +67,8 @@ void mark_as_register(const std::string& home, const std::string& name) {
     wallet::write_new_file(home + kRegisterMark, name + '\n');
 }
 
-std::unique_ptr<jose::Signer> create_register_wallet(const CommonOptions& common) {
-    const auto own = with_register_passphrase(common);
+std::unique_ptr<jose::Signer> create_register_wallet(const WalletLocation& location) {
+    const auto own = with_register_passphrase(location);
     const auto path = wallet_path(own);
     if (fs::exists(path)) return open_wallet(own);
     const auto given = given_passphrase(own);
@@ -110,14 +109,14 @@ class InheritedSecret {
 
 }  // namespace
 
-bool create_private_register(const CommonOptions& common, const std::string& name) {
+bool create_private_register(const WalletLocation& location, const std::string& name) {
     check_name(name);
-    const auto& home = common.home;
+    const auto& home = location.home;
     mark_as_register(home, name);
     const os::File mark{home + kRegisterMark, O_RDONLY};
     lock_register(mark);
     if (fs::exists(home + '/' + store::kGenesisFile)) return false;
-    const auto signer = create_register_wallet(common);
+    const auto signer = create_register_wallet(location);
     write_register_settings(home);
     setup::NewNetwork network;
     network.name = network.founder = name;
@@ -129,44 +128,45 @@ bool create_private_register(const CommonOptions& common, const std::string& nam
     return true;
 }
 
-NodeSession::NodeSession(CommonOptions common, bool ignores_other_nodes) {
+NodeSession::NodeSession(const cli::CommonOptions& common, bool ignores_other_nodes) {
     const char* variable = ignores_other_nodes ? nullptr : std::getenv("JOTCHAIN_NODE");
     const bool is_register = fs::exists(common.home + kRegisterMark);
     const bool has_own_node =
         is_register && common.node_url.empty() && (variable == nullptr || *variable == '\0');
-    if (is_register) common = with_register_passphrase(common);
-    if (!has_own_node) url_ = node_url(common);  // without a node, do not ask for the passphrase
+    WalletLocation location = common;
+    if (is_register) location = with_register_passphrase(location);
+    // Without a node, do not ask for the passphrase.
+    if (!has_own_node) node_ = common.node().with_wallet(location);
     if (has_own_node && !fs::exists(common.home + '/' + store::kGenesisFile))
         throw UsageError{"The register in " + common.home +
                          " is not complete. Run the command with --new-register again."};
-    key_ = unlock_key(common, find_wallet_file(common));
+    key_ = unlock_key(location, find_wallet_file(location));
     if (!has_own_node) return;
     lock_register(lock_.emplace(common.home + kRegisterMark, O_RDONLY));
     if (store::find_lock_owner(common.home))
         lock_.reset();
     else
-        start_register(common);
-    common.node_url = read_first_line(common.home + "/api.url");
-    url_ = node_url(common);
+        start_register(location);
+    node_.emplace(read_first_line(common.home + "/api.url"), location);
 }
 
-void NodeSession::start_register(const CommonOptions& common) {
+void NodeSession::start_register(const WalletLocation& location) {
     // The event `ready` needs the level info.
     std::vector<std::string> arguments{"node",   "--json",    "--log-level", "info",
                                        "--mine", "--alone",   "--listen",    "127.0.0.1",
-                                       "--api",  "127.0.0.1", "--home",      common.home};
+                                       "--api",  "127.0.0.1", "--home",      location.home};
     arguments.emplace_back("--only-member");  // so that it does not wait after a restore
     // $JOTCHAIN_CONFIG may name the settings of another node.
-    if (const auto file = store::find_config_file(common.home); !file.empty())
+    if (const auto file = store::find_config_file(location.home); !file.empty())
         arguments.insert(arguments.end(), {"--config", file});
     std::optional<InheritedSecret> passphrase;
-    if (common.wallet.empty() && key_.passphrase)
+    if (location.wallet.empty() && key_.passphrase)
         arguments.insert(arguments.end(),
                          {"--passphrase-file", passphrase.emplace(key_.passphrase->bytes).path()});
-    node_ = std::make_unique<Process>(arguments, false);
-    node_->copy_output_to(common.home + "/last_run.log");
-    node_->wait_for("ready", kRegisterStartTime);
-    node_->drain_output();
+    process_ = std::make_unique<Process>(arguments, false);
+    process_->copy_output_to(location.home + "/last_run.log");
+    process_->wait_for("ready", kRegisterStartTime);
+    process_->drain_output();
 }
 
 }  // namespace launch

@@ -11,6 +11,7 @@
 #include "base/json.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
+#include "client/node.hpp"
 #include "client/sign_in.hpp"
 #include "node/files/clock_jump_file.hpp"
 #include "node/files/second_copy_file.hpp"
@@ -30,8 +31,10 @@ std::optional<base::Json> ask_home_status(const std::string& home, const char* n
     std::string url;
     std::ifstream{home + "/api.url"} >> url;
     // A closed network shows its status only with a credential.
+    const Node running{url};
     const auto key = store::find_api_key(home, url);
-    const auto status = key ? Credential{url, *key}.get("/v1/status") : get(url, "/v1/status");
+    const auto status =
+        key ? Credential{running, *key}.get("/v1/status") : running.get("/v1/status");
     const auto* member = status.find(name);
     return member == nullptr ? std::nullopt : std::optional{*member};
 }

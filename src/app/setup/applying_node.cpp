@@ -11,6 +11,7 @@
 #include "client/client.hpp"
 #include "client/clock.hpp"
 #include "client/errors.hpp"
+#include "client/node.hpp"
 #include "client/node_reply.hpp"
 #include "client/organisations/staff.hpp"
 #include "client/sign_in.hpp"
@@ -93,7 +94,8 @@ void ApplyingNode::send(const std::string& body) {
     const auto saved =
         Json::object({{"network", invitation_.network.hex()}, {"request", api::to_json(*request)}});
     dir_.write_file(kJoiningFile, base::write_json(saved), 0600);
-    post(invitation_.url, api::kOrganisationRequestsPath, base::write_json(api::to_json(*request)));
+    Node{invitation_.url}.post(api::kOrganisationRequestsPath,
+                               base::write_json(api::to_json(*request)));
     request_ = request;
     is_declined_ = false;
 }
@@ -124,7 +126,7 @@ std::optional<wire::Magnet> ApplyingNode::ask_inviter() {
 std::optional<wire::Magnet> ApplyingNode::enter() {
     std::string token;
     try {
-        token = text_of(log_in(signer_, invitation_.url, {"sessions"}), "access_token");
+        token = text_of(log_in(signer_, Node{invitation_.url}, {"sessions"}), "access_token");
     } catch (const RefusedError& error) {
         is_declined_ = is_unknown_wallet(error);
         if (!is_declined_) throw;
@@ -132,7 +134,7 @@ std::optional<wire::Magnet> ApplyingNode::enter() {
     }
     is_declined_ = false;
     const auto get_as_member = [&](const std::string& path) {
-        return get_with_retries(invitation_.url + path, token);
+        return Node{invitation_.url}.send_with_retries("GET", path, {{}, {}, token});
     };
     auto magnet = check_magnet(text_of(read_reply(get_as_member("/v1/network")), "magnet"));
     // The admins could have created an organisation with this id for a manager of their own.

@@ -9,6 +9,7 @@
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/links/pasted_link.hpp"
+#include "client/node.hpp"
 #include "text/saved_text.hpp"
 
 namespace setup {
@@ -52,7 +53,7 @@ Invitation parse_invitation(const std::string& text) {
 }
 
 std::string request_network_name(const Invitation& invitation) {
-    const auto welcome = client::get(invitation.url, "/v1/welcome");
+    const auto welcome = client::Node{invitation.url}.get("/v1/welcome");
     if (client::text_of(welcome, "network") != invitation.network.hex())
         throw client::RefusedError{invitation.url + " belongs to another network than the link. " +
                                    "Ask for a new link."};

@@ -19,7 +19,6 @@
 #include "http/addresses.hpp"
 #include "http/certificate_pin.hpp"
 #include "http/http_tls.hpp"
-#include "http/in_process.hpp"
 #include "http/streamed_request.hpp"
 
 namespace http {
@@ -314,7 +313,6 @@ std::string pin_name(const std::string& url) { return HttpUrl{url}.host_port(); 
 
 HttpReply http_request(std::string_view method, const std::string& url, const HttpBody& body,
                        int timeout_seconds, FirstUse first_use) {
-    if (auto reply = InProcessServer::answer(method, url, body)) return std::move(*reply);
     HttpUrl target{url};
     if (!is_visible_ascii(body.bearer))
         throw ConnectionError{"The access token contains characters that HTTP does not allow."};
@@ -331,7 +329,6 @@ HttpReply http_request(std::string_view method, const std::string& url, const Ht
 }
 
 HttpReply streamed_request(const std::string& url, const StreamedRequest& request) {
-    if (auto reply = InProcessServer::answer(url, request)) return std::move(*reply);
     const auto is_valid = [](const auto& header) { return is_visible_ascii(header.second); };
     if (!is_visible_ascii(request.bearer) || !std::ranges::all_of(request.headers, is_valid))
         throw ConnectionError{"A token or key contains characters that HTTP does not allow."};

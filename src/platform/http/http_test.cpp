@@ -12,7 +12,6 @@
 
 #include "http/http_client.hpp"
 #include "http/http_server.hpp"
-#include "http/in_process.hpp"
 
 namespace http {
 
@@ -160,18 +159,6 @@ TEST(Http, asks_before_it_reads_the_body_of_an_upload) {
     EXPECT_TRUE(send_raw(server.port(), "POST /other" + rest).starts_with("HTTP/1.1 401"));
     EXPECT_TRUE(send_raw(server.port(), "POST /large" + rest + std::string(2'000'000, 'x'))
                     .ends_with("\r\n2000000"));
-}
-
-TEST(Http, answers_in_the_process_only_on_the_thread_of_the_server) {
-    const auto request = [] { return http_request("GET", std::string{kInProcessUrl} + "/a?b"); };
-    {
-        const InProcessServer server{[](auto, std::string_view target, const HttpBody&) {
-            return HttpReply{200, "text/plain", std::string{target}};
-        }};
-        EXPECT_EQ(request().body, "/a?b");
-        EXPECT_THROW(std::async(std::launch::async, request).get(), ConnectionError);
-    }
-    EXPECT_THROW(request(), ConnectionError);
 }
 
 TEST(Http, refuses_malformed_and_too_large_requests_with_the_right_status) {

@@ -7,7 +7,6 @@
 
 #include "api/request.hpp"
 #include "base/percent.hpp"
-#include "client/clock.hpp"
 #include "client/private_values.hpp"
 #include "os/random.hpp"
 
@@ -83,9 +82,9 @@ std::vector<Json::Array> split_into_transactions(Json record, const std::string&
 
 }  // namespace
 
-CertificateDraft::CertificateDraft(const Json& request, std::string origin,
-                                   const Credential& reader, const jose::PublicKey& key)
-    : origin_{std::move(origin)} {
+CertificateDraft::CertificateDraft(const Json& request, Node node, const Credential& reader,
+                                   const jose::PublicKey& key)
+    : node_{std::move(node)} {
     if (!is_certificate_request(request))
         throw RefusedError{
             "A request for a certificate has only `student`, `courses` and `replaces`."};
@@ -99,20 +98,20 @@ CertificateDraft::CertificateDraft(const Json& request, std::string origin,
 }
 
 void CertificateDraft::read_replaced(const std::string& id) {
-    const auto old = get(origin_, record_path("/v1/state", {"certificates", id}));
+    const auto old = node_.get(record_path("/v1/state", {"certificates", id}));
     if (text_of(old, "student") != student_ || text_of(old, "state") == "withdrawn")
         throw RefusedError{"A certificate can only replace a valid one of the same student."};
     replaces_ = id;
 }
 
 void CertificateDraft::read_issuer(const jose::PublicKey& key) {
-    const auto member = get(origin_, "/v1/wallets/" + base::text(key.id()));
+    const auto member = node_.get("/v1/wallets/" + base::text(key.id()));
     if (std::ranges::none_of(texts_of(member, "roles"), is_issuer_role))
         throw RefusedError{"Only an admin or a registrar can issue certificates."};
     expect({"wallets", text_of(member, "id")},
            Json::object({{"jwk", jose::to_jwk(key)}, {"roles", member_of(member, "roles")}}));
 
-    const auto site = find(origin_, "/v1/state/certificate_site/site");
+    const auto site = node_.find("/v1/state/certificate_site/site");
     if (!site) throw RefusedError{"An admin must first set the address of the website."};
     badge_.site_url = text_of(*site, "url");
     badge_.issuer = text_of(*site, "name");
@@ -159,7 +158,7 @@ void CertificateDraft::read_grades(const Credential& reader, const Json* courses
 }
 
 void CertificateDraft::read_proof() {
-    proof_ = request_proof(origin_, subject_, pin_);
+    proof_ = request_proof(node_, subject_, pin_);
     for (std::size_t i = 0; i < expected_.size(); ++i)
         if (std::ranges::none_of(list_of(proof_, "records"), [&](const Json& record) {
                 return proves_members(record, subject_.records[i], expected_[i]);
@@ -207,11 +206,11 @@ std::string CertificateDraft::question() const {
 std::vector<Json::Array> CertificateDraft::sign(jose::Signer& signer) {
     // Verifiers refuse a time that is in their future, or before that of the proof's block.
     constexpr std::int64_t kClockToleranceSeconds = 300;
-    const auto proof = sign_proof(signer, proof_, subject_, pin_);
+    const auto proof = sign_proof(signer, proof_, subject_, pin_, node_.clock().now());
     const auto proven = proof.content.block.header.iat.seconds;
-    if (proven > now().seconds + kClockToleranceSeconds)
+    if (proven > node_.clock().now().seconds + kClockToleranceSeconds)
         throw RefusedError{"The date of the certificate would be in the future. Check the clock."};
-    badge_.time = {std::max(proven, now().seconds - kClockToleranceSeconds)};
+    badge_.time = {std::max(proven, node_.clock().now().seconds - kClockToleranceSeconds)};
     badge_.ledger_proof = contract::write_sd_jwt({proof.token, disclosures_});
     const auto credential = jose::sign_input(signer, badge_.signing_input(signer.key().id()));
     return split_into_transactions(write_record(credential, proof), credential);

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "certificates/open_badge.hpp"
+#include "client/node.hpp"
 #include "client/proofs.hpp"
 #include "client/sign_in.hpp"
 
@@ -19,8 +20,8 @@ class CertificateDraft {
   public:
     /// `request` has `student`, and optionally `courses` and `replaces`.  Signs nothing.  Throws
     /// RefusedError if the request is not valid or a record is not final.
-    CertificateDraft(const base::Json& request, std::string origin,
-                     const client::Credential& reader, const jose::PublicKey& key);
+    CertificateDraft(const base::Json& request, client::Node node, const client::Credential& reader,
+                     const jose::PublicKey& key);
 
     [[nodiscard]] const std::string& id() const { return badge_.id; }
     /// Returns the names and the quoted values of what the credential will say.
@@ -44,7 +45,7 @@ class CertificateDraft {
     [[nodiscard]] base::Json write_record(const std::string& credential,
                                           const client::SignedProof& proof) const;
 
-    std::string origin_;
+    client::Node node_;
     std::string student_;   // id
     std::string replaces_;  // id of a certificate, or empty
     OpenBadge badge_;

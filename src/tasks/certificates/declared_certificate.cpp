@@ -67,15 +67,15 @@ DeclaredCertificate::DeclaredCertificate(Json contract, std::string collection)
         descriptions_[name] = registers::CollectionDescription::parse(described);
 }
 
-std::vector<DeclaredCertificate> DeclaredCertificate::request_all(const std::string& url) {
+std::vector<DeclaredCertificate> DeclaredCertificate::request_all(const Node& node) {
     std::vector<DeclaredCertificate> all;
-    const auto answer = find(url, "/v1/contracts").value_or(Json{});  // Older nodes lack it.
+    const auto answer = node.find("/v1/contracts").value_or(Json{});  // Older nodes lack it.
     for (const Json& one : loose::items_or_none(loose::member_or_null(answer, "contracts")))
         for (const auto& [name, described] : members_of(member_of(one, "collections"))) {
             if (!loose::member_or_null(described, "certificate").members()) continue;
             // Another contract can have taken the collection from a retired one.
             const auto owner =
-                get(url, record_path("/v1/state", ledger::collection_owner_key(name)));
+                node.get(record_path("/v1/state", ledger::collection_owner_key(name)));
             if (text_of(owner, "contract") == text_of(one, "name")) all.emplace_back(one, name);
         }
     return all;

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "base/id.hpp"
+#include "client/node.hpp"
 #include "client/records.hpp"
 #include "ledger/state.hpp"
 #include "registers/collection_description.hpp"
@@ -37,7 +38,7 @@ class DeclaredCertificate {
     /// `contract` is an item of /v1/contracts, or the record of the contract.
     DeclaredCertificate(base::Json contract, std::string collection);
     /// Returns those of all contracts, including retired ones.
-    static std::vector<DeclaredCertificate> request_all(const std::string& url);
+    static std::vector<DeclaredCertificate> request_all(const client::Node& node);
 
     [[nodiscard]] const base::Json& contract() const { return contract_; }
     [[nodiscard]] const std::string& collection() const { return collection_; }

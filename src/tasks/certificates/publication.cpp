@@ -22,8 +22,8 @@ using base::Json;
 
 namespace {
 
-std::int64_t request_height(const std::string& url) {
-    return number_of(get(url, "/v1/collections"), "height");
+std::int64_t request_height(const Node& node) {
+    return number_of(node.get("/v1/collections"), "height");
 }
 
 /// Each run and each office must write the same file.  So the IV is a hash of the key and the text.
@@ -36,10 +36,10 @@ std::string encrypt_credential(const std::string& credential, const jose::Secret
 }
 
 /// The check page believes everything that follows from a pin.
-bool is_final_pin(const std::string& url, const Json& pin) {
+bool is_final_pin(const Node& node, const Json& pin) {
     const auto height = std::to_string(number_of(pin, "height"));
-    const auto block = find(url, "/v1/blocks/" + height);
-    const auto final = number_of(get(url, "/v1/collections"), "final");
+    const auto block = node.find("/v1/blocks/" + height);
+    const auto final = number_of(node.get("/v1/collections"), "final");
     return block && text_of(*block, "id") == text_of(pin, "id") &&
            number_of(pin, "height") <= final;
 }
@@ -73,10 +73,9 @@ std::optional<CredentialFile> CredentialFile::of_link(const std::string& id, con
     return CredentialFile{"certificate-" + hash + ".jwe", std::move(secret)};
 }
 
-Publication::Publication(CommonOptions common, jose::Signer* wallet, SiteDirectory& directory)
-    : common_{std::move(common)},
-      url_{node_url(common_)},
-      network_{text_of(get(url_, "/v1/network"), "id")},
+Publication::Publication(Node node, jose::Signer* wallet, SiteDirectory& directory)
+    : node_{std::move(node)},
+      network_{text_of(node_.get("/v1/network"), "id")},
       wallet_{wallet},
       directory_{directory},
       trusted_{network_} {
@@ -84,7 +83,7 @@ Publication::Publication(CommonOptions common, jose::Signer* wallet, SiteDirecto
     for (auto& id : base::loose::list_texts(before, "outdated"))
         outdated_before_.insert(std::move(id));
     outdated_block_ = base::loose::number_or(before, "block", 0);
-    if (request_height(url_) >= outdated_block_) return;
+    if (request_height(node_) >= outdated_block_) return;
     outdated_ = outdated_before_;
     logging::write_note("warning: This node is behind the one that has written the directory. So "
                         "all certificates that are out of date stay so.");
@@ -120,13 +119,13 @@ Publication::Summary Publication::write(const std::vector<Site>& sites) {
 
 void Publication::read(const std::string& collection, const RecordSelection& selection,
                        const std::function<void(ListedRecord)>& visit, Values values) {
-    auto all = request_collections(url_);
+    auto all = request_collections(node_);
     const auto listed = std::ranges::find(all, collection, &ListedCollection::name);
     if (listed == all.end() || listed->count == 0) return;
     // A condition can name an optional member that no record has had yet.
     for (const auto& condition : selection.conditions)
         if (!listed->find(condition.member)) listed->members.push_back({condition.member});
-    RecordReader reader{common_, *listed, wallet_};
+    RecordReader reader{node_, *listed, wallet_};
     if (values == Values::only_public) reader.skip_private_values();
     bool has_private = listed->has_private();
     const auto require_access = [&] {
@@ -165,7 +164,7 @@ void Publication::write_page(const std::vector<Site>& sites) {
     Json::Array pins;
     for (const Site& site : sites) {
         for (const Json& pin : list_of(site.record, "pins")) {
-            if (!is_final_pin(url_, pin))
+            if (!is_final_pin(node_, pin))
                 summary_.false_pins.push_back(number_of(pin, "height"));
             else if (std::ranges::count(pins, pin) == 0)
                 trusted_.insert(text_of(pins.emplace_back(pin), "id"));
@@ -198,7 +197,7 @@ void Publication::write_lists() {
     const Json::Array outdated(outdated_.begin(), outdated_.end());
     const auto block = outdated_ == outdated_before_
                            ? outdated_block_
-                           : std::max(outdated_block_, request_height(url_));
+                           : std::max(outdated_block_, request_height(node_));
     directory_.write_json("outdated.json",
                           Json::object({{"block", block}, {"outdated", outdated}}));
     for (const char digit : std::string_view{"0123456789abcdef"}) {

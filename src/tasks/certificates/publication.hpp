@@ -15,6 +15,7 @@
 
 #include "certificates/site_directory.hpp"
 #include "certificates/sites.hpp"
+#include "client/node.hpp"
 #include "client/records.hpp"
 
 namespace certificates {
@@ -53,7 +54,7 @@ class Publication {
     enum class Values { all, only_public };
 
     /// `wallet` may be null, as for RecordReader, unless a site is that of a declared certificate.
-    Publication(client::CommonOptions common, jose::Signer* wallet, SiteDirectory& directory);
+    Publication(client::Node node, jose::Signer* wallet, SiteDirectory& directory);
 
     /// Call it once, with sites that have one address.  The withdrawals are written before the
     /// certificates are read, so that no record, pin or lost role can prevent their publication.
@@ -77,8 +78,7 @@ class Publication {
     /// According to the last run.
     [[nodiscard]] bool was_outdated(const std::string& id) const;
 
-    [[nodiscard]] const client::CommonOptions& common() const { return common_; }
-    [[nodiscard]] const std::string& node() const { return url_; }
+    [[nodiscard]] const client::Node& node() const { return node_; }
     [[nodiscard]] const std::string& network() const { return network_; }
     [[nodiscard]] jose::Signer& wallet() const { return *wallet_; }
     [[nodiscard]] SiteDirectory& directory() const { return directory_; }
@@ -92,8 +92,7 @@ class Publication {
     std::string write_withdrawals(const std::string& address);
     void write_lists();
 
-    client::CommonOptions common_;
-    std::string url_;  // of the node
+    client::Node node_;
     std::string network_;
     jose::Signer* wallet_;
     SiteDirectory& directory_;

@@ -21,12 +21,12 @@ using namespace client;
 namespace {
 
 /// Returns sentences, with a space before them, if the wallet may not record a publication.
-std::string explain_missing_role(const std::string& url, jose::Signer& wallet,
+std::string explain_missing_role(const Node& node, jose::Signer& wallet,
                                  const std::string& action) {
-    const auto member = get(url, "/v1/wallets/" + base::text(wallet.key().id()));
+    const auto member = node.get("/v1/wallets/" + base::text(wallet.key().id()));
     const auto roles = texts_of(member, "roles");
     const auto allowed =
-        texts_of(get(url, "/v1/functions/" + base::percent_encode(action)), "roles");
+        texts_of(node.get("/v1/functions/" + base::percent_encode(action)), "roles");
     if (std::ranges::find_first_of(allowed, roles) != allowed.end()) return {};
     const bool is_known = std::ranges::count(allowed, "publisher") > 0;
     return fmt::format("\nAn admin must {}give the role publisher to the wallet {}, under Members "
@@ -46,17 +46,17 @@ base::Json::Array list_left_out(const Publication::Reasons& left_out) {
     return ids;
 }
 
-void record_publication(const std::string& url, jose::Signer& wallet, const std::string& name,
+void record_publication(const Node& node, jose::Signer& wallet, const std::string& name,
                         std::int64_t height, const base::Json::Array& left_out) {
     const auto action =
         base::Json::object({{"action", name}, {"block", height}, {"left_out", left_out}});
     try {
-        const auto submission = submit_or_propose(wallet, url, {action});
-        wait_until_saved(url, submission.id, kBlockWaitSeconds);
+        const auto submission = submit_or_propose(wallet, node, {action});
+        wait_until_saved(node, submission.id, kBlockWaitSeconds);
     } catch (const RefusedError& why) {
         throw RefusedError{
             std::string{"The site is written, but the ledger does not say so yet. "} + why.what() +
-            explain_missing_role(url, wallet, name)};
+            explain_missing_role(node, wallet, name)};
     }
 }
 

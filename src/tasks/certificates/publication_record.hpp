@@ -6,6 +6,7 @@
 
 #include "base/json.hpp"
 #include "certificates/publication.hpp"
+#include "client/node.hpp"
 #include "jose/jws.hpp"
 
 namespace certificates {
@@ -14,7 +15,7 @@ namespace certificates {
 base::Json::Array list_left_out(const Publication::Reasons& left_out);
 
 /// Submits the action `name`, and waits until it is saved.  Throws RefusedError.
-void record_publication(const std::string& url, jose::Signer& wallet, const std::string& name,
+void record_publication(const client::Node& node, jose::Signer& wallet, const std::string& name,
                         std::int64_t height, const base::Json::Array& left_out);
 
 }  // namespace certificates

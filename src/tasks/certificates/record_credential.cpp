@@ -50,7 +50,7 @@ class CredentialProver {
 
     void disclose(const ledger::RecordKey& key, const std::set<std::string>& digests) {
         if (digests.empty()) return;
-        const auto values = PrivateValues::request(publication_.common(), key.collection, key.key,
+        const auto values = PrivateValues::request(publication_.node(), key.collection, key.key,
                                                    std::nullopt, &publication_.wallet());
         for (const auto& digest : digests) {
             if (!values.find(digest)) refuse(key, "has just changed");
@@ -64,7 +64,8 @@ class CredentialProver {
         const auto pin = find_pin();
         const auto payload = request_proof(publication_.node(), subject, pin);
         for (const Json& record : list_of(payload, "records")) require_final(record);
-        const auto proof = sign_proof(publication_.wallet(), payload, subject, pin);
+        const auto proof = sign_proof(publication_.wallet(), payload, subject, pin,
+                                      publication_.node().clock().now());
         return contract::write_sd_jwt({proof.token, disclosures_});
     }
 
@@ -75,12 +76,12 @@ class CredentialProver {
     }
 
     void add_state(const ledger::RecordKey& key, std::vector<std::string> members) {
-        expect(key, get(publication_.node(), record_path("/v1/state", key)), std::move(members));
+        expect(key, publication_.node().get(record_path("/v1/state", key)), std::move(members));
     }
 
     void add_signer() {
         const auto signer =
-            get(publication_.node(), "/v1/wallets/" + base::text(publication_.wallet().key().id()));
+            publication_.node().get("/v1/wallets/" + base::text(publication_.wallet().key().id()));
         add_wallet(text_of(signer, "id"));
         if (signer.find("organisation"))
             add_state({"roles", "organisation." + text_of(signer, "organisation")},

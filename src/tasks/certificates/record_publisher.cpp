@@ -8,8 +8,8 @@
 #include "certificates/record_credential.hpp"
 #include "certificates/status_list.hpp"
 #include "client/client.hpp"
-#include "client/clock.hpp"
 #include "client/errors.hpp"
+#include "client/node.hpp"
 
 namespace certificates {
 
@@ -19,9 +19,8 @@ using base::Json;
 namespace {
 
 /// Returns the JWK if this is the present key of a wallet that may sign for the site.
-std::optional<Json> find_signer_key(const std::string& url, const std::string& kid,
-                                    const Site& site) {
-    const auto wallet = is_key_id(kid) ? find(url, "/v1/wallets/" + kid) : std::nullopt;
+std::optional<Json> find_signer_key(const Node& node, const std::string& kid, const Site& site) {
+    const auto wallet = is_key_id(kid) ? node.find("/v1/wallets/" + kid) : std::nullopt;
     if (!wallet || text_of(*wallet, "kid") != kid ||
         !site.declared.value().may_sign(*wallet, site.organisation))
         return std::nullopt;
@@ -98,9 +97,10 @@ void RecordPublisher::write_status_list() {
     }
     const auto name = name_status_list(site_);
     auto& directory = publication_.directory();
-    directory.write(
-        name, sign_status_list(publication_.wallet(), site_.address(), site_.address() + '/' + name,
-                               describe_statuses(statuses), directory.read(name), now()));
+    directory.write(name,
+                    sign_status_list(publication_.wallet(), site_.address(),
+                                     site_.address() + '/' + name, describe_statuses(statuses),
+                                     directory.read(name), publication_.node().clock().now()));
 }
 
 void RecordPublisher::publish(const std::set<std::string>& signers) {
@@ -121,7 +121,7 @@ void RecordPublisher::publish(const std::set<std::string>& signers) {
 }
 
 void RecordPublisher::require_own_node() const {
-    if (declared_.is_owned() && base::loose::text_or_empty(get(publication_.node(), "/v1/status"),
+    if (declared_.is_owned() && base::loose::text_or_empty(publication_.node().get("/v1/status"),
                                                            "organisation") != site_.organisation)
         throw RefusedError{
             "Only the withdrawals are published, because this node does not have the "
@@ -141,7 +141,8 @@ void RecordPublisher::read_sources(const std::vector<ListedRecord>& issued) {
                 records_[{one.first, record.key}] = record;
             });
     }
-    RecordSelection selection{.conditions = declared_.conditions(now())};
+    RecordSelection selection{.conditions =
+                                  declared_.conditions(publication_.node().clock().now())};
     for (const auto& one : issued) selection.keys.push_back(text_of(one.stored, "record"));
     const auto add = [this](const ListedRecord& record) {
         if (!declared_.is_owned() ||
@@ -166,7 +167,8 @@ void RecordPublisher::add_issued(const ListedRecord& issued, const std::set<std:
         publication_.add_outdated(issued.key);
     else if (!is_undelivered && !write_credential(issued, content, signers))
         return;
-    else if (find_expiry(issued.stored, declared_.contract()).value_or(INT64_MAX) <= now().seconds)
+    else if (find_expiry(issued.stored, declared_.contract()).value_or(INT64_MAX) <=
+             publication_.node().clock().now().seconds)
         ++publication_.summary().expired;
     publication_.list(issued.key, declared_.issued_collection() + '/' + issued.key);
 }

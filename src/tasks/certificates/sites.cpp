@@ -19,11 +19,11 @@ using base::Json;
 
 namespace {
 
-std::optional<Site> find_site(const std::string& url, const ledger::RecordKey& key,
+std::optional<Site> find_site(const Node& node, const ledger::RecordKey& key,
                               const std::string& logos, std::string record_action) {
-    auto record = find(url, record_path("/v1/state", key));
+    auto record = node.find(record_path("/v1/state", key));
     if (!record) return std::nullopt;
-    const auto logo = find(url, record_path("/v1/state", {logos, key.key})).value_or(Json{});
+    const auto logo = node.find(record_path("/v1/state", {logos, key.key})).value_or(Json{});
     return Site{key, std::move(*record), base::loose::text_or_empty(logo, "logo"),
                 std::move(record_action)};
 }
@@ -46,17 +46,16 @@ std::string explain_missing_site(const std::vector<DeclaredCertificate>& declare
 
 std::string Site::address() const { return text_of(record, "url"); }
 
-std::vector<Site> find_sites(const std::string& url,
-                             const std::vector<DeclaredCertificate>& declared,
+std::vector<Site> find_sites(const Node& node, const std::vector<DeclaredCertificate>& declared,
                              const std::string& organisation) {
     std::vector<Site> sites;
     if (auto site =
-            find_site(url, {"certificate_site", "site"}, "certificate_logo", "record_publication"))
+            find_site(node, {"certificate_site", "site"}, "certificate_logo", "record_publication"))
         sites.push_back(std::move(*site));
     for (const auto& one : declared) {
         if (one.is_owned() && organisation.empty()) continue;
         auto site =
-            find_site(url, {one.collection() + "_sites", one.is_owned() ? organisation : "site"},
+            find_site(node, {one.collection() + "_sites", one.is_owned() ? organisation : "site"},
                       one.collection() + "_logos", "record_" + one.singular() + "_publication");
         if (!site) continue;
         site->organisation = one.is_owned() ? organisation : "";

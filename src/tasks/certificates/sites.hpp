@@ -8,6 +8,7 @@
 
 #include "certificates/declared_certificate.hpp"
 #include "certificates/site_directory.hpp"
+#include "client/node.hpp"
 #include "ledger/state.hpp"
 
 namespace certificates {
@@ -25,7 +26,7 @@ struct Site {
 
 /// Returns the sites of the network and those of the organisation, which may be empty.  Throws
 /// RefusedError if there is none.
-std::vector<Site> find_sites(const std::string& url,
+std::vector<Site> find_sites(const client::Node& node,
                              const std::vector<DeclaredCertificate>& declared,
                              const std::string& organisation);
 

@@ -22,12 +22,12 @@ bool has_grade_value(const Json* record) {
 }
 
 /// Looks at the last version of the grade that is older than `time`, or not newer than the proof.
-bool was_graded(const std::string& url, const Json& row, std::int64_t proven, std::int64_t time) {
+bool was_graded(const Node& node, const Json& row, std::int64_t proven, std::int64_t time) {
     if (number_of(row, "height") <= proven) return has_grade_value(row.find("value"));
     const auto path = record_path("/v1/history", {"grades", text_of(row, "key")});
     bool had_value = false;
     for_each_page([&](const std::string& after) {
-        auto page = get(url, path + "?limit=100" + after);
+        auto page = node.get(path + "?limit=100" + after);
         for (const Json& version : list_of(page, "versions")) {
             if (number_of(version, "height") > proven && number_of(version, "iat") >= time)
                 continue;
@@ -42,7 +42,7 @@ bool was_graded(const std::string& url, const Json& row, std::int64_t proven, st
 }  // namespace
 
 TranscriptPublisher::TranscriptPublisher(Publication& publication, const Site& site)
-    : publication_{publication}, site_{site}, url_{publication.node()} {}
+    : publication_{publication}, site_{site}, node_{publication.node()} {}
 
 void TranscriptPublisher::read_withdrawals() {
     const auto address = site_.address();
@@ -71,9 +71,9 @@ bool TranscriptPublisher::write_key(const Json& certificate) {
     const auto kid = text_of(certificate, "kid");
     if (!is_key_id(kid)) return false;
     if (!keys_.contains(kid)) {
-        const auto record = find(url_, "/v1/state/keys/" + kid);
+        const auto record = node_.find("/v1/state/keys/" + kid);
         if (!record) return false;
-        const auto owner = get(url_, "/v1/state/wallets/" + text_of(*record, "wallet"));
+        const auto owner = node_.get("/v1/state/wallets/" + text_of(*record, "wallet"));
         const bool is_replaced = record->find("jwk") != nullptr;
         keys_[kid] = {text_of(*record, "wallet"), member_of(is_replaced ? *record : owner, "jwk"),
                       !is_replaced && !owner.find("revoked")};
@@ -123,12 +123,12 @@ std::int64_t TranscriptPublisher::count_omitted_grades(const IssuedCredential& c
         "/v1/records/grades?limit=1000&where.student=" + base::percent_encode(credential.student);
     std::int64_t count = 0;
     for_each_page([&](const std::string& after) {
-        auto page = get(url_, path + after);
+        auto page = node_.get(path + after);
         for (const Json& row : list_of(page, "records")) {
             const auto course = text_of(member_of(row, "value"), "course");
             if (std::ranges::count(credential.badge.grades, course, &OpenBadge::Grade::course) ==
                     0 &&
-                was_graded(url_, row, credential.proven, time))
+                was_graded(node_, row, credential.proven, time))
                 ++count;
         }
         return page;

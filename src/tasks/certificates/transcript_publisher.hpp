@@ -12,6 +12,7 @@
 
 #include "certificates/issued_credential.hpp"
 #include "certificates/publication.hpp"
+#include "client/node.hpp"
 
 namespace certificates {
 
@@ -46,7 +47,7 @@ class TranscriptPublisher {
 
     Publication& publication_;
     const Site& site_;
-    std::string url_;                         // of the node
+    client::Node node_;
     std::map<std::string, SigningKey> keys_;  // by thumbprint
     jose::Verifier verifier_;
     ShownValues names_;

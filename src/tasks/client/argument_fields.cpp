@@ -178,8 +178,8 @@ std::string quote_shell_word(const std::string& text) {
     return word + '\'';
 }
 
-[[noreturn]] void refuse_unknown_action(const std::string& url, const std::string& name) {
-    const auto functions = get(url, "/v1/state/functions");
+[[noreturn]] void refuse_unknown_action(const Node& node, const std::string& name) {
+    const auto functions = node.get("/v1/state/functions");
     std::vector<std::string> known;
     for (const auto& [key, function] : members_of(functions))
         if (!key.contains('@') && !function.find("retired")) known.push_back(key);
@@ -268,18 +268,18 @@ ArgumentFields::ArgumentFields(std::string action, const Json& params,
         reason->path.insert(0, "@");
 }
 
-ArgumentFields ArgumentFields::request(const std::string& url, const std::string& action) {
+ArgumentFields ArgumentFields::request(const Node& node, const std::string& action) {
     const auto path = "/v1/state/functions/" + action;
-    const auto current = contract::is_name(action) ? client::find(url, path) : std::nullopt;
-    if (!current) refuse_unknown_action(url, action);
+    const auto current = contract::is_name(action) ? node.find(path) : std::nullopt;
+    if (!current) refuse_unknown_action(node, action);
     if (const Json* retired = current->find("retired"))
         throw RefusedError{
             base::Refusal{base::Fault::unknown_action,
                           action + " was retired in block " + base::write_json(*retired)}};
-    const auto function = get(url, path + '@' + std::to_string(number_of(*current, "version")));
+    const auto function = node.get(path + '@' + std::to_string(number_of(*current, "version")));
     if (!current->find("contract")) return {action, member_of(function, "params")};
     auto contract =
-        get(url, "/v1/contracts/" + base::percent_encode(text_of(*current, "contract")));
+        node.get("/v1/contracts/" + base::percent_encode(text_of(*current, "contract")));
     return {action, member_of(function, "params"), {std::move(contract), action}};
 }
 

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "client/node.hpp"
 #include "contract/formats.hpp"
 #include "contract/schema.hpp"
 #include "registers/action_description.hpp"
@@ -52,7 +53,7 @@ class ArgumentFields {
     ArgumentFields(std::string action, const base::Json& params,
                    registers::ActionDescription description = {});
     /// Requests the current version.  Throws RefusedError if the function is unknown or retired.
-    static ArgumentFields request(const std::string& url, const std::string& action);
+    static ArgumentFields request(const Node& node, const std::string& action);
 
     [[nodiscard]] const std::string& action() const { return action_; }
     [[nodiscard]] const contract::Schema& schema() const { return schema_; }

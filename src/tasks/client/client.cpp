@@ -1,21 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "client/client.hpp"
 
-#include <algorithm>
-#include <chrono>
-#include <cstdlib>
-#include <filesystem>
-#include <fstream>
-#include <thread>
-
 #include "api/functions/functions.hpp"
 #include "base/hash.hpp"
 #include "client/errors.hpp"
 #include "client/node_reply.hpp"
 #include "http/http_client.hpp"
-#include "http/in_process.hpp"
 #include "log/notes.hpp"
-#include "store/config_location.hpp"
 
 namespace client {
 
@@ -44,11 +35,6 @@ std::string text_in_reply(const http::HttpReply& reply, std::string_view member)
 }
 
 }  // namespace
-
-std::string full_url(std::string_view url, const std::string& path) {
-    if (url.ends_with('/')) url.remove_suffix(1);
-    return std::string{url} + path;
-}
 
 bool has_code(const http::HttpReply& reply, std::string_view code) {
     return reply.status >= 400 && text_in_reply(reply, "code") == code;
@@ -83,67 +69,6 @@ Json read_reply(const http::HttpReply& reply) {
     throw RefusedError{message};
 }
 
-http::HttpReply get_with_retries(const std::string& url, std::string_view bearer) {
-    return send_with_retries("GET", url, {{}, {}, bearer});
-}
-
-http::HttpReply send_with_retries(std::string_view method, const std::string& url,
-                                  const http::HttpBody& body) {
-    using std::chrono::steady_clock;
-    const auto deadline = steady_clock::now() + std::chrono::minutes{2};
-    for (int attempt = 1;; ++attempt) {
-        auto reply = send_request(method, url, body);
-        const std::chrono::seconds delay{std::max(reply.retry_after_seconds, 1)};
-        if ((reply.status != 503 && reply.status != 429) || reply.retry_after_seconds < 0 ||
-            steady_clock::now() + delay > deadline)
-            return reply;
-        if (attempt == 3 && !url.starts_with(http::kInProcessUrl))
-            logging::write_note(
-                "note: The node is busy. This command tries again for two minutes.");
-        std::this_thread::sleep_for(delay);
-    }
-}
-
-static std::string find_node_url(const CommonOptions& common) {
-    if (!common.node_url.empty()) return common.node_url;
-    if (const char* set = std::getenv("JOTCHAIN_NODE"); set != nullptr && *set != '\0') return set;
-    if (!std::filesystem::exists(common.home))
-        throw UsageError{"The data directory " + common.home +
-                         " does not exist. Choose another one with --home, or pass the address of "
-                         "a node with --node." +
-                         (std::filesystem::is_symlink(store::kServiceHome)
-                              ? " The service has " + std::string{store::kServiceHome} + '.'
-                              : "")};
-    std::ifstream in{common.home + "/api.url"};
-    std::string url;
-    if (!std::getline(in, url))
-        throw UsageError{"No node has been started in " + common.home +
-                         ". Start one with `jotchain node`, or pass its address with --node."};
-    return url;
-}
-
-std::string node_url(const CommonOptions& common) {
-    auto url = find_node_url(common);
-    remember_node(url, common);
-    return url;
-}
-
-Json get(const std::string& url, const std::string& path) {
-    return read_reply(get_with_retries(full_url(url, path)));
-}
-
-std::optional<Json> find(const std::string& url, const std::string& path) {
-    const auto reply = get_with_retries(full_url(url, path));
-    if (is_absent(reply)) return std::nullopt;
-    return read_reply(reply);
-}
-
-Json post(const std::string& url, const std::string& path, std::string_view body) {
-    const bool is_token = path == "/v1/join-requests";
-    const char* type = is_token ? "application/jwt" : "application/json";
-    return read_reply(send_request("POST", full_url(url, path), {type, body}));
-}
-
 void throw_unconfirmed(const std::string& id, const std::string& why) {
     throw RefusedError{why + " Transaction " + id + " may have applied, or may still apply. Run " +
                        "`jotchain tx " + id + "` before you submit its actions again."};
@@ -160,13 +85,13 @@ std::string id_of_transaction(std::string_view token) {
     return base::hex(base::sha256(token.substr(0, token.find('~'))));
 }
 
-http::HttpReply post_transaction(const std::string& url, std::string_view token, bool force) {
+http::HttpReply post_transaction(const Node& node, std::string_view token, bool force) {
     const auto id = id_of_transaction(token);
     http::HttpReply reply;
     std::string why;
     try {
-        reply = send_request("POST", full_url(url, force ? "/v1/tokens?force=true" : "/v1/tokens"),
-                             {"application/jwt", token});
+        reply = node.send("POST", force ? "/v1/tokens?force=true" : "/v1/tokens",
+                          {"application/jwt", token});
         why = "The submission got HTTP status " + std::to_string(reply.status) + '.';
     } catch (const http::ConnectionError& error) {
         why = error.what();
@@ -180,7 +105,7 @@ http::HttpReply post_transaction(const std::string& url, std::string_view token,
                                   (reply.status == 503 && text_in_reply(reply, "rule").empty());
     if (is_refused && !may_have_arrived) return reply;
     try {
-        const auto found = get_with_retries(full_url(url, "/v1/transactions/" + id));
+        const auto found = node.send_with_retries("GET", "/v1/transactions/" + id);
         const bool is_unknown = is_absent(found) || has_code(found, "not_indexed") ||
                                 text_in_reply(found, "status") == "lost";
         if (!is_unknown)
@@ -199,8 +124,8 @@ Json read_acceptance(const http::HttpReply& reply) {
     return accepted;
 }
 
-Json submit_token(const std::string& url, std::string_view token) {
-    return read_acceptance(post_transaction(url, token));
+Json submit_token(const Node& node, std::string_view token) {
+    return read_acceptance(post_transaction(node, token));
 }
 
 const Json& member_of(const Json& answer, std::string_view member) {
@@ -252,8 +177,8 @@ base::NetworkId parse_network_id(const std::string& text) {
     return *id;
 }
 
-base::NetworkId request_network_id(const std::string& url) {
-    return parse_network_id(text_of(get(url, "/v1/network"), "id"));
+base::NetworkId request_network_id(const Node& node) {
+    return parse_network_id(text_of(node.get("/v1/network"), "id"));
 }
 
 }  // namespace client

@@ -5,6 +5,7 @@
 
 #include "client/client.hpp"
 #include "client/errors.hpp"
+#include "client/node.hpp"
 #include "client/node_reply.hpp"
 #include "client/sign_in.hpp"
 #include "http/http_server.hpp"
@@ -26,7 +27,7 @@ class OddServer {
         : server_{{}, [status, body](const api::Request&, const http::Respond& respond) {
                       respond(api::Response{status, "application/json", body, {}});
                   }} {}
-    [[nodiscard]] std::string url() const { return server_.local_url(); }
+    [[nodiscard]] Node node() const { return Node{server_.local_url()}; }
 
   private:
     http::HttpServer server_;
@@ -43,7 +44,7 @@ TEST(Client, refuses_an_answer_with_a_missing_or_mistyped_member) {
 
 TEST(Client, does_not_take_the_404_of_a_proxy_for_a_missing_record) {
     const OddServer proxy{404, "<h1>Not Found</h1>"};
-    EXPECT_THAT([&] { find(proxy.url(), "/v1/state/students/S001"); },
+    EXPECT_THAT([&] { (void)proxy.node().find("/v1/state/students/S001"); },
                 ThrowsMessage<RefusedError>(HasSubstr("HTTP status 404")));
     EXPECT_TRUE(
         is_absent({404, "", R"({"detail":"No such record","type":"/v1/errors/not_found"})"}));
@@ -51,7 +52,7 @@ TEST(Client, does_not_take_the_404_of_a_proxy_for_a_missing_record) {
 
 TEST(Client, says_that_a_transaction_may_have_applied_if_the_answer_does_not_name_it) {
     const OddServer server{200, "{}"};
-    EXPECT_THAT([&] { submit_token(server.url(), "a.b.c"); },
+    EXPECT_THAT([&] { submit_token(server.node(), "a.b.c"); },
                 ThrowsMessage<RefusedError>(
                     HasSubstr(base::hex(base::sha256("a.b.c")) + " may have applied")));
 }
@@ -65,13 +66,10 @@ TEST(Client, passes_the_warning_of_a_node_on_as_a_note) {
 }
 
 TEST(SignIn, sends_no_credential_where_others_can_read_it) {
-    CommonOptions options;
-    options.node_url = "http://192.0.2.7:8001";
-    EXPECT_THROW(login_origin(options), UsageError);
-    options.node_url = "http://localhost:8001/";
-    EXPECT_EQ(login_origin(options), "http://127.0.0.1:8001");
-    options.node_url = "https://register.example:8001/ledger/";
-    EXPECT_EQ(login_origin(options), "https://register.example:8001/ledger");
+    EXPECT_THROW(login_origin("http://192.0.2.7:8001"), UsageError);
+    EXPECT_EQ(login_origin("http://localhost:8001/"), "http://127.0.0.1:8001");
+    EXPECT_EQ(login_origin("https://register.example:8001/ledger/"),
+              "https://register.example:8001/ledger");
 }
 
 }  // namespace

@@ -68,8 +68,8 @@ Source compile_user_file(const std::string& file, int generation, bool may_be_ol
 
 }  // namespace
 
-int request_generation(const std::string& url) {
-    const auto network = get(url, "/v1/network");
+int request_generation(const Node& node) {
+    const auto network = node.get("/v1/network");
     return lang::choose_generation(base::loose::number_or(network, "protocol_version", 1));
 }
 

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "client/node.hpp"
 #include "lang/compiler.hpp"
 #include "workbench/session.hpp"
 
@@ -17,7 +18,7 @@ struct Source {
 };
 
 /// Returns the generation of the compiler for the present protocol version of the node's network.
-int request_generation(const std::string& url);
+int request_generation(const Node& node);
 
 /// Throws RefusedError with all errors in the source.
 Source compile_file(const std::string& file, int generation = lang::kGeneration);

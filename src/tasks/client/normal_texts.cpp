@@ -85,8 +85,8 @@ Json visit_texts(const ArgumentFields& fields, Json action, const TextVisitor& v
     return action;
 }
 
-NormalTexts::NormalTexts(const std::string& url)
-    : NormalTexts{StoredKeyFinder{std::bind_front(find_stored_keys, url)}} {}
+NormalTexts::NormalTexts(const Node& node)
+    : NormalTexts{StoredKeyFinder{std::bind_front(find_stored_keys, node)}} {}
 
 void NormalTexts::note(const ArgumentField& field, std::string_view text) {
     if (normal_text(field, text) != text && may_be_stored_key(field) &&

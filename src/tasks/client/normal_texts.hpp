@@ -9,6 +9,7 @@
 #include <string_view>
 
 #include "client/argument_fields.hpp"
+#include "client/node.hpp"
 #include "client/similar_keys.hpp"
 
 namespace client {
@@ -33,12 +34,12 @@ using StoredKeyFinder = std::function<StoredKeys(const std::set<std::string>& te
 /// It asks only about public texts that would change.  To ask about many at once, note them first.
 class NormalTexts {
   public:
-    explicit NormalTexts(const std::string& url);
+    explicit NormalTexts(const Node& node);
     explicit NormalTexts(StoredKeyFinder find) : find_{std::move(find)} {}
 
     void note(const ArgumentField& field, std::string_view text);
     void note(const ArgumentFields& fields, const base::Json& action);
-    /// Throws as the requests of client.hpp do.
+    /// Throws as the requests of client::Node do.
     std::string normalise(const ArgumentField& field, std::string_view text);
     base::Json normalise(const ArgumentFields& fields, const base::Json& action);
 

@@ -13,7 +13,6 @@
 #include "base/percent.hpp"
 #include "client/changes/rule_changes.hpp"
 #include "client/client.hpp"
-#include "client/clock.hpp"
 #include "client/contract_source.hpp"
 #include "client/errors.hpp"
 #include "client/wallets/members.hpp"
@@ -40,9 +39,9 @@ Change read_change(const std::string& id, const Json& record) {
 
 /// An approval names only the id of a change.  The node may belong to the proposer, so the actions
 /// that an admin reads must be those of the transaction with this id.
-void check_against_proposal(const std::string& url, const Change& change) {
-    const auto found = get(url, "/v1/transactions/" + base::percent_encode(change.id) +
-                                    "?height=" + std::to_string(change.height.value));
+void check_against_proposal(const Node& node, const Change& change) {
+    const auto found = node.get("/v1/transactions/" + base::percent_encode(change.id) +
+                                "?height=" + std::to_string(change.height.value));
     const auto tx = ledger::parse_tx(text_of(found, "token"));
     const auto proposal = Json::object({{"action", "propose_change"}, {"actions", change.actions}});
     if (!tx || tx->id.hex() != change.id || tx->actions != Json::Array(1, proposal))
@@ -50,8 +49,8 @@ void check_against_proposal(const std::string& url, const Change& change) {
                            " than were proposed. Do not trust this node. Use your own."};
 }
 
-bool is_open(const Change& change) {
-    return now().seconds - change.proposed.seconds <= ledger::kChangeSeconds;
+bool is_open(const Change& change, base::Time now) {
+    return now.seconds - change.proposed.seconds <= ledger::kChangeSeconds;
 }
 
 std::string format_roles(const std::vector<std::string>& roles) {
@@ -94,15 +93,15 @@ std::string join_with_or(const std::vector<std::string>& words) {
     return join({words.begin(), words.end() - 1}) + " or " + words.back();
 }
 
-OpenChanges::OpenChanges(std::string url)
-    : url_{std::move(url)},
-      wallets_{get(url_, "/v1/state/wallets")},
-      admins_{texts_of(get(url_, "/v1/state/roles/admin"), "wallets")} {
-    const auto records = get(url_, "/v1/state/changes");
+OpenChanges::OpenChanges(Node node)
+    : node_{std::move(node)},
+      wallets_{node_.get("/v1/state/wallets")},
+      admins_{texts_of(node_.get("/v1/state/roles/admin"), "wallets")} {
+    const auto records = node_.get("/v1/state/changes");
     for (const auto& [id, record] : members_of(records))
-        if (auto change = read_change(id, record); is_open(change))
+        if (auto change = read_change(id, record); is_open(change, node_.clock().now()))
             changes_.push_back(std::move(change));
-    for (const auto& change : changes_) check_against_proposal(url_, change);
+    for (const auto& change : changes_) check_against_proposal(node_, change);
     // The node knows which approvals still count.
     for (auto& change : changes_)
         if (const Json* listed = find_in_attention(change)) {
@@ -114,7 +113,7 @@ OpenChanges::OpenChanges(std::string url)
 }
 
 const Json* OpenChanges::find_in_attention(const Change& change) const {
-    if (!attention_) attention_ = get(url_, "/v1/attention");
+    if (!attention_) attention_ = node_.get("/v1/attention");
     for (const Json& listed : list_of(*attention_, "changes"))
         if (text_of(listed, "id") == change.id) return &listed;
     return nullptr;
@@ -202,7 +201,7 @@ std::string OpenChanges::describe_register_function(const Json& action) const {
     const auto name = text_of(payload, "name");
     auto text =
         fmt::format("Register the function {} version {}", name, number_of(payload, "version"));
-    if (const auto registered = client::find(url_, "/v1/state/functions/" + name))
+    if (const auto registered = node_.find("/v1/state/functions/" + name))
         text += fmt::format(", which replaces version {}", number_of(*registered, "version"));
     const auto roles = texts_of(payload, "roles");
     const auto collections = texts_of(payload, "collections");
@@ -217,7 +216,7 @@ std::string OpenChanges::describe_register_function(const Json& action) const {
 std::string OpenChanges::name_applicant(const Json& action) const {
     const auto token = jose::parse_jws(text_of(action, "token"));
     const auto key = token ? base::text(token->kid) : "unknown";
-    if (const auto registered = client::find(url_, "/v1/state/keys/" + key))
+    if (const auto registered = node_.find("/v1/state/keys/" + key))
         return "the registered wallet " + full_name_of(text_of(*registered, "wallet"));
     const auto name = text_of(payload_in(action), "name");
     return "the new wallet " + name_with_id(name, key, count_wallets(name) > 0);
@@ -255,7 +254,7 @@ std::string OpenChanges::describe_organisation_action(const Json& action) const 
 
 void OpenChanges::describe_set_params(const Json& action,
                                       std::vector<std::string>& sentences) const {
-    const auto all = get(url_, "/v1/state/params");
+    const auto all = node_.get("/v1/state/params");
     const Json* planned = all.find("next");
     const Json& rules = planned == nullptr ? member_of(all, "now") : *planned;
     const auto notice = describe_notice(member_of(all, "now"), number_of(action, "after"));
@@ -334,12 +333,12 @@ Json::Array OpenChanges::list_warnings(const Change& change) const {
     Json::Array warnings;
     if (const Json* listed = find_in_attention(change); listed && listed->find("warnings"))
         warnings = list_of(*listed, "warnings");
-    const auto rules = get(url_, "/v1/state/params/now");
+    const auto rules = node_.get("/v1/state/params/now");
     const auto timeout = number_of(member_of(rules, "params"), "finality_timeout_blocks");
     for (const auto& others :
          {api::warn_of_parameters(change.actions, timeout),
           api::warn_of_appointments(change.actions, number_of(rules, "protocol_version")),
-          request_switch_warnings(url_, change.actions)})
+          request_switch_warnings(node_, change.actions)})
         for (const Json& other : others)
             if (std::ranges::count(warnings, other) == 0) warnings.push_back(other);
     return warnings;
@@ -371,7 +370,7 @@ std::vector<std::string> OpenChanges::active_admins(const Change& change) const 
     std::vector<std::string> active;
     std::ranges::copy_if(admins_, std::back_inserter(active), [&](const std::string& admin) {
         if (admin == change.proposer) return false;
-        const auto last = client::find(url_, "/v1/state/seqs/" + admin);
+        const auto last = node_.find("/v1/state/seqs/" + admin);
         return last && number_of(*last, "height") > change.height.value;
     });
     return active;

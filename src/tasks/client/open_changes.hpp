@@ -8,6 +8,7 @@
 
 #include "base/id.hpp"
 #include "base/json.hpp"
+#include "client/node.hpp"
 
 namespace client {
 
@@ -32,7 +33,7 @@ struct ApprovalCount {
 /// The open changes of a network, and what is needed to describe them.
 class OpenChanges {
   public:
-    explicit OpenChanges(std::string url);
+    explicit OpenChanges(Node node);
 
     /// The oldest first.
     [[nodiscard]] const std::vector<Change>& all() const { return changes_; }
@@ -79,7 +80,7 @@ class OpenChanges {
     void describe_action(const base::Json& action, ChangedRoles& changed,
                          std::vector<std::string>& sentences) const;
 
-    std::string url_;
+    Node node_;
     base::Json wallets_;               // by id
     std::vector<std::string> admins_;  // ids
     std::vector<Change> changes_;

@@ -52,12 +52,12 @@ std::string try_private_request(const std::string& collection,
     }
 }
 
-PrivateValues PrivateValues::request(const CommonOptions& common, const std::string& collection,
+PrivateValues PrivateValues::request(const Node& node, const std::string& collection,
                                      const std::string& key, std::optional<std::int64_t> height,
                                      jose::Signer* wallet) {
     auto path = "/v1/private/" + base::percent_encode(collection) + '/' + base::percent_encode(key);
     if (height) path += "?at=" + std::to_string(*height);
-    return from_answer(get_signed_in(common, path, wallet));
+    return from_answer(node.get_signed_in(path, wallet));
 }
 
 PrivateValues PrivateValues::from_answer(const Json& answer) {

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "client/common_options.hpp"
+#include "client/node.hpp"
 #include "contract/disclosure.hpp"
 #include "jose/jws.hpp"
 
@@ -34,7 +34,7 @@ class PrivateValues {
   public:
     /// Requests the values of a record after a block, by default after the last one.
     /// Signs in and throws as `get_signed_in` does.
-    static PrivateValues request(const CommonOptions& common, const std::string& collection,
+    static PrivateValues request(const Node& node, const std::string& collection,
                                  const std::string& key, std::optional<std::int64_t> height = {},
                                  jose::Signer* wallet = nullptr);
     /// Reads the member `private` of an answer.  Throws RefusedError if a value is forged.

@@ -7,7 +7,6 @@
 
 #include "api/request.hpp"
 #include "base/percent.hpp"
-#include "client/clock.hpp"
 #include "client/errors.hpp"
 #include "client/links/pasted_link.hpp"
 #include "wire/magnet.hpp"
@@ -47,9 +46,9 @@ std::string pin_text(const ledger::Checkpoint& pin) {
     return wire::write_final({pin.height, pin.id});
 }
 
-chain::NetworkTrust get_trust(const std::string& url) {
-    chain::NetworkTrust trust{request_network_id(url), std::nullopt};
-    const auto chain = get(url, "/v1/chain");
+chain::NetworkTrust get_trust(const Node& node) {
+    chain::NetworkTrust trust{request_network_id(node), std::nullopt};
+    const auto chain = node.get("/v1/chain");
     const Json& final = member_of(chain, "final");
     if (number_of(final, "height") > 0)
         trust.pin =
@@ -64,7 +63,7 @@ std::string record_path(const std::string& endpoint, const ledger::RecordKey& ke
            base::percent_encode(key.key);
 }
 
-Json request_proof(const std::string& url, const ProofSubject& subject,
+Json request_proof(const Node& node, const ProofSubject& subject,
                    const std::optional<ledger::Checkpoint>& pin) {
     const auto start = fmt::format("start={}", pin ? pin->height.value : 0);
     std::string path = "/v1/proofs";
@@ -78,15 +77,15 @@ Json request_proof(const std::string& url, const ProofSubject& subject,
     if (path.size() > api::kHttpHeaderBytesMax - 1'024)
         throw UsageError{
             "The names of the records are too long for one request. Create two proofs."};
-    auto payload = get(url, path);
+    auto payload = node.get(path);
     members_of(payload);  // chain::proof_payload requires an object
     return payload;
 }
 
 SignedProof sign_proof(jose::Signer& signer, const Json& payload, const ProofSubject& subject,
-                       const std::optional<ledger::Checkpoint>& pin) {
+                       const std::optional<ledger::Checkpoint>& pin, base::Time now) {
     auto token = jose::sign_token(signer, jose::Typ::proof,
-                                  chain::proof_payload(payload, signer.key(), now()));
+                                  chain::proof_payload(payload, signer.key(), now));
     jose::Verifier verifier;
     auto proof = chain::check_proof(token, verifier);
     if (!proof) throw RefusedError{proof.error()};

@@ -6,6 +6,7 @@
 
 #include "chain/proof_token.hpp"
 #include "client/client.hpp"
+#include "client/node.hpp"
 #include "contract/disclosure.hpp"
 
 namespace client {
@@ -16,7 +17,7 @@ ledger::Checkpoint parse_pin(const std::string& text);
 std::string pin_text(const ledger::Checkpoint& pin);
 
 /// Returns the id of the node's network and its last final block, unless that is block 0.
-chain::NetworkTrust get_trust(const std::string& url);
+chain::NetworkTrust get_trust(const Node& node);
 
 /// `students/S001`
 std::string record_name(const ledger::RecordKey& key);
@@ -32,7 +33,7 @@ struct ProofSubject {
 
 /// Returns the payload of a proof without its signer.  The proof begins with the pinned block, or
 /// with block 0.
-base::Json request_proof(const std::string& url, const ProofSubject& subject,
+base::Json request_proof(const Node& node, const ProofSubject& subject,
                          const std::optional<ledger::Checkpoint>& pin);
 
 struct SignedProof {
@@ -43,6 +44,6 @@ struct SignedProof {
 /// Signs the result of `request_proof` with the wallet.  Throws RefusedError if it is not a valid
 /// proof of what was requested: the node may belong to somebody else.
 SignedProof sign_proof(jose::Signer& signer, const base::Json& payload, const ProofSubject& subject,
-                       const std::optional<ledger::Checkpoint>& pin);
+                       const std::optional<ledger::Checkpoint>& pin, base::Time now);
 
 }  // namespace client

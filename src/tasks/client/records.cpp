@@ -31,7 +31,7 @@ constexpr std::int64_t kRecordsPerRequest = 1'000;
 constexpr std::size_t kKeysPerRequest = 200;
 constexpr std::size_t kKeyBytesPerRequest = 3'000;  // the node limits the size of a request
 
-std::string write_selection(const RecordSelection& selection) {
+std::string write_selection(const RecordSelection& selection, base::Time now) {
     std::string query;
     for (const auto& [member, value] : selection.where)
         query += "&where." + base::percent_encode(member) + '=' + base::percent_encode(value);
@@ -40,8 +40,8 @@ std::string write_selection(const RecordSelection& selection) {
                  base::percent_encode(value);
     if (!selection.view.empty()) query += "&view=" + base::percent_encode(selection.view);
     // Older nodes do not know this parameter.
-    if (const auto today = selection.today.value_or(find_utc_offset().day_of(now()));
-        !selection.view.empty() && today != lang::UtcOffset{}.day_of(now()))
+    if (const auto today = selection.today.value_or(find_utc_offset(now).day_of(now));
+        !selection.view.empty() && today != lang::UtcOffset{}.day_of(now))
         query += "&today=" + contract::write_date(today).value_or("");
     if (!selection.search.empty()) query += "&q=" + base::percent_encode(selection.search);
     if (!selection.sort.empty()) query += "&sort=" + base::percent_encode(selection.sort);
@@ -103,8 +103,8 @@ RecordSelection::Condition parse_where_option(const std::string& option) {
                      ". Quote it for the shell: --where 'valid_until<=2027-01-25'."};
 }
 
-std::optional<Json> find_state_record(const std::string& url, const ledger::RecordKey& key) {
-    return find(url, "/v1/state/" + key.collection + '/' + base::percent_encode(key.key));
+std::optional<Json> find_state_record(const Node& node, const ledger::RecordKey& key) {
+    return node.find("/v1/state/" + key.collection + '/' + base::percent_encode(key.key));
 }
 
 /// Notices that a node repeats itself, so that its list would never end.
@@ -155,8 +155,8 @@ Json ListedCollection::mark_erased(Json record) const {
     return record;
 }
 
-std::vector<ListedCollection> request_collections(const std::string& url) {
-    const auto answer = get(url, "/v1/collections");
+std::vector<ListedCollection> request_collections(const Node& node) {
+    const auto answer = node.get("/v1/collections");
     std::vector<ListedCollection> all;
     for (const Json& item : list_of(answer, "collections")) {
         all.push_back({text_of(item, "name"), number_of(item, "count"), flag_of(item, "protocol")});
@@ -166,9 +166,9 @@ std::vector<ListedCollection> request_collections(const std::string& url) {
     return all;
 }
 
-ListedCollection request_collection(const std::string& url, const std::string& name) {
+ListedCollection request_collection(const Node& node, const std::string& name) {
     std::vector<std::string> known;
-    for (auto& collection : request_collections(url)) {
+    for (auto& collection : request_collections(node)) {
         if (collection.name == name) return std::move(collection);
         known.push_back(collection.name);
     }
@@ -184,25 +184,25 @@ std::vector<RecordSelection::Condition> parse_where_options(
     return conditions;
 }
 
-Json request_collection_entry(const std::string& url, const std::string& name) {
-    const auto owner = find_state_record(url, ledger::collection_owner_key(name));
+Json request_collection_entry(const Node& node, const std::string& name) {
+    const auto owner = find_state_record(node, ledger::collection_owner_key(name));
     if (!owner || !owner->find("contract")) return {};
-    const auto contract = find_state_record(url, ledger::contract_key(text_of(*owner, "contract")));
+    const auto contract =
+        find_state_record(node, ledger::contract_key(text_of(*owner, "contract")));
     return registers::find_collection_entry(contract.value_or(Json{}), name);
 }
 
-std::string describe_outdated(const std::string& url, const std::string& collection) {
-    if (!request_collection_entry(url, collection).find("computed")) return "";
-    const auto page = get(url, "/v1/records/" + base::percent_encode(collection) + "?limit=0");
+std::string describe_outdated(const Node& node, const std::string& collection) {
+    if (!request_collection_entry(node, collection).find("computed")) return "";
+    const auto page = node.get("/v1/records/" + base::percent_encode(collection) + "?limit=0");
     const auto count = page.find("outdated") ? number_of(page, "outdated") : 0;
     if (count == 0) return "";
     return "Records that lack the result of a newer formula: " + std::to_string(count) +
            ". Run `jotchain recompute " + collection + "`.";
 }
 
-ListedView request_view(const std::string& url, const std::string& collection,
-                        const std::string& name) {
-    const auto answer = get(url, "/v1/contracts");
+ListedView request_view(const Node& node, const std::string& collection, const std::string& name) {
+    const auto answer = node.get("/v1/contracts");
     const auto view = api::ContractView::find(list_of(answer, "contracts"), collection, name);
     if (!view) throw UsageError{view.error()};
     return {view->sort(), view->needs_caller(), view->columns(), view->group()};
@@ -225,17 +225,16 @@ struct RecordReader::Page {
     PrivateValues values = {};
 };
 
-RecordReader::RecordReader(CommonOptions common, ListedCollection collection, jose::Signer* wallet)
-    : common_{std::move(common)}, collection_{std::move(collection)}, wallet_{wallet} {}
+RecordReader::RecordReader(Node node, ListedCollection collection, jose::Signer* wallet)
+    : node_{std::move(node)}, collection_{std::move(collection)}, wallet_{wallet} {}
 
 bool RecordReader::can_read_private() {
     if (skips_private_) return false;
     if (!has_access_) {
         // This request has no conditions, so that a mistake in them does not look like a refusal.
         note_ = try_private_request(collection_.name, [this] {
-            get_signed_in(common_,
-                          "/v1/private/" + base::percent_encode(collection_.name) + "?limit=0",
-                          wallet_);
+            node_.get_signed_in(
+                "/v1/private/" + base::percent_encode(collection_.name) + "?limit=0", wallet_);
         });
         has_access_ = note_.empty();
     }
@@ -246,11 +245,11 @@ RecordReader::Page RecordReader::request(const std::string& private_path,
                                          const std::string& public_path) {
     if (!collection_.has_private() || !can_read_private()) {
         // A record without members can be a private value itself.
-        auto answer = needs_caller_ ? get_signed_in(common_, public_path, wallet_)
-                                    : get(node_url(common_), public_path);
+        auto answer =
+            needs_caller_ ? node_.get_signed_in(public_path, wallet_) : node_.get(public_path);
         if (!has_digests(answer) || !can_read_private()) return {std::move(answer)};
     }
-    Page page{get_signed_in(common_, private_path, wallet_)};
+    Page page{node_.get_signed_in(private_path, wallet_)};
     page.values = PrivateValues::from_answer(page.answer);
     if (page.values.has_withheld() && note_.empty())
         note_ = "Some private values are not shown. They belong to other organisations, or need a "
@@ -278,9 +277,8 @@ ListedView RecordReader::prepare(const RecordSelection& selection) {
     for (const auto& filter : selection.where) check_member(filter.first);
     for (const auto& [op, member, value] : selection.conditions)
         check_member(op == "refers" ? member.substr(0, member.find('.')) : member);
-    auto view = selection.view.empty()
-                    ? ListedView{}
-                    : request_view(node_url(common_), collection_.name, selection.view);
+    auto view = selection.view.empty() ? ListedView{}
+                                       : request_view(node_, collection_.name, selection.view);
     needs_caller_ = view.needs_caller;
     return view;
 }
@@ -288,11 +286,10 @@ ListedView RecordReader::prepare(const RecordSelection& selection) {
 Json RecordReader::read_totals(const RecordSelection& selection, const std::string& parameters) {
     prepare(selection);
     const auto path = "/v1/totals/" + base::percent_encode(collection_.name);
-    const auto query = '?' + write_selection(selection) + parameters;
+    const auto query = '?' + write_selection(selection, node_.clock().now()) + parameters;
     if (collection_.has_private() && can_read_private())
-        return get_signed_in(common_, path + "/private" + query, wallet_);
-    return needs_caller_ ? get_signed_in(common_, path + query, wallet_)
-                         : get(node_url(common_), path + query);
+        return node_.get_signed_in(path + "/private" + query, wallet_);
+    return needs_caller_ ? node_.get_signed_in(path + query, wallet_) : node_.get(path + query);
 }
 
 void RecordReader::read(const RecordSelection& selection,
@@ -306,8 +303,10 @@ void RecordReader::read(const RecordSelection& selection,
     auto by_key = selection;
     by_key.sort.clear();
     for (const auto& keys : write_key_queries(selection.keys))
-        if (!read_pages(write_selection(selection) + keys, limit, seen, visit) && can_move)
-            read_pages(write_selection(by_key) + "&sort=" + keys, limit, seen,
+        if (!read_pages(write_selection(selection, node_.clock().now()) + keys, limit, seen,
+                        visit) &&
+            can_move)
+            read_pages(write_selection(by_key, node_.clock().now()) + "&sort=" + keys, limit, seen,
                        visit);  // keys never move
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Reads lists of records from the read model of a node.  All requests throw as those of client.hpp.
+// Reads lists of records from the read model of a node.  All requests throw as those of
+// client::Node.
 #pragma once
 #include <cstdint>
 #include <functional>
@@ -11,7 +12,7 @@
 #include <vector>
 
 #include "base/json.hpp"
-#include "client/common_options.hpp"
+#include "client/node.hpp"
 #include "jose/jws.hpp"
 
 namespace client {
@@ -33,9 +34,9 @@ struct ListedCollection {
     [[nodiscard]] base::Json mark_erased(base::Json record) const;
 };
 
-std::vector<ListedCollection> request_collections(const std::string& url);
+std::vector<ListedCollection> request_collections(const Node& node);
 /// Throws RefusedError, with a similar name, if there is no such collection.
-ListedCollection request_collection(const std::string& url, const std::string& name);
+ListedCollection request_collection(const Node& node, const std::string& name);
 
 /// A record must meet all conditions.
 struct RecordSelection {
@@ -67,9 +68,9 @@ std::vector<RecordSelection::Condition> parse_where_options(
 
 /// Returns what the contract of a collection says about it, for registers::CollectionDescription,
 /// or null.
-base::Json request_collection_entry(const std::string& url, const std::string& name);
+base::Json request_collection_entry(const Node& node, const std::string& name);
 /// Returns a warning if some records were last written before a formula, or else "".
-std::string describe_outdated(const std::string& url, const std::string& collection);
+std::string describe_outdated(const Node& node, const std::string& collection);
 struct ListedView {
     std::string sort;
     bool needs_caller = false;
@@ -77,8 +78,7 @@ struct ListedView {
     std::string group = {};
 };
 /// Throws UsageError, with a similar name, if the collection has no such view.
-ListedView request_view(const std::string& url, const std::string& collection,
-                        const std::string& name);
+ListedView request_view(const Node& node, const std::string& collection, const std::string& name);
 
 struct ListedRecord {
     std::string key;
@@ -96,7 +96,7 @@ struct ListedRecord {
 class RecordReader {
   public:
     /// Signs in with `wallet`, or opens the wallet of the options when it needs one.
-    RecordReader(CommonOptions common, ListedCollection collection, jose::Signer* wallet = nullptr);
+    RecordReader(Node node, ListedCollection collection, jose::Signer* wallet = nullptr);
 
     /// The reader then does not sign in.
     void skip_private_values() { skips_private_ = true; }
@@ -131,7 +131,7 @@ class RecordReader {
     /// Checks the members of the conditions, and returns the view.
     ListedView prepare(const RecordSelection& selection);
 
-    CommonOptions common_;
+    Node node_;
     ListedCollection collection_;
     jose::Signer* wallet_;
     bool skips_private_ = false;

@@ -4,7 +4,6 @@
 #include <map>
 
 #include "client/argument_fields.hpp"
-#include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/organisations/value_readers.hpp"
 #include "ledger/actions.hpp"
@@ -41,7 +40,7 @@ void refuse_arguments(const std::string& action, const std::string& mistake) {
     throw RefusedError{mistake + " `jotchain actions " + action + "` shows the fields."};
 }
 
-std::vector<std::string> seal_actions(const std::string& url, std::vector<Json>& actions,
+std::vector<std::string> seal_actions(const Node& node, std::vector<Json>& actions,
                                       std::vector<contract::Disclosure>& disclosures) {
     std::map<std::string, ArgumentFields> functions;
     std::vector<std::string> sign_offs;
@@ -52,13 +51,13 @@ std::vector<std::string> seal_actions(const std::string& url, std::vector<Json>&
             check_proposed_actions(action);
             continue;
         }
-        if (!functions.contains(name)) functions.emplace(name, ArgumentFields::request(url, name));
+        if (!functions.contains(name)) functions.emplace(name, ArgumentFields::request(node, name));
         if (const auto mistake = functions.at(name).find_mistake(action))
             refuse_arguments(name, actions.size() == 1
                                        ? *mistake
                                        : "Action " + std::to_string(i + 1) + ": " + *mistake);
         const auto& schema = functions.at(name).schema();
-        add_declared_readers(url, schema.document(), action);
+        add_declared_readers(node, schema.document(), action);
         auto sealed = contract::seal(schema.document(), action, os::random_bytes, disclosures);
         if (!sealed) throw RefusedError{sealed.error()};
         if (const auto valid = schema.check(*sealed, "action"); !valid)

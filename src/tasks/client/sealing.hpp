@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "client/node.hpp"
 #include "contract/disclosure.hpp"
 #include "lang/syntax.hpp"
 
@@ -19,7 +20,7 @@ namespace client {
 /// it too, but then a private value under a mistyped name would already be in a signed token.
 ///
 /// Returns a sentence for each action that gives a sign-off.
-std::vector<std::string> seal_actions(const std::string& url, std::vector<base::Json>& actions,
+std::vector<std::string> seal_actions(const Node& node, std::vector<base::Json>& actions,
                                       std::vector<contract::Disclosure>& disclosures);
 
 /// Returns the role `reads_COLLECTION` for each collection with private values.  Requires: the

@@ -2,17 +2,14 @@
 #include "client/sign_in.hpp"
 
 #include <cstdio>
-#include <map>
 
 #include "api/access/credentials.hpp"
 #include "client/client.hpp"
-#include "client/clock.hpp"
 #include "client/node_reply.hpp"
 #include "client/wallets/wallet_files.hpp"
-#include "http/in_process.hpp"
+#include "client/wallets/wallet_location.hpp"
 #include "ledger/tokens/login_token.hpp"
 #include "os/whole_file.hpp"
-#include "store/api_key.hpp"
 
 namespace client {
 
@@ -34,6 +31,16 @@ std::string without_path(const std::string& url) {
     return url.substr(0, url.find('/', url.find("//") + 2));
 }
 
+/// A request that belongs to a login, or has a credential, must not cause another login.
+Node without_login(const Node& node) { return node.with_wallet(std::nullopt); }
+
+Json request_challenge(const Node& node) { return without_login(node).get("/v1/login/challenge"); }
+
+std::string saved_login_path(const WalletLocation& location, const std::string& origin) {
+    return location.home + '/' + (location.wallet.empty() ? "wallet" : location.wallet) + '.' +
+           base::hex(base::sha256(origin)).substr(0, 16) + ".login";
+}
+
 bool is_still_accepted(const Credential& credential) {
     try {
         (void)credential.get("/v1/sessions");
@@ -46,21 +53,22 @@ bool is_still_accepted(const Credential& credential) {
 }  // namespace
 
 Json Credential::get(const std::string& path) const {
-    return read_signed_in_reply(get_with_retries(origin_ + path, bearer_));
+    return read_signed_in_reply(
+        without_login(node_).send_with_retries("GET", path, {{}, {}, bearer_}));
 }
 
 Json Credential::post(const std::string& path, const Json& body) const {
-    return read_signed_in_reply(http::http_request(
-        "POST", origin_ + path, {"application/json", base::write_json(body), bearer_}));
+    return read_signed_in_reply(without_login(node_).send(
+        "POST", path, {"application/json", base::write_json(body), bearer_}));
 }
 
-std::string login_origin(const CommonOptions& common) {
-    const auto url = node_url(common);
+std::string login_origin(const std::string& url) {
     const auto origin = api::parse_origin(without_path(url));
     if (!origin)
         throw UsageError{"A login needs an address such as https://HOST:PORT, but the address is " +
                          url + '.'};
-    const auto path = full_url(url.substr(without_path(url).size()), "");
+    auto path = url.substr(without_path(url).size());
+    if (path.ends_with('/')) path.pop_back();
     // `localhost` can also mean ::1, where another user of this machine may listen.
     constexpr std::string_view kLocalhost = "http://localhost:";
     if (origin->text.starts_with(kLocalhost))
@@ -71,13 +79,14 @@ std::string login_origin(const CommonOptions& common) {
     return origin->text + path;
 }
 
-Json log_in(jose::Signer& signer, const std::string& origin, std::vector<std::string> scopes) {
+Json log_in(jose::Signer& signer, const Node& node, std::vector<std::string> scopes) {
+    const auto& origin = node.address();
     // The node chooses only the nonce.  If it could choose the origin, it could relay the login.
-    const auto nonce = text_of(get(origin, "/v1/login/challenge"), "nonce");
+    const auto nonce = text_of(request_challenge(node), "nonce");
     if (!ledger::is_login_nonce(nonce))
         throw RefusedError{"The challenge of " + origin +
                            " is not valid, so the wallet has not signed it."};
-    const auto time = now();
+    const auto time = node.clock().now();
     const ledger::Grant grant{without_path(origin),
                               std::move(scopes),
                               time,
@@ -85,17 +94,16 @@ Json log_in(jose::Signer& signer, const std::string& origin, std::vector<std::st
     const auto token = jose::sign_token(signer, jose::Typ::login,
                                         base::write_json(ledger::login_payload(grant, nonce)));
     auto answer =
-        read_reply(http::http_request("POST", origin + "/v1/login", {"application/jwt", token}));
-    if (!ledger::parse_access_token(text_of(answer, "access_token"), {{grant.origin}, now()}))
+        read_reply(without_login(node).send("POST", "/v1/login", {"application/jwt", token}));
+    if (!ledger::parse_access_token(text_of(answer, "access_token"),
+                                    {{grant.origin}, node.clock().now()}))
         throw RefusedError{"The access token of " + origin +
                            " is not valid. Check the clocks of both machines."};
     return answer;
 }
 
-SavedLogin::SavedLogin(const CommonOptions& common, std::string origin)
-    : origin_{std::move(origin)},
-      path_{common.home + '/' + (common.wallet.empty() ? "wallet" : common.wallet) + '.' +
-            base::hex(base::sha256(origin_)).substr(0, 16) + ".login"} {}
+SavedLogin::SavedLogin(Node node)
+    : node_{std::move(node)}, path_{saved_login_path(node_.wallet().value(), node_.address())} {}
 
 void SavedLogin::save(const std::string& token) const { os::write_file(path_, token, 0600); }
 
@@ -106,9 +114,9 @@ std::optional<Credential> SavedLogin::find(const std::string& scope) const {
     // Whether the token has expired depends on the clock of the node, so it is not checked here.
     const auto claims =
         ledger::read_access_payload(base::parse_json(jws->payload).value_or(Json{}));
-    if (!claims || claims->grant.origin != without_path(origin_)) return std::nullopt;
+    if (!claims || claims->grant.origin != without_path(node_.address())) return std::nullopt;
     if (!scope.empty() && !claims->grant.has_scope(scope)) return std::nullopt;
-    return Credential{origin_, text};
+    return Credential{node_, text};
 }
 
 bool SavedLogin::revoke() const {
@@ -122,41 +130,27 @@ bool SavedLogin::revoke() const {
     return credential.has_value();
 }
 
-Credential operator_credential(const std::string& home, const std::string& origin) {
-    if (auto key = store::find_api_key(home, origin)) return {origin, std::move(*key)};
-    throw RefusedError{"Only the operator of a node can do this, and the node of " + home +
-                       " does not run at " + origin +
+Credential operator_credential(const Node& node) {
+    if (auto key = node.find_api_key()) return {node, std::move(*key)};
+    throw RefusedError{"Only the operator of a node can do this, and the node of " +
+                       node.wallet().value().home + " does not run at " + node.address() +
                        ". Start it, or pass the data directory of the running node with --home."};
 }
 
-Credential sign_in(const CommonOptions& common, const std::string& scope,
-                   jose::Signer* open_wallet) {
-    const auto origin = login_origin(common);
-    if (auto key = store::find_api_key(common.home, origin)) return {origin, std::move(*key)};
-    (void)get(origin, "/v1/login/challenge");  // without a node, do not ask for the passphrase
-    if (auto saved = SavedLogin{common, origin}.find(scope); saved && is_still_accepted(*saved))
-        return std::move(*saved);
-    const auto opened = open_wallet == nullptr ? client::open_wallet(common) : nullptr;
+Credential sign_in(const Node& node, const std::string& scope, jose::Signer* open_wallet) {
+    if (node.transport().has_caller()) return {node, ""};
+    const auto origin = node.at_login_origin();
+    if (auto key = origin.find_api_key()) return {origin, std::move(*key)};
+    request_challenge(origin);  // without a node, do not ask for the passphrase
+    if (node.wallet()) {
+        if (auto saved = SavedLogin{origin}.find(scope); saved && is_still_accepted(*saved))
+            return std::move(*saved);
+    } else if (open_wallet == nullptr) {
+        throw UsageError{"A login to " + origin.address() + " needs a wallet."};
+    }
+    const auto opened = open_wallet == nullptr ? client::open_wallet(*node.wallet()) : nullptr;
     return {origin,
             text_of(log_in(opened ? *opened : *open_wallet, origin, {scope}), "access_token")};
-}
-
-Json get_signed_in(const CommonOptions& common, const std::string& path,
-                   jose::Signer* open_wallet) {
-    if (common.node_url == http::kInProcessUrl) return get(common.node_url, path);
-    const auto origin = login_origin(common);
-    // api.key is looked up for each request, because its node may have ended meanwhile.
-    if (const auto key = store::find_api_key(common.home, origin))
-        return Credential{origin, *key}.get(path);
-    static std::map<std::string, Credential> tokens;
-    const auto name = origin + ' ' + wallet_path(common);
-    try {
-        if (const auto known = tokens.find(name); known != tokens.end())
-            return known->second.get(path);
-    } catch (const SignedOutError&) {
-        tokens.erase(name);
-    }
-    return tokens.emplace(name, sign_in(common, "private", open_wallet)).first->second.get(path);
 }
 
 }  // namespace client

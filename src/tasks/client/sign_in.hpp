@@ -3,11 +3,12 @@
 #pragma once
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "base/json.hpp"
-#include "client/common_options.hpp"
 #include "client/errors.hpp"
+#include "client/node.hpp"
 #include "jose/jws.hpp"
 
 namespace client {
@@ -18,33 +19,34 @@ class SignedOutError : public RefusedError {
     using RefusedError::RefusedError;
 };
 
-/// api.key or an access token, together with the only origin to which it may be sent.
+/// api.key or an access token, together with the only node to which it may be sent.
 class Credential {
   public:
-    Credential(std::string origin, std::string bearer)
-        : origin_{std::move(origin)}, bearer_{std::move(bearer)} {}
+    Credential(Node node, std::string bearer)
+        : node_{std::move(node)}, bearer_{std::move(bearer)} {}
 
-    /// These are like the functions of client.hpp, but can also throw SignedOutError.
+    /// These are like the functions of `Node`, but can also throw SignedOutError.
     [[nodiscard]] base::Json get(const std::string& path) const;
     base::Json post(const std::string& path, const base::Json& body) const;
     [[nodiscard]] const std::string& bearer() const { return bearer_; }
+    [[nodiscard]] const Node& node() const { return node_; }
 
   private:
-    std::string origin_;
+    Node node_;
     std::string bearer_;
 };
 
-/// Returns the origin of the node that the options name, followed by its path if a proxy serves it
-/// under one.  Throws UsageError if others on the network could read a credential sent there.
-std::string login_origin(const CommonOptions& common);
+/// Returns the address of `Node::at_login_origin`.
+std::string login_origin(const std::string& url);
 
 /// Signs the challenge of the node.  Returns its answer, which has the member `access_token`.
-base::Json log_in(jose::Signer& signer, const std::string& origin, std::vector<std::string> scopes);
+base::Json log_in(jose::Signer& signer, const Node& node, std::vector<std::string> scopes);
 
 /// The file in which `jotchain login` keeps the access token of one wallet for one node.
 class SavedLogin {
   public:
-    SavedLogin(const CommonOptions& common, std::string origin);
+    /// Requires: the node has a wallet, and is at its login origin.
+    explicit SavedLogin(Node node);
     void save(const std::string& token) const;
     /// Returns nullopt if there is no token, or if it lacks the scope.  Any token has the empty
     /// one.
@@ -53,21 +55,17 @@ class SavedLogin {
     bool revoke() const;
 
   private:
-    std::string origin_;
+    Node node_;
     std::string path_;
 };
 
-/// Returns api.key.  Throws RefusedError unless the node of this data directory runs at `origin`.
-Credential operator_credential(const std::string& home, const std::string& origin);
+/// Returns api.key.  Throws RefusedError unless the node of the wallet's data directory runs at
+/// this address.  Requires: the node has a wallet.
+Credential operator_credential(const Node& node);
 
 /// Returns api.key if the node is that of the data directory.  Otherwise returns the token that
 /// `jotchain login` has saved, or logs in with the wallet, which it opens unless `open_wallet` is
-/// set.
-Credential sign_in(const CommonOptions& common, const std::string& scope,
-                   jose::Signer* open_wallet = nullptr);
-
-/// Like `get`, with the scope `private`.  A command that calls it several times logs in only once.
-base::Json get_signed_in(const CommonOptions& common, const std::string& path,
-                         jose::Signer* open_wallet = nullptr);
+/// set.  The credential is empty if the transport has a caller.
+Credential sign_in(const Node& node, const std::string& scope, jose::Signer* open_wallet = nullptr);
 
 }  // namespace client

@@ -44,16 +44,14 @@ std::vector<Json::Array> split_into_key_requests(const std::set<std::string>& te
     return batches;
 }
 
-bool has_read_model(const std::string& url) {
-    return !has_code(get_with_retries(full_url(url, "/v1/collections")), "read_model_off");
+bool has_read_model(const Node& node) {
+    return !has_code(node.send_with_retries("GET", "/v1/collections"), "read_model_off");
 }
 
 /// Reads keys from the list of a collection.  Without `wanted`, it reads all of them.
-std::set<std::string> read_listed_keys(const std::string& url, ListedCollection collection,
+std::set<std::string> read_listed_keys(const Node& node, ListedCollection collection,
                                        std::vector<std::string> wanted) {
-    CommonOptions common;
-    common.node_url = url;
-    RecordReader reader{common, std::move(collection)};
+    RecordReader reader{node, std::move(collection)};
     reader.skip_private_values();
     std::set<std::string> keys;
     reader.read({.keys = std::move(wanted)},
@@ -61,40 +59,37 @@ std::set<std::string> read_listed_keys(const std::string& url, ListedCollection 
     return keys;
 }
 
-bool is_key_in_state(const std::string& url, const std::string& collection,
-                     const std::string& key) {
+bool is_key_in_state(const Node& node, const std::string& collection, const std::string& key) {
     // A path cannot have the segments `.` and `..`.
     return may_be_key(key) && key != "." && key != ".." &&
-           find(url,
-                "/v1/state/" + base::percent_encode(collection) + '/' + base::percent_encode(key));
+           node.find("/v1/state/" + base::percent_encode(collection) + '/' +
+                     base::percent_encode(key));
 }
 
 /// Needs no read model, but a request for each text and collection.
-std::set<std::string> find_keys_in_state(const std::string& url,
-                                         const std::vector<std::string>& texts) {
+std::set<std::string> find_keys_in_state(const Node& node, const std::vector<std::string>& texts) {
     std::set<std::string> collections;
-    const auto functions = get(url, "/v1/state/functions");
+    const auto functions = node.get("/v1/state/functions");
     for (const auto& [name, function] : members_of(functions))
         if (function.find("collections"))
             for (auto& collection : texts_of(function, "collections"))
                 collections.insert(std::move(collection));
     std::set<std::string> keys;
     for (const auto& text : texts)
-        if (std::ranges::any_of(collections,
-                                [&](const auto& name) { return is_key_in_state(url, name, text); }))
+        if (std::ranges::any_of(
+                collections, [&](const auto& name) { return is_key_in_state(node, name, text); }))
             keys.insert(text);
     return keys;
 }
 
 }  // namespace
 
-std::optional<std::vector<KeyMatch>> request_key_matches(const std::string& url,
+std::optional<std::vector<KeyMatch>> request_key_matches(const Node& node,
                                                          const std::set<std::string>& texts) {
     std::vector<KeyMatch> matches;
     for (auto& batch : split_into_key_requests(texts)) {
         const auto body = base::write_json(Json::object({{"texts", std::move(batch)}}));
-        const auto reply =
-            send_request("POST", full_url(url, "/v1/keys"), {"application/json", body});
+        const auto reply = node.send("POST", "/v1/keys", {"application/json", body});
         const auto answer = base::parse_json(reply.body);
         if (reply.status != 200 || !answer || !answer->find("keys")) return std::nullopt;
         for (const Json& item : list_of(*answer, "keys"))
@@ -104,18 +99,18 @@ std::optional<std::vector<KeyMatch>> request_key_matches(const std::string& url,
     return matches;
 }
 
-std::map<std::string, std::string> find_similar_keys(const std::string& url,
+std::map<std::string, std::string> find_similar_keys(const Node& node,
                                                      const std::string& collection,
                                                      const std::set<std::string>& keys) {
     std::map<std::string, std::string> similar;
-    if (const auto matches = request_key_matches(url, keys)) {
+    if (const auto matches = request_key_matches(node, keys)) {
         for (const auto& match : *matches)
             if (match.exists && match.collection == collection && match.key != match.text)
                 similar.emplace(match.text, match.key);
-    } else if (has_read_model(url)) {
+    } else if (has_read_model(node)) {
         std::multimap<std::string, std::string> by_look;
         for (const auto& key : keys) by_look.emplace(text::look_alike_key(key), key);
-        for (const auto& stored : read_listed_keys(url, request_collection(url, collection), {}))
+        for (const auto& stored : read_listed_keys(node, request_collection(node, collection), {}))
             for (auto [at, end] = by_look.equal_range(text::look_alike_key(stored)); at != end;
                  ++at)
                 if (at->second != stored) similar.emplace(at->second, stored);
@@ -123,10 +118,10 @@ std::map<std::string, std::string> find_similar_keys(const std::string& url,
     return similar;
 }
 
-StoredKeys find_stored_keys(const std::string& url, const std::set<std::string>& texts) {
+StoredKeys find_stored_keys(const Node& node, const std::set<std::string>& texts) {
     constexpr std::size_t kSingleRequestsMax = 4;  // they need not wait for the read model
     StoredKeys stored;
-    if (const auto matches = request_key_matches(url, texts)) {
+    if (const auto matches = request_key_matches(node, texts)) {
         for (const auto& match : *matches)
             if (match.key == match.text)
                 (match.exists ? stored.current : stored.former).insert(match.key);
@@ -134,25 +129,24 @@ StoredKeys find_stored_keys(const std::string& url, const std::set<std::string>&
     }
     std::vector<std::string> wanted;
     std::ranges::copy_if(texts, std::back_inserter(wanted), may_be_key);
-    if (wanted.size() <= kSingleRequestsMax || !has_read_model(url))
-        return {find_keys_in_state(url, wanted), {}};
-    for (const auto& collection : request_collections(url))
+    if (wanted.size() <= kSingleRequestsMax || !has_read_model(node))
+        return {find_keys_in_state(node, wanted), {}};
+    for (const auto& collection : request_collections(node))
         if (!collection.is_protocol && collection.count > 0)
-            stored.current.merge(read_listed_keys(url, collection, wanted));
+            stored.current.merge(read_listed_keys(node, collection, wanted));
     return stored;
 }
 
-std::string resolve_key(const std::string& url, const std::string& collection,
-                        const std::string& typed) {
+std::string resolve_key(const Node& node, const std::string& collection, const std::string& typed) {
     if (!may_be_key(typed) || !contract::is_name(collection) ||
-        is_key_in_state(url, collection, typed))
+        is_key_in_state(node, collection, typed))
         return typed;
     const auto normal = text::clean(typed);
-    auto matches = request_key_matches(url, {typed}).value_or(std::vector<KeyMatch>{});
+    auto matches = request_key_matches(node, {typed}).value_or(std::vector<KeyMatch>{});
     std::erase_if(matches, [&](const KeyMatch& match) {
         return match.collection != collection || text::clean(match.key) != normal;
     });
-    if (matches.empty()) return is_key_in_state(url, collection, normal) ? normal : typed;
+    if (matches.empty()) return is_key_in_state(node, collection, normal) ? normal : typed;
     return std::ranges::max(matches, {},
                             [&](const KeyMatch& match) {
                                 return std::tuple{match.key == typed, match.exists,

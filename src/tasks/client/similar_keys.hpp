@@ -8,6 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "client/node.hpp"
+
 namespace client {
 
 /// A key that is a given text, or looks like it.
@@ -19,12 +21,12 @@ struct KeyMatch {
 };
 
 /// Searches the index of all collections.  Returns nothing if the node cannot answer now.
-std::optional<std::vector<KeyMatch>> request_key_matches(const std::string& url,
+std::optional<std::vector<KeyMatch>> request_key_matches(const Node& node,
                                                          const std::set<std::string>& texts);
 
 /// Maps each of `keys` to another key of the collection that looks like it, if there is one.
 /// Without a read model, the result is empty.
-std::map<std::string, std::string> find_similar_keys(const std::string& url,
+std::map<std::string, std::string> find_similar_keys(const Node& node,
                                                      const std::string& collection,
                                                      const std::set<std::string>& keys);
 
@@ -33,11 +35,10 @@ struct StoredKeys {
     std::set<std::string> former;  // of deleted records, which others may still refer to
 };
 /// Returns the texts that are exactly a key in some collection.
-StoredKeys find_stored_keys(const std::string& url, const std::set<std::string>& texts);
+StoredKeys find_stored_keys(const Node& node, const std::set<std::string>& texts);
 
 /// Returns `typed` if the collection has or had this key.  Otherwise returns the key that has the
 /// same normal form, or `typed` if there is none.
-std::string resolve_key(const std::string& url, const std::string& collection,
-                        const std::string& typed);
+std::string resolve_key(const Node& node, const std::string& collection, const std::string& typed);
 
 }  // namespace client

@@ -8,14 +8,13 @@
 #include <algorithm>
 #include <chrono>
 #include <set>
-#include <thread>
 #include <utility>
 
 #include "base/hash.hpp"
 #include "client/client.hpp"
-#include "client/clock.hpp"
 #include "client/errors.hpp"
 #include "client/files/attempt_log.hpp"
+#include "client/node.hpp"
 #include "client/node_reply.hpp"
 #include "client/organisations/value_readers.hpp"
 #include "client/sealing.hpp"
@@ -48,10 +47,10 @@ void confirm_sign_offs(jose::Signer& signer, const std::vector<std::string>& sig
 
 class Submitter {
   public:
-    Submitter(jose::Signer& signer, std::string url, std::vector<Json> actions,
+    Submitter(jose::Signer& signer, Node node, std::vector<Json> actions,
               std::vector<contract::Disclosure> disclosures)
         : signer_{signer},
-          url_{std::move(url)},
+          node_{std::move(node)},
           actions_(std::move(actions)),
           disclosures_{std::move(disclosures)} {}
 
@@ -62,7 +61,7 @@ class Submitter {
     void force() { force_ = true; }
 
     Submission submit(bool may_propose) {
-        for (;; std::this_thread::sleep_for(std::chrono::milliseconds{50})) {
+        for (;; node_.clock().sleep_for(std::chrono::milliseconds{50})) {
             const auto attempts = log_ ? log_->read() : std::vector<SignedAttempt>{};
             // An attempt that arrives after this request has this number, or the search finds it.
             const auto wallet = request_wallet();
@@ -83,14 +82,14 @@ class Submitter {
 
   private:
     [[nodiscard]] Json request_wallet() const {
-        return get(url_, "/v1/wallets/" + base::text(signer_.key().id()));
+        return node_.get("/v1/wallets/" + base::text(signer_.key().id()));
     }
-    [[nodiscard]] bool has_time() const { return std::chrono::steady_clock::now() < deadline_; }
+    [[nodiscard]] bool has_time() const { return node_.clock().steady_now() < deadline_; }
 
     /// `name` is an id or WALLET@SEQ.  Returns nothing if the node does not know the transaction,
     /// or cannot search for it.
     [[nodiscard]] std::optional<Json> find_known(const std::string& name) const {
-        const auto reply = get_with_retries(full_url(url_, "/v1/transactions/" + name));
+        const auto reply = node_.send_with_retries("GET", "/v1/transactions/" + name);
         if (is_absent(reply) || has_code(reply, "not_indexed") || has_code(reply, "bad_hex"))
             return std::nullopt;
         return read_reply(reply);
@@ -128,13 +127,13 @@ class Submitter {
     /// or false if that will be known soon.  The attempt may be waiting on another node.
     bool is_excluded(const SignedAttempt& attempt, std::int64_t seq) {
         if (attempt.seq == seq || excluded_.contains(attempt.id)) return true;
-        if (attempt.seq > seq && attempt.exp < now().seconds) return true;
+        if (attempt.seq > seq && attempt.exp < node_.clock().now().seconds) return true;
         const auto rival = attempt.seq < seq ? find_rival(attempt) : std::nullopt;
         if (rival && flag_of(*rival, "final")) return excluded_.insert(attempt.id).second;
         if (!rival || !has_time())
             throw_unconfirmed(attempt.id,
                               "The node cannot rule out an earlier attempt with this key.");
-        std::this_thread::sleep_for(std::chrono::milliseconds{500});
+        node_.clock().sleep_for(std::chrono::milliseconds{500});
         return false;
     }
 
@@ -153,15 +152,17 @@ class Submitter {
     std::optional<Submission> send(const Json& wallet, std::int64_t seq) {
         auto sealed = actions_;
         auto disclosures = disclosures_;
-        const auto sign_offs = seal_actions(url_, sealed, disclosures);
-        if (!disclosures.empty()) check_receiving_node(url_, wallet, sealed);
+        const auto sign_offs = seal_actions(node_, sealed, disclosures);
+        if (!disclosures.empty()) check_receiving_node(node_, wallet, sealed);
         if (!std::exchange(has_signed_, true)) confirm_sign_offs(signer_, sign_offs);
-        const auto token = sign_unique(signer_, network_, seq, std::move(sealed));
+        const auto token =
+            sign_unique(signer_, network_, seq, std::move(sealed), node_.clock().now());
         const SignedAttempt attempt{base::hex(base::sha256(token)), seq,
-                                    now().seconds + ledger::kTxLifetimeMax, is_proposal_};
+                                    node_.clock().now().seconds + ledger::kTxLifetimeMax,
+                                    is_proposal_};
         if (log_ && !log_->add(attempt)) return std::nullopt;
         const auto reply =
-            post_transaction(url_, contract::write_sd_jwt({token, disclosures}), force_);
+            post_transaction(node_, contract::write_sd_jwt({token, disclosures}), force_);
         if (!has_code(reply, "seq_used") || !has_time() || !find_rival(attempt))
             return describe(read_acceptance(reply), attempt);
         excluded_.insert(attempt.id);
@@ -174,52 +175,50 @@ class Submitter {
     }
 
     jose::Signer& signer_;
-    std::string url_;
+    Node node_;
     std::vector<Json> actions_;
     std::vector<contract::Disclosure> disclosures_;
-    base::NetworkId network_ = request_network_id(url_);
+    base::NetworkId network_ = request_network_id(node_);
     std::string wallet_;
     bool is_proposal_ = false;
     bool force_ = false;
     bool has_signed_ = false;
     std::optional<AttemptLog> log_;
     std::set<std::string> excluded_;  // ids of attempts that can never apply
-    std::chrono::steady_clock::time_point deadline_ =
-        std::chrono::steady_clock::now() + kSubmissionTime;
+    Clock::Instant deadline_ = node_.clock().steady_now() + kSubmissionTime;
 };
 
 }  // namespace
 
 std::string sign_unique(jose::Signer& signer, const base::NetworkId& network, std::int64_t seq,
-                        std::vector<Json> sealed) {
-    const base::Time time{now().seconds - kBackdatedSeconds};
+                        std::vector<Json> sealed, base::Time now) {
+    const base::Time time{now.seconds - kBackdatedSeconds};
     auto payload = ledger::tx_payload(
         {network, seq, time, {time.seconds + ledger::kTxLifetimeMax}, std::move(sealed)});
     for (const char byte : os::random_bytes(kNonceCharacters)) payload += " \t\n\r"[byte & 3];
     return jose::sign_token(signer, jose::Typ::transaction, payload);
 }
 
-std::string sign_transaction(jose::Signer& signer, const std::string& url,
-                             std::vector<Json> actions,
+std::string sign_transaction(jose::Signer& signer, const Node& node, std::vector<Json> actions,
                              std::vector<contract::Disclosure> disclosures) {
-    const auto network = request_network_id(url);
-    const auto wallet = get(url, "/v1/wallets/" + base::text(signer.key().id()));
-    const auto sign_offs = seal_actions(url, actions, disclosures);
-    if (!disclosures.empty()) check_receiving_node(url, wallet, actions);
+    const auto network = request_network_id(node);
+    const auto wallet = node.get("/v1/wallets/" + base::text(signer.key().id()));
+    const auto sign_offs = seal_actions(node, actions, disclosures);
+    if (!disclosures.empty()) check_receiving_node(node, wallet, actions);
     confirm_sign_offs(signer, sign_offs);
-    auto token = sign_unique(signer, network, number_of(wallet, "next_seq"), std::move(actions));
+    auto token = sign_unique(signer, network, number_of(wallet, "next_seq"), std::move(actions),
+                             node.clock().now());
     return contract::write_sd_jwt({std::move(token), std::move(disclosures)});
 }
 
-Json submit_transaction(jose::Signer& signer, const std::string& url, std::vector<Json> actions) {
-    return Submitter{signer, url, std::move(actions), {}}.submit(false).answer;
+Json submit_transaction(jose::Signer& signer, const Node& node, std::vector<Json> actions) {
+    return Submitter{signer, node, std::move(actions), {}}.submit(false).answer;
 }
 
-Submission submit_or_propose(jose::Signer& signer, const std::string& url,
-                             std::vector<Json> actions,
+Submission submit_or_propose(jose::Signer& signer, const Node& node, std::vector<Json> actions,
                              const std::vector<contract::Disclosure>& disclosures,
                              const std::string& idempotency_key, bool force) {
-    Submitter submitter{signer, url, std::move(actions), disclosures};
+    Submitter submitter{signer, node, std::move(actions), disclosures};
     if (force) submitter.force();
     if (!idempotency_key.empty()) submitter.use_key(idempotency_key);
     return submitter.submit(true);

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "api/records/transaction_wait.hpp"
+#include "client/clock.hpp"
 
 namespace client {
 
@@ -14,20 +15,19 @@ namespace client {
 class TransactionPolls {
   public:
     /// The client waits for at most `seconds` from now on.
-    TransactionPolls(const std::string& id, api::WaitGoal goal, int seconds);
+    TransactionPolls(Clock& clock, const std::string& id, api::WaitGoal goal, int seconds);
 
-    [[nodiscard]] bool has_time() const { return Clock::now() < deadline_; }
+    [[nodiscard]] bool has_time() const { return clock_.steady_now() < deadline_; }
     /// Waits until the next request is due, and returns its path and query.  Only the first request
     /// has the goal `saved`, so a late finality delays the client only once.
     std::string next_path();
 
   private:
-    using Clock = std::chrono::steady_clock;
-
+    Clock& clock_;
     std::string path_;
     api::WaitGoal goal_;
-    Clock::time_point deadline_;
-    Clock::time_point next_request_;
+    Clock::Instant deadline_;
+    Clock::Instant next_request_;
 };
 
 }  // namespace client

@@ -3,7 +3,6 @@
 
 #include <chrono>
 #include <optional>
-#include <thread>
 
 #include "client/client.hpp"
 #include "client/errors.hpp"
@@ -16,7 +15,6 @@
 namespace client {
 
 using base::Json;
-using std::chrono::steady_clock;
 using namespace std::chrono_literals;
 
 namespace {
@@ -26,7 +24,7 @@ bool in_block(const Json& transaction) { return text_of(transaction, "status") =
 /// Sends a request about an accepted transaction.  Its failure must not look like that of the
 /// transaction, or the user would submit the actions again.
 template <class Request>
-auto ask_about(const std::string& id, const Request& request) {
+auto ask_about(Clock& clock, const std::string& id, const Request& request) {
     constexpr int kAttempts = 3;
     for (int attempt = 1;; ++attempt) {
         try {
@@ -34,7 +32,7 @@ auto ask_about(const std::string& id, const Request& request) {
         } catch (const std::runtime_error& error) {
             if (attempt == kAttempts) throw_unconfirmed(id, error.what());
         }
-        std::this_thread::sleep_for(1s);
+        clock.sleep_for(1s);
     }
 }
 
@@ -66,22 +64,24 @@ void check_not_failing(const Json& transaction) {
 
 /// Returns true if only one wallet may mine, so that no other node can replace a block.  The node
 /// itself does not know this after its wallet has replaced the key.
-bool has_only_one_miner(const std::string& url) {
-    return list_of(get(url, "/v1/state/roles/miner"), "wallets").size() == 1;
+bool has_only_one_miner(const Node& node) {
+    return list_of(node.get("/v1/state/roles/miner"), "wallets").size() == 1;
 }
 
 /// Reports how many witnesses have voted, if it stays below two thirds for some seconds.
 class FinalityProgress {
   public:
+    explicit FinalityProgress(const Clock& clock) : clock_{clock} {}
+
     void update(const Json& status, const std::function<void(std::string_view)>& report) {
         const Json& finality = member_of(status, "finality");
         const auto votes = number_of(finality, "votes");
         const auto voters = number_of(finality, "voters");
         const bool enough =
             ledger::two_thirds(static_cast<std::size_t>(votes), static_cast<std::size_t>(voters));
-        if (enough || votes != votes_) since_ = steady_clock::now();
+        if (enough || votes != votes_) since_ = clock_.steady_now();
         votes_ = votes;
-        if (steady_clock::now() - since_ < kDelay || votes == reported_) return;
+        if (clock_.steady_now() - since_ < kDelay || votes == reported_) return;
         reported_ = votes;
         report("not final yet: " + std::to_string(votes) + " of " + std::to_string(voters) +
                " witnesses have voted");
@@ -89,18 +89,19 @@ class FinalityProgress {
 
   private:
     static constexpr auto kDelay = 3s;
+    const Clock& clock_;
     std::int64_t votes_ = -1;
     std::int64_t reported_ = -1;
-    steady_clock::time_point since_ = steady_clock::now();
+    Clock::Instant since_ = clock_.steady_now();
 };
 
-Json wait_for_shared_block(const std::string& url, const std::string& id, api::WaitGoal goal,
+Json wait_for_shared_block(const Node& node, const std::string& id, api::WaitGoal goal,
                            int seconds) {
     Json found;
-    for (TransactionPolls polls{id, goal, seconds}; polls.has_time();) {
-        found = ask_about(id, [&] { return get(url, polls.next_path()); });
+    for (TransactionPolls polls{node.clock(), id, goal, seconds}; polls.has_time();) {
+        found = ask_about(node.clock(), id, [&] { return node.get(polls.next_path()); });
         if (in_block(found) && !flag_of(found, "shared") &&
-            ask_about(id, [&] { return has_only_one_miner(url); }))
+            ask_about(node.clock(), id, [&] { return has_only_one_miner(node); }))
             found.set("shared", true);
         if (check_outcome(found) != Outcome::waiting) return found;
     }
@@ -118,44 +119,47 @@ Json wait_for_shared_block(const std::string& url, const std::string& id, api::W
 
 }  // namespace
 
-std::int64_t wait_for_pending(const std::string& url, const std::string& wallet, int seconds) {
-    const auto deadline = steady_clock::now() + std::chrono::seconds{seconds};
+std::int64_t wait_for_pending(const Node& node, const std::string& wallet, int seconds) {
+    const auto deadline = node.clock().steady_now() + std::chrono::seconds{seconds};
     for (bool is_first = true;; is_first = false) {
-        const auto last = find(url, "/v1/state/seqs/" + wallet);
-        const auto next = number_of(get(url, "/v1/wallets/" + wallet), "next_seq");
+        const auto last = node.find("/v1/state/seqs/" + wallet);
+        const auto next = number_of(node.get("/v1/wallets/" + wallet), "next_seq");
         if (next - 1 == (last ? number_of(*last, "seq") : 0)) return next;
-        if (steady_clock::now() > deadline)
+        if (node.clock().steady_now() > deadline)
             throw RefusedError{"Earlier transactions of this wallet are still pending, so the "
                                "command cannot tell what is missing. `jotchain status` shows why."};
         if (is_first)
             logging::write_note("note: The command waits for pending transactions of this wallet.");
-        std::this_thread::sleep_for(200ms);
+        node.clock().sleep_for(200ms);
     }
 }
 
-Json wait_for_block(const std::string& url, const std::string& id, int seconds) {
-    return wait_for_shared_block(url, id, api::WaitGoal::block, seconds);
+Json wait_for_block(const Node& node, const std::string& id, int seconds) {
+    return wait_for_shared_block(node, id, api::WaitGoal::block, seconds);
 }
 
-Json wait_until_saved(const std::string& url, const std::string& id, int seconds) {
-    return wait_for_shared_block(url, id, api::WaitGoal::saved, seconds);
+Json wait_until_saved(const Node& node, const std::string& id, int seconds) {
+    return wait_for_shared_block(node, id, api::WaitGoal::saved, seconds);
 }
 
-Json wait_until_final(const std::string& url, Json found, int seconds,
+Json wait_until_final(const Node& node, Json found, int seconds,
                       const std::function<void(std::string_view)>& report) {
     const auto id = text_of(found, "id");
-    TransactionPolls polls{id, api::WaitGoal::final, seconds};
-    FinalityProgress progress;
+    TransactionPolls polls{node.clock(), id, api::WaitGoal::final, seconds};
+    FinalityProgress progress{node.clock()};
     while (check_outcome(found) != Outcome::final) {
         if (!polls.has_time()) {
             check_not_failing(found);
             throw RefusedError{"The transaction is not final after " + std::to_string(seconds) +
                                " s. See `jotchain status` and `jotchain tx " + id + "`."};
         }
-        if (report) progress.update(ask_about(id, [&] { return get(url, "/v1/status"); }), report);
+        if (report)
+            progress.update(ask_about(node.clock(), id, [&] { return node.get("/v1/status"); }),
+                            report);
         const auto hint =
             in_block(found) ? "&height=" + std::to_string(number_of(found, "height")) : "";
-        auto next = ask_about(id, [&] { return find(url, polls.next_path() + hint); });
+        auto next =
+            ask_about(node.clock(), id, [&] { return node.find(polls.next_path() + hint); });
         if (!next) throw_unconfirmed(id, "The node no longer knows the transaction.");
         check_outcome(*next);
         if (report && in_block(found) && !in_block(*next))

@@ -7,9 +7,9 @@
 #include "api/json_response.hpp"
 #include "client/changes/compared_contract.hpp"
 #include "client/client.hpp"
+#include "client/node.hpp"
 #include "design/corrections.hpp"
 #include "design/design_json.hpp"
-#include "http/in_process.hpp"
 #include "lang/parser.hpp"
 #include "ledger/organisations/record_lists.hpp"
 #include "tables/preview_json.hpp"
@@ -29,8 +29,8 @@ constexpr std::chrono::seconds kDesignTimeMax{120};
 /// has left.  Reading a sheet and compiling are not interrupted: the limits of size bound them.
 std::function<void()> start_time_limit(const tables::TableCall& call) {
     call.stream("{}\n");
-    return [&call, end = std::chrono::steady_clock::now() + kDesignTimeMax] {
-        if (std::chrono::steady_clock::now() > end)
+    return [&call, end = call.node.clock().steady_now() + kDesignTimeMax] {
+        if (call.node.clock().steady_now() > end)
             refuse("too_slow", "The node has given up after 2 minutes. Use a smaller file, or "
                                "`jotchain contract new --from FILE`.");
         call.stream("{}\n");
@@ -45,7 +45,7 @@ api::Response refuse_design_body(const std::string& expected) {
 api::Response serve_proposal(const tables::TableCall& call) {
     const std::string_view body = call.body;
     const auto end = body.find('\n');
-    const bool has_trails = client::request_generation(http::kInProcessUrl) >= 3;
+    const bool has_trails = client::request_generation(call.node) >= 3;
     Choices choices;
     try {
         choices = parse_choices(
@@ -78,9 +78,10 @@ Json describe_diagnostics(const std::vector<lang::Diagnostic>& diagnostics,
 }
 
 /// Does what `jotchain contract register` does before it signs, except that it runs no tests.
-Json compile_draft(const std::string& source, const std::function<void()>& tick) {
+Json compile_draft(const client::Node& node, const std::string& source,
+                   const std::function<void()>& tick) {
     auto answer = Json::object({{"source", source}});
-    auto compiled = lang::compile(source, client::request_generation(http::kInProcessUrl));
+    auto compiled = lang::compile(source, client::request_generation(node));
     tick();
     if (!compiled) {
         answer.set("errors", describe_diagnostics(compiled.error(), source));
@@ -88,8 +89,7 @@ Json compile_draft(const std::string& source, const std::function<void()>& tick)
     }
     if (compiled->file.name.empty())
         refuse("no_contract", "The source must begin with `contract NAME`.");
-    const client::ComparedContract contract{http::kInProcessUrl,
-                                            {"", source, std::move(*compiled)}};
+    const client::ComparedContract contract{node, {"", source, std::move(*compiled)}};
     const auto& difference = contract.difference;
     answer.set("draft",
                Json::object({{"contract", contract.draft.payload},
@@ -123,7 +123,7 @@ api::Response serve_compiler(const tables::TableCall& call) {
     const auto next =
         edits.empty() ? CorrectedSource{source, {}} : correct_source(edit_source(source, edits));
     tick();
-    auto compiled = compile_draft(next.source, tick);
+    auto compiled = compile_draft(call.node, next.source, tick);
     compiled.set("corrections", ledger::strings_to_json(next.sentences));
     return api::json_response(Json::object({{"compiled", std::move(compiled)}}));
 }

@@ -21,9 +21,9 @@ namespace notary {
 
 using namespace client;
 
-UnfinishedBatch prepare_batch(const NotarisePlan& plan, const std::string& url,
+UnfinishedBatch prepare_batch(const NotarisePlan& plan, const Node& node,
                               const jose::PublicKey& key) {
-    auto batch = begin_batch(url, key);
+    auto batch = begin_batch(node, key);
     const auto hashes = hash_files(plan.files);
     if (!plan.files.empty() && !std::filesystem::exists(plan.unfinished)) {
         batch.files = add_salts(hashes);

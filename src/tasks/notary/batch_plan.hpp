@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "client/node.hpp"
 #include "jose/key.hpp"
 #include "notary/notary_proof.hpp"
 
@@ -17,7 +18,7 @@ struct NotarisePlan {
 };
 
 /// Returns the batch of the files.  It is on the disk, so no interruption can lose its salts.
-UnfinishedBatch prepare_batch(const NotarisePlan& plan, const std::string& url,
+UnfinishedBatch prepare_batch(const NotarisePlan& plan, const client::Node& node,
                               const jose::PublicKey& key);
 
 }  // namespace notary

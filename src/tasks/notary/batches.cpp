@@ -15,8 +15,8 @@ namespace {
 constexpr const char* kBatchAction = "record_batch";
 constexpr int kBatchWaitSeconds = 600;
 
-void require_notary_contract(const std::string& url) {
-    const auto function = find(url, std::string{"/v1/state/functions/"} + kBatchAction);
+void require_notary_contract(const Node& node) {
+    const auto function = node.find(std::string{"/v1/state/functions/"} + kBatchAction);
     const Json* contract = function ? function->find("contract") : nullptr;
     if (contract == nullptr || *contract != Json{kNotaryTemplate} || function->find("retired"))
         throw RefusedError{"This network lacks the contract for notarising. An admin adds it with: "
@@ -24,41 +24,40 @@ void require_notary_contract(const std::string& url) {
 }
 
 /// Proves the record, the name of its wallet, and that of the wallet's organisation.
-SignedProof prove_batch(const std::string& url, jose::Signer& signer, const ledger::RecordKey& key,
+SignedProof prove_batch(const Node& node, jose::Signer& signer, const ledger::RecordKey& key,
                         const std::string& wallet) {
-    const auto block = number_of(get(url, record_path("/v1/state", key)), "block");
+    const auto block = number_of(node.get(record_path("/v1/state", key)), "block");
     ProofSubject subject{{key, {"wallets", wallet}}, std::to_string(block), {}};
-    if (const auto member = get(url, "/v1/state/wallets/" + wallet); member.find("organisation"))
+    if (const auto member = node.get("/v1/state/wallets/" + wallet); member.find("organisation"))
         subject.records.push_back({"roles", "organisation." + text_of(member, "organisation")});
     Json payload;
     try {
-        payload = request_proof(url, subject, std::nullopt);
+        payload = request_proof(node, subject, std::nullopt);
     } catch (const RefusedError&) {
         subject.at = "final";  // long after an interruption, the state of that block is gone
-        payload = request_proof(url, subject, std::nullopt);
+        payload = request_proof(node, subject, std::nullopt);
     }
-    return sign_proof(signer, payload, subject, std::nullopt);
+    return sign_proof(signer, payload, subject, std::nullopt, node.clock().now());
 }
 
 }  // namespace
 
-UnfinishedBatch begin_batch(const std::string& url, const jose::PublicKey& key) {
-    require_notary_contract(url);
-    return {text_of(get(url, "/v1/network"), "id"),
-            text_of(get(url, "/v1/wallets/" + base::text(key.id())), "id"),
+UnfinishedBatch begin_batch(const Node& node, const jose::PublicKey& key) {
+    require_notary_contract(node);
+    return {text_of(node.get("/v1/network"), "id"),
+            text_of(node.get("/v1/wallets/" + base::text(key.id())), "id"),
             {}};
 }
 
-FinishedBatch finish_batch(const std::string& url, jose::Signer& signer,
-                           const UnfinishedBatch& batch,
+FinishedBatch finish_batch(const Node& node, jose::Signer& signer, const UnfinishedBatch& batch,
                            const std::function<void(std::string_view)>& report) {
     const auto root = batch_root(batch.files, batch.wallet);
     const auto answer = submit_transaction(
-        signer, url, {Json::object({{"action", kBatchAction}, {"root", base::hex(root)}})});
-    wait_until_final(url, wait_until_saved(url, text_of(answer, "id"), kBatchWaitSeconds),
+        signer, node, {Json::object({{"action", kBatchAction}, {"root", base::hex(root)}})});
+    wait_until_final(node, wait_until_saved(node, text_of(answer, "id"), kBatchWaitSeconds),
                      kBatchWaitSeconds, report);
     const auto records =
-        prove_batch(url, signer, notarisation_key(root, batch.wallet), batch.wallet);
+        prove_batch(node, signer, notarisation_key(root, batch.wallet), batch.wallet);
     NotaryProof proof{records.token, batch.files, {}};
     if (batch.files.size() == 1) proof.position = NotaryProof::Position{0, 1, {}};
     auto notarisation = check_notarisation(proof, records.content);

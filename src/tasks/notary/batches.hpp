@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "client/node.hpp"
 #include "jose/jws.hpp"
 #include "notary/notary_proof.hpp"
 
@@ -14,7 +15,7 @@ namespace notary {
 inline constexpr const char* kNotaryTemplate = "notary";
 
 /// Returns a batch without files for this wallet.  Refuses if the network lacks the contract.
-UnfinishedBatch begin_batch(const std::string& url, const jose::PublicKey& key);
+UnfinishedBatch begin_batch(const client::Node& node, const jose::PublicKey& key);
 
 struct FinishedBatch {
     NotaryProof proof;
@@ -23,7 +24,7 @@ struct FinishedBatch {
 
 /// Records the batch, waits until the record is final, and proves it.  A second call for the same
 /// batch keeps the first record.  `report` learns what delays finality.
-FinishedBatch finish_batch(const std::string& url, jose::Signer& signer,
+FinishedBatch finish_batch(const client::Node& node, jose::Signer& signer,
                            const UnfinishedBatch& batch,
                            const std::function<void(std::string_view)>& report);
 

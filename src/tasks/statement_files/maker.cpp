@@ -41,7 +41,7 @@ bool has_owned_collection(const Json::Array& contracts, const std::vector<std::s
 }
 
 /// Leaves out the times, which can depend on the proof.
-Subject choose_subject(NodeSource& node, const Order& order) {
+Subject choose_subject(NodeSource& source, const Order& order) {
     const std::set names(order.collections.begin(), order.collections.end());
     if (names.empty() || names.size() > statements::kCollectionsMax)
         throw UsageError{"A statement is about 1 to 64 collections."};
@@ -51,20 +51,21 @@ Subject choose_subject(NodeSource& node, const Order& order) {
         throw UsageError{"The owner must be the id of an organisation."};
     // A mistyped name would get a true statement that the collection is empty.
     for (const auto& name : names)
-        if (client::request_collection(node.url(), name).is_protocol)
+        if (client::request_collection(source.node(), name).is_protocol)
             throw UsageError{name + " belongs to the protocol. Each statement has the changes of "
                                     "the contracts, and those of the wallets of its authors."};
     Subject subject{.collections = {names.begin(), names.end()},
                     .owner = order.owner,
                     .language = order.language};
-    const auto contracts = client::list_of(client::get(node.url(), "/v1/contracts"), "contracts");
+    const auto contracts = client::list_of(source.node().get("/v1/contracts"), "contracts");
     subject.zone =
         order.zone.value_or(registers::choose_utc_offset(contracts, subject.collections));
     const bool is_owned = has_owned_collection(contracts, subject.collections);
     if (order.owner && !is_owned)
         throw UsageError{"The records of these collections belong to no organisation, so the "
                          "statement can have no owner."};
-    if (is_owned && !order.owner && !order.has_all_owners) subject.owner = node.find_organisation();
+    if (is_owned && !order.owner && !order.has_all_owners)
+        subject.owner = source.find_organisation();
     return subject;
 }
 
@@ -81,7 +82,7 @@ void check_size(const Order& order, const Proven& proven) {
 }
 
 /// Returns why the node has not given the first file that is missing.
-std::string add_files(NodeSource& node, const Proven& proven, archive::ZipWriter& zip,
+std::string add_files(NodeSource& source, const Proven& proven, archive::ZipWriter& zip,
                       Contents& contents) {
     std::map<base::Hash, Json> files;
     const auto collect = [&](const base::Hash& hash, const Json& value) {
@@ -94,7 +95,7 @@ std::string add_files(NodeSource& node, const Proven& proven, archive::ZipWriter
     for (const auto& file : files) {
         bool has_begun = false;
         try {
-            node.read_file(file.second, [&](std::string_view piece) {
+            source.read_file(file.second, [&](std::string_view piece) {
                 if (!std::exchange(has_begun, true))
                     zip.begin_part(statements::name_file_part(file.first),
                                    archive::Packing::stored);
@@ -133,13 +134,13 @@ Json MadeStatement::summarise() const {
                          {"withheld", withheld}});
 }
 
-MadeStatement make_statement(NodeSource& node, const Order& order, archive::Output& output,
+MadeStatement make_statement(NodeSource& source, const Order& order, archive::Output& output,
                              archive::Output& draft) try {
-    Contents contents{output, choose_subject(node, order)};
+    Contents contents{output, choose_subject(source, order)};
     auto& subject = contents.subject;
     std::optional<base::Time> at;
     if (order.at) at = clamp_time(order.at->last(subject.zone));
-    Prover prover{node.url(), order.pin};
+    Prover prover{source.node(), order.pin};
     const auto proof = prover.prove_heads(subject.list_trails(), at);
     const auto proven = read_proven(proof.content, subject.list_trails());
     subject.at = at.value_or(proven.time);
@@ -152,14 +153,14 @@ MadeStatement make_statement(NodeSource& node, const Order& order, archive::Outp
 
     archive::ZipWriter zip{output};
     zip.add_part(statements::kProofPart, proof.token);
-    TrailCopier copier{node, proven, zip, output, draft};
+    TrailCopier copier{source, proven, zip, output, draft};
     contents.trails = copier.copy(subject, order.disclosures);
     std::size_t heads = 0;
     for (const auto& [name, transaction] : copier.list_last_transactions())
         if (heads < statements::kHeadProofsMax)
             if (const auto token = prover.prove_old_head(name, transaction))
                 zip.add_part(statements::name_head_part(++heads), *token);
-    auto file_problem = order.has_files ? add_files(node, proven, zip, contents) : "";
+    auto file_problem = order.has_files ? add_files(source, proven, zip, contents) : "";
 
     zip.begin_part(statements::kWorkbookPart, archive::Packing::stored);
     sheets::ZipSink workbook{output};

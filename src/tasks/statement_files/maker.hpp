@@ -43,8 +43,8 @@ struct MadeStatement {
 };
 
 /// Both outputs must be empty.  `draft` gets no private values.  Throws UsageError, TooLargeError,
-/// and as the requests of client.hpp do.
-MadeStatement make_statement(NodeSource& node, const Order& order, archive::Output& output,
+/// and as the requests of client::Node do.
+MadeStatement make_statement(NodeSource& source, const Order& order, archive::Output& output,
                              archive::Output& draft);
 
 }  // namespace statement_files

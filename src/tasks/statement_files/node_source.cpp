@@ -14,7 +14,6 @@
 #include "client/node_reply.hpp"
 #include "client/sign_in.hpp"
 #include "client/wallets/wallet_files.hpp"
-#include "http/in_process.hpp"
 
 namespace statement_files {
 
@@ -38,18 +37,15 @@ std::string write_disclosure_request(const std::string& collection, const Json::
 
 }  // namespace
 
-NodeSource::NodeSource(client::CommonOptions common, std::string caller)
-    : common_{std::move(common)}, caller_{std::move(caller)}, url_{client::node_url(common_)} {}
-
-bool NodeSource::is_in_process() const { return url_ == http::kInProcessUrl; }
+NodeSource::NodeSource(client::Node node, std::string caller)
+    : node_{std::move(node)}, caller_{std::move(caller)} {}
 
 std::optional<std::string> NodeSource::find_organisation() {
-    if (!is_in_process() && std::filesystem::exists(client::wallet_path(common_))) {
-        wallet_ = client::open_wallet(common_);
+    if (node_.wallet() && std::filesystem::exists(client::wallet_path(*node_.wallet()))) {
+        wallet_ = client::open_wallet(*node_.wallet());
         caller_ = base::text(wallet_->key().id());
     }
-    const auto wallet =
-        caller_.empty() ? std::nullopt : client::find(url_, "/v1/wallets/" + caller_);
+    const auto wallet = caller_.empty() ? std::nullopt : node_.find("/v1/wallets/" + caller_);
     if (!wallet || wallet->find("organisation") == nullptr) return std::nullopt;
     return client::text_of(*wallet, "organisation");
 }
@@ -58,8 +54,8 @@ void NodeSource::read_trail(
     const std::string& name, std::int64_t count,
     const std::function<void(std::int64_t, const statements::Line&)>& visit) const {
     for (std::int64_t done = 0; done < count;) {
-        const auto reply = client::get_with_retries(client::full_url(
-            url_, fmt::format("/v1/trails/{}?after={}&until={}", name, done, count)));
+        const auto reply = node_.send_with_retries(
+            "GET", fmt::format("/v1/trails/{}?after={}&until={}", name, done, count));
         if (reply.status != 200) client::read_reply(reply);
         if (!reply.body.ends_with('\n'))
             throw client::RefusedError{"The node has not sent all entries of " + name + '.'};
@@ -75,12 +71,10 @@ std::vector<std::string> NodeSource::request_disclosures(const std::string& coll
                                                          const Json::Array& values) {
     std::vector<std::string> texts;
     while (texts.size() < values.size()) {
-        if (bearer_.empty() && !is_in_process())
-            bearer_ = client::sign_in(common_, "private", wallet_.get()).bearer();
-        const auto origin = is_in_process() ? url_ : client::login_origin(common_);
+        if (bearer_.empty()) bearer_ = client::sign_in(node_, "private", wallet_.get()).bearer();
         const auto body = write_disclosure_request(collection, values, texts.size());
-        const auto answer = client::read_reply(client::send_with_retries(
-            "POST", origin + "/v1/disclosures", {"application/json", body, bearer_}));
+        const auto answer = client::read_reply(node_.at_login_origin().send_with_retries(
+            "POST", "/v1/disclosures", {"application/json", body, bearer_}));
         const auto& items = client::list_of(answer, "items");
         if (items.empty() || texts.size() + items.size() > values.size())
             throw client::RefusedError{
@@ -91,7 +85,7 @@ std::vector<std::string> NodeSource::request_disclosures(const std::string& coll
 }
 
 void NodeSource::read_file(const Json& value, const std::function<void(std::string_view)>& write) {
-    client::stream_file(common_, value, bearer_, write);
+    client::stream_file(node_, value, bearer_, write);
 }
 
 }  // namespace statement_files

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The requests of the maker of a statement.  They throw as those of client.hpp do.
+// The requests of the maker of a statement.  They throw as those of client::Node do.
 #pragma once
 #include <cstdint>
 #include <functional>
@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "base/json.hpp"
-#include "client/common_options.hpp"
+#include "client/node.hpp"
 #include "jose/jws.hpp"
 #include "statements/entry.hpp"
 
@@ -19,9 +19,9 @@ namespace statement_files {
 class NodeSource {
   public:
     /// Inside a node, `caller` is the id of the wallet that has signed in, or empty.
-    explicit NodeSource(client::CommonOptions common, std::string caller = {});
+    explicit NodeSource(client::Node node, std::string caller = {});
 
-    [[nodiscard]] const std::string& url() const { return url_; }
+    [[nodiscard]] const client::Node& node() const { return node_; }
     /// Returns nothing unless the user has a wallet of staff.  It may open the wallet.
     std::optional<std::string> find_organisation();
     /// Visits the first `count` entries, which are numbered from 1.
@@ -34,11 +34,8 @@ class NodeSource {
     void read_file(const base::Json& value, const std::function<void(std::string_view)>& write);
 
   private:
-    [[nodiscard]] bool is_in_process() const;
-
-    client::CommonOptions common_;
+    client::Node node_;
     std::string caller_;
-    std::string url_;
     std::unique_ptr<jose::Signer> wallet_;  // null until it is needed
     std::string bearer_;                    // empty until it is needed
 };

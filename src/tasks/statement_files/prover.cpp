@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <thread>
 #include <utility>
 
 #include "base/loose_json.hpp"
@@ -23,20 +22,19 @@ constexpr std::chrono::seconds kFinalityWait{30};
 constexpr std::chrono::milliseconds kFinalityPause{250};
 
 /// Returns the heads in the node's last block, which may not be final.
-ledger::TrailHeads request_newest_heads(const std::string& url,
+ledger::TrailHeads request_newest_heads(const client::Node& node,
                                         const std::vector<std::string>& trails) {
     ledger::TrailHeads heads;
     for (const auto& name : trails) {
-        const auto record =
-            client::find(url, client::record_path("/v1/state", ledger::trail_key(name)));
+        const auto record = node.find(client::record_path("/v1/state", ledger::trail_key(name)));
         if (const auto head = ledger::TrailHead::from_json(record.value_or(Json{})))
             heads.emplace(name, *head);
     }
     return heads;
 }
 
-bool is_finality_in_progress(const std::string& url) {
-    const auto status = client::get(url, "/v1/status");
+bool is_finality_in_progress(const client::Node& node) {
+    const auto status = node.get("/v1/status");
     return loose::part_or_null(status, {"finality", "in_progress"}) == Json{true};
 }
 
@@ -49,8 +47,8 @@ bool has_reached(const ledger::TrailHeads& heads, const ledger::TrailHeads& newe
 
 }  // namespace
 
-Prover::Prover(std::string url, std::optional<ledger::Checkpoint> pin)
-    : url_{std::move(url)},
+Prover::Prover(client::Node node, std::optional<ledger::Checkpoint> pin)
+    : node_{std::move(node)},
       pin_{pin},
       signer_{jose::signer_from_der(wallet::generate_private_der(kProofKeyBits)).value()} {}
 
@@ -58,11 +56,11 @@ client::SignedProof Prover::prove_heads(const std::vector<std::string>& trails,
                                         std::optional<base::Time> at) {
     const client::ProofSubject subject{list_proven_records(trails), "final", {}};
     const auto sign = [&](const Json& payload) {
-        return client::sign_proof(*signer_, payload, subject, pin_);
+        return client::sign_proof(*signer_, payload, subject, pin_, node_.clock().now());
     };
-    const auto newest = request_newest_heads(url_, trails);
+    const auto newest = request_newest_heads(node_, trails);
     const base::Time last{
-        client::number_of(client::member_of(client::get(url_, "/v1/chain"), "head"), "iat")};
+        client::number_of(client::member_of(node_.get("/v1/chain"), "head"), "iat")};
     const auto is_after_day = [&](const chain::CheckedProof& proof) {
         return at && proof.block.header.iat > *at;
     };
@@ -71,33 +69,32 @@ client::SignedProof Prover::prove_heads(const std::vector<std::string>& trails,
                                 : has_reached(find_heads(proof, trails), newest);
     };
     Json payload;
-    for (const auto end = std::chrono::steady_clock::now() + kFinalityWait;;
-         std::this_thread::sleep_for(kFinalityPause)) {
+    for (const auto end = node_.clock().steady_now() + kFinalityWait;;
+         node_.clock().sleep_for(kFinalityPause)) {
         // Nobody hurries to make the empty blocks of an idle network final.
-        const bool may_wait =
-            is_finality_in_progress(url_) && std::chrono::steady_clock::now() < end;
-        payload = client::request_proof(url_, subject, pin_);
+        const bool may_wait = is_finality_in_progress(node_) && node_.clock().steady_now() < end;
+        payload = client::request_proof(node_, subject, pin_);
         if (!may_wait || is_recent(sign(payload).content)) break;
     }
     // An earlier block can have vouchers, but it must not make the statement less complete.
-    if (auto vouched = client::move_to_vouched_block(url_, subject, pin_, payload);
+    if (auto vouched = client::move_to_vouched_block(node_, subject, pin_, payload);
         is_after_day(sign(vouched).content))
         payload = std::move(vouched);
-    client::add_vouchers(url_, payload);
+    client::add_vouchers(node_, payload);
     return sign(payload);
 }
 
 std::optional<std::string> Prover::prove_old_head(const std::string& trail,
                                                   const std::string& transaction) {
     const client::ProofSubject subject{{}, "final", transaction};
-    auto payload = client::request_proof(url_, subject, pin_);
+    auto payload = client::request_proof(node_, subject, pin_);
     auto receipt = client::member_of(payload, "receipt");
     if (loose::part_or_null(receipt, {"line", "trails", trail}).is_null()) return std::nullopt;
     // The token has arguments that the statement does not show, and the secret of salts.
     for (const char* member : {"entry", "entry_path"}) receipt.erase(member);
     payload.set("receipt", std::move(receipt));
-    if (!client::add_vouchers(url_, payload)) return std::nullopt;
-    return client::sign_proof(*signer_, payload, subject, pin_).token;
+    if (!client::add_vouchers(node_, payload)) return std::nullopt;
+    return client::sign_proof(*signer_, payload, subject, pin_, node_.clock().now()).token;
 }
 
 }  // namespace statement_files

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Gets the proofs of a new statement from a node.  Its functions throw as those of client.hpp do.
+// Gets the proofs of a new statement from a node.  Its functions throw as those of client::Node do.
 #pragma once
 #include <memory>
 #include <optional>
@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "base/id.hpp"
+#include "client/node.hpp"
 #include "client/proofs.hpp"
 #include "jose/jws.hpp"
 
@@ -16,7 +17,7 @@ namespace statement_files {
 /// are signed by a new key, which is then forgotten.  All have the vouchers that the node has.
 class Prover {
   public:
-    Prover(std::string url, std::optional<ledger::Checkpoint> pin);
+    Prover(client::Node node, std::optional<ledger::Checkpoint> pin);
 
     /// Proves the heads in a final block.  Waits a while for changes that are not final yet.
     client::SignedProof prove_heads(const std::vector<std::string>& trails,
@@ -26,7 +27,7 @@ class Prover {
                                               const std::string& transaction);
 
   private:
-    std::string url_;
+    client::Node node_;
     std::optional<ledger::Checkpoint> pin_;
     std::unique_ptr<jose::Signer> signer_;
 };

@@ -10,7 +10,6 @@
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
-#include "http/in_process.hpp"
 #include "statement_files/maker.hpp"
 
 namespace statement_files {
@@ -69,12 +68,10 @@ api::Response serve_statement(const tables::TableCall& call) try {
             400, "Bad Request",
             "The body must be a StatementRequest, which /v1/openapi.json describes.");
     call.stream("{}\n");  // it can take longer than the server waits for a header
-    client::CommonOptions common;
-    common.node_url = http::kInProcessUrl;
-    NodeSource node{common, call.wallet};
+    NodeSource source{call.node, call.wallet};
     LimitedMemory output;
     LimitedMemory draft;
-    const auto made = make_statement(node, *order, output, draft);
+    const auto made = make_statement(source, *order, output, draft);
     for (std::uint64_t offset = 0; offset < output.size(); offset += kServedPieceBytes) {
         const auto piece = output.read(offset, std::min(kServedPieceBytes, output.size() - offset));
         call.stream(R"({"bytes":")" + base::base64url(piece) + "\"}\n");

@@ -55,7 +55,7 @@ HeadProof read_earlier(const std::vector<std::string>& trails, VerifierOptions o
     const client::InputFile file{options.earlier};
     const DiskInput zip{file};
     const auto contents = Contents::open(zip);
-    options.trust.node.clear();
+    options.trust.node.reset();
     return check_head_proof(contents, contents.proof, trails, options);
 } catch (const Refusal& refusal) {
     throw Refusal{std::string{"in the earlier statement, "} + refusal.what()};

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <chrono>
 #include <iterator>
-#include <thread>
 #include <utility>
 
 #include "api/request.hpp"
@@ -68,22 +67,23 @@ bool ActionBatch::add(SealedAction sealed, std::int64_t gas) {
 
 bool is_busy(const http::HttpReply& reply) { return reply.status == 429 || reply.status == 503; }
 
-http::HttpReply retry_while_busy(int seconds, const std::function<http::HttpReply()>& request) {
-    const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds{seconds};
+http::HttpReply retry_while_busy(client::Clock& clock, int seconds,
+                                 const std::function<http::HttpReply()>& request) {
+    const auto deadline = clock.steady_now() + std::chrono::seconds{seconds};
     for (bool has_warned = false;;) {
         auto reply = request();
         if (client::has_code(reply, "low_disk_space") && !std::exchange(has_warned, true))
             logging::write_note(
                 "warning: The disk of the node is full. The import waits for up to " +
                 std::to_string(seconds) + " s until its operator has freed space.");
-        if (!is_busy(reply) || std::chrono::steady_clock::now() > deadline) return reply;
-        std::this_thread::sleep_for(std::chrono::milliseconds{500});
+        if (!is_busy(reply) || clock.steady_now() > deadline) return reply;
+        clock.sleep_for(std::chrono::milliseconds{500});
     }
 }
 
-void require_same_fields(const std::string& url, const std::string& action,
+void require_same_fields(const Node& node, const std::string& action,
                          const contract::Schema& schema) {
-    if (require_only_key(client::ArgumentFields::request(url, action)).schema().document() !=
+    if (require_only_key(client::ArgumentFields::request(node, action)).schema().document() !=
         schema.document())
         throw client::RefusedError{"The register has changed during the import: " + action +
                                    " has other fields now. `jotchain actions " + action +

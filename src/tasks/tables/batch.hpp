@@ -6,6 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "client/clock.hpp"
+#include "client/node.hpp"
 #include "contract/disclosure.hpp"
 #include "contract/schema.hpp"
 #include "http/http_client.hpp"
@@ -53,11 +55,12 @@ class ActionBatch {
 /// Whether the node is busy or its pool is full.
 bool is_busy(const http::HttpReply& reply);
 /// Sends a request.  Repeats it for up to `seconds` while the node is busy.
-http::HttpReply retry_while_busy(int seconds, const std::function<http::HttpReply()>& request);
+http::HttpReply retry_while_busy(client::Clock& clock, int seconds,
+                                 const std::function<http::HttpReply()>& request);
 
 /// Throws RefusedError if a new version has given the action another schema.  The errors of the
 /// node would then name fields that the user has never seen.
-void require_same_fields(const std::string& url, const std::string& action,
+void require_same_fields(const client::Node& node, const std::string& action,
                          const contract::Schema& schema);
 
 }  // namespace tables

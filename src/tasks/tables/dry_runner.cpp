@@ -12,10 +12,8 @@
 #include "client/errors.hpp"
 #include "client/node_reply.hpp"
 #include "client/private_values.hpp"
-#include "http/in_process.hpp"
 #include "ledger/limits.hpp"
 #include "registers/action_description.hpp"
-#include "store/api_key.hpp"
 #include "tables/batch.hpp"
 
 namespace tables {
@@ -47,13 +45,13 @@ ActionEffect read_action_effect(const Json& action, const Json& result) {
 }
 
 /// Divides the actions if the node refuses their number, or finds the dry run too expensive.
-std::vector<ActionEffect> request_effects(const CommonOptions& common, const std::string& wallet,
+std::vector<ActionEffect> request_effects(const Node& node, const std::string& wallet,
                                           std::span<const Json> actions,
                                           std::atomic<std::size_t>& actions_max) {
     const auto request_in_halves = [&] {
         const auto half = actions.size() / 2;
-        auto effects = request_effects(common, wallet, actions.first(half), actions_max);
-        std::ranges::move(request_effects(common, wallet, actions.subspan(half), actions_max),
+        auto effects = request_effects(node, wallet, actions.first(half), actions_max);
+        std::ranges::move(request_effects(node, wallet, actions.subspan(half), actions_max),
                           std::back_inserter(effects));
         return effects;
     };
@@ -61,12 +59,10 @@ std::vector<ActionEffect> request_effects(const CommonOptions& common, const std
     std::string body = R"({"each":true,"wallet":)" + base::quote_json(wallet) + R"(,"actions":[)";
     for (const Json& action : actions) body += base::write_json(action) + ',';
     body.replace(body.size() - 1, 1, "]}");
-    const auto reply = retry_while_busy(kDryRunRetrySeconds, [&] {
+    const auto reply = retry_while_busy(node.clock(), kDryRunRetrySeconds, [&] {
         // The rates of a node do not apply to its operator.  They would slow down a large file.
-        const auto url = node_url(common);
-        const auto key = common.home.empty() ? std::nullopt : store::find_api_key(common.home, url);
-        return send_request("POST", full_url(url, "/v1/dry-run"),
-                            {"application/json", body, key.value_or("")});
+        const auto key = node.find_api_key();
+        return node.send("POST", "/v1/dry-run", {"application/json", body, key.value_or("")});
     });
     // Older nodes answer 400 to more actions than a transaction has.
     if (actions.size() > ledger::kActionsMax && (reply.status == 400 || reply.status == 413))
@@ -99,21 +95,19 @@ void collect_plain_values(const Json& stored, const Json& shown,
 
 }  // namespace
 
-DryRunner::DryRunner(CommonOptions common, std::string wallet, jose::Signer* signer,
-                     const RowSealer& sealer)
-    : common_{std::move(common)}, signer_{signer}, wallet_{std::move(wallet)}, sealer_{sealer} {}
+DryRunner::DryRunner(Node node, std::string wallet, jose::Signer* signer, const RowSealer& sealer)
+    : node_{std::move(node)}, signer_{signer}, wallet_{std::move(wallet)}, sealer_{sealer} {}
 
 const registers::CollectionDescription& DryRunner::describe(const std::string& collection) {
     if (!descriptions_.contains(collection))
-        descriptions_[collection] = registers::CollectionDescription::parse(
-            request_collection_entry(node_url(common_), collection));
+        descriptions_[collection] =
+            registers::CollectionDescription::parse(request_collection_entry(node_, collection));
     return descriptions_.at(collection);
 }
 
 RecordReader& DryRunner::reader(const std::string& collection) {
     if (!readers_.contains(collection))
-        readers_.try_emplace(collection, common_, request_collection(node_url(common_), collection),
-                             signer_);
+        readers_.try_emplace(collection, node_, request_collection(node_, collection), signer_);
     return readers_.at(collection);
 }
 
@@ -127,9 +121,8 @@ struct DryRunner::Part {
 };
 
 std::vector<ActionEffect> DryRunner::run(const Json::Array& actions) {
-    // Inside a node, only this thread can send requests.
     const bool is_parallel =
-        actions.size() > ledger::kActionsMax && common_.node_url != http::kInProcessUrl;
+        actions.size() > ledger::kActionsMax && node_.transport().is_thread_safe();
     std::vector<ActionEffect> effects(actions.size());
     std::deque<Part> parts;
     for (std::size_t next = 0; next < actions.size() || !parts.empty();) {
@@ -154,7 +147,7 @@ std::vector<ActionEffect> DryRunner::run(const Json::Array& actions) {
         }
         if (part.actions.empty()) continue;
         part.effects = std::async(is_parallel ? std::launch::async : std::launch::deferred, [&] {
-            return request_effects(common_, wallet_, part.actions, actions_max_);
+            return request_effects(node_, wallet_, part.actions, actions_max_);
         });
     }
     return effects;

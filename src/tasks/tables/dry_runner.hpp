@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "api/batch_limits.hpp"
+#include "client/node.hpp"
 #include "client/records.hpp"
 #include "registers/collection_description.hpp"
 #include "tables/registers/row_sealer.hpp"
@@ -30,8 +31,7 @@ struct ActionEffect {
 class DryRunner {
   public:
     /// `signer` has the key of `wallet`.  It is null inside a node, where no login is needed.
-    DryRunner(client::CommonOptions common, std::string wallet, jose::Signer* signer,
-              const RowSealer& sealer);
+    DryRunner(client::Node node, std::string wallet, jose::Signer* signer, const RowSealer& sealer);
 
     /// Returns the effect of each action, with the private values that the user may read.  An
     /// action sees the changes of those before it, as far as they fit into one request.
@@ -52,7 +52,7 @@ class DryRunner {
     void finish_part(Part& part, std::vector<ActionEffect>& all);
     PlainValues read_replaced_values(const std::vector<ActionEffect>& effects);
 
-    client::CommonOptions common_;
+    client::Node node_;
     jose::Signer* signer_;
     std::string wallet_;
     const RowSealer& sealer_;

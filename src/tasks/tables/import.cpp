@@ -46,8 +46,8 @@ void check_import_role(const std::string& action, const Json& function, const Js
 }
 
 /// Returns 0 unless the transaction is in the chain and was applied.
-std::int64_t request_applied_height(const std::string& url, const std::string& id) {
-    const auto found = find(url, "/v1/transactions/" + id);
+std::int64_t request_applied_height(const Node& node, const std::string& id) {
+    const auto found = node.find("/v1/transactions/" + id);
     if (!found || text_of(*found, "status") != "in_block") return 0;
     if (decide_outcome(*found) == Outcome::refused) return 0;
     if (found->find("failure"))
@@ -75,33 +75,31 @@ bool has_reason_column(const ImportColumns& columns) {
 
 }  // namespace
 
-ArgumentFields request_import_fields(const std::string& url, const std::string& name) {
-    if (!contract::is_name(name) || find(url, "/v1/state/functions/" + name))
-        return require_only_key(ArgumentFields::request(url, name));
-    const auto answer = get(url, "/v1/contracts");
+ArgumentFields request_import_fields(const Node& node, const std::string& name) {
+    if (!contract::is_name(name) || node.find("/v1/state/functions/" + name))
+        return require_only_key(ArgumentFields::request(node, name));
+    const auto answer = node.get("/v1/contracts");
     for (const Json& contract : list_of(answer, "contracts")) {
         if (contract.find("retired") || !member_of(contract, "collections").find(name)) continue;
         const auto create = registers::ActionDescription{contract, {}}.find_action(name, "create");
-        if (!create.empty()) return ArgumentFields::request(url, create);
+        if (!create.empty()) return ArgumentFields::request(node, create);
         throw RefusedError{"The collection " + name +
                            " has no generated `create`. Pass --action with one of the actions "
                            "that `jotchain actions` lists."};
     }
-    return ArgumentFields::request(url, name);  // explains that there is none
+    return ArgumentFields::request(node, name);  // explains that there is none
 }
 
-Import::Import(CommonOptions common, ImportSettings settings, const ImportFile& file,
-               ImportJournal journal)
-    : common_{std::move(common)},
-      url_{node_url(common_)},
+Import::Import(Node node, ImportSettings settings, const ImportFile& file, ImportJournal journal)
+    : node_{std::move(node)},
       settings_{std::move(settings)},
       columns_{file.columns()},
-      sealer_{url_, !has_reason_column(columns_)},
+      sealer_{node_, !has_reason_column(columns_)},
       journal_{std::move(journal)} {
     find_correction();
     prepare_sealer();
-    NormalTexts texts{url_};
-    PartyNames parties{url_};
+    NormalTexts texts{node_};
+    PartyNames parties{node_};
     rows_ = file.read_rows(texts, &parties);
 }
 
@@ -109,7 +107,7 @@ void Import::find_correction() {
     const Json& params = columns_.fields().schema().document();
     if (const auto& name = settings_.correction; !name.empty()) {
         if (name == settings_.action ||
-            ArgumentFields::request(url_, name).schema().document() != params)
+            ArgumentFields::request(node_, name).schema().document() != params)
             throw UsageError{"--correct-with needs another action with the same fields as " +
                              settings_.action + '.'};
         return;
@@ -117,7 +115,7 @@ void Import::find_correction() {
     for (const std::string_view verb : {"add_", "create_", "generate_", "issue_", "register_"}) {
         if (!settings_.action.starts_with(verb)) continue;
         const auto name = "update_" + settings_.action.substr(verb.size());
-        const auto function = find(url_, "/v1/functions/" + name);
+        const auto function = node_.find("/v1/functions/" + name);
         if (function && member_of(*function, "params") == params) settings_.correction = name;
     }
 }
@@ -128,14 +126,14 @@ void Import::prepare_sealer() {
     const auto correction = settings_.correction.empty() && description.verb() == "create"
                                 ? description.find_action(description.collection(), "update")
                                 : settings_.correction;
-    if (!correction.empty()) sealer_.add_function(ArgumentFields::request(url_, correction));
+    if (!correction.empty()) sealer_.add_function(ArgumentFields::request(node_, correction));
     if (settings_.reason) sealer_.set_reason(*settings_.reason);
 }
 
 void Import::check(jose::Signer& signer, const RowProgress& progress) {
-    const auto wallet = request_own_wallet(url_, signer);
-    check_import_role(settings_.action, get(url_, "/v1/functions/" + settings_.action), wallet);
-    seq_ = wait_for_pending(url_, text_of(wallet, "id"), settings_.wait_seconds);
+    const auto wallet = request_own_wallet(node_, signer);
+    check_import_role(settings_.action, node_.get("/v1/functions/" + settings_.action), wallet);
+    seq_ = wait_for_pending(node_, text_of(wallet, "id"), settings_.wait_seconds);
     check_rows(text_of(wallet, "id"), &signer, progress);
 }
 
@@ -145,16 +143,16 @@ void Import::preview(const std::string& wallet, const RowProgress& progress) {
 
 void Import::check_rows(const std::string& wallet, jose::Signer* signer,
                         const RowProgress& progress) {
-    const auto function = get(url_, "/v1/functions/" + settings_.action);
+    const auto function = node_.get("/v1/functions/" + settings_.action);
     const RunningNumbers numbers{columns_.fields()};
     identify_rows(wallet, numbers);
 
     auto valid = select_rows(is_valid_row);
-    DryRunner runner{common_, wallet, signer, sealer_};
+    DryRunner runner{node_, wallet, signer, sealer_};
     if (columns_.fields().description().takes_record() && settings_.correction.empty()) {
         order_by_references(columns_.fields(), valid);
         numbers.put_unnumbered_last(valid);
-        check_in_parts(RegisterChecker{runner, columns_, url_}, valid, progress);
+        check_in_parts(RegisterChecker{runner, columns_, node_}, valid, progress);
     } else {
         check_in_parts(RowChecker{runner, columns_, settings_.correction}, valid, progress);
     }
@@ -177,7 +175,7 @@ void Import::check_rows(const std::string& wallet, jose::Signer* signer,
                          Json::object({{"field", row->empty_field}}),
                          columns_.columns_of(row->empty_field).front()});
     }
-    require_same_fields(url_, settings_.action, columns_.fields().schema());
+    require_same_fields(node_, settings_.action, columns_.fields().schema());
     recognise_sent_rows(valid);
     if (!settings_.adds_unnumbered &&
         std::ranges::any_of(valid, [&](const auto* row) { return numbers.is_unnumbered(*row); })) {
@@ -186,13 +184,13 @@ void Import::check_rows(const std::string& wallet, jose::Signer* signer,
     }
     refuse_duplicates(&ImportRow::record);
     refuse_outdated_rows(runner, signer == nullptr);
-    for (const auto& name : collections) warn_of_similar_keys(url_, name, valid);
+    for (const auto& name : collections) warn_of_similar_keys(node_, name, valid);
 }
 
 void Import::identify_rows(const std::string& wallet, const RunningNumbers& numbers) {
     const auto rows = select_rows(is_valid_row);
     if (numbers.has_ranges())
-        numbers.add_range(rows, organisation_of(get(url_, "/v1/wallets/" + wallet)));
+        numbers.add_range(rows, organisation_of(node_.get("/v1/wallets/" + wallet)));
     numbers.count_occurrences(rows);
     for (auto* row : rows)
         row->fingerprint =
@@ -226,13 +224,13 @@ void Import::recognise_sent_rows(const RowList& rows) {
         for (const auto& sent : journal_.find(*row))
             if (seen.insert(sent.transaction).second) ids.push_back(sent.transaction);
     std::map<std::string, std::int64_t> heights;
-    for (const auto& [id, found] : request_applied(url_, ids))
+    for (const auto& [id, found] : request_applied(node_, ids))
         heights[id] = number_of(found, "height");
     for (auto* row : rows) {
         if (row->only_assigns) continue;
         for (const auto& sent : journal_.find(*row)) {
             const auto& id = sent.transaction;
-            if (!heights.contains(id)) heights[id] = request_applied_height(url_, id);
+            if (!heights.contains(id)) heights[id] = request_applied_height(node_, id);
             if (heights[id] == 0) continue;
             row->receipt = {id, sent.action, heights[id]};
             row->set_status(RowStatus::unchanged, "An earlier run has saved this row.");
@@ -285,7 +283,7 @@ void Import::send(jose::Signer& signer, const RowProgress& progress) {
     std::ranges::stable_sort(unsaved, {}, &ImportRow::level);
     if (unsaved.empty()) return;
     journal_.keep_only(rows_);
-    RowSender sender{{url_, settings_.action, columns_.fields().schema(), seq_,
+    RowSender sender{{node_, settings_.action, columns_.fields().schema(), seq_,
                       settings_.wait_seconds, settings_.prints_warning},
                      sealer_,
                      signer,
@@ -301,13 +299,13 @@ void Import::wait_until_all_final() {
     if (transactions.empty()) return;
     const auto wait_for = [this](const std::string& id) {
         const auto seconds = settings_.wait_seconds;
-        return wait_until_final(url_, wait_for_block(url_, id, seconds), seconds);
+        return wait_until_final(node_, wait_for_block(node_, id, seconds), seconds);
     };
     const auto keys = std::views::keys(transactions);
     std::vector<std::string> ids{keys.begin(), keys.end()};
     std::ranges::sort(ids, {}, [&](const auto& id) { return transactions[id][0]->receipt.height; });
     wait_for(ids.back());  // the others are then final too, unless blocks are replaced
-    const auto applied = request_applied(url_, ids);
+    const auto applied = request_applied(node_, ids);
     for (const auto& [id, rows] : transactions) {
         const auto known = applied.find(id);
         const bool is_final = known != applied.end() && flag_of(known->second, "final");

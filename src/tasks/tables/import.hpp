@@ -16,7 +16,7 @@
 #include <string>
 #include <vector>
 
-#include "client/common_options.hpp"
+#include "client/node.hpp"
 #include "tables/import_file.hpp"
 #include "tables/registers/row_sealer.hpp"
 #include "tables/row_sender.hpp"
@@ -41,13 +41,13 @@ struct ImportSettings {
 
 /// Returns the fields that the rows have for an action.  The name of a declared collection means
 /// its `create`.  Throws RefusedError.
-client::ArgumentFields request_import_fields(const std::string& url, const std::string& name);
+client::ArgumentFields request_import_fields(const client::Node& node, const std::string& name);
 
 /// All functions can throw RefusedError and ConnectionError.
 class Import {
   public:
     /// Reads the rows of `file`, which must outlive the import.  Throws UsageError.
-    Import(client::CommonOptions common, ImportSettings settings, const ImportFile& file,
+    Import(client::Node node, ImportSettings settings, const ImportFile& file,
            ImportJournal journal);
 
     /// Gives each row its status, and changes nothing in the ledger.
@@ -87,8 +87,7 @@ class Import {
     void refuse_duplicates(std::string ImportRow::* identity);
     RowList select_rows(const std::function<bool(const ImportRow&)>& condition);
 
-    client::CommonOptions common_;
-    std::string url_;
+    client::Node node_;
     ImportSettings settings_;
     const ImportColumns& columns_;
     RowSealer sealer_;

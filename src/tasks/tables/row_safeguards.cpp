@@ -138,8 +138,7 @@ void refuse_reverting_row(DryRunner& runner, const ArgumentFields& fields, Impor
     if (is_outdated && row.is_unsaved()) refuse_conflict(exported.value_or(Json{}), changes, row);
 }
 
-void warn_of_similar_keys(const std::string& url, const std::string& collection,
-                          const RowList& rows) {
+void warn_of_similar_keys(const Node& node, const std::string& collection, const RowList& rows) {
     const auto prefix = collection + '/';
     auto added = rows;
     std::erase_if(added, [&](const auto* row) {
@@ -148,7 +147,7 @@ void warn_of_similar_keys(const std::string& url, const std::string& collection,
     if (added.empty()) return;
     std::set<std::string> keys;
     for (const auto* row : added) keys.insert(row->record.substr(prefix.size()));
-    const auto stored = find_similar_keys(url, collection, keys);
+    const auto stored = find_similar_keys(node, collection, keys);
     std::map<std::string, const ImportRow*> first_rows;  // by what their keys look like
     for (auto* row : added) {
         const auto key = row->record.substr(prefix.size());

@@ -2,6 +2,7 @@
 // Checks for rows that the contract accepts, but that the user probably does not intend.
 #pragma once
 #include "client/argument_fields.hpp"
+#include "client/node.hpp"
 #include "tables/dry_runner.hpp"
 #include "tables/import_row.hpp"
 
@@ -12,9 +13,9 @@ namespace tables {
 /// somebody has since changed the same member, or has deleted its record.
 void refuse_reverting_row(DryRunner& runner, const client::ArgumentFields& fields, ImportRow& row);
 
-/// Warns of each new record of the collection whose key looks like another, of the node at `url` or
+/// Warns of each new record of the collection whose key looks like another, of the node or
 /// of an earlier row.
-void warn_of_similar_keys(const std::string& url, const std::string& collection,
+void warn_of_similar_keys(const client::Node& node, const std::string& collection,
                           const RowList& rows);
 
 }  // namespace tables

@@ -37,9 +37,9 @@ RowSender::RowSender(Settings settings, const RowSealer& sealer, jose::Signer& s
       sealer_{sealer},
       signer_{signer},
       journal_{journal},
-      batches_{settings_.url},
+      batches_{settings_.node},
       batch_size_{kTransactionsPerBatch} {
-    const auto network = get(settings_.url, "/v1/network");
+    const auto network = settings_.node.get("/v1/network");
     network_ = parse_network_id(text_of(network, "id"));
     gas_max_ = number_of(member_of(network, "params"), "tx_gas_max");
 }
@@ -81,7 +81,7 @@ void RowSender::sign_next() {
         next.rows.push_back(row);
     }
     const auto seq = settings_.seq + std::ssize(pending_) + std::ssize(signed_);
-    auto token = sign_unique(signer_, network_, seq, batch.actions());
+    auto token = sign_unique(signer_, network_, seq, batch.actions(), settings_.node.clock().now());
     next.id = id_of_transaction(token);
     next.text = contract::write_sd_jwt({std::move(token), batch.disclosures()});
     journal_.add(next.id, next.rows);
@@ -101,9 +101,10 @@ bool RowSender::submit_batch() {
     sign_until(batch_size_);
     std::vector<std::string> texts;
     for (const auto& next : signed_ | std::views::take(batch_size_)) texts.push_back(next.text);
-    auto sending = std::async(std::launch::async, [&] {
+    const bool is_parallel = settings_.node.transport().is_thread_safe();
+    auto sending = std::async(is_parallel ? std::launch::async : std::launch::deferred, [&] {
         std::vector<http::HttpReply> replies;
-        retry_while_busy(settings_.wait_seconds,
+        retry_while_busy(settings_.node.clock(), settings_.wait_seconds,
                          [&] { return (replies = batches_.send(texts)).front(); });
         return replies;
     });
@@ -122,7 +123,7 @@ void RowSender::use_reply(const http::HttpReply& reply) {
     if (has_code(reply, "seq_used"))
         throw RefusedError{"Another program has used this wallet since the rows were checked."};
     if (has_code(reply, "bad_arguments") || answer.find("failure"))
-        require_same_fields(settings_.url, settings_.action, settings_.schema);
+        require_same_fields(settings_.node, settings_.action, settings_.schema);
     auto sent = std::move(signed_.front());
     signed_.pop_front();
     if (answer.find("failure")) {
@@ -142,7 +143,7 @@ void RowSender::await_oldest(std::size_t count, RowList& again) {
     if (count == 0) return;
     std::vector<std::string> ids;
     for (const auto& sent : pending_ | std::views::take(count)) ids.push_back(sent.id);
-    auto results = request_applied(settings_.url, ids);
+    auto results = request_applied(settings_.node, ids);
     std::erase_if(results,
                   [](const auto& one) { return decide_outcome(one.second) == Outcome::waiting; });
     if (!results.contains(ids.back())) {
@@ -150,7 +151,7 @@ void RowSender::await_oldest(std::size_t count, RowList& again) {
         results.emplace(ids.back(), wait_for_result(ids.back()));
         auto missing = ids;
         std::erase_if(missing, [&](const std::string& id) { return results.contains(id); });
-        results.merge(request_applied(settings_.url, missing));
+        results.merge(request_applied(settings_.node, missing));
     }
     for (const auto& id : ids) {
         const auto known = results.find(id);
@@ -164,8 +165,10 @@ void RowSender::await_oldest(std::size_t count, RowList& again) {
 }
 
 Json RowSender::wait_for_result(const std::string& id) const {
-    for (TransactionPolls polls{id, api::WaitGoal::block, settings_.wait_seconds};;) {
-        auto found = get(settings_.url, polls.next_path());
+    for (TransactionPolls polls{settings_.node.clock(), id, api::WaitGoal::block,
+                                settings_.wait_seconds};
+         ;) {
+        auto found = settings_.node.get(polls.next_path());
         if (decide_outcome(found) != Outcome::waiting) return found;
         if (!polls.has_time())
             throw RefusedError{(found.find("failure")
@@ -196,20 +199,21 @@ RowList RowSender::use_result(const Submission& sent, const Json& found) {
 bool RowSender::wait_if_finality_is_fast() const {
     if (last_saved_.empty()) return false;
     try {
-        TransactionPolls polls{last_saved_, api::WaitGoal::saved, settings_.wait_seconds};
-        if (!flag_of(get(settings_.url, polls.next_path()), "final")) return false;
+        TransactionPolls polls{settings_.node.clock(), last_saved_, api::WaitGoal::saved,
+                               settings_.wait_seconds};
+        if (!flag_of(settings_.node.get(polls.next_path()), "final")) return false;
         // A reorganisation could have changed the results of the rows.
         std::vector<std::string> ids;
         for (const auto& block : unfinal_blocks_) ids.push_back(block.second.transaction);
-        const auto applied = request_applied(settings_.url, ids);
+        const auto applied = request_applied(settings_.node, ids);
         return std::ranges::all_of(unfinal_blocks_, [&](const auto& block) {
             const auto& [id, receipt] = block;
             const auto known = applied.find(receipt.transaction);
             const auto found =
                 known != applied.end()
                     ? known->second
-                    : get(settings_.url, "/v1/transactions/" + receipt.transaction +
-                                             "?height=" + std::to_string(receipt.height));
+                    : settings_.node.get("/v1/transactions/" + receipt.transaction +
+                                         "?height=" + std::to_string(receipt.height));
             return flag_of(found, "final") && text_of(found, "block") == id;
         });
     } catch (const std::runtime_error&) {

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "client/node.hpp"
 #include "client/submitting/batches.hpp"
 #include "jose/jws.hpp"
 #include "tables/batch.hpp"
@@ -25,7 +26,7 @@ using RowProgress = std::function<void(std::size_t done, std::size_t all)>;
 class RowSender {
   public:
     struct Settings {
-        std::string url;
+        client::Node node;
         std::string action;
         contract::Schema schema;
         /// The wallet's next number at the time when the rows were checked.  The sender never asks

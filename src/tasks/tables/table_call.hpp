@@ -7,14 +7,17 @@
 #include <string>
 #include <string_view>
 
+#include "client/node.hpp"
+
 namespace tables {
 
 /// A file of 32 MiB, and 4 MiB for the choices of the user.
 inline constexpr std::size_t kUploadBytesMax = 36 << 20;
 
-/// While the service runs, its requests to http::kInProcessUrl have the rights of the caller.  They
+/// The requests to `node` have the rights of the caller.  They
 /// and `stream` throw http::ConnectionError if the client has left, time is up or the node stops.
 struct TableCall {
+    client::Node node;
     std::string route;                  // of the endpoint, such as /v1/import/{action}
     std::optional<std::string> action;  // of an import
     std::string wallet;                 // of the caller; empty for the operator

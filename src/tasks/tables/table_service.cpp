@@ -8,7 +8,7 @@
 
 #include "api/json_response.hpp"
 #include "client/client.hpp"
-#include "http/in_process.hpp"
+#include "client/node.hpp"
 #include "sheets/sheet.hpp"
 #include "sheets/xlsx_writer.hpp"
 #include "tables/exports/export_labels.hpp"
@@ -37,17 +37,15 @@ void stream_json(const TableCall& call, const char* name, Json value) {
 }
 
 void stream_checked_rows(const TableCall& call, ImportSettings settings, const ImportFile& file) {
-    client::CommonOptions common;
-    common.node_url = http::kInProcessUrl;
-    Import job{std::move(common), std::move(settings), file, {}};
+    Import job{call.node, std::move(settings), file, {}};
     // The check completes the actions.  The journal of the page knows them as they were before.
     std::vector<std::string> given;
     given.reserve(job.rows().size());
     for (const auto& row : job.rows()) given.push_back(base::write_json(row.action));
-    auto reported = std::chrono::steady_clock::now();
+    auto reported = call.node.clock().steady_now();
     job.preview(call.wallet, [&](std::size_t done, std::size_t) {
-        if (std::chrono::steady_clock::now() - reported < kPreviewProgressPause) return;
-        reported = std::chrono::steady_clock::now();
+        if (call.node.clock().steady_now() - reported < kPreviewProgressPause) return;
+        reported = call.node.clock().steady_now();
         stream_json(call, "checked", static_cast<std::int64_t>(done));
     });
     std::string line;
@@ -71,8 +69,7 @@ api::Response preview_import(TableCall& call) {
     call.stream("{}\n");  // a large workbook could take longer than the server waits for a header
     try {
         const ImportFile file{std::string_view{call.body}.substr(end + 1),
-                              request_import_fields(http::kInProcessUrl, *call.action),
-                              options->choices};
+                              request_import_fields(call.node, *call.action), options->choices};
         options->settings.action = file.columns().fields().action();
         std::string{}.swap(call.body);
         stream_json(call, "file", describe_layout(file));
@@ -108,11 +105,9 @@ api::Response refuse_cells() {
                         "The rows have more than 3,000,000 cells. Export fewer, or use CSV.");
 }
 
-api::Response export_list(const Json& request) {
-    client::CommonOptions common;
-    common.node_url = http::kInProcessUrl;
+api::Response export_list(const client::Node& node, const Json& request) {
     try {
-        auto bytes = write_list_workbook(request, common, kWorkbookValuesMax);
+        auto bytes = write_list_workbook(request, node, kWorkbookValuesMax);
         return bytes ? send_workbook(std::move(*bytes)) : refuse_cells();
     } catch (const client::UsageError& error) {
         return api::problem(400, "Bad Request", error.what());
@@ -121,11 +116,11 @@ api::Response export_list(const Json& request) {
     }
 }
 
-api::Response write_workbook(std::string body) {
+api::Response write_workbook(const client::Node& node, std::string body) {
     const auto begins_value = [](char c) { return c == ',' || c == '[' || c == '{'; };
     if (std::ranges::count_if(body, begins_value) > kWorkbookValuesMax) return refuse_cells();
     const auto json = base::parse_json(std::exchange(body, {}));
-    if (json && json->find("collection")) return export_list(*json);
+    if (json && json->find("collection")) return export_list(node, *json);
     if (!json || !base::has_members(*json, {"name", "rows"}, {"at", "formats", "labels"}) ||
         !json->find("name")->string() || !json->find("rows")->array())
         return api::problem(400, "Bad Request",
@@ -145,11 +140,9 @@ api::Response write_workbook(std::string body) {
         sheet.rows = *rows;
         rows = &sheet.rows;
         try {
-            client::CommonOptions common;
-            common.node_url = http::kInProcessUrl;
             const auto at =
                 json->find("at") ? std::optional{client::number_of(*json, "at")} : std::nullopt;
-            add_labels(sheet, common, *language->string(), at);
+            add_labels(sheet, node, *language->string(), at);
         } catch (const client::RefusedError& error) {
             return api::problem(409, "Conflict", error.what());
         }
@@ -162,7 +155,7 @@ api::Response write_workbook(std::string body) {
 }  // namespace
 
 api::Response serve_table(TableCall& call) {
-    return call.action ? preview_import(call) : write_workbook(std::move(call.body));
+    return call.action ? preview_import(call) : write_workbook(call.node, std::move(call.body));
 }
 
 }  // namespace tables

@@ -110,8 +110,8 @@ bool wait_for_yes(AnswerReader& reader, PageConnection& connection) {
 }
 
 /// Returns the `id` of the transaction and the `warning` of the node.
-Json submit_for_page(const Json::Array& actions, jose::Signer& signer, const std::string& origin) {
-    const auto accepted = submit_transaction(signer, origin, actions);
+Json submit_for_page(const Json::Array& actions, jose::Signer& signer, const Node& node) {
+    const auto accepted = submit_transaction(signer, node, actions);
     print("accepted " + text_of(accepted, "id"));
     auto result = Json::object({{"id", text_of(accepted, "id")}});
     if (const Json* warning = accepted.find("warning")) result.set("warning", *warning);
@@ -119,9 +119,9 @@ Json submit_for_page(const Json::Array& actions, jose::Signer& signer, const std
 }
 
 /// One yes covers the proof, the credential and the transactions that store it.
-Json certify_for_page(const Json& request, jose::Signer& signer, const std::string& origin,
+Json certify_for_page(const Json& request, jose::Signer& signer, const Node& node,
                       AnswerReader& reader, PageConnection& connection) {
-    certificates::CertificateDraft draft{request, origin, connection.credential(), signer.key()};
+    certificates::CertificateDraft draft{request, node, connection.credential(), signer.key()};
     reader.discard_input();  // only now, because the node decides how long the draft takes
     print("\nThe page wants to issue this certificate:");
     for (const auto& [name, value] : draft.describe()) print_row("  " + name, value);
@@ -131,25 +131,25 @@ Json certify_for_page(const Json& request, jose::Signer& signer, const std::stri
     auto result = Json::object();
     for (const auto& actions : draft.sign(signer)) {
         connection.poll();
-        result = submit_for_page(actions, signer, origin);
+        result = submit_for_page(actions, signer, node);
     }
     result.set("certificate", draft.id());
     return result;
 }
 
 /// Returns the result for the page, which can be a `refusal`.
-Json sign_for_page(const Json& request, jose::Signer& signer, const std::string& origin,
+Json sign_for_page(const Json& request, jose::Signer& signer, const Node& node,
                    AnswerReader& reader, PageConnection& connection) {
     try {
         if (const Json* certificate = request.find("certificate"))
-            return certify_for_page(*certificate, signer, origin, reader, connection);
+            return certify_for_page(*certificate, signer, node, reader, connection);
         auto actions = list_of(request, "actions");
-        const auto readers = choose_readers(origin, signer, {}, actions);
+        const auto readers = choose_readers(node, signer, {}, actions);
         reader.discard_input();
         show_requested_actions(actions, readers);
         if (!wait_for_yes(reader, connection))
             throw RefusedError{"The transaction was declined in the terminal."};
-        return submit_for_page(actions, signer, origin);
+        return submit_for_page(actions, signer, node);
     } catch (const SignedOutError&) {
         throw;
     } catch (const std::runtime_error& error) {
@@ -163,10 +163,10 @@ Json sign_for_page(const Json& request, jose::Signer& signer, const std::string&
 
 }  // namespace
 
-void run_browser_login(jose::Signer& signer, const std::string& origin, const std::string& home,
+void run_browser_login(jose::Signer& signer, const Node& node, const std::string& home,
                        bool opens_browser) {
     AnswerReader reader;
-    PageConnection connection{signer, origin};
+    PageConnection connection{signer, node};
     print("This link signs in one page within the next 5 minutes:\n  " + connection.link() +
           "\nKeep this command running. Press Control-C to sign out.");
     std::optional<launch::RedirectFile> redirect;
@@ -182,7 +182,7 @@ void run_browser_login(jose::Signer& signer, const std::string& origin, const st
             }
             if (request.find("actions") == nullptr && request.find("certificate") == nullptr)
                 continue;
-            const auto result = sign_for_page(request, signer, origin, reader, connection);
+            const auto result = sign_for_page(request, signer, node, reader, connection);
             connection.poll(
                 Json::object({{"number", number_of(request, "number")}, {"result", result}}));
         }

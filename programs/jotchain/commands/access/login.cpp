@@ -13,7 +13,7 @@ using namespace client;
 namespace {
 
 struct LoginOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string scopes = "private,sessions";
     bool prints_token = false;
     bool browser = false;
@@ -29,19 +29,19 @@ void run_login(const LoginOptions& options) {
     for (const auto& scope : scopes)
         if (scope != "private" && scope != "sessions")
             throw UsageError{"--scope: " + scope + " is not one of private, sessions."};
-    const auto origin = login_origin(common);
-    (void)get(origin, "/v1/network");  // if there is no node, do not ask for the passphrase
+    const auto node = common.node().at_login_origin();
+    (void)node.get("/v1/network");  // if there is no node, do not ask for the passphrase
     const auto signer = open_wallet(common);
-    if (options.browser) return run_browser_login(*signer, origin, common.home, !options.no_open);
-    auto answer = log_in(*signer, origin, scopes);
+    if (options.browser) return run_browser_login(*signer, node, common.home, !options.no_open);
+    auto answer = log_in(*signer, node, scopes);
     const auto token = text_of(answer, "access_token");
     if (options.prints_token) return common.json ? print_json(answer) : print(token);
-    const SavedLogin saved{common, origin};
+    const SavedLogin saved{node};
     saved.revoke();  // `jotchain logout` could not find the previous token any more
     saved.save(token);
     answer.erase("access_token");
     if (common.json) return print_json(answer);
-    print("Logged in to " + origin + " as " + text_of(answer, "name") + " for " +
+    print("Logged in to " + node.address() + " as " + text_of(answer, "name") + " for " +
           std::to_string(number_of(answer, "expires_in") / 60) + " minutes.");
     print_row("scopes", text_of(answer, "scope"));
     print_row("token id", text_of(answer, "jti"));

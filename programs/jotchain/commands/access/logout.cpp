@@ -14,7 +14,7 @@ using base::Json;
 namespace {
 
 struct LogoutOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string token_id;
     std::string wallet;
     bool all = false;
@@ -23,17 +23,17 @@ struct LogoutOptions {
 /// Returns the number of tokens that the node has revoked.
 std::int64_t revoke_access_tokens(const LogoutOptions& options) {
     const auto& common = options.common;
-    const auto origin = login_origin(common);
+    const auto node = common.node().at_login_origin();
     const auto send = [&](const char* member, const std::string& id,
                           jose::Signer* signer = nullptr) {
-        const auto credential = sign_in(common, "sessions", signer);
+        const auto credential = sign_in(node, "sessions", signer);
         return number_of(credential.post("/v1/logout", Json::object({{member, id}})), "revoked");
     };
     if (!options.token_id.empty()) return send("jti", options.token_id);
-    if (!options.wallet.empty()) return send("wallet", find_wallet_id(origin, options.wallet));
-    if (!options.all) return SavedLogin{common, origin}.revoke() ? 1 : 0;
+    if (!options.wallet.empty()) return send("wallet", find_wallet_id(node, options.wallet));
+    if (!options.all) return SavedLogin{node}.revoke() ? 1 : 0;
     const auto signer = open_wallet(common);
-    const auto own = get(origin, "/v1/wallets/" + base::text(signer->key().id()));
+    const auto own = node.get("/v1/wallets/" + base::text(signer->key().id()));
     return send("wallet", text_of(own, "id"), signer.get());
 }
 

@@ -10,8 +10,8 @@ using namespace client;
 
 namespace {
 
-void print_sessions(const CommonOptions& common) {
-    const auto answer = sign_in(common, "sessions").get("/v1/sessions");
+void print_sessions(const cli::CommonOptions& common) {
+    const auto answer = sign_in(common.node(), "sessions").get("/v1/sessions");
     if (common.json) return print_json(answer);
     if (list_of(answer, "sessions").empty()) print("Nobody is logged in.");
     for (const auto& session : list_of(answer, "sessions"))
@@ -28,7 +28,7 @@ void add_sessions(cli::CommandLine& line) {
          .summary = "List the access tokens that a node has issued.",
          .details = "The operator of the node sees all tokens. Others see those of their wallet.",
          .example = "jotchain sessions"});
-    auto& options = command.make_options<CommonOptions>();
+    auto& options = command.make_options<cli::CommonOptions>();
     add_common_options(command, options, {.node = true, .wallet = true});
     command.set_action([&options] { print_sessions(options); });
 }

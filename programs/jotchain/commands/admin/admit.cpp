@@ -8,6 +8,7 @@
 #include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
+#include "client/node.hpp"
 #include "client/organisations/join_tokens.hpp"
 #include "client/organisations/staff.hpp"
 #include "client/organisations/staff_admission.hpp"
@@ -29,7 +30,7 @@ using base::Json;
 namespace {
 
 struct AdmitOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string request;  // a code or a file
     std::vector<std::string> declined;
     std::vector<std::string> roles;
@@ -50,8 +51,8 @@ std::string describe_request(const JoinToken& request) {
     return text;
 }
 
-void print_join_requests(const CommonOptions& common) {
-    const auto answer = get(node_url(common), "/v1/join-requests");
+void print_join_requests(const cli::CommonOptions& common) {
+    const auto answer = common.node().get("/v1/join-requests");
     if (common.json) return print_json(answer);
     const auto& requests = list_of(answer, "join_requests");
     if (requests.empty())
@@ -77,7 +78,7 @@ void send_declined_codes(const AdmitOptions& options) {
         codes.emplace_back(*code);
     }
     const auto answer =
-        sign_in(options.common, "sessions")
+        sign_in(options.common.node(), "sessions")
             .post("/v1/join-requests/decline", base::Json::object({{"codes", codes}}));
     if (options.common.json) return print_json(answer);
     const auto count = number_of(answer, "declined");
@@ -85,19 +86,18 @@ void send_declined_codes(const AdmitOptions& options) {
 }
 
 void admit_staff(const AdmitOptions& options, const JoinToken& request, const Json& organisation) {
-    const auto url = node_url(options.common);
+    const auto& node = options.common.node();
     const auto roles =
         options.roles.empty() ? std::nullopt : std::optional{split_lists(options.roles)};
-    auto actions = plan_staff_admission(url, request, organisation, roles, options.manager);
+    auto actions = plan_staff_admission(node, request, organisation, roles, options.manager);
     const auto signer = open_wallet(options.common);
-    require_manager(url, *signer, request.applicant.organisation);
+    require_manager(node, *signer, request.applicant.organisation);
     submit_actions(options.common, *signer, std::move(actions));
 }
 
 void admit_without_organisation(const AdmitOptions& options, const std::string& token) {
     const auto signer = open_wallet(options.common);
-    const auto own =
-        find(node_url(options.common), "/v1/wallets/" + base::text(signer->key().id()));
+    const auto own = options.common.node().find("/v1/wallets/" + base::text(signer->key().id()));
     if (options.manager || (own && own->find("organisation") && !is_admin(*own)))
         throw RefusedError{
             "This request names no organisation, so only an admin can grant it. Staff ask "
@@ -108,8 +108,8 @@ void admit_without_organisation(const AdmitOptions& options, const std::string& 
 }
 
 /// Returns true if two nodes would go on mining and voting without the founder's.
-bool has_spare_nodes(const std::string& url) {
-    const auto status = get(url, "/v1/status");
+bool has_spare_nodes(const Node& node) {
+    const auto status = node.get("/v1/status");
     const auto gaps =
         base::loose::list_texts(base::loose::member_or_null(status, "survival"), "gaps");
     return std::ranges::none_of(
@@ -118,11 +118,11 @@ bool has_spare_nodes(const std::string& url) {
 
 /// The roles miner and witness go to the node.  Its manager adds it to the staff afterwards.
 void admit_with_node(const AdmitOptions& options, const api::OrganisationRequest& request) {
-    const auto url = node_url(options.common);
+    const auto& node = options.common.node();
     const auto& id = request.manager.organisation;
     if (!options.name.empty() && options.name != request.name)
         throw UsageError{"This request has the name of its organisation. Leave out --name."};
-    if (find(url, "/v1/organisations/" + id))
+    if (node.find("/v1/organisations/" + id))
         throw RefusedError{"An organisation has the id " + id + " already. Run `jotchain admit " +
                            "--decline " + request.manager.code + "`, and ask for another id."};
     std::set<std::string> of_node;
@@ -133,10 +133,10 @@ void admit_with_node(const AdmitOptions& options, const api::OrganisationRequest
         else
             granted.push_back(role);
     auto actions =
-        create_organisation_actions(url, id, request.name, granted, request.manager_token);
+        create_organisation_actions(node, id, request.name, granted, request.manager_token);
     actions.insert(actions.begin() + 1,
                    ledger::register_wallet_action(request.node_token, of_node));
-    if (!of_node.empty() && !has_spare_nodes(url))
+    if (!of_node.empty() && !has_spare_nodes(node))
         print_error("warning: Until three nodes mine and vote, the network can stop whenever this "
                     "new node is offline. `jotchain status` says when these roles are safe.");
     submit_actions(options.common, std::move(actions));
@@ -147,16 +147,17 @@ void admit(const AdmitOptions& options) {
     if (options.request.empty() && !options.roles.empty())
         throw UsageError{"Pass the code of a request to join, or a file with a wallet token."};
     if (options.request.empty()) return print_join_requests(options.common);
-    const auto request = find_join_token(options.common, options.request);
-    const auto url = node_url(options.common);
+    const auto from_file = read_join_token_file(options.request);
+    const auto& node = options.common.node();
+    const auto request = from_file ? *from_file : find_join_token(node, options.request);
     const auto& id = request.applicant.organisation;
     if (request.is_from_node && !options.common.json)
         print("The request is from " + describe_request(request) + '.');
-    if (!id.empty()) require_version_2(url, "An organisation");
-    if (!options.new_role) check_roles(url, split_lists(options.roles));
+    if (!id.empty()) require_version_2(node, "An organisation");
+    if (!options.new_role) check_roles(node, split_lists(options.roles));
     if (request.organisation) return admit_with_node(options, *request.organisation);
     const auto post = request.applicant.post;
-    if (!id.empty() && post != ledger::Post::first_manager && !find(url, "/v1/organisations/" + id))
+    if (!id.empty() && post != ledger::Post::first_manager && !node.find("/v1/organisations/" + id))
         throw UsageError{"There is no organisation " + id +
                          ". To found it, the person asks again with --as first_manager."};
     if (post != ledger::Post::first_manager && !options.name.empty())
@@ -164,7 +165,7 @@ void admit(const AdmitOptions& options) {
             "--name is only for a request that creates an organisation. Leave it out."};
     if (id.empty()) return admit_without_organisation(options, request.token);
     if (post == ledger::Post::staff)
-        return admit_staff(options, request, request_organisation(url, id));
+        return admit_staff(options, request, request_organisation(node, id));
     if (post == ledger::Post::manager)
         throw UsageError{
             "This request asks the admins for a manager of " + id +
@@ -174,7 +175,7 @@ void admit(const AdmitOptions& options) {
         throw UsageError{"This request creates the organisation " + id +
                          ". Pass its full name with --name."};
     submit_actions(options.common,
-                   create_organisation_actions(url, id, options.name, split_lists(options.roles),
+                   create_organisation_actions(node, id, options.name, split_lists(options.roles),
                                                request.token));
 }
 

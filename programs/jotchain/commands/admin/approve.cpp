@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/command_line.hpp"
 #include "cli/common_options.hpp"
-#include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/open_changes.hpp"
 #include "client/transactions.hpp"
@@ -18,15 +17,15 @@ using namespace client;
 namespace {
 
 struct ApproveOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string change;
     bool yes = false;
 };
 
 void approve(const ApproveOptions& options) {
     const auto& common = options.common;
-    const auto url = node_url(common);
-    const OpenChanges changes{url};
+    const auto& node = common.node();
+    const OpenChanges changes{node};
     const auto& change = changes.identify(options.change);
     const auto warnings = changes.list_warnings(change);
     check_warnings(warnings);
@@ -47,9 +46,9 @@ void approve(const ApproveOptions& options) {
         open_wallet(common, wallet::replaces_key(change.actions) ? Consent::passphrase
                                                                  : Consent::unlocked_wallet);
     const auto action = base::Json::object({{"action", "approve_change"}, {"change", change.id}});
-    const auto accepted = submit_or_propose(*signer, url, {action}, {}, {}, common.force);
-    wait_until_saved(url, accepted.id, kBlockWaitSeconds);
-    report_change(url, change.id, "Approved.", common.json);
+    const auto accepted = submit_or_propose(*signer, node, {action}, {}, {}, common.force);
+    wait_until_saved(node, accepted.id, kBlockWaitSeconds);
+    report_change(node, change.id, "Approved.", common.json);
 }
 
 }  // namespace

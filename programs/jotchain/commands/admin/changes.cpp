@@ -11,6 +11,7 @@
 #include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
+#include "client/node.hpp"
 #include "client/open_changes.hpp"
 #include "client/transactions.hpp"
 #include "client/wallets/wallet_files.hpp"
@@ -26,7 +27,7 @@ using base::Json;
 namespace {
 
 struct ChangesOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string change;  // empty: all
     bool source = false;
     bool acknowledge = false;
@@ -83,12 +84,11 @@ void print_sources(const Change& change) {
 }
 
 /// The signed change names each source by its hash, so the node cannot show another one.
-void print_contract_sources(const std::string& url, const OpenChanges& changes,
-                            const Change& change) {
+void print_contract_sources(const Node& node, const OpenChanges& changes, const Change& change) {
     for (const Json& review : changes.list_contracts(change)) {
         if (!review.find("source_key")) continue;
         const auto upload =
-            find(url, "/v1/state/epochs/" + base::percent_encode(text_of(review, "source_key")));
+            node.find("/v1/state/epochs/" + base::percent_encode(text_of(review, "source_key")));
         if (!upload) continue;  // a warning says so
         const auto source = text_of(*upload, "source");
         const auto names_source = [id = Json{base::hex(base::sha256(source))}](const Json& action) {
@@ -104,9 +104,9 @@ void print_contract_sources(const std::string& url, const OpenChanges& changes,
 }
 
 /// Any transaction shows that an admin has not left.  This one changes nothing.
-void acknowledge(const CommonOptions& common) {
+void acknowledge(const cli::CommonOptions& common) {
     const auto signer = open_wallet(common);
-    const auto wallet = get(node_url(common), "/v1/wallets/" + base::text(signer->key().id()));
+    const auto wallet = common.node().get("/v1/wallets/" + base::text(signer->key().id()));
     submit_actions(common, *signer,
                    {Json::object({{"action", "set_roles"},
                                   {"give", Json::Array{}},
@@ -116,7 +116,7 @@ void acknowledge(const CommonOptions& common) {
 }
 
 void show_changes(const ChangesOptions& options) {
-    const OpenChanges changes{node_url(options.common)};
+    const OpenChanges changes{options.common.node()};
     auto shown = changes.all();
     if (!options.change.empty()) shown = {changes.identify(options.change)};
     if (options.common.json) {
@@ -129,7 +129,7 @@ void show_changes(const ChangesOptions& options) {
         print_change(changes, change);
         if (!options.source) continue;
         print_sources(change);
-        print_contract_sources(node_url(options.common), changes, change);
+        print_contract_sources(options.common.node(), changes, change);
     }
 }
 

@@ -8,6 +8,7 @@
 #include "cli/common_options.hpp"
 #include "client/changes/finality_recovery.hpp"
 #include "client/client.hpp"
+#include "client/node.hpp"
 #include "client/wallets/members.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
@@ -19,12 +20,12 @@ using namespace client;
 namespace {
 
 struct FinalityRecoverOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string wallet;
 };
 
 /// Blocks are final again, so the parameter can have its usual value.
-void restore_timeout(const CommonOptions& common, const std::string& url,
+void restore_timeout(const cli::CommonOptions& common, const Node& node,
                      const FinalitySituation& now) {
     if (!common.json)
         print(fmt::format("Blocks are final again. This restores {}.\n"
@@ -33,18 +34,18 @@ void restore_timeout(const CommonOptions& common, const std::string& url,
                           "the last final block, and the "
                           "new link from `jotchain network link`:\n{}.{}",
                           kTimeoutParam, now.final, now.final_id));
-    submit_actions(common, {make_timeout_action(find_usual_timeout(url, now.short_timeout))});
+    submit_actions(common, {make_timeout_action(find_usual_timeout(node, now.short_timeout))});
 }
 
 void recover(const FinalityRecoverOptions& options) {
     const auto& common = options.common;
-    const auto url = node_url(common);
-    const auto id = find_wallet_id(url, options.wallet);
-    const auto witnesses = texts_of(get(url, "/v1/state/roles/witness"), "wallets");
+    const auto& node = common.node();
+    const auto id = find_wallet_id(node, options.wallet);
+    const auto witnesses = texts_of(node.get("/v1/state/roles/witness"), "wallets");
     const bool has_role = std::ranges::count(witnesses, id) > 0;  // false if it is revoked
-    const auto now = read_finality_situation(url);
+    const auto now = read_finality_situation(node);
     if (!now.is_stalled && !has_role && now.timeout == now.short_timeout)
-        return restore_timeout(common, url, now);
+        return restore_timeout(common, node, now);
     auto actions = plan_recovery(now, witnesses, id, options.wallet);
     print_error(std::string{"warning: "} + api::kRecoveryWarning);
     if (!submit_actions(common, std::move(actions)) || common.json) return;

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/common_options.hpp"
-#include "client/client.hpp"
 #include "client/organisations/staff.hpp"
 #include "client/transactions.hpp"
 #include "client/wallets/members.hpp"
@@ -14,15 +13,15 @@ using namespace client;
 namespace {
 
 struct ReinstateOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string wallet;
 };
 
 void reinstate(const ReinstateOptions& options) {
-    const auto url = node_url(options.common);
-    const auto id = find_wallet_id(url, options.wallet);
+    const auto& node = options.common.node();
+    const auto id = find_wallet_id(node, options.wallet);
     const auto signer = open_wallet(options.common);
-    const auto* action = is_own_staff(url, *signer, id) ? "staff.restore" : "restore_wallet";
+    const auto* action = is_own_staff(node, *signer, id) ? "staff.restore" : "restore_wallet";
     submit_actions(options.common, *signer,
                    {base::Json::object({{"action", action}, {"wallet", id}})});
 }

@@ -14,15 +14,15 @@ using namespace client;
 namespace {
 
 struct RevokeOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string wallet;
 };
 
 void revoke(const RevokeOptions& options) {
-    const auto url = node_url(options.common);
-    const auto id = find_wallet_id(url, options.wallet);
+    const auto& node = options.common.node();
+    const auto id = find_wallet_id(node, options.wallet);
     const auto signer = open_wallet(options.common);
-    const auto* action = is_own_staff(url, *signer, id) ? "staff.revoke" : "revoke_wallet";
+    const auto* action = is_own_staff(node, *signer, id) ? "staff.revoke" : "revoke_wallet";
     submit_revocation(options.common, *signer,
                       base::Json::object({{"action", action}, {"wallet", id}}),
                       [&](const base::Json& wallet) { return text_of(wallet, "id") == id; });

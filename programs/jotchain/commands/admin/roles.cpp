@@ -19,7 +19,7 @@ using base::Json;
 namespace {
 
 struct RolesOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string wallet;
     // Each item is ROLE or ROLE,…
     std::vector<std::string> roles;
@@ -51,19 +51,19 @@ RoleRequest read_role_request(const RolesOptions& options) {
 
 void set_roles(const RolesOptions& options) {
     const auto& common = options.common;
-    const auto url = node_url(common);
-    const auto id = find_wallet_id(url, options.wallet);
-    const auto wallet = get(url, "/v1/wallets/" + id);
+    const auto& node = common.node();
+    const auto id = find_wallet_id(node, options.wallet);
+    const auto wallet = node.get("/v1/wallets/" + id);
     // The record also has the roles that an organisation is not granted.
-    const auto present = texts_of(get(url, "/v1/state/wallets/" + id), "roles");
+    const auto present = texts_of(node.get("/v1/state/wallets/" + id), "roles");
     const auto request = read_role_request(options);
-    if (!options.new_role) check_typed_roles(request, url, {present.begin(), present.end()});
+    if (!options.new_role) check_typed_roles(request, node, {present.begin(), present.end()});
     auto difference = find_role_difference(request, {present.begin(), present.end()});
     std::unique_ptr<jose::Signer> signer;
     Json::Array staff_actions;
     if (wallet.find("organisation")) {
         signer = open_wallet(common);
-        staff_actions = plan_staff_actions(request, url, wallet, *signer, difference);
+        staff_actions = plan_staff_actions(request, node, wallet, *signer, difference);
     } else if (options.manager || options.no_manager) {
         throw UsageError{options.wallet +
                          " belongs to no organisation, so it cannot be a manager."};

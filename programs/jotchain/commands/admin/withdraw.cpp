@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/common_options.hpp"
-#include "client/client.hpp"
 #include "client/open_changes.hpp"
 #include "client/transactions.hpp"
 #include "programs/jotchain/cli/io.hpp"
@@ -13,12 +12,12 @@ using namespace client;
 namespace {
 
 struct WithdrawOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string change;
 };
 
 void withdraw(const WithdrawOptions& options) {
-    const OpenChanges changes{node_url(options.common)};
+    const OpenChanges changes{options.common.node()};
     const auto& id = changes.identify(options.change).id;
     submit_actions(options.common,
                    {base::Json::object({{"action", "withdraw_change"}, {"change", id}})});

@@ -11,7 +11,7 @@ using namespace client;
 namespace {
 
 struct BackupOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string folder;
     bool without_segments = false;
     bool without_files = false;

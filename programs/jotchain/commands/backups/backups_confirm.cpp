@@ -11,7 +11,7 @@ namespace programs {
 namespace {
 
 struct BackupsConfirmOptions {
-    client::CommonOptions common;
+    cli::CommonOptions common;
     std::string folder;
 };
 

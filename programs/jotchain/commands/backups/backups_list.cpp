@@ -11,7 +11,7 @@ namespace programs {
 
 namespace {
 
-void print_stored_backups(const client::CommonOptions& common) {
+void print_stored_backups(const cli::CommonOptions& common) {
     using base::Json;
     const auto [place, snapshots, sheet] = backup::list_backups(common.home);
     if (!common.json) print(place.location + (snapshots.empty() ? " has no backup yet." : ""));
@@ -37,7 +37,7 @@ void add_backups_list(cli::CommandLine& line) {
     auto& command = line.add({.name = "backups list",
                               .summary = "List the backups at the place, the oldest first.",
                               .example = "jotchain backups list"});
-    auto& common = command.make_options<client::CommonOptions>();
+    auto& common = command.make_options<cli::CommonOptions>();
     add_common_options(command, common);
     command.set_action([&common] { print_stored_backups(common); });
 }

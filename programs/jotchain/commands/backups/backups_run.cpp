@@ -13,7 +13,7 @@ namespace programs {
 namespace {
 
 struct BackupsRunOptions {
-    client::CommonOptions common;
+    cli::CommonOptions common;
     bool if_due = false;
     std::int64_t timeout_seconds = backup::kPatienceDefault.count();
 };

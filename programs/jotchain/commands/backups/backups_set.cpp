@@ -16,7 +16,7 @@ namespace programs {
 namespace {
 
 struct BackupsSetOptions {
-    client::CommonOptions common;
+    cli::CommonOptions common;
     std::string place;
     std::optional<std::int64_t> days;
     bool off = false;

@@ -25,7 +25,7 @@ using namespace client;
 namespace {
 
 struct RestoreOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string folder;
     bool is_old_node_gone = false;
     std::string code_file;

@@ -8,7 +8,6 @@
 
 #include "cli/common_options.hpp"
 #include "client/changes/node_records.hpp"
-#include "client/client.hpp"
 #include "client/clock.hpp"
 #include "client/contract_source.hpp"
 #include "client/errors.hpp"
@@ -76,7 +75,7 @@ workbench::Trace trace_action(const CallOptions& options, const Source& source,
     }
     if (common.node_url.empty() && !std::filesystem::exists(common.home + "/api.url"))
         return run(workbench::Records{});
-    return run(NodeRecords{node_url(common)});
+    return run(NodeRecords{common.node()});
 }
 
 }  // namespace

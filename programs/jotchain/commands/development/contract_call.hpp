@@ -11,7 +11,7 @@ namespace programs {
 // What the commands `contract run` and `contract trace` share.
 
 struct CallOptions {
-    client::CommonOptions common;
+    cli::CommonOptions common;
     std::string file;
     std::string action;
     std::string arguments;      // JSON: the action without its member `action`

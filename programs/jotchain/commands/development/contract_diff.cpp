@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/common_options.hpp"
-#include "client/client.hpp"
 #include "client/contracts/contract_registration.hpp"
 #include "client/errors.hpp"
 #include "ledger/organisations/record_lists.hpp"
@@ -15,7 +14,7 @@ using base::Json;
 namespace {
 
 struct ContractDiffOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string file;
     std::string from;
 };
@@ -32,14 +31,14 @@ void print_difference_as_text(const ComparedContract& contract) {
 }
 
 void print_contract_difference(const ContractDiffOptions& options) {
-    const auto source = compile_file(
-        options.file,
-        options.from.empty() ? request_generation(node_url(options.common)) : lang::kGeneration);
+    const auto source =
+        compile_file(options.file, options.from.empty() ? request_generation(options.common.node())
+                                                        : lang::kGeneration);
     if (source.contract.file.name.empty())
         throw UsageError{options.file +
                          " declares no contract. Begin it with `contract NAME version N;`."};
     auto contract = options.from.empty()
-                        ? ComparedContract{node_url(options.common), source}
+                        ? ComparedContract{options.common.node(), source}
                         : ComparedContract{compile_earlier_file(options.from), source};
     auto& difference = contract.difference;
     if (contract.is_registered) difference.obstacles.clear();

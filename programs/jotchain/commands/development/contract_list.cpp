@@ -19,9 +19,9 @@ std::string format_contract_collection(const base::JsonMember& collection) {
     return collection.name + (flags.empty() ? "" : " (" + join(flags) + ')');
 }
 
-void print_contracts(const CommonOptions& common) {
-    const auto url = node_url(common);
-    const auto answer = get(url, "/v1/contracts");
+void print_contracts(const cli::CommonOptions& common) {
+    const auto& node = common.node();
+    const auto answer = node.get("/v1/contracts");
     if (common.json) return print_json(answer);
     for (const Json& one : list_of(answer, "contracts")) {
         const bool is_retired = one.find("retired") != nullptr;
@@ -35,7 +35,7 @@ void print_contracts(const CommonOptions& common) {
         print_row("  collections", collections.empty() ? "none" : join(collections));
     }
     std::vector<std::string> singles;
-    const auto functions = get(url, "/v1/state/functions");
+    const auto functions = node.get("/v1/state/functions");
     for (const auto& [key, record] : members_of(functions))
         if (!key.contains('@') && !record.find("contract") && !record.find("retired"))
             singles.push_back(key);
@@ -50,7 +50,7 @@ void add_contract_list(cli::CommandLine& line) {
         {.name = "contract list",
          .summary = "List the contracts of the network, with their actions and collections.",
          .example = "jotchain contract list"});
-    auto& common = command.make_options<CommonOptions>();
+    auto& common = command.make_options<cli::CommonOptions>();
     add_common_options(command, common, {.node = true});
     command.set_action([&common] { print_contracts(common); });
 }

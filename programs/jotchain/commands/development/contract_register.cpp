@@ -10,6 +10,7 @@
 #include "client/contracts/contract_registration.hpp"
 #include "client/contracts/function_registration.hpp"
 #include "client/errors.hpp"
+#include "client/node.hpp"
 #include "client/open_changes.hpp"
 #include "client/organisations/staff.hpp"
 #include "client/records.hpp"
@@ -29,7 +30,7 @@ using base::Json;
 namespace {
 
 struct ContractRegisterOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string file;
     bool adopt = false;
 };
@@ -41,7 +42,7 @@ void register_single_functions(const ContractRegisterOptions& options, const Sou
     if (!source.contract.file.name.empty())
         print_error("note: Protocol version 1 has no contracts, so the actions become single "
                     "functions. After the switch, register a higher version with --adopt.");
-    for (const auto& hazard : find_single_function_hazards(node_url(options.common), source))
+    for (const auto& hazard : find_single_function_hazards(options.common.node(), source))
         print_error("warning: Calls can fail on existing records. " + hazard);
     std::vector<Json> payloads;
     payloads.reserve(source.contract.actions.size());
@@ -51,8 +52,8 @@ void register_single_functions(const ContractRegisterOptions& options, const Sou
 }
 
 /// Returns the id of an open change that registers exactly this source, or an empty text.
-std::string find_contract_proposal(const std::string& url, const ComparedContract& contract) {
-    const OpenChanges changes{url};
+std::string find_contract_proposal(const Node& node, const ComparedContract& contract) {
+    const OpenChanges changes{node};
     for (const auto& change : changes.all())
         for (const Json& review : changes.list_contracts(change))
             if (review.find("verified") && flag_of(review, "verified") &&
@@ -75,13 +76,12 @@ void check_registration(const ContractRegisterOptions& options,
 }
 
 /// Returns the collections that exist, and to which this version gives a new or changed formula.
-std::vector<std::string> find_changed_formulas(const std::string& url,
-                                               const ComparedContract& contract) {
+std::vector<std::string> find_changed_formulas(const Node& node, const ComparedContract& contract) {
     using registers::CollectionDescription;
     std::vector<std::string> names;
     for (const auto& [name, entry] : members_of(member_of(contract.draft.payload, "collections"))) {
         const auto formulas = CollectionDescription::parse(entry).computed;
-        const auto before = formulas.empty() ? Json{} : request_collection_entry(url, name);
+        const auto before = formulas.empty() ? Json{} : request_collection_entry(node, name);
         if (!before.is_null() &&
             !std::ranges::includes(CollectionDescription::parse(before).computed, formulas))
             names.push_back(name);
@@ -91,30 +91,30 @@ std::vector<std::string> find_changed_formulas(const std::string& url,
 
 void register_as_unit(const ContractRegisterOptions& options, const Source& source) {
     const auto& common = options.common;
-    const auto url = node_url(common);
+    const auto& node = common.node();
     const auto signer = open_wallet(common);
-    prepare_admin(url, *signer);
-    const ComparedContract contract{url, source};
+    prepare_admin(node, *signer);
+    const ComparedContract contract{node, source};
     if (contract.is_registered) {
-        const auto registered = get(url, "/v1/contracts/" + source.contract.file.name);
+        const auto registered = node.get("/v1/contracts/" + source.contract.file.name);
         if (const auto faults = api::describe_rights_faults(registered, source.text);
             !faults.empty())
             print_error("note: " + faults + " Raise the version to correct them.");
         return common.json ? print_json(Json::object({{"applied", true}}))
                            : print("This version of the contract is registered already.");
     }
-    if (const auto id = find_contract_proposal(url, contract); !id.empty()) {
-        report_change(url, id, "This version is proposed already.", common.json);
+    if (const auto id = find_contract_proposal(node, contract); !id.empty()) {
+        report_change(node, id, "This version is proposed already.", common.json);
         return;
     }
     check_registration(options, contract.difference);
     // The report of a proposal has these sentences.
-    if (!common.json && list_of(get(url, "/v1/state/roles/admin"), "wallets").size() == 1) {
+    if (!common.json && list_of(node.get("/v1/state/roles/admin"), "wallets").size() == 1) {
         print(contract.heading);
         for (const auto& sentence : contract.difference.sentences) print("  " + sentence);
     }
-    const auto outdated = find_changed_formulas(url, contract);
-    submit_actions(common, *signer, upload_contract(url, *signer, source, contract));
+    const auto outdated = find_changed_formulas(node, contract);
+    submit_actions(common, *signer, upload_contract(node, *signer, source, contract));
     for (const auto& name : outdated)
         print_error(
             "note: Existing records do not get a new formula by themselves. As soon as this "
@@ -134,16 +134,16 @@ void print_reader_notes(const lang::File& file) {
 }
 
 /// A file has precedence over a template with its name.
-Source compile_file_or_template(const std::string& name, const CommonOptions& common) {
+Source compile_file_or_template(const std::string& name, const cli::CommonOptions& common) {
     const auto* built_in = templates::find_built_in(name);
-    const int generation = request_generation(node_url(common));
+    const int generation = request_generation(common.node());
     if (built_in == nullptr || built_in->sources.size() != 1 ||
         std::filesystem::is_regular_file(name))
         return compile_file(name, generation);
     const auto& [path, text] = built_in->choose_sources(generation).front();
     // A higher version keeps the day of the registered one.
     const auto registered =
-        find(node_url(common), "/v1/contracts/" + lang::compile(text).value().file.name);
+        common.node().find("/v1/contracts/" + lang::compile(text).value().file.name);
     return compile_template(path, text,
                             registered ? lang::read_utc_offset(*registered) : find_utc_offset(),
                             generation);
@@ -155,10 +155,10 @@ void register_contract(const ContractRegisterOptions& options) {
     const auto tests = run_tests(source);
     (common.json ? print_error : print)(tests.text);
     if (tests.failed > 0) throw RefusedError{"Nothing was registered, because tests failed."};
-    const auto url = node_url(common);
+    const auto& node = common.node();
     if (const auto feature = find_version_2_feature(source.contract); !feature.empty())
-        require_version_2(url, "This contract uses " + feature + ", and so it");
-    if (!source.contract.file.name.empty() && has_version_2(url))
+        require_version_2(node, "This contract uses " + feature + ", and so it");
+    if (!source.contract.file.name.empty() && has_version_2(node))
         register_as_unit(options, source);
     else
         register_single_functions(options, source);

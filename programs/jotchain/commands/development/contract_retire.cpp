@@ -2,7 +2,6 @@
 #include "api/request.hpp"
 #include "base/percent.hpp"
 #include "cli/common_options.hpp"
-#include "client/client.hpp"
 #include "client/errors.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
 
@@ -14,14 +13,14 @@ using base::Json;
 namespace {
 
 struct ContractRetireOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string name;
 };
 
 void submit_retirement(const ContractRetireOptions& options) {
     const auto& name = options.name;
     const auto record =
-        find(node_url(options.common), "/v1/state/epochs/contract." + base::percent_encode(name));
+        options.common.node().find("/v1/state/epochs/contract." + base::percent_encode(name));
     if (!record)
         throw UsageError{"There is no contract " + name + ". `jotchain contract list` shows all."};
     if (record->find("retired"))

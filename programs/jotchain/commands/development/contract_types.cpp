@@ -18,7 +18,7 @@ using base::Json;
 namespace {
 
 struct ContractTypesOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string contract;
     bool typescript = false;
     bool python = false;
@@ -37,8 +37,8 @@ std::string write_types_of_file(const std::string& file, registers::TypeLanguage
 
 std::string write_registered_types(const ContractTypesOptions& options,
                                    registers::TypeLanguage language) {
-    const auto url = node_url(options.common);
-    const auto contract = find(url, "/v1/contracts/" + base::percent_encode(options.contract));
+    const auto& node = options.common.node();
+    const auto contract = node.find("/v1/contracts/" + base::percent_encode(options.contract));
     if (!contract)
         throw RefusedError{"There is no file and no contract called " + options.contract +
                            ". `jotchain contract list` shows the contracts."};
@@ -46,7 +46,7 @@ std::string write_registered_types(const ContractTypesOptions& options,
     for (const auto& name : texts_of(*contract, "functions")) {
         const auto key = name + '@' + std::to_string(number_of(*contract, "version"));
         actions[name] =
-            member_of(get(url, "/v1/state/functions/" + base::percent_encode(key)), "params");
+            member_of(node.get("/v1/state/functions/" + base::percent_encode(key)), "params");
     }
     return registers::write_library_types(language, member_of(*contract, "collections"), actions);
 }

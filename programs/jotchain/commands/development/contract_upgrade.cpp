@@ -9,6 +9,7 @@
 #include "client/client.hpp"
 #include "client/contracts/function_registration.hpp"
 #include "client/errors.hpp"
+#include "client/node.hpp"
 #include "contracts.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/development/register_functions.hpp"
@@ -23,17 +24,17 @@ namespace {
 
 /// Returns the functions of one contract that the network should get.  It gets no new ones if its
 /// admins have retired or replaced all the others.
-std::vector<Json> find_newer(const std::string& url, const std::vector<Json>& contract) {
+std::vector<Json> find_newer(const Node& node, const std::vector<Json>& contract) {
     std::vector<Json> newer;
     bool is_used = false;
     for (const Json& bundled : contract) {
         const auto name = text_of(bundled, "name");
         const auto path = "/v1/state/functions/" + name;
-        const auto current = find(url, path);
+        const auto current = node.find(path);
         if (!current) newer.push_back(bundled);
         if (!current || current->find("retired") != nullptr) continue;
         const auto version = number_of(*current, "version");
-        if (is_same_program(bundled, get(url, path + "%40" + std::to_string(version)))) {
+        if (is_same_program(bundled, node.get(path + "%40" + std::to_string(version)))) {
             is_used = true;
         } else if (version < number_of(bundled, "version") && !current->find("contract")) {
             is_used = true;
@@ -46,11 +47,11 @@ std::vector<Json> find_newer(const std::string& url, const std::vector<Json>& co
     return is_used ? newer : std::vector<Json>{};
 }
 
-void upgrade_contracts(const CommonOptions& common) {
-    const auto url = node_url(common);
+void upgrade_contracts(const cli::CommonOptions& common) {
+    const auto& node = common.node();
     // In another network, functions with the same names are not ours.
     for (const auto& name : templates::find_built_in(templates::kDefaultName)->recognised_by)
-        if (!find(url, "/v1/state/functions/" + name))
+        if (!node.find("/v1/state/functions/" + name))
             throw RefusedError{std::string{"This network was not created with the template "} +
                                templates::kDefaultName +
                                ". Change its contracts with `jotchain contract register FILE`."};
@@ -61,7 +62,7 @@ void upgrade_contracts(const CommonOptions& common) {
     }
     std::vector<Json> newer;
     for (const auto& [source, contract] : contracts)
-        std::ranges::move(find_newer(url, contract), std::back_inserter(newer));
+        std::ranges::move(find_newer(node, contract), std::back_inserter(newer));
     register_functions(common, std::move(newer));
 }
 
@@ -75,7 +76,7 @@ void add_contract_upgrade(cli::CommandLine& line) {
                     "corrected. All records stay, and so do functions that admins have replaced "
                     "or retired. If it is interrupted, run it again.",
          .example = "jotchain contract upgrade"});
-    auto& common = command.make_options<CommonOptions>();
+    auto& common = command.make_options<cli::CommonOptions>();
     add_common_options(command, common, {.node = true, .wallet = true});
     command.set_action([&common] { upgrade_contracts(common); });
 }

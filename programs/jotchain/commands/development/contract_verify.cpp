@@ -17,20 +17,19 @@ using namespace client;
 namespace {
 
 struct ContractVerifyOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string name;
 };
 
 void verify_contract(const ContractVerifyOptions& options) {
-    const auto url = node_url(options.common);
-    const auto contract = get(url, "/v1/contracts/" + base::percent_encode(options.name));
+    const auto& node = options.common.node();
+    const auto contract = node.get("/v1/contracts/" + base::percent_encode(options.name));
     const auto version = number_of(contract, "version");
     registers::ContractDraft draft{contract, {}};
     draft.payload.set("source", text_of(contract, "source_id"));
     for (const auto& name : texts_of(contract, "functions"))
-        draft.functions.push_back(
-            get(url, "/v1/state/functions/" +
-                         base::percent_encode(fmt::format("{}@{}", name, version))));
+        draft.functions.push_back(node.get(
+            "/v1/state/functions/" + base::percent_encode(fmt::format("{}@{}", name, version))));
     if (const auto mismatch = api::find_contract_mismatch(draft, text_of(contract, "source"));
         !mismatch.empty())
         throw RefusedError{fmt::format("The contract {} version {} does not match its source: {}.",
@@ -43,7 +42,7 @@ void verify_contract(const ContractVerifyOptions& options) {
 
 void verify_function(const ContractVerifyOptions& options) {
     const auto function =
-        get(node_url(options.common), "/v1/functions/" + base::percent_encode(options.name));
+        options.common.node().get("/v1/functions/" + base::percent_encode(options.name));
     const auto name = text_of(function, "name");
     const auto version = number_of(function, "version");
     if (!function.find("token") && !function.find("source"))
@@ -73,8 +72,7 @@ void add_contract_verify(cli::CommandLine& line) {
     add_common_options(command, options.common, {.node = true});
     command.set_action([&options] {
         const auto record = "/v1/state/epochs/contract." + base::percent_encode(options.name);
-        find(node_url(options.common), record) ? verify_contract(options)
-                                               : verify_function(options);
+        options.common.node().find(record) ? verify_contract(options) : verify_function(options);
     });
 }
 

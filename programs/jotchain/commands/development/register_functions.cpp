@@ -20,15 +20,15 @@ using base::Json;
 
 namespace {
 
-void submit_functions(const CommonOptions& common, jose::Signer& signer,
+void submit_functions(const cli::CommonOptions& common, jose::Signer& signer,
                       const std::vector<Json>& payloads) {
     Json::Array actions;
     for (const Json& payload : payloads)
-        actions.push_back(
-            ledger::register_function_action(sign_payload(signer, jose::Typ::function, payload)));
+        actions.push_back(ledger::register_function_action(
+            sign_payload(signer, jose::Typ::function, payload, common.node().clock().now())));
     std::size_t done = 0;
     for (const auto& together :
-         split_into_transactions(node_url(common), signer.key(), actions, true)) {
+         split_into_transactions(common.node(), signer.key(), actions, true)) {
         for (std::size_t i = done; i < done + together.size() && !common.json; ++i)
             print(fmt::format("{} version {}", text_of(payloads[i], "name"),
                               number_of(payloads[i], "version")));
@@ -50,14 +50,14 @@ void submit_functions(const CommonOptions& common, jose::Signer& signer,
 
 }  // namespace
 
-void register_functions(const CommonOptions& common, std::vector<Json> payloads) {
-    const auto url = node_url(common);
-    bool is_waiting = remove_finished_functions(url, payloads);
+void register_functions(const cli::CommonOptions& common, std::vector<Json> payloads) {
+    const auto& node = common.node();
+    bool is_waiting = remove_finished_functions(node, payloads);
     if (!payloads.empty()) {
-        refuse_owned_collections(url, payloads);
+        refuse_owned_collections(node, payloads);
         const auto signer = open_wallet(common);
-        prepare_admin(url, *signer);
-        is_waiting = remove_finished_functions(url, payloads) || is_waiting;
+        prepare_admin(node, *signer);
+        is_waiting = remove_finished_functions(node, payloads) || is_waiting;
         if (!payloads.empty()) return submit_functions(common, *signer, payloads);
     }
     if (common.json) return print_json(Json::object({{"applied", !is_waiting}}));

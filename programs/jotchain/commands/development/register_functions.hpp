@@ -3,13 +3,13 @@
 #include <vector>
 
 #include "base/json.hpp"
-#include "client/common_options.hpp"
+#include "cli/common_options.hpp"
 
 namespace programs {
 
 /// Signs and registers single functions, or proposes them if more admins must approve.  It leaves
 /// out those that are registered or proposed already, so a second run continues the first.
 /// `payloads` are those of function tokens, without `iat`.
-void register_functions(const client::CommonOptions& common, std::vector<base::Json> payloads);
+void register_functions(const cli::CommonOptions& common, std::vector<base::Json> payloads);
 
 }  // namespace programs

@@ -21,7 +21,7 @@ namespace programs {
 
 namespace {
 
-void store_client_secret(const client::CommonOptions& common) {
+void store_client_secret(const cli::CommonOptions& common) {
     const auto& home = common.home;
     if (!std::filesystem::is_directory(home))
         throw client::UsageError{home +
@@ -49,7 +49,7 @@ void add_sign_on_secret(cli::CommandLine& line) {
          .details = "The command asks on the terminal, or reads the first line of stdin. It "
                     "replaces an earlier secret, and the node needs no restart.",
          .example = "jotchain sign-on secret --home /var/lib/jotchain"});
-    auto& options = command.make_options<client::CommonOptions>();
+    auto& options = command.make_options<cli::CommonOptions>();
     add_common_options(command, options);
     command.set_action([&options] { store_client_secret(options); });
 }

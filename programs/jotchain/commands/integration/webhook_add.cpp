@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "client/errors.hpp"
+#include "client/node.hpp"
 #include "client/node_reply.hpp"
 #include "http/outside_request.hpp"
 #include "ledger/actions.hpp"
@@ -35,9 +36,9 @@ std::set<std::string> split_names(const std::vector<std::string>& lists) {
 }
 
 /// A mistyped name would deliver nothing, and never fail.
-void warn_of_unknown_names(const std::string& url, const api::ChangeFilter& filter) {
+void warn_of_unknown_names(const Node& node, const api::ChangeFilter& filter) {
     const auto check = [&](const char* kind, const std::string& name, const std::string& path) {
-        if (is_absent(get_with_retries(full_url(url, path))))
+        if (is_absent(node.send_with_retries("GET", path)))
             print_error(fmt::format("warning: The network has no {} called {} yet.", kind, name));
     };
     for (const auto& name : filter.actions)

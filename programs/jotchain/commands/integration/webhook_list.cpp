@@ -39,7 +39,7 @@ void print_webhook(const Json& webhook) {
     }
 }
 
-void list_webhooks(const client::CommonOptions& common) {
+void list_webhooks(const cli::CommonOptions& common) {
     const auto files = open_webhook_files(common.home);
     Json::Array list;
     for (const auto& name : files.names()) list.push_back(describe_webhook(files, name));
@@ -54,7 +54,7 @@ void add_webhook_list(cli::CommandLine& line) {
     auto& command = line.add({.name = "webhook list",
                               .summary = "List the webhooks with their positions and problems.",
                               .example = "jotchain webhook list"});
-    auto& options = command.make_options<client::CommonOptions>();
+    auto& options = command.make_options<cli::CommonOptions>();
     add_common_options(command, options);
     command.set_action([&options] { list_webhooks(options); });
 }

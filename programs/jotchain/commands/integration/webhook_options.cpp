@@ -52,13 +52,13 @@ webhooks::Webhook read_webhook(const webhooks::WebhookFiles& files, const std::s
     return std::move(*webhook);
 }
 
-std::optional<std::string> find_own_node(const std::string& home) {
+std::optional<client::Node> find_own_node(const std::string& home) {
     require_network_in(home);
     if (!store::find_lock_owner(home)) return std::nullopt;
-    CommonOptions common;
+    cli::CommonOptions common;
     common.home = home;
     std::ifstream{home + "/api.url"} >> common.node_url;  // $JOTCHAIN_NODE may name another node
-    return node_url(common);
+    return common.node();
 }
 
 api::ChangePosition read_after_option(const std::string& home, const std::string& text) {
@@ -66,13 +66,13 @@ api::ChangePosition read_after_option(const std::string& home, const std::string
     if (!given && text != "now")
         throw UsageError{
             "--after must be the id of a change, the height of a block, start or now."};
-    const auto url = find_own_node(home);
-    if (!url && !given)
+    const auto node = find_own_node(home);
+    if (!node && !given)
         throw RefusedError{"Only a running node knows its present position. Start it, or pass "
                            "--after with a position."};
-    if (!url) return *given;
+    if (!node) return *given;
     // A node that has started from a snapshot may lack older blocks, but will get them.
-    const auto present = get(*url, "/v1/changes?after=now");
+    const auto present = node->get("/v1/changes?after=now");
     if (!given) {
         const auto position = api::ChangePosition::parse(text_of(present, "next"));
         if (!position) throw RefusedError{"The node has not answered with a position."};
@@ -81,7 +81,7 @@ api::ChangePosition read_after_option(const std::string& home, const std::string
     if (const auto final = number_of(present, "final"); given->height.value > final)
         throw RefusedError{fmt::format("--after names block {}, but the last final block is {}.",
                                        given->height.value, final)};
-    if (!given->block.empty()) (void)get(*url, "/v1/changes?limit=1&after=" + text);
+    if (!given->block.empty()) (void)node->get("/v1/changes?limit=1&after=" + text);
     return *given;
 }
 

@@ -4,13 +4,14 @@
 #include <string>
 
 #include "cli/command_line.hpp"
-#include "client/common_options.hpp"
+#include "cli/common_options.hpp"
+#include "client/node.hpp"
 #include "webhooks/webhook_files.hpp"
 
 namespace programs {
 
 struct WebhookOptions {
-    client::CommonOptions common;
+    cli::CommonOptions common;
     std::string name;
 };
 void add_webhook_options(cli::Command& command, WebhookOptions& options);
@@ -22,8 +23,8 @@ void require_webhook(const webhooks::WebhookFiles& files, const std::string& nam
 /// Also throws RefusedError if its file is damaged.
 webhooks::Webhook read_webhook(const webhooks::WebhookFiles& files, const std::string& name);
 
-/// Returns the address of the node of the data directory if it runs.
-std::optional<std::string> find_own_node(const std::string& home);
+/// Returns the node of the data directory if it runs.
+std::optional<client::Node> find_own_node(const std::string& home);
 /// Reads the value of --after, and lets the node check it if it runs.  Throws UsageError and
 /// RefusedError.
 api::ChangePosition read_after_option(const std::string& home, const std::string& text);

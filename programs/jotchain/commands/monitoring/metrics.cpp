@@ -6,7 +6,6 @@
 #include "client/node_reply.hpp"
 #include "client/sign_in.hpp"
 #include "programs/jotchain/cli/io.hpp"
-#include "store/api_key.hpp"
 
 namespace programs {
 
@@ -15,17 +14,17 @@ using namespace client;
 namespace {
 
 struct MetricsOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     bool reference = false;
 };
 
-std::string fetch_metrics(const CommonOptions& common) {
-    const auto origin = login_origin(common);
-    const auto key = store::find_api_key(common.home, origin);
+std::string fetch_metrics(const cli::CommonOptions& common) {
+    const auto node = common.node().at_login_origin();
+    const auto key = node.find_api_key();
     if (!key)
-        throw RefusedError{"The node of " + common.home + " does not run at " + origin +
+        throw RefusedError{"The node of " + common.home + " does not run at " + node.address() +
                            ", or is not ready yet. `jotchain status` says which."};
-    auto reply = get_with_retries(origin + "/metrics", *key);
+    auto reply = node.send_with_retries("GET", "/metrics", {{}, {}, *key});
     if (reply.status != 200) read_reply(reply);  // throws the error of the node
     return std::move(reply.body);
 }

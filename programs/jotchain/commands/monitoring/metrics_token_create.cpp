@@ -17,7 +17,7 @@ using namespace client;
 namespace {
 
 struct MetricsTokenCreateOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string name;
 };
 

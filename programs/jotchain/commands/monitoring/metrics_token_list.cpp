@@ -19,7 +19,7 @@ std::string describe_token_creation(const std::optional<base::Time>& created) {
                    : "Its file is damaged. Revoke it, and create a new one.";
 }
 
-void list_metrics_tokens(const CommonOptions& common) {
+void list_metrics_tokens(const cli::CommonOptions& common) {
     using base::Json;
     if (!std::filesystem::exists(common.home))
         throw UsageError{"The data directory " + common.home +
@@ -42,7 +42,7 @@ void add_metrics_token_list(cli::CommandLine& line) {
     auto& command = line.add({.name = "metrics-token list",
                               .summary = "List the names of the metrics tokens.",
                               .example = "jotchain metrics-token list"});
-    auto& options = command.make_options<CommonOptions>();
+    auto& options = command.make_options<cli::CommonOptions>();
     add_common_options(command, options);
     command.set_action([&options] { list_metrics_tokens(options); });
 }

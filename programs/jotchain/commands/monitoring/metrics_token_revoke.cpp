@@ -12,7 +12,7 @@ using namespace client;
 namespace {
 
 struct MetricsTokenRevokeOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string name;
 };
 

@@ -14,10 +14,10 @@
 
 #include "api/status/advice.hpp"
 #include "client/client.hpp"
+#include "client/node.hpp"
 #include "client/user_files.hpp"
 #include "programs/jotchain/cli/exit_code.hpp"
 #include "programs/jotchain/cli/io.hpp"
-#include "store/api_key.hpp"
 
 namespace programs {
 
@@ -82,14 +82,14 @@ void run_in_background(const std::function<void(std::function<void()> when_ready
     throw ExitCode{WIFEXITED(status) ? WEXITSTATUS(status) : kMachineFailed};
 }
 
-void wait_for_sync(const CommonOptions& common) {
+void wait_for_sync(const cli::CommonOptions& common) {
     constexpr auto kTimeout = 15s;  // without a new block
-    const auto url = node_url(common);
+    const auto& node = common.node();
     std::int64_t height = -1;
     auto changed = steady_clock::now();
     auto printed = changed;
     for (;; std::this_thread::sleep_for(100ms)) {
-        const auto status = get(url, "/v1/status");
+        const auto status = node.get("/v1/status");
         const auto best = number_of(status, "best_peer_height");
         const bool fetching = flag_of(status, "fetching");
         if (number_of(status, "ready_peers") > 0 && !fetching &&
@@ -119,10 +119,10 @@ void wait_for_sync(const CommonOptions& common) {
     }
 }
 
-void warn_of_missing_role(CommonOptions common) try {
-    common.node_url = read_first_line(common.home + "/api.url");  // not $JOTCHAIN_NODE
-    if (common.json || !store::find_api_key(common.home, common.node_url)) return;
-    for (const auto& text : texts_of(get(node_url(common), "/v1/status"), "advice"))
+void warn_of_missing_role(const cli::CommonOptions& common) try {
+    const Node node{read_first_line(common.home + "/api.url"), common};  // not $JOTCHAIN_NODE
+    if (common.json || !node.find_api_key()) return;
+    for (const auto& text : texts_of(node.get("/v1/status"), "advice"))
         if (api::is_role_advice(text)) print_error("warning: " + text);
 } catch (const std::runtime_error&) {
     return;  // the node has started, and its log gets the same warning

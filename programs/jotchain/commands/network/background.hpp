@@ -2,7 +2,7 @@
 #pragma once
 #include <functional>
 
-#include "client/common_options.hpp"
+#include "cli/common_options.hpp"
 
 namespace programs {
 
@@ -16,9 +16,9 @@ namespace programs {
 void run_in_background(const std::function<void(std::function<void()> when_ready)>& work);
 
 /// Waits until the node of the data directory has all blocks of its peers, or makes no progress.
-void wait_for_sync(const client::CommonOptions& common);
+void wait_for_sync(const cli::CommonOptions& common);
 
 /// Prints a warning if the node of the data directory was told to mine or vote, but may not.
-void warn_of_missing_role(client::CommonOptions common);
+void warn_of_missing_role(const cli::CommonOptions& common);
 
 }  // namespace programs

@@ -18,8 +18,8 @@ void print_block_row(const char* name, const Json& block, const std::string& det
                       details));
 }
 
-void show_chain(const CommonOptions& common) {
-    const auto chain = get(node_url(common), "/v1/chain");
+void show_chain(const cli::CommonOptions& common) {
+    const auto chain = common.node().get("/v1/chain");
     if (common.json) return print_json(chain);
     const Json& head = member_of(chain, "head");
     const auto& branches = list_of(chain, "branches");
@@ -50,7 +50,7 @@ void add_chain(cli::CommandLine& line) {
              "Each block is shown as HEIGHT.ID. The head is the last block. A justified block "
              "has votes of two thirds of the witnesses. Nodes never replace a final block.",
          .example = "jotchain chain"});
-    auto& common = command.make_options<CommonOptions>();
+    auto& common = command.make_options<cli::CommonOptions>();
     add_common_options(command, common, {.node = true});
     command.set_action([&common] { show_chain(common); });
 }

@@ -21,7 +21,7 @@ namespace {
 
 struct ChainDropOptions {
     bool yes = false;
-    CommonOptions common;
+    cli::CommonOptions common;
 };
 
 void drop_future_blocks(const ChainDropOptions& options) {

@@ -19,7 +19,7 @@ namespace {
 
 struct ChainPinOptions {
     std::string block;  // HEIGHT.ID
-    CommonOptions common;
+    cli::CommonOptions common;
 };
 
 void pin_block(const ChainPinOptions& options) {

@@ -19,7 +19,7 @@ using base::Json;
 namespace {
 
 struct NetworkCreateOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     setup::NewNetwork network;         // empty `founder`: the name of the wallet, or "founder"
     std::vector<std::string> wallets;  // FILE[=ROLE,…]
     std::string template_name = templates::kDefaultName;

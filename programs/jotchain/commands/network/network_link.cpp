@@ -12,8 +12,8 @@ using namespace client;
 
 namespace {
 
-void print_link(const CommonOptions& common) {
-    const auto network = get(node_url(common), "/v1/network");
+void print_link(const cli::CommonOptions& common) {
+    const auto network = common.node().get("/v1/network");
     print(text_of(network, "magnet"));
     // Only for people who copy the link from the terminal.  Scripts get nothing but the link.
     if (flag_of(network, "magnet_is_local") && ::isatty(STDOUT_FILENO) == 1)
@@ -27,7 +27,7 @@ void add_network_link(cli::CommandLine& line) {
         line.add({.name = "network link",
                   .summary = "Print the magnet link with which other nodes join the network.",
                   .example = "jotchain join --home bob \"$(jotchain network link --home alice)\""});
-    auto& common = command.make_options<CommonOptions>();
+    auto& common = command.make_options<cli::CommonOptions>();
     add_common_options(command, common, {.node = true});
     command.set_action([&common] { print_link(common); });
 }

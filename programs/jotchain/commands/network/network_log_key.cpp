@@ -14,7 +14,7 @@ using namespace client;
 namespace {
 
 struct LogKeyOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string origin;
 };
 

@@ -9,6 +9,7 @@
 #include "client/changes/rule_changes.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
+#include "client/node.hpp"
 #include "client/open_changes.hpp"
 #include "client/transactions.hpp"
 #include "ledger/limits.hpp"
@@ -25,7 +26,7 @@ using base::Json;
 namespace {
 
 struct NetworkParamsOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::vector<std::string> changes;  // NAME=VALUE
     std::int64_t after = ledger::kNoticeBlocks;
     std::optional<std::int64_t> protocol_version;
@@ -35,15 +36,15 @@ struct NetworkParamsOptions {
 
 /// Returns the record `params/now`.  If a change is planned, its record `params/next` is the member
 /// `next`.
-Json read_params(const std::string& url) {
-    const auto all = get(url, "/v1/state/params");
+Json read_params(const Node& node) {
+    const auto all = node.get("/v1/state/params");
     Json record = member_of(all, "now");
     members_of(record);  // `set` requires an object
     if (const Json* next = all.find("next")) record.set("next", *next);
     return record;
 }
 
-void show_params(const CommonOptions& common, const Json& record) {
+void show_params(const cli::CommonOptions& common, const Json& record) {
     if (common.json) return print_json(record);
     const Json* next = record.find("next");
     const auto row = [next](const std::string& name, const Json& value, const Json* planned) {
@@ -78,8 +79,8 @@ bool explain_old_version(std::int64_t wanted, const Json& record) {
 
 void run_network_params(const NetworkParamsOptions& options) {
     const auto& common = options.common;
-    const auto url = node_url(common);
-    const auto record = read_params(url);
+    const auto& node = common.node();
+    const auto record = read_params(node);
     auto changes = setup::parse_param_changes(options.changes, member_of(record, "params"));
     if (options.protocol_version) changes.set("protocol_version", *options.protocol_version);
     if (options.private_keep_seconds)
@@ -93,7 +94,7 @@ void run_network_params(const NetworkParamsOptions& options) {
             return text_of(warning, "code") == "protocol_version";
         });
     check_warnings(warnings);
-    std::ranges::move(request_switch_warnings(url, actions), std::back_inserter(warnings));
+    std::ranges::move(request_switch_warnings(node, actions), std::back_inserter(warnings));
     for (const Json& warning : warnings) print_error("warning: " + text_of(warning, "message"));
     if (!options.yes) confirm_switch(warnings);
     if (const Json* next = record.find("next"); next != nullptr && !common.json)

@@ -12,8 +12,8 @@ using namespace client;
 
 namespace {
 
-void show_network(const CommonOptions& common) {
-    const auto network = get(node_url(common), "/v1/network");
+void show_network(const cli::CommonOptions& common) {
+    const auto network = common.node().get("/v1/network");
     if (common.json) return print_json(network);
     print_row("name", text_of(network, "name"));
     print_row("id", text_of(network, "id"));
@@ -35,7 +35,7 @@ void add_network_show(cli::CommandLine& line) {
                   .details = "Other nodes join with the magnet link. The v1 link is for BitTorrent "
                              "clients that do not support BitTorrent v2.",
                   .example = "jotchain network show"});
-    auto& common = command.make_options<CommonOptions>();
+    auto& common = command.make_options<cli::CommonOptions>();
     add_common_options(command, common, {.node = true});
     command.set_action([&common] { show_network(common); });
 }

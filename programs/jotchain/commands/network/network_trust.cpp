@@ -15,18 +15,18 @@ using namespace client;
 namespace {
 
 struct NetworkTrustOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string out;
     std::string pin;
 };
 
 void write_trust_file(const NetworkTrustOptions& options) {
-    const auto url = node_url(options.common);
-    auto trust = get_trust(url);
+    const auto& node = options.common.node();
+    auto trust = get_trust(node);
     if (!options.pin.empty()) {
         const auto pin = parse_pin(options.pin);
         if (!trust.pin || pin.height > trust.pin->height ||
-            text_of(get(url, "/v1/blocks/" + std::to_string(pin.height.value)), "id") !=
+            text_of(node.get("/v1/blocks/" + std::to_string(pin.height.value)), "id") !=
                 pin.id.hex())
             throw RefusedError{options.pin + " is not a final block of this network."};
         trust.pin = pin;

@@ -12,7 +12,7 @@ namespace {
 
 struct ResumeOptions {
     bool force = false;
-    CommonOptions common;
+    cli::CommonOptions common;
 };
 
 void resume(const ResumeOptions& options) {

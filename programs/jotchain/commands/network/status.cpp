@@ -419,7 +419,7 @@ void print_status(const Json& status) {
 }
 
 /// If the node of the data directory does not answer, says how to start it.
-Json request_status(const CommonOptions& common) {
+Json request_status(const cli::CommonOptions& common) {
     if (common.node_url.empty() &&
         std::filesystem::exists(common.home + '/' + node::kAdmissionFile) &&
         store::find_lock_owner(common.home))
@@ -429,31 +429,31 @@ Json request_status(const CommonOptions& common) {
         throw RefusedError{
             "The setup of this server is not finished. Open the link that `jotchain setup "
             "--domain` has printed, or run that command again for a new one."};
-    const auto url = node_url(common);
+    const auto& node = common.node();
     try {
-        return get(url, "/v1/status");
+        return node.get("/v1/status");
     } catch (const http::ConnectionError&) {
         std::ifstream own{common.home + "/api.url"};
-        if (std::string line; !std::getline(own, line) || line != url) throw;
+        if (std::string line; !std::getline(own, line) || line != node.address()) throw;
         const auto log = common.home + "/node.log";
         throw RefusedError{
             fmt::format("The node in {} does not answer at {}. If it is not running, start it with "
                         "`jotchain node --detach --home {}`.{}",
-                        common.home, url, common.home,
+                        common.home, node.address(), common.home,
                         std::filesystem::exists(log) ? " Its log is " + log + '.' : "")};
     }
 }
 
 /// A node that rebuilds its state answers only with its status.
-base::Json find_network(const CommonOptions& common) {
+base::Json find_network(const cli::CommonOptions& common) {
     try {
-        return get(node_url(common), "/v1/network");
+        return common.node().get("/v1/network");
     } catch (const RefusedError&) {
         return base::Json::object();
     }
 }
 
-void show_status(const CommonOptions& common) {
+void show_status(const cli::CommonOptions& common) {
     const auto status = request_status(common);
     const auto advice = texts_of(status, "advice");
     if (common.json) {
@@ -477,7 +477,7 @@ void add_status(cli::CommandLine& line) {
          .summary = "Show whether the node works, and what to do if it does not.",
          .details = "The exit status is 0 if the node works normally, and 1 if it needs attention.",
          .example = "jotchain status"});
-    auto& common = command.make_options<CommonOptions>();
+    auto& common = command.make_options<cli::CommonOptions>();
     add_common_options(command, common, {.node = true});
     command.set_action([&common] { show_status(common); });
 }

@@ -11,7 +11,7 @@ using namespace client;
 
 namespace {
 
-void stop(const CommonOptions& common) {
+void stop(const cli::CommonOptions& common) {
     if (!launch::stop_node(common.home))
         throw UsageError{"No node is running in " + common.home + '.'};
     if (!common.json) print("Stopped the node in " + common.home + '.');
@@ -24,7 +24,7 @@ void add_stop(cli::CommandLine& line) {
                               .summary = "Stop the node of a data directory, and wait until it has "
                                          "ended.",
                               .example = "jotchain stop"});
-    auto& common = command.make_options<CommonOptions>();
+    auto& common = command.make_options<cli::CommonOptions>();
     add_common_options(command, common);
     command.set_action([&common] { stop(common); });
 }

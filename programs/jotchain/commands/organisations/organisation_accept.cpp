@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/common_options.hpp"
-#include "client/client.hpp"
 #include "client/organisations/staff.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
 
@@ -12,7 +11,7 @@ using base::Json;
 namespace {
 
 struct OrganisationAcceptOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string id;
 };
 
@@ -29,7 +28,7 @@ void add_organisation_accept(cli::CommandLine& line) {
     command.add_text("id", options.id, "id of the organisation").required();
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] {
-        request_organisation(node_url(options.common), options.id);  // throws if there is none
+        request_organisation(options.common.node(), options.id);  // throws if there is none
         submit_actions(options.common, {Json::object({{"action", "organisation.accept"},
                                                       {"organisation", options.id}})});
     });

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/common_options.hpp"
-#include "client/client.hpp"
 #include "client/organisations/join_tokens.hpp"
 #include "client/organisations/staff.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
@@ -13,16 +12,17 @@ using base::Json;
 namespace {
 
 struct OrganisationAppointOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string id;
     std::string request;  // a code or a file
 };
 
 void submit_appointment(const OrganisationAppointOptions& options) {
-    const auto url = node_url(options.common);
-    request_organisation(url, options.id);
+    const auto& node = options.common.node();
+    request_organisation(node, options.id);
     const auto token =
-        find_staff_token(options.common, options.request, options.id, ledger::Post::manager).token;
+        find_staff_token(options.common.node(), options.request, options.id, ledger::Post::manager)
+            .token;
     submit_actions(options.common, {Json::object({{"action", "organisation.appoint"},
                                                   {"organisation", options.id},
                                                   {"token", token}})});

@@ -15,19 +15,19 @@ using base::Json;
 namespace {
 
 struct OrganisationCancelOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::optional<std::int64_t> number;
 };
 
 void submit_cancellation(const OrganisationCancelOptions& options) {
-    const auto url = node_url(options.common);
+    const auto& node = options.common.node();
     const auto signer = open_wallet(options.common);
-    const auto wallet = request_own_wallet(url, *signer);
+    const auto wallet = request_own_wallet(node, *signer);
     if (organisation_of(wallet).empty() || !flag_of(wallet, "manager"))
         throw RefusedError{"Only a manager of the organisation can do this. The admins cancel an "
                            "appointment by suspending the organisation."};
     const auto number = options.number.value();
-    const auto appointment = request_appointment(url, organisation_of(wallet), number);
+    const auto appointment = request_appointment(node, organisation_of(wallet), number);
     if (appointment.find("cancelled")) throw RefusedError{"The appointment is cancelled already."};
     if (!appointment.find("not_before"))
         throw RefusedError{

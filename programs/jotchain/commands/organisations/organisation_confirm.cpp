@@ -18,26 +18,26 @@ using base::Json;
 namespace {
 
 struct OrganisationConfirmOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::optional<std::int64_t> number;
 };
 
 void submit_confirmation(const OrganisationConfirmOptions& options) {
     const auto& common = options.common;
-    const auto url = node_url(common);
+    const auto& node = common.node();
     const auto signer = open_wallet(common);
     const auto number = options.number.value();
-    const auto wallet = request_own_wallet(url, *signer);
+    const auto wallet = request_own_wallet(node, *signer);
     const auto id = organisation_of(wallet);
     if (id.empty()) throw RefusedError{"Only the staff of an organisation can do this."};
-    const auto before = request_appointment(url, id, number);
+    const auto before = request_appointment(node, id, number);
     if (flag_of(before, "confirmed") ||
         std::ranges::count(texts_of(before, "nodes"), text_of(wallet, "id")) > 0)
         throw RefusedError{"The appointment is confirmed already."};
     submit_actions(common, *signer,
                    {Json::object({{"action", "organisation.confirm"}, {"appointment", number}})});
     if (!common.json)
-        print(flag_of(request_appointment(url, id, number), "confirmed")
+        print(flag_of(request_appointment(node, id, number), "confirmed")
                   ? "All nodes accept this manager now."
                   : "Only a node that runs with this wallet accepts this manager now.");
 }

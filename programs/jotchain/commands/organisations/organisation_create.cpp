@@ -15,7 +15,7 @@ using namespace client;
 namespace {
 
 struct OrganisationCreateOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string id;
     std::string request;  // a code or a file; empty: the own wallet
     std::string name;
@@ -26,20 +26,20 @@ struct OrganisationCreateOptions {
 void submit_new_organisation(const OrganisationCreateOptions& options) {
     const auto& id = options.id;
     check_organisation_id(id);
-    const auto url = node_url(options.common);
-    require_version_2(url, "An organisation");
+    const auto& node = options.common.node();
+    require_version_2(node, "An organisation");
     const auto roles = split_lists(options.roles);
-    if (!options.new_role) check_roles(url, roles);
+    if (!options.new_role) check_roles(node, roles);
     constexpr auto kPost = ledger::Post::first_manager;
     auto token = options.request.empty()
                      ? ""
-                     : find_staff_token(options.common, options.request, id, kPost).token;
+                     : find_staff_token(options.common.node(), options.request, id, kPost).token;
     const auto signer = open_wallet(options.common);
     if (token.empty())
-        token = sign_staff_token(*signer, text_of(request_own_wallet(url, *signer), "name"),
-                                 request_network_id(url), id, kPost);
+        token = sign_staff_token(*signer, text_of(request_own_wallet(node, *signer), "name"),
+                                 request_network_id(node), id, kPost);
     submit_actions(options.common, *signer,
-                   create_organisation_actions(url, id, options.name, roles, token));
+                   create_organisation_actions(node, id, options.name, roles, token));
 }
 
 }  // namespace

@@ -17,7 +17,7 @@ using base::Json;
 namespace {
 
 struct OrganisationGrantOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string id;
     std::vector<std::string> give;
     std::vector<std::string> take;
@@ -28,12 +28,12 @@ void submit_grant(const OrganisationGrantOptions& options) {
     const auto give = split_lists(options.give);
     const auto take = split_lists(options.take);
     if (give.empty() && take.empty()) throw UsageError{"Pass roles with --give or --take."};
-    const auto url = node_url(options.common);
-    const auto granted = texts_of(request_organisation(url, options.id), "roles");
+    const auto& node = options.common.node();
+    const auto granted = texts_of(request_organisation(node, options.id), "roles");
     for (const auto& role : take)
         if (std::ranges::count(granted, role) + std::ranges::count(give, role) == 0)
             throw UsageError{options.id + " has not been granted the role " + role + '.'};
-    if (!options.new_role) check_roles(url, give);
+    if (!options.new_role) check_roles(node, give);
     submit_actions(options.common, {Json::object({{"action", "organisation.grant"},
                                                   {"give", ledger::strings_to_json(give)},
                                                   {"organisation", options.id},

@@ -5,6 +5,7 @@
 #include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
+#include "client/node.hpp"
 #include "client/organisations/staff.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "setup/invitation.hpp"
@@ -18,7 +19,7 @@ using ledger::Post;
 namespace {
 
 struct OrganisationInviteOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string id;
     std::string origin;
     bool manager = false;
@@ -36,8 +37,8 @@ std::string describe_admission(const std::string& id, Post post) {
     std::unreachable();
 }
 
-std::string choose_link_origin(const OrganisationInviteOptions& options, const std::string& url) {
-    auto origin = options.origin.empty() ? url : options.origin;
+std::string choose_link_origin(const OrganisationInviteOptions& options, const Node& node) {
+    auto origin = options.origin.empty() ? node.address() : options.origin;
     if (!origin.starts_with("https://") && !origin.starts_with("http://"))
         throw UsageError{"--url must begin with https:// or http://."};
     while (origin.ends_with('/')) origin.pop_back();
@@ -48,9 +49,9 @@ std::string choose_link_origin(const OrganisationInviteOptions& options, const s
     return origin;
 }
 
-void print_invitation_with_node(const OrganisationInviteOptions& options, const std::string& url) {
+void print_invitation_with_node(const OrganisationInviteOptions& options, const Node& node) {
     const auto link =
-        setup::write_invitation({choose_link_origin(options, url), request_network_id(url)});
+        setup::write_invitation({choose_link_origin(options, node), request_network_id(node)});
     const auto command = "sudo jotchain setup --domain NAME --join '" + link + "'";
     if (options.common.json)
         return print_json(Json::object({{"command", command}, {"link", link}}));
@@ -63,12 +64,12 @@ void print_invitation_with_node(const OrganisationInviteOptions& options, const 
 void print_invitation(const OrganisationInviteOptions& options) {
     const auto& id = options.id;
     if (!id.empty() || options.manager) check_organisation_id(id);
-    const auto url = node_url(options.common);
-    require_version_2(url, "An organisation");
-    if (id.empty()) return print_invitation_with_node(options, url);
-    const auto origin = choose_link_origin(options, url);
-    const bool exists = find(url, "/v1/state/roles/organisation." + id).has_value();
-    if (options.manager) request_organisation(url, id);  // throws if it does not exist
+    const auto& node = options.common.node();
+    require_version_2(node, "An organisation");
+    if (id.empty()) return print_invitation_with_node(options, node);
+    const auto origin = choose_link_origin(options, node);
+    const bool exists = node.find("/v1/state/roles/organisation." + id).has_value();
+    if (options.manager) request_organisation(node, id);  // throws if it does not exist
     auto post = exists ? Post::staff : Post::first_manager;
     if (options.manager) post = Post::manager;
     const auto link = origin + "/#welcome/join/" + id +

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/common_options.hpp"
-#include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/organisations/staff.hpp"
 #include "client/wallets/members.hpp"
@@ -15,14 +14,14 @@ using base::Json;
 namespace {
 
 struct OrganisationLeaveOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string id;
 };
 
 void submit_departure(const OrganisationLeaveOptions& options) {
-    const auto url = node_url(options.common);
+    const auto& node = options.common.node();
     const auto signer = open_wallet(options.common);
-    require_manager(url, *signer, options.id);
+    require_manager(node, *signer, options.id);
     submit_revocation(options.common, *signer, Json::object({{"action", "organisation.leave"}}),
                       [&](const Json& wallet) { return organisation_of(wallet) == options.id; });
 }

@@ -13,8 +13,8 @@ using base::Json;
 
 namespace {
 
-void print_organisations(const CommonOptions& common) {
-    const auto answer = get(node_url(common), "/v1/organisations");
+void print_organisations(const cli::CommonOptions& common) {
+    const auto answer = common.node().get("/v1/organisations");
     if (common.json) return print_json(answer);
     const auto& organisations = list_of(answer, "organisations");
     if (organisations.empty())
@@ -35,7 +35,7 @@ void add_organisation_list(cli::CommandLine& line) {
     auto& command = line.add({.name = "organisation list",
                               .summary = "List the organisations and the roles that each may give.",
                               .example = "jotchain organisation list"});
-    auto& common = command.make_options<CommonOptions>();
+    auto& common = command.make_options<cli::CommonOptions>();
     add_common_options(command, common, {.node = true});
     command.set_action([&common] { print_organisations(common); });
 }

@@ -16,14 +16,14 @@ using base::Json;
 namespace {
 
 struct OrganisationResumeOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string id;
     std::string token;  // a file
 };
 
 void submit_resumption(const OrganisationResumeOptions& options) {
-    const auto url = node_url(options.common);
-    const auto organisation = request_organisation(url, options.id);
+    const auto& node = options.common.node();
+    const auto organisation = request_organisation(node, options.id);
     if (!organisation.find("suspended")) throw RefusedError{options.id + " is not suspended."};
     auto action = Json::object({{"action", "organisation.resume"}, {"organisation", options.id}});
     if (!options.token.empty())
@@ -33,7 +33,7 @@ void submit_resumption(const OrganisationResumeOptions& options) {
             "{0} has left, so one of its managers must agree. That manager runs `jotchain wallet "
             "token --network {1} --organisation {0} --resume {2} > {0}.token`. Then pass this file "
             "after the id.",
-            options.id, text_of(get(url, "/v1/network"), "id"),
+            options.id, text_of(node.get("/v1/network"), "id"),
             number_of(organisation, "suspended"))};
     submit_actions(options.common, {action});
 }

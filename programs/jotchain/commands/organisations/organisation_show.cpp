@@ -16,7 +16,7 @@ using base::Json;
 namespace {
 
 struct OrganisationShowOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string id;
 };
 
@@ -47,7 +47,7 @@ std::string format_appointment(const Json& appointment) {
 }
 
 void show_organisation(const OrganisationShowOptions& options) {
-    const auto organisation = request_organisation(node_url(options.common), options.id);
+    const auto organisation = request_organisation(options.common.node(), options.id);
     if (options.common.json) return print_json(organisation);
     const auto roles = texts_of(organisation, "roles");
     print_row("name", text_of(organisation, "name"));

@@ -16,13 +16,13 @@ using base::Json;
 namespace {
 
 struct OrganisationSuspendOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string id;
 };
 
 void submit_suspension(const OrganisationSuspendOptions& options) {
-    const auto url = node_url(options.common);
-    const auto organisation = request_organisation(url, options.id);
+    const auto& node = options.common.node();
+    const auto organisation = request_organisation(node, options.id);
     Json::Array actions;
     for (const Json& wallet : list_of(organisation, "staff")) {
         auto roles = texts_of(wallet, "roles");

@@ -10,6 +10,7 @@
 #include "client/argument_fields.hpp"
 #include "client/client.hpp"
 #include "client/files/file_arguments.hpp"
+#include "client/node.hpp"
 #include "contract/disclosure.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "registers/schema.hpp"
@@ -23,7 +24,7 @@ using base::Json;
 namespace {
 
 struct ActionsOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string name;  // empty: all
 };
 
@@ -33,8 +34,8 @@ std::string describe_callers(const Json& function, const ArgumentFields& fields)
            (fields.description().needs_own_key() ? " with an own key" : "");
 }
 
-void list_actions(const std::string& url, bool json) {
-    const auto answer = get(url, "/v1/functions");
+void list_actions(const Node& node, bool json) {
+    const auto answer = node.get("/v1/functions");
     const auto& functions = list_of(answer, "functions");
     if (json) return print_json(answer);
     std::map<std::string, Json> contracts;  // by name; single functions have none
@@ -42,7 +43,7 @@ void list_actions(const std::string& url, bool json) {
         const Json* about = function.find("contract");
         const auto owner = about && about->find("name") ? text_of(*about, "name") : "";
         if (!owner.empty() && !contracts.contains(owner))
-            contracts[owner] = get(url, "/v1/contracts/" + base::percent_encode(owner));
+            contracts[owner] = node.get("/v1/contracts/" + base::percent_encode(owner));
         const auto name = text_of(function, "name");
         const auto fields = tables::require_only_key(
             {name, member_of(function, "params"), {contracts[owner], name}});
@@ -91,9 +92,9 @@ void print_action_fields(const ArgumentFields& all) {
               "With revision, the action is refused if the record has another.");
 }
 
-void show_action(const std::string& url, const ActionsOptions& options) {
-    const auto fields = tables::require_only_key(ArgumentFields::request(url, options.name));
-    const auto function = get(url, "/v1/functions/" + options.name);
+void show_action(const Node& node, const ActionsOptions& options) {
+    const auto fields = tables::require_only_key(ArgumentFields::request(node, options.name));
+    const auto function = node.get("/v1/functions/" + options.name);
     if (options.common.json) return print_json(function);
     print(fmt::format("{}, version {}, for {}", options.name, number_of(function, "version"),
                       describe_callers(function, fields)));
@@ -121,9 +122,9 @@ void add_actions(cli::CommandLine& line) {
     command.add_text("name", options.name, "action to show with the types of its fields");
     add_common_options(command, options.common, {.node = true});
     command.set_action([&options] {
-        const auto url = node_url(options.common);
-        if (options.name.empty()) return list_actions(url, options.common.json);
-        show_action(url, options);
+        const auto& node = options.common.node();
+        if (options.name.empty()) return list_actions(node, options.common.json);
+        show_action(node, options);
     });
 }
 

@@ -7,7 +7,6 @@
 
 #include "base/time_text.hpp"
 #include "cli/common_options.hpp"
-#include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
 #include "programs/jotchain/cli/exit_code.hpp"
@@ -21,7 +20,7 @@ using base::Json;
 namespace {
 
 struct AuditOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string file;
     std::string save;
 };
@@ -87,15 +86,15 @@ void audit_node(const AuditOptions& options) {
         throw UsageError{"Pass a checkpoint that you have saved earlier, or --save FILE."};
     if (std::error_code ignored; std::filesystem::exists(options.save, ignored))
         throw UsageError{options.save + " exists. Keep it as evidence, and choose another name."};
-    const auto url = node_url(options.common);
+    const auto& node = options.common.node();
     if (options.file.empty()) {
-        const auto note = take_checkpoint(url);
+        const auto note = take_checkpoint(node);
         save_checkpoint(options, note);
         if (options.common.json) print_json(Json::object({{"size", note.size}}));
         return;
     }
     const auto saved = read_checkpoint(options.file);
-    const auto result = audit(url, saved);
+    const auto result = audit(node, saved);
     const auto [word, text] = describe_audit(result, saved.size);
     auto json =
         Json::object({{"saved_size", saved.size}, {"size", result.now.size}, {"verdict", word}});

@@ -12,15 +12,15 @@ using namespace client;
 namespace {
 
 struct BlockOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string block;
 };
 
 void show_block(const BlockOptions& options) {
-    const auto url = node_url(options.common);
+    const auto& node = options.common.node();
     auto block = options.block;
-    if (block.empty()) block = std::to_string(number_of(get(url, "/v1/status"), "height"));
-    print_json(get(url, "/v1/blocks/" + base::percent_encode(block)));
+    if (block.empty()) block = std::to_string(number_of(node.get("/v1/status"), "height"));
+    print_json(node.get("/v1/blocks/" + base::percent_encode(block)));
 }
 
 }  // namespace

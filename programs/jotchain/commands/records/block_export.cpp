@@ -18,7 +18,7 @@ using base::Json;
 namespace {
 
 struct BlockExportOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::int64_t from = 0;
     std::optional<std::int64_t> to;
 };
@@ -36,7 +36,7 @@ void print_download_command(const std::string& origin) {
 void export_blocks(const BlockExportOptions& options) {
     if (options.to && options.from > *options.to)
         throw UsageError{"The first height must not be greater than the last one."};
-    const auto status = get(node_url(options.common), "/v1/status");
+    const auto status = options.common.node().get("/v1/status");
     const auto head = number_of(status, "height");
     const auto to =
         options.to.value_or(number_of(member_of(member_of(status, "finality"), "final"), "height"));
@@ -45,16 +45,15 @@ void export_blocks(const BlockExportOptions& options) {
     if (options.from > to)
         throw RefusedError{fmt::format(
             "Only blocks 0 to {} are final. To export later ones, also pass the last height.", to)};
-    const auto origin = login_origin(options.common);
-    const auto exported =
-        operator_credential(options.common.home, origin)
-            .post("/v1/exports", Json::object({{"from", options.from}, {"to", to}}));
+    const auto node = options.common.node().at_login_origin();
+    const auto exported = operator_credential(node).post(
+        "/v1/exports", Json::object({{"from", options.from}, {"to", to}}));
     if (options.common.json) return print_json(exported);
     print(fmt::format("The node has written blocks {} to {} to {} in its data directory.",
                       options.from, to, text_of(exported, "name")));
     print("info-hash " + text_of(exported, "id"));
     if (status.find("closed") == nullptr || !flag_of(status, "closed"))
-        return print_download_command(origin);
+        return print_download_command(node.address());
     print("The network is closed, so BitTorrent clients get only an encrypted copy. To give "
           "someone the blocks, copy the file. It is not encrypted.");
 }

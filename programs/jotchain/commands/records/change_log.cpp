@@ -29,7 +29,7 @@ using base::Json;
 namespace {
 
 struct ChangeLogOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     ChangeLogSelection selection;
     ZoneOption zone;
     std::string person;
@@ -63,7 +63,7 @@ ChangeLogSelection complete_log_selection(const ChangeLogOptions& options) {
     if (!options.out.empty() && options.common.json)
         throw UsageError{"--out writes CSV or a workbook. For JSON, redirect the output instead."};
     if (!options.person.empty())
-        selection.wallet = find_wallet_id(node_url(options.common), options.person);
+        selection.wallet = find_wallet_id(options.common.node(), options.person);
     return selection;
 }
 
@@ -81,17 +81,17 @@ void show_change_log(const ChangeLogOptions& options) {
     tables::ExportSheet sheet{"changes", Json::Array(1)};
     std::int64_t count = 0;
     const auto selection = complete_log_selection(options);
-    PartyNames people{node_url(options.common)};
-    const auto summary =
-        read_change_log(options.common, selection, [&](const Json& change, lang::UtcOffset zone) {
-            ++count;
-            if (!options.out.empty())
-                add_change_log_rows(change, zone, sheet.rows);
-            else if (options.common.json)
-                print_json(change);
-            else
-                print_logged_change(change, zone, people);
-        });
+    PartyNames people{options.common.node()};
+    const auto summary = read_change_log(options.common.node(), selection,
+                                         [&](const Json& change, lang::UtcOffset zone) {
+                                             ++count;
+                                             if (!options.out.empty())
+                                                 add_change_log_rows(change, zone, sheet.rows);
+                                             else if (options.common.json)
+                                                 print_json(change);
+                                             else
+                                                 print_logged_change(change, zone, people);
+                                         });
     for (const auto& note : summary.notes) print_error("note: " + note);
     if (count == 0)
         print_error("note: No change meets the conditions. Dates are in " +

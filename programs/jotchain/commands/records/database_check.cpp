@@ -23,7 +23,7 @@ using base::Json;
 
 namespace {
 
-[[noreturn]] void reject_database(const CommonOptions& common, const std::string& reason,
+[[noreturn]] void reject_database(const cli::CommonOptions& common, const std::string& reason,
                                   const std::vector<postgres::Snapshot::Difference>& hints = {}) {
     Json::Array differences;
     for (const auto& [record, kind] : hints)
@@ -44,16 +44,16 @@ namespace {
 }  // namespace
 
 void check_database(const std::string& database_url, const CheckTrust& trust,
-                    const CommonOptions& common) {
+                    const cli::CommonOptions& common) {
     const auto start = find_trusted_start(trust, common.home);
-    const auto url = node_url(common);
+    const auto& node = common.node();
     postgres::Connection database{database_url, postgres::Connection::Access::read};
     postgres::Snapshot snapshot{database};
     const auto height = snapshot.cursor().height;
     if (height.value < 0) reject_database(common, "The database contains no block yet.");
     chain::BlockToken block;
     try {
-        block = prove_final_block(url, start, trust, height);
+        block = prove_final_block(node, start, trust, height);
     } catch (const RefusedError& error) {
         reject_database(common, fmt::format("The database ends with block {}, and the node does "
                                             "not prove that this block is final. {}",
@@ -72,7 +72,7 @@ void check_database(const std::string& database_url, const CheckTrust& trust,
                                     height.value),
                         snapshot.find_differences());
     // An old copy passes too, so the user must see its age.
-    const auto last_final = number_of(member_of(get(url, "/v1/chain"), "final"), "height");
+    const auto last_final = number_of(member_of(node.get("/v1/chain"), "final"), "height");
     if (common.json)
         return print_json(Json::object({{"block", block.id.hex()},
                                         {"height", height.value},

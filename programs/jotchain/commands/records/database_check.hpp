@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <string>
-#include "client/common_options.hpp"
+#include "cli/common_options.hpp"
 #include "client/proving/final_block.hpp"
 
 namespace programs {
@@ -10,6 +10,6 @@ namespace programs {
 /// be final, and prints the result.  Neither the database nor the node that supplies the proof is
 /// trusted.  Throws ExitCode if the check fails.
 void check_database(const std::string& database_url, const client::CheckTrust& trust,
-                    const client::CommonOptions& common);
+                    const cli::CommonOptions& common);
 
 }  // namespace programs

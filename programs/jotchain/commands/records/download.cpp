@@ -23,7 +23,7 @@ using base::Json;
 namespace {
 
 struct DownloadOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string record;
     std::string member;
     std::string out;
@@ -48,16 +48,16 @@ Json request_record_file(const DownloadOptions& options) {
     const auto slash = options.record.find('/');
     if (slash == std::string::npos)
         throw UsageError{"Name the record as COLLECTION/KEY, for example calibrations/C1."};
-    const auto url = node_url(options.common);
+    const auto& node = options.common.node();
     const auto collection = options.record.substr(0, slash);
-    const auto key = resolve_key(url, collection, options.record.substr(slash + 1));
+    const auto key = resolve_key(node, collection, options.record.substr(slash + 1));
     const auto stored =
-        get(url, "/v1/state/" + base::percent_encode(collection) + '/' + base::percent_encode(key));
+        node.get("/v1/state/" + base::percent_encode(collection) + '/' + base::percent_encode(key));
     const auto description =
-        registers::CollectionDescription::parse(request_collection_entry(url, collection));
+        registers::CollectionDescription::parse(request_collection_entry(node, collection));
     auto file = choose_record_file(description.current_form(stored), options);
     if (has_digests(file))
-        file = PrivateValues::request(options.common, collection, key).reveal(file);
+        file = PrivateValues::request(options.common.node(), collection, key).reveal(file);
     const Json* details = contract::find_file_details(file);
     if (details == nullptr) throw RefusedError{"This file was erased."};
     if (details->find("...") != nullptr)
@@ -73,7 +73,7 @@ void download(const DownloadOptions& options) {
     const Json& details = *contract::find_file_details(file);
     const auto path =
         options.out.empty() ? make_safe_file_name(text_of(details, "name")) : options.out;
-    download_file(options.common, file, path, options.force);
+    download_file(options.common.node(), file, path, options.force);
     const auto size = number_of(file, "size");
     if (!options.common.json)
         return print(fmt::format("Saved {} ({} bytes). Its hash matches the record.", path, size));

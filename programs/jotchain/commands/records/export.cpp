@@ -12,6 +12,7 @@
 #include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
+#include "client/node.hpp"
 #include "csv/table.hpp"
 #include "os/file.hpp"
 #include "programs/jotchain/cli/io.hpp"
@@ -30,7 +31,7 @@ using base::Json;
 namespace {
 
 struct TableExportOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     tables::ExportSelection records;
     AsOfOptions at;
     std::string columns;
@@ -70,8 +71,8 @@ ExportFormat choose_export_format(const TableExportOptions& options) {
     return ExportFormat::csv;
 }
 
-std::string request_block_id(const std::string& url, std::int64_t height) {
-    const auto answer = get(url, "/v1/blocks?count=1&from=" + std::to_string(height));
+std::string request_block_id(const Node& node, std::int64_t height) {
+    const auto answer = node.get("/v1/blocks?count=1&from=" + std::to_string(height));
     const auto& blocks = list_of(answer, "blocks");
     return blocks.empty() ? "" : text_of(blocks.front(), "id");
 }
@@ -112,10 +113,10 @@ struct WrittenExport {
 /// The options have precedence over the view.
 tables::ReportLayout choose_layout(const TableExportOptions& options, ExportFormat format,
                                    const tables::ExportTable& table, std::int64_t height) {
-    const auto url = node_url(options.common);
+    const auto& node = options.common.node();
     const auto& records = options.records;
     const auto view =
-        records.view.empty() ? ListedView{} : request_view(url, records.collection, records.view);
+        records.view.empty() ? ListedView{} : request_view(node, records.collection, records.view);
     tables::ReportLayout layout{
         .columns = options.columns.empty() ? table.list_columns_of(view.columns)
                                            : cli::split_list(options.columns),
@@ -128,7 +129,7 @@ tables::ReportLayout choose_layout(const TableExportOptions& options, ExportForm
     auto& totals = layout.totals;
     if (totals.group) {
         const auto zone = options.at.zone.parse();
-        totals.zone = zone ? *zone : tables::request_utc_offset(url, records.collection);
+        totals.zone = zone ? *zone : tables::request_utc_offset(node, records.collection);
     }
     if (format != ExportFormat::xlsx) return layout;
     if (totals.group && totals.of.empty())
@@ -145,7 +146,7 @@ WrittenExport write_export(const TableExportOptions& options, ExportFormat forma
                            tables::ExportTable& table, std::int64_t height) {
     const auto layout = choose_layout(options, format, table, height);
     if (!layout.sort.empty()) table.sort(layout.sort);
-    const auto report = tables::make_report(table, layout, options.common);
+    const auto report = tables::make_report(table, layout, options.common.node());
     const auto& sheet = report.rows;
     const bool is_private = report.has_private_values;
     if (format == ExportFormat::json) {
@@ -166,24 +167,24 @@ void export_records(const TableExportOptions& options) {
     if (format != ExportFormat::xlsx && !options.totals.empty())
         throw UsageError{"Only a workbook has a sheet for totals. Write one with -o FILE.xlsx, or "
                          "use `jotchain totals`."};
-    const auto url = node_url(options.common);
+    const auto& node = options.common.node();
     auto records = options.records;
-    records.at = options.at.request(url, records.collection);
-    const auto last = number_of(get(url, "/v1/collections"), "height");
+    records.at = options.at.request(node, records.collection);
+    const auto last = number_of(node.get("/v1/collections"), "height");
     const auto as_of = records.at.value_or(AsOf{last});
     const auto height = as_of.height;
     if (height > last)
         throw RefusedError{fmt::format("There is no block {}. The last one is {}.", height, last)};
-    const auto block = request_block_id(url, height);
-    auto table = read_export_table(options.common, records, height);
-    if (request_block_id(url, height) != block)
+    const auto block = request_block_id(node, height);
+    auto table = read_export_table(options.common.node(), records, height);
+    if (request_block_id(node, height) != block)
         throw RefusedError{"Another chain has replaced blocks during the export. Run it again."};
     if (table.size() == 0)
         print_error(options.records.where.empty()
                         ? "note: The export has no rows, because no records were found."
                         : "note: The export has no rows. Check the spelling and the "
                           "capitalisation in --where.");
-    if (const auto outdated = records.at ? "" : describe_outdated(url, records.collection);
+    if (const auto outdated = records.at ? "" : describe_outdated(node, records.collection);
         !outdated.empty())
         print_error("warning: " + outdated);
     const auto [bytes, is_private] = write_export(options, format, table, height);

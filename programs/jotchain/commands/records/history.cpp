@@ -20,7 +20,7 @@ using base::Json;
 namespace {
 
 struct HistoryOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string collection;
     std::string key;
     bool digests = false;
@@ -44,11 +44,11 @@ void print_record_version(const Json& version, const Json& older, PartyNames& pe
 
 void show_history(const HistoryOptions& options) {
     const auto& common = options.common;
-    RecordReader reader{common, request_collection(node_url(common), options.collection)};
+    RecordReader reader{common.node(), request_collection(common.node(), options.collection)};
     if (options.digests) reader.skip_private_values();
-    PartyNames people{node_url(common)};
+    PartyNames people{common.node()};
     Json newer;
-    const auto key = resolve_key(node_url(common), options.collection, options.key);
+    const auto key = resolve_key(common.node(), options.collection, options.key);
     const auto begins_at = reader.read_history(key, [&](Json version) {
         if (common.json)
             print_json(version);

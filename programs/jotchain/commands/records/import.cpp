@@ -13,7 +13,6 @@
 #include <optional>
 
 #include "cli/common_options.hpp"
-#include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
 #include "client/wallets/wallet_files.hpp"
@@ -33,7 +32,7 @@ using namespace client;
 namespace {
 
 struct TableImportOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     tables::ImportSettings settings;
     tables::ImportChoices choices;
     std::optional<std::int64_t> header_row;
@@ -56,7 +55,7 @@ tables::ImportFile read_import_file(const TableImportOptions& options) {
     const auto bytes = read_bytes(path, text::kTableLimit);
     try {
         return {bytes,
-                tables::request_import_fields(node_url(options.common), options.settings.action),
+                tables::request_import_fields(options.common.node(), options.settings.action),
                 options.choices};
     } catch (const tables::ImportError& error) {
         throw UsageError{path + ": " + error.what()};
@@ -125,7 +124,7 @@ class ImportCommand {
     std::vector<std::string> check_readers(const jose::Signer& signer,
                                            const std::string& action) const {
         base::Json::Array call(1, base::Json::object({{"action", action}, {kReasonArgument, ""}}));
-        return choose_readers(node_url(options_.common), signer, options_.readers.choice(), call);
+        return choose_readers(options_.common.node(), signer, options_.readers.choice(), call);
     }
 
     void note_readers_of_rows() const {
@@ -268,7 +267,8 @@ void add_import(cli::CommandLine& line) {
         tables::ImportJournal journal{result + ".journal", !options.dry_run};
         // The rows are read while the key is derived from the passphrase.
         auto job = std::async(std::launch::async, [&] {
-            return tables::Import{options.common, options.settings, file, std::move(journal)};
+            return tables::Import{options.common.node(), options.settings, file,
+                                  std::move(journal)};
         });
         const auto signer = open_wallet(options.common);
         ImportCommand{options, file, std::move(result), job.get()}.run(*signer);

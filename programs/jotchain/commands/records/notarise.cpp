@@ -22,7 +22,7 @@ namespace {
 constexpr std::string_view kUnfinishedSuffix = ".unfinished";
 
 struct NotariseOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::vector<std::string> paths;
     std::string out;
     std::string new_register;  // the name of its owner
@@ -88,10 +88,10 @@ void notarise_files(const NotariseOptions& options) {
     const auto plan = plan_notarisation(options);
     prepare_register(options);
     const launch::NodeSession session{options.common, !options.new_register.empty()};
-    const auto batch = prepare_batch(plan, session.url(), session.signer().key());
+    const auto batch = prepare_batch(plan, session.node(), session.signer().key());
     FinishedBatch finished;
     try {
-        finished = finish_batch(session.url(), session.signer(), batch, print_error);
+        finished = finish_batch(session.node(), session.signer(), batch, print_error);
         write_notary_file(plan.proof, to_json(finished.proof));
     } catch (const std::exception&) {
         print_error("note: There is no proof yet. When the following error is resolved, run the "

@@ -18,7 +18,7 @@ using namespace client;
 namespace {
 
 struct ProofOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::vector<std::string> records;   // COLLECTION/KEY
     std::vector<std::string> disclose;  // MEMBER or COLLECTION/KEY/MEMBER
     std::string transaction;
@@ -45,17 +45,17 @@ ProofSubject read_subject(const ProofOptions& options) {
 void create_proof(const ProofOptions& options) {
     const auto subject = read_subject(options);
     const auto pin = options.pin.empty() ? std::nullopt : std::optional{parse_pin(options.pin)};
-    const auto url = node_url(options.common);
-    auto payload = request_proof(url, subject, pin);
-    if (options.at.empty()) check_newest(url, subject, payload);
+    const auto& node = options.common.node();
+    auto payload = request_proof(node, subject, pin);
+    if (options.at.empty()) check_newest(node, subject, payload);
     if (options.vouchers) {
-        if (options.at.empty()) payload = move_to_vouched_block(url, subject, pin, payload);
-        add_vouchers(url, payload);
-        report_vouchers(url, payload);
+        if (options.at.empty()) payload = move_to_vouched_block(node, subject, pin, payload);
+        add_vouchers(node, payload);
+        report_vouchers(node, payload);
     }
     const auto signer = open_wallet(options.common);
-    auto proof = sign_proof(*signer, payload, subject, pin);
-    append_disclosures(options.common, options.disclose, *signer, proof);
+    auto proof = sign_proof(*signer, payload, subject, pin, node.clock().now());
+    append_disclosures(options.common.node(), options.disclose, *signer, proof);
     for (const auto& [name, value] : proven_values(payload))
         if (value == nullptr)
             print_error(fmt::format("This proves that there is no record {} as of block {}.", name,

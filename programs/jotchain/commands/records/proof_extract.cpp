@@ -14,7 +14,7 @@ using namespace notary;
 namespace {
 
 struct ProofExtractOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string proof;
     std::string file;
     std::string out;

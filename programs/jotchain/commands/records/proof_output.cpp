@@ -12,7 +12,8 @@ namespace programs {
 
 using namespace client;
 
-void write_proof(const CommonOptions& common, const SignedProof& proof, const std::string& file) {
+void write_proof(const cli::CommonOptions& common, const SignedProof& proof,
+                 const std::string& file) {
     if (const auto valid = DisclosedValues::check(proof.content, proof.disclosures); !valid)
         throw RefusedError{valid.error()};
     const auto text = contract::write_sd_jwt({proof.token, proof.disclosures});

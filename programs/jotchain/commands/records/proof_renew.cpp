@@ -19,7 +19,7 @@ using namespace notary;
 namespace {
 
 struct ProofRenewOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string file;
     std::string pin;  // HEIGHT.ID
     std::string out;
@@ -37,16 +37,16 @@ void renew_proof(const ProofRenewOptions& options) {
     const auto subject = subject_of(old.content);
     const auto pin = options.pin.empty() ? old.content.start : parse_pin(options.pin);
     const launch::NodeSession session{options.common};
-    const auto& url = session.url();
-    auto payload = request_renewal(url, old.content, pin);
+    const auto& node = session.node();
+    auto payload = request_renewal(node, old.content, pin);
     if (auto kept = vouchers_of(old.token); !kept.array()->empty())
         payload.set("vouchers", std::move(kept));
-    if (options.vouchers && !add_vouchers(url, payload)) {
-        payload = move_to_vouched_block(url, subject, pin, payload);
-        add_vouchers(url, payload);
+    if (options.vouchers && !add_vouchers(node, payload)) {
+        payload = move_to_vouched_block(node, subject, pin, payload);
+        add_vouchers(node, payload);
     }
-    if (options.vouchers) report_vouchers(url, payload);
-    auto renewed = sign_proof(session.signer(), payload, subject, pin);
+    if (options.vouchers) report_vouchers(node, payload);
+    auto renewed = sign_proof(session.signer(), payload, subject, pin, node.clock().now());
     renewed.disclosures = old.disclosures;
     if (!notarised) return write_proof(options.common, renewed, options.out);
     notarised->token = renewed.token;

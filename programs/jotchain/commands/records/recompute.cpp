@@ -16,7 +16,7 @@ using base::Json;
 namespace {
 
 struct RecomputeOptions {
-    client::CommonOptions common;
+    cli::CommonOptions common;
     tables::RecomputeSettings settings;
 };
 
@@ -49,8 +49,8 @@ void print_recomputation(const tables::Recomputation& result,
 void recompute_collection(const RecomputeOptions& options) {
     const auto& [common, settings] = options;
     const auto signer = client::open_wallet(common);
-    const auto result =
-        tables::recompute_records(common, settings, *signer, [](std::size_t done, std::size_t all) {
+    const auto result = tables::recompute_records(
+        common.node(), settings, *signer, [](std::size_t done, std::size_t all) {
             if (done < all) print_error(fmt::format("{} of {} records are done.", done, all));
         });
     if (common.json)

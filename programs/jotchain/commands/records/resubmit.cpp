@@ -6,6 +6,7 @@
 #include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
+#include "client/node.hpp"
 #include "client/submitting/resubmission.hpp"
 #include "client/transactions.hpp"
 #include "client/wallets/wallet_files.hpp"
@@ -20,37 +21,37 @@ using base::Json;
 namespace {
 
 struct ResubmitOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::vector<std::string> ids;
 };
 
 /// Waits until the transaction that replaces the lost one is in a block, and prints the block.
-void print_block_of(const CommonOptions& common, const std::string& url, const std::string& lost,
+void print_block_of(const cli::CommonOptions& common, const Node& node, const std::string& lost,
                     const Submission& submitted) {
     const auto& id = submitted.id;
-    const auto found = wait_until_saved(url, id, kBlockWaitSeconds);
+    const auto found = wait_until_saved(node, id, kBlockWaitSeconds);
     const auto height = number_of(found, "height");
     if (common.json)
         return print_json(Json::object({{"height", height}, {"id", id}, {"lost", lost}}));
     print("in block " + std::to_string(height) + ": " + id +
           (id == lost ? "" : ", which replaces " + lost));
-    if (submitted.is_proposal) report_change(url, id, "Proposed.", false);
+    if (submitted.is_proposal) report_change(node, id, "Proposed.", false);
 }
 
-void print_nothing_lost(const CommonOptions& common) {
+void print_nothing_lost(const cli::CommonOptions& common) {
     if (!common.json) print("No transaction of this wallet is lost.");
 }
 
 void resubmit(const ResubmitOptions& options) {
     const auto& common = options.common;
-    const auto url = node_url(common);
+    const auto& node = common.node();
     auto ids = options.ids;
     // Do not ask for the passphrase if no wallet has lost a transaction.
-    if (ids.empty() && number_of(member_of(get(url, "/v1/status"), "lost"), "count") == 0)
+    if (ids.empty() && number_of(member_of(node.get("/v1/status"), "lost"), "count") == 0)
         return print_nothing_lost(common);
     const auto signer = open_wallet(common);
     if (ids.empty())
-        ids = texts_of(get(url, "/v1/wallets/" + base::text(signer->key().id())), "lost");
+        ids = texts_of(node.get("/v1/wallets/" + base::text(signer->key().id())), "lost");
     if (ids.empty()) return print_nothing_lost(common);
     std::vector<std::pair<std::string, Submission>> submitted;  // with the lost id
     std::map<std::int64_t, std::string> sent;
@@ -65,11 +66,11 @@ void resubmit(const ResubmitOptions& options) {
     };
     for (const auto& id : ids)
         attempt(id, [&] {
-            submitted.emplace_back(id,
-                                   submit_again(common, *signer, id, !options.ids.empty(), sent));
+            submitted.emplace_back(
+                id, submit_again(common.node(), *signer, id, !options.ids.empty(), sent));
         });
     for (const auto& pair : submitted)
-        attempt(pair.first, [&] { print_block_of(common, url, pair.first, pair.second); });
+        attempt(pair.first, [&] { print_block_of(common, node, pair.first, pair.second); });
     if (failed > 0)
         throw RefusedError{std::to_string(failed) + " of " + std::to_string(ids.size()) +
                            " transactions could not be submitted again. The reasons are above."};

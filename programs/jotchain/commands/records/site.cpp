@@ -10,6 +10,7 @@
 #include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
+#include "client/node.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
@@ -20,7 +21,7 @@ using namespace client;
 namespace {
 
 struct SiteOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string directory;
     std::string address;
     bool no_record = false;
@@ -62,24 +63,25 @@ void print_publication(const SiteOptions& options, const certificates::SiteDirec
                       sites.front().address()));
 }
 
-std::string find_organisation(const std::string& url, const jose::Signer* wallet) {
+std::string find_organisation(const Node& node, const jose::Signer* wallet) {
     const auto member =
-        wallet ? find(url, "/v1/wallets/" + base::text(wallet->key().id())) : std::nullopt;
+        wallet ? node.find("/v1/wallets/" + base::text(wallet->key().id())) : std::nullopt;
     return base::loose::text_or_empty(member.value_or(base::Json{}), "organisation");
 }
 
 void publish_site(const SiteOptions& options) {
-    const auto url = node_url(options.common);
+    const auto& node = options.common.node();
     // This height is read first, so the site has at least the changes up to this block.
-    const auto height = number_of(get(url, "/v1/collections"), "height");
-    const auto declared = certificates::DeclaredCertificate::request_all(url);
+    const auto height = number_of(node.get("/v1/collections"), "height");
+    const auto declared = certificates::DeclaredCertificate::request_all(node);
     auto wallet = declared.empty() ? nullptr : open_wallet(options.common);
-    auto sites = certificates::find_sites(url, declared, find_organisation(url, wallet.get()));
+    auto sites = certificates::find_sites(node, declared, find_organisation(node, wallet.get()));
     certificates::SiteDirectory directory{options.directory,
-                                          text_of(get(url, "/v1/network"), "id")};
+                                          text_of(node.get("/v1/network"), "id")};
     sites = certificates::choose_sites(std::move(sites), options.address, directory);
     if (!wallet && !options.no_record) wallet = open_wallet(options.common);
-    auto summary = certificates::Publication{options.common, wallet.get(), directory}.write(sites);
+    auto summary =
+        certificates::Publication{options.common.node(), wallet.get(), directory}.write(sites);
     print_publication(options, directory, summary, sites);
     if (!summary.undelivered.empty())
         throw RefusedError{"The site is not complete, and no file was deleted. Run this command "
@@ -93,7 +95,7 @@ void publish_site(const SiteOptions& options) {
             number_of(*published, "height") <
                 std::min(summary.last_change, summary.complete_until) ||
             list_of(*published, "left_out") != left_out)
-            certificates::record_publication(url, *wallet, site.record_action,
+            certificates::record_publication(node, *wallet, site.record_action,
                                              std::min(height, summary.complete_until), left_out);
     }
 }

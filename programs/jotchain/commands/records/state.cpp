@@ -2,8 +2,8 @@
 #include "api/request.hpp"
 #include "base/percent.hpp"
 #include "cli/common_options.hpp"
-#include "client/client.hpp"
 #include "client/errors.hpp"
+#include "client/node.hpp"
 #include "client/private_values.hpp"
 #include "client/records.hpp"
 #include "client/similar_keys.hpp"
@@ -20,7 +20,7 @@ using base::Json;
 namespace {
 
 struct StateOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string collection;
     std::string key;
     RecordSelection selection;
@@ -34,46 +34,46 @@ struct StateOptions {
     }
 };
 
-void show_record_counts(const std::string& url) {
+void show_record_counts(const Node& node) {
     auto counts = Json::object();
-    for (const auto& collection : request_collections(url))
+    for (const auto& collection : request_collections(node))
         if (!collection.is_protocol) counts.set(collection.name, collection.count);
     print_json(counts);
 }
 
-Json mark_erased_members(const std::string& url, const std::string& collection, Json record) {
+Json mark_erased_members(const Node& node, const std::string& collection, Json record) {
     if (!base::write_json(record).contains(":[]")) return record;
     try {
-        return request_collection(url, collection).mark_erased(record);
+        return request_collection(node, collection).mark_erased(record);
     } catch (const RefusedError&) {
         return record;  // only the read model knows which members are private
     }
 }
 
 /// Works without the read model.
-void show_one_record(const std::string& url, const StateOptions& options) {
+void show_one_record(const Node& node, const StateOptions& options) {
     const auto& collection = options.collection;
-    const auto key = resolve_key(url, collection, options.key);
+    const auto key = resolve_key(node, collection, options.key);
     const auto stored =
-        get(url, "/v1/state/" + base::percent_encode(collection) + '/' + base::percent_encode(key));
+        node.get("/v1/state/" + base::percent_encode(collection) + '/' + base::percent_encode(key));
     if (options.digests || contract::is_protocol_collection(collection)) return print_json(stored);
     const auto record =
-        registers::CollectionDescription::parse(request_collection_entry(url, collection))
+        registers::CollectionDescription::parse(request_collection_entry(node, collection))
             .current_form(stored);
     PrivateValues values;
     auto note = try_private_request(collection, [&] {
-        if (has_digests(record)) values = PrivateValues::request(options.common, collection, key);
+        if (has_digests(record))
+            values = PrivateValues::request(options.common.node(), collection, key);
     });
     if (values.has_undelivered()) note = kUndeliveredValuesNote;
-    print_json(values.reveal(mark_erased_members(url, collection, record)));
+    print_json(values.reveal(mark_erased_members(node, collection, record)));
     if (!note.empty()) print_error("note: " + note);
 }
 
 /// Prints one JSON object, with a line for each record in the order of the list.
-void show_record_list(const std::string& url, const StateOptions& options,
-                      RecordSelection selection) {
+void show_record_list(const Node& node, const StateOptions& options, RecordSelection selection) {
     selection.conditions = parse_where_options(options.where);
-    RecordReader reader{options.common, request_collection(url, options.collection)};
+    RecordReader reader{options.common.node(), request_collection(node, options.collection)};
     if (options.digests) reader.skip_private_values();
     std::string line;  // it is printed when it is known whether a comma must follow
     reader.read(selection, [&](const ListedRecord& record) {
@@ -88,18 +88,18 @@ void show_record_list(const std::string& url, const StateOptions& options,
                 (selection.search.empty() ? "" : " The search has not included these values."));
 }
 
-void show_earlier_state(const std::string& url, const StateOptions& options) {
+void show_earlier_state(const Node& node, const StateOptions& options) {
     auto selection = options.selection;
     if (options.collection.empty() || !selection.search.empty() || !selection.sort.empty())
         throw UsageError{"--at needs a collection, and excludes --search and --sort. `jotchain "
                          "export --at` can sort."};
-    const auto as_of = options.at.request(url, options.collection).value();
+    const auto as_of = options.at.request(node, options.collection).value();
     selection.at = as_of.height;
     selection.today = as_of.day();
     if (as_of.time) print_error("note: As of " + as_of.describe() + '.');
-    if (options.key.empty()) return show_record_list(url, options, selection);
-    selection.keys = {resolve_key(url, options.collection, options.key)};
-    RecordReader reader{options.common, request_collection(url, options.collection)};
+    if (options.key.empty()) return show_record_list(node, options, selection);
+    selection.keys = {resolve_key(node, options.collection, options.key)};
+    RecordReader reader{options.common.node(), request_collection(node, options.collection)};
     if (options.digests) reader.skip_private_values();
     std::optional<Json> found;
     reader.read(selection, [&](const ListedRecord& record) {
@@ -117,13 +117,13 @@ void show_state(const StateOptions& options) {
         throw UsageError{
             "--search, --sort, --view, --where, --outdated and --limit need a collection without "
             "a key, for example: jotchain state students --search zoe"};
-    const auto url = node_url(options.common);
-    if (!options.at.text.empty()) return show_earlier_state(url, options);
-    if (options.collection.empty()) return show_record_counts(url);
-    if (!options.key.empty()) return show_one_record(url, options);
+    const auto& node = options.common.node();
+    if (!options.at.text.empty()) return show_earlier_state(node, options);
+    if (options.collection.empty()) return show_record_counts(node);
+    if (!options.key.empty()) return show_one_record(node, options);
     if (contract::is_protocol_collection(options.collection) && !options.has_selection())
-        return print_json(get(url, "/v1/state/" + options.collection));
-    show_record_list(url, options, options.selection);
+        return print_json(node.get("/v1/state/" + options.collection));
+    show_record_list(node, options, options.selection);
 }
 
 }  // namespace

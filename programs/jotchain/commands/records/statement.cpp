@@ -20,7 +20,7 @@ namespace programs {
 namespace {
 
 struct StatementOptions {
-    client::CommonOptions common;
+    cli::CommonOptions common;
     statement_files::Order order{};
     std::string from;
     std::string at;
@@ -72,7 +72,7 @@ void write_statement(const StatementOptions& options) {
         client::refuse_existing_file(options.out);
     statement_files::DiskOutput output{options.out};
     statement_files::DiskOutput draft{options.out};
-    statement_files::NodeSource node{options.common};
+    statement_files::NodeSource node{options.common.node()};
     const auto made = statement_files::make_statement(node, order, output, draft);
     output.keep(options.force);
     if (options.common.json) {

@@ -28,7 +28,7 @@ using base::Json;
 namespace {
 
 struct SubmitOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string action;  // a name, JSON, the name of a file, or - for stdin
     std::vector<std::string> fields;
     std::vector<std::string> keys;  // a list, so that an empty key differs from none
@@ -43,8 +43,8 @@ Json read_actions(const SubmitOptions& options, std::optional<tables::PartialUpd
     const auto& text = options.action;
     // A file with the name of an action must not decide what the wallet signs.
     if (contract::is_name(text) || ledger::find_protocol_action(text))
-        return tables::read_named_action(options.common, text, options.fields, options.verbatim,
-                                         update, files);
+        return tables::read_named_action(options.common.node(), text, options.fields,
+                                         options.verbatim, update, files);
     if (!options.fields.empty())
         throw UsageError{"FIELD=VALUE can only follow the name of an action, as `jotchain actions` "
                          "lists it. JSON must be one argument, in single quotes."};
@@ -76,14 +76,14 @@ void print_planned_change(const Json& planned, const std::vector<contract::Discl
 }
 
 /// Signs nothing, and gives the node only the digests of private values.
-void show_dry_run(const CommonOptions& common, const jose::Signer& signer,
+void show_dry_run(const cli::CommonOptions& common, const jose::Signer& signer,
                   std::vector<Json> actions) {
-    const auto url = node_url(common);
+    const auto& node = common.node();
     std::vector<contract::Disclosure> given;
-    seal_actions(url, actions, given);
+    seal_actions(node, actions, given);
     const auto key = base::text(signer.key().id());
     const auto request = Json::object({{"actions", actions}, {"wallet", key}});
-    const auto result = post(url, "/v1/dry-run", base::write_json(request));
+    const auto result = node.post("/v1/dry-run", base::write_json(request));
     if (common.json) print_json(result);
     if (flag_of(result, "needs_approval"))
         return print_error("note: The actions would be proposed, and other admins must approve "
@@ -109,28 +109,29 @@ void submit(const SubmitOptions& options) {
         throw UsageError{
             "A dry run does not look for earlier attempts. Leave out --idempotency-key."};
     // If there is no node, do not ask for the passphrase.
-    const auto url = node_url(options.common);
-    if (!options.verbatim) transactions.normalise(url);
+    const auto& node = options.common.node();
+    if (!options.verbatim) transactions.normalise(node);
     const auto signer = open_wallet(options.common);
     transactions.edit([&](Json::Array& actions) {
         if (update) {
-            actions.front() = tables::complete_update(options.common, *signer, *update,
+            actions.front() = tables::complete_update(options.common.node(), *signer, *update,
                                                       actions.front(), !options.keys.empty());
             // The readers that the user names replace those of the old values.
             if (!options.readers.choice().further.empty())
                 actions.front().erase(contract::kReadersArgument);
         }
-        for (const auto& sentence : choose_readers(url, *signer, options.readers.choice(), actions))
+        for (const auto& sentence :
+             choose_readers(node, *signer, options.readers.choice(), actions))
             print_error("note: " + sentence);
     });
-    transactions.check(url);
+    transactions.check(node);
     if (options.dry_run) {
         if (transactions.size() > 1)
             print_error("note: A dry run executes the whole list as one transaction.");
         return show_dry_run(options.common, *signer, transactions.join_for_dry_run());
     }
     const auto send = [&](Json::Array actions, const std::string& key) {
-        for (Json& action : actions) action = files.upload(options.common, *signer, action);
+        for (Json& action : actions) action = files.upload(options.common.node(), *signer, action);
         return submit_actions(options.common, *signer, std::move(actions), options.wait, key);
     };
     transactions.send_each(options.keys.empty() ? "" : options.keys.front(), send);

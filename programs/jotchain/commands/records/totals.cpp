@@ -23,7 +23,7 @@ using base::Json;
 namespace {
 
 struct TotalsOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string collection;
     RecordSelection selection;
     std::vector<std::string> where;
@@ -91,18 +91,18 @@ void print_totals(const Json& answer, const std::string& group,
 }
 
 void show_totals(const TotalsOptions& options) {
-    const auto url = node_url(options.common);
+    const auto& node = options.common.node();
     auto selection = options.selection;
     selection.conditions = parse_where_options(options.where);
-    RecordReader reader{options.common, request_collection(url, options.collection)};
+    RecordReader reader{options.common.node(), request_collection(node, options.collection)};
     const auto view = selection.view.empty()
                           ? ListedView{}
-                          : request_view(url, options.collection, selection.view);
+                          : request_view(node, options.collection, selection.view);
     const auto group = options.group.empty() ? view.group : options.group;
     auto members = cli::split_list(options.of);
     if (members.empty()) {
         members = read_model::list_amounts(registers::CollectionDescription::parse(
-            request_collection_entry(url, options.collection)));
+            request_collection_entry(node, options.collection)));
         std::erase_if(members, [&](const std::string& name) {
             return !view.columns.empty() && std::ranges::count(view.columns, name) == 0;
         });
@@ -117,7 +117,7 @@ void show_totals(const TotalsOptions& options) {
     else
         print_totals(answer, group, members);
     if (answer.find("warning")) print_error("warning: " + text_of(answer, "warning"));
-    if (const auto outdated = describe_outdated(url, options.collection); !outdated.empty())
+    if (const auto outdated = describe_outdated(node, options.collection); !outdated.empty())
         print_error("warning: " + outdated);
     if (!reader.note().empty()) print_error("note: " + reader.note());
 }

@@ -14,7 +14,7 @@ using namespace client;
 namespace {
 
 struct TxOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string id;
 };
 
@@ -31,8 +31,8 @@ void add_tx(cli::CommandLine& line) {
         .required();
     add_common_options(command, options.common, {.node = true});
     command.set_action([&options] {
-        auto found = get(node_url(options.common),
-                         "/v1/transactions/" + base::percent_encode(unwrap_hex_id(options.id)));
+        auto found = options.common.node().get("/v1/transactions/" +
+                                               base::percent_encode(unwrap_hex_id(options.id)));
         if (text_of(found, "status") == "lost")
             if (const auto tx = ledger::parse_tx(text_of(found, "token")))
                 found.set("actions", base::Json{tx->actions});

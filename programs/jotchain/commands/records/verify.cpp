@@ -43,7 +43,7 @@ using base::Json;
 namespace {
 
 struct VerifyOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string file;
     std::string proof;    // of `file`, if that was notarised
     std::string earlier;  // a statement that `file` must continue
@@ -111,8 +111,9 @@ Json compare_with_node(const VerifyOptions& options, const chain::CheckedProof& 
     const auto height = proof.block.header.height.value;
     Json::Array changes;
     for (const auto& [name, record] : records_of(proof.proof)) {
-        auto version = find_newer_version(options.trust.node, record->key, height);
-        if (!options.common.json) print(describe_change(options.trust.node, name, version));
+        auto version = find_newer_version(*options.trust.node, record->key, height);
+        if (!options.common.json)
+            print(describe_change(options.trust.node->address(), name, version));
         if (version.is_null()) continue;
         members_of(version);  // `set` requires an object
         version.set("collection", record->key.collection);
@@ -168,7 +169,7 @@ void verify_proof(const VerifyOptions& options, std::string_view text) {
         for (const auto& statement : vouchers.vouched) print("recorded " + statement);
         for (const auto& note : vouchers.notes) print("note: " + note);
     }
-    if (!options.trust.node.empty()) result.set("changes", compare_with_node(options, proof));
+    if (options.trust.node) result.set("changes", compare_with_node(options, proof));
     if (options.common.json) print_json(result);
 }
 
@@ -330,8 +331,8 @@ void verify_file(const VerifyOptions& options) {
     verify_blocks(options, bytes);  // says why the first line is no block
 }
 
-void verify(const VerifyOptions& options) {
-    if (!options.trust.node.empty()) remember_node(options.trust.node, options.common);
+void verify(VerifyOptions options) {
+    if (!options.common.node_url.empty()) options.trust.node = options.common.node();
     if (!options.proof.empty()) return verify_notarised(options);
     try {
         verify_file(options);
@@ -402,7 +403,7 @@ void add_verify(cli::CommandLine& line) {
         .excludes(network)
         .excludes(pin);
     command.add_text(
-        "--node URL", options.trust.node,
+        "--node URL", options.common.node_url,
         "also ask this node whether the records have changed since, for example "
         "http://127.0.0.1:8001. A closed network needs the data directory of a member.");
     add_voucher_options(command, options.trust.vouchers);

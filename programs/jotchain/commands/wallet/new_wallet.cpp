@@ -16,7 +16,7 @@ cli::Option add_generate_option(cli::Command& command, std::string& file) {
                             "use a random passphrase, and write it to this new file");
 }
 
-UnlockedKey create_file_wallet(const CommonOptions& common, const SheetOptions& sheet_options,
+UnlockedKey create_file_wallet(const cli::CommonOptions& common, const SheetOptions& sheet_options,
                                const std::string& generated_file, int bits) {
     const auto path = prepare_wallet_file(common);
     RecoverySheet sheet{sheet_options, path};
@@ -28,7 +28,7 @@ UnlockedKey create_file_wallet(const CommonOptions& common, const SheetOptions& 
     return {std::move(signer), passphrase};
 }
 
-void print_hsm_wallet(const CommonOptions& common, jose::Signer& signer) {
+void print_hsm_wallet(const cli::CommonOptions& common, jose::Signer& signer) {
     using Clock = std::chrono::steady_clock;
     constexpr int kSignaturesMax = 100;
     const auto start = Clock::now();

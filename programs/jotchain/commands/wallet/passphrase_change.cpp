@@ -40,7 +40,7 @@ void add_passphrase_change_options(cli::Command& command, PassphraseChangeOption
     add_common_options(command, options.common, {.wallet = true});
 }
 
-std::vector<fs::path> find_encrypted_files(const CommonOptions& common) {
+std::vector<fs::path> find_encrypted_files(const cli::CommonOptions& common) {
     std::vector<fs::path> paths{find_wallet_file(common)};
     if (paths.front().filename() == "wallet.jwe")
         for (const char* name : {kDataKeysFile, kPreviousKeyFile})

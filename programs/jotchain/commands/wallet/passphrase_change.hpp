@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "cli/common_options.hpp"
 #include "programs/jotchain/commands/wallet/recovery_sheet.hpp"
 
 namespace programs {
@@ -11,7 +12,7 @@ namespace programs {
 // What the commands `wallet passwd` and `wallet recover` share.
 
 struct PassphraseChangeOptions {
-    client::CommonOptions common;
+    cli::CommonOptions common;
     std::string new_passphrase_file;
     std::string generated_file;
     SheetOptions sheet;
@@ -19,7 +20,7 @@ struct PassphraseChangeOptions {
 void add_passphrase_change_options(cli::Command& command, PassphraseChangeOptions& options);
 
 /// Returns the encrypted files that belong to the wallet.  Throws UsageError if there are none.
-std::vector<std::filesystem::path> find_encrypted_files(const client::CommonOptions& common);
+std::vector<std::filesystem::path> find_encrypted_files(const cli::CommonOptions& common);
 
 /// Gives these files a new passphrase and a new recovery sheet in one step, and prints the result.
 /// `opened` is the first of them.

@@ -18,7 +18,7 @@ namespace {
 
 struct WalletExportOptions {
     enum class Format { pem, jwk };
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string file;
     std::string new_passphrase_file;
     Format format = Format::pem;

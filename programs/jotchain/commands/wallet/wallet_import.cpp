@@ -21,7 +21,7 @@ using namespace client;
 namespace {
 
 struct WalletImportOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string file;
     std::string key_passphrase_file;
     std::string generated_file;

@@ -14,7 +14,7 @@ using base::Json;
 namespace {
 
 struct WalletListOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     bool jwks = false;
 };
 
@@ -25,11 +25,11 @@ std::string format_roles(const Json& wallet) {
 }
 
 void list_wallets(const WalletListOptions& options) {
-    const auto url = node_url(options.common);
-    if (options.jwks) return print_json(get(url, "/.well-known/jwks.json"));
-    const auto wallets = get(url, "/v1/state/wallets");
+    const auto& node = options.common.node();
+    if (options.jwks) return print_json(node.get("/.well-known/jwks.json"));
+    const auto wallets = node.get("/v1/state/wallets");
     if (options.common.json) return print_json(wallets);
-    auto voting = find_voting_keys(url);
+    auto voting = find_voting_keys(node);
     std::size_t width = 0;
     for (const auto& [id, wallet] : members_of(wallets))
         width = std::max(width, base::code_points(text_of(wallet, "name")));

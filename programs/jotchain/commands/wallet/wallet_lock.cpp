@@ -13,7 +13,7 @@ using namespace client;
 
 namespace {
 
-void lock_wallets(const CommonOptions& common) {
+void lock_wallets(const cli::CommonOptions& common) {
     base::Json::Array locked;
     for (const auto& file : list_wallets_with_agent(common)) {
         if (!wallet::lock_wallet(file)) continue;
@@ -33,7 +33,7 @@ void add_wallet_lock(cli::CommandLine& line) {
          .details = "Without --wallet, it locks all wallets of the data directory. Commands then "
                     "ask for the passphrase again. A running node keeps its key.",
          .example = "jotchain wallet lock"});
-    auto& common = command.make_options<CommonOptions>();
+    auto& common = command.make_options<cli::CommonOptions>();
     command.add_text("--wallet NAME", common.wallet,
                      "only this wallet: the name of its file without .jwe");
     add_common_options(command, common, {});

@@ -15,7 +15,7 @@ using namespace client;
 namespace {
 
 struct WalletNewOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string name;
     std::string token_file;
     std::string hsm;

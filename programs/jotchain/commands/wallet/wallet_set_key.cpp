@@ -7,7 +7,7 @@
 #include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
-#include "client/member_requests.hpp"
+#include "client/node.hpp"
 #include "client/wallets/key_files.hpp"
 #include "client/wallets/key_replacement.hpp"
 #include "client/wallets/members.hpp"
@@ -27,7 +27,7 @@ using namespace client;
 namespace {
 
 struct WalletSetKeyOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string key_file;
     std::string token_file;
     std::string wallet;  // empty: the wallet that signs
@@ -52,7 +52,7 @@ UnlockedKey unlock_new_key(const WalletSetKeyOptions& options) {
 /// the votes of the old key, so the node uses both for a while.
 class KeySwitch {
   public:
-    KeySwitch(const CommonOptions& common, std::string new_file, bool keeps_old)
+    KeySwitch(const cli::CommonOptions& common, std::string new_file, bool keeps_old)
         : common_{common},
           new_file_{std::move(new_file)},
           wallet_{wallet_path(common)},
@@ -107,14 +107,14 @@ class KeySwitch {
               store::VoteStore::kPreviousFile + '.');
     }
 
-    CommonOptions common_;
+    cli::CommonOptions common_;
     std::string new_file_;
     std::string wallet_;
     bool keeps_old_;
 };
 
 /// Replaces the key of the wallet that signs.
-void set_own_key(const WalletSetKeyOptions& options, jose::Signer& signer, const std::string& url,
+void set_own_key(const WalletSetKeyOptions& options, jose::Signer& signer, const Node& node,
                  const std::string& id, const std::string& token,
                  std::vector<wallet::Replacement> files, const Passphrase& new_passphrase) {
     const auto& common = options.common;
@@ -124,7 +124,7 @@ void set_own_key(const WalletSetKeyOptions& options, jose::Signer& signer, const
         sheet.emplace(options.sheet, wallet_path(common));
         sheet->add_replacements(new_passphrase, files);
     }
-    const auto voting = find_voting_keys(url)[id];
+    const auto voting = find_voting_keys(node)[id];
     // The node can use only one old key.
     if (voting.old)
         throw RefusedError{
@@ -136,7 +136,7 @@ void set_own_key(const WalletSetKeyOptions& options, jose::Signer& signer, const
     // A node votes only with wallet.jwe and previous.jwe.
     const KeySwitch change{common, options.key_file, voting.present && common.wallet.empty()};
     if (options.install)
-        change.install(request_network_id(url), jose::parse_jws(token, jose::Typ::wallet)->kid,
+        change.install(request_network_id(node), jose::parse_jws(token, jose::Typ::wallet)->kid,
                        files);
     if (sheet) sheet->print();
     if (sheet && sheet->has_place())
@@ -155,18 +155,18 @@ void set_key(const WalletSetKeyOptions& options) {
             "No new key given. Pass its wallet file, or its wallet token with --token."};
     if (!options.install && !options.sheet.file.empty())
         throw UsageError{"--recovery-sheet needs --install."};
-    const auto url = node_url(common);
-    const auto other = options.wallet.empty() ? "" : find_wallet_id(url, options.wallet);
+    const auto& node = common.node();
+    const auto other = options.wallet.empty() ? "" : find_wallet_id(node, options.wallet);
     const auto [signer, passphrase] = unlock_key(common, find_wallet_file(common));
     const auto wallet =
-        get(url, "/v1/wallets/" + (other.empty() ? base::text(signer->key().id()) : other));
+        node.get("/v1/wallets/" + (other.empty() ? base::text(signer->key().id()) : other));
     const auto id = text_of(wallet, "id");
     const auto new_key = unlock_new_key(options);
-    const ReplacingKey replacing{new_key.signer.get()};
-    const auto token = new_key.signer ? sign_new_key_token(*new_key.signer, wallet, url)
+    const ReplacingKey replacing{node, new_key.signer.get()};
+    const auto token = new_key.signer ? sign_new_key_token(*new_key.signer, wallet, node)
                                       : read_wallet_token(options.token_file);
     if (other.empty())
-        return set_own_key(options, *signer, url, id, token,
+        return set_own_key(options, *signer, node, id, token,
                            options.install ? prepare_install(common, options.key_file, passphrase,
                                                              new_key.passphrase)
                                            : std::vector<wallet::Replacement>{},

@@ -9,7 +9,7 @@ using namespace client;
 
 namespace {
 
-void show_wallet(const CommonOptions& common) {
+void show_wallet(const cli::CommonOptions& common) {
     const auto key = open_wallet(common)->key();
     if (common.json) return print_json(key_document(key));
     std::string pem = jose::to_pem(key);
@@ -28,7 +28,7 @@ void add_wallet_show(cli::CommandLine& line) {
                   .details = "The id is that of the key. A wallet that has replaced its key keeps "
                              "its first id, which `jotchain wallet list` shows.",
                   .example = "jotchain wallet show"});
-    auto& common = command.make_options<CommonOptions>();
+    auto& common = command.make_options<cli::CommonOptions>();
     add_common_options(command, common, {.wallet = true});
     command.set_action([&common] { show_wallet(common); });
 }

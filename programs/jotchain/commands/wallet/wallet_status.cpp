@@ -11,7 +11,7 @@ using namespace client;
 
 namespace {
 
-void show_unlocked_wallets(const CommonOptions& common) {
+void show_unlocked_wallets(const cli::CommonOptions& common) {
     base::Json::Array wallets;
     for (const auto& file : list_wallets_with_agent(common)) {
         const auto unlocked = wallet::find_unlocked_wallet(file);
@@ -30,7 +30,7 @@ void add_wallet_status(cli::CommandLine& line) {
         {.name = "wallet status",
          .summary = "Show which wallets of the data directory you have unlocked, and until when.",
          .example = "jotchain wallet status"});
-    auto& common = command.make_options<CommonOptions>();
+    auto& common = command.make_options<cli::CommonOptions>();
     add_common_options(command, common, {});
     command.set_action([&common] { show_unlocked_wallets(common); });
 }

@@ -4,6 +4,7 @@
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/links/pasted_link.hpp"
+#include "client/node.hpp"
 #include "client/organisations/staff.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "programs/jotchain/cli/io.hpp"
@@ -16,7 +17,7 @@ using namespace client;
 namespace {
 
 struct WalletTokenOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string name;
     std::string network;
     std::string new_key_of;
@@ -45,26 +46,26 @@ std::string sign_join_token(const WalletTokenOptions& options, const std::string
 }
 
 /// A closed network shows only its welcome to a wallet that is not admitted.  Older nodes lack it.
-std::string request_network_id(const std::string& url) {
+std::string request_welcoming_network(const Node& node) {
     try {
-        return text_of(get(url, "/v1/welcome"), "network");
+        return text_of(node.get("/v1/welcome"), "network");
     } catch (const RefusedError&) {
-        return text_of(get(url, "/v1/network"), "id");
+        return text_of(node.get("/v1/network"), "id");
     }
 }
 
 /// Computes the code itself, because a malicious node could answer with the code of its own key.
 void send_join_request(const WalletTokenOptions& options, const std::string& name) {
-    const auto url = node_url(options.common);
-    const auto network = parse_network_id(options.network.empty() ? request_network_id(url)
+    const auto& node = options.common.node();
+    const auto network = parse_network_id(options.network.empty() ? request_welcoming_network(node)
                                                                   : unwrap_hex_id(options.network));
     const auto token = sign_join_token(options, name, network);
-    post(url, "/v1/join-requests", token);
+    node.post("/v1/join-requests", token, "application/jwt");
     const auto applicant = api::read_applicant(token).value();
     if (options.common.json)
         return print_json(base::Json::object(
             {{"code", applicant.code}, {"name", name}, {"wallet", base::text(applicant.key)}}));
-    print("Your request to join is pending on the node at " + url + ". Its code is " +
+    print("Your request to join is pending on the node at " + node.address() + ". Its code is " +
           applicant.code + '.');
     print(options.organisation.empty() || options.post != ledger::Post::staff
               ? "Tell the code to an admin who knows you. The admin runs `jotchain admit CODE` "

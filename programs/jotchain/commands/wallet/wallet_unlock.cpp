@@ -29,7 +29,7 @@ using namespace client;
 namespace {
 
 struct WalletUnlockOptions {
-    CommonOptions common;
+    cli::CommonOptions common;
     std::string duration = "15m";
 };
 
@@ -73,7 +73,7 @@ os::File catch_stop_signals() {
 
 /// The background process opens the wallet itself, because the session with an HSM does not survive
 /// a fork.  It keeps its working directory, because the path of a PIN file can be relative.
-void run_agent(const CommonOptions& common, const std::string& path, std::chrono::seconds time,
+void run_agent(const cli::CommonOptions& common, const std::string& path, std::chrono::seconds time,
                const std::function<void()>& when_ready) {
     const auto inherited = list_inherited_descriptors();
     // It is read first, so that the agent also notices a replacement during the prompt.

@@ -49,7 +49,7 @@ void show_closed_network(const DemoOptions& demo,
                  member.home + "/passphrase"});
     member.start({}, options, {});
     member.process->drain_output();
-    client::operator_credential(member.home, member.api)
+    client::operator_credential(member.node())
         .post("/v1/exports", base::Json::object({{"from", 0}, {"to", 2}}));
     const auto plain = os::read_file(member.home + "/blocks.txt", kFileBytesMax).value();
     line(fmt::format("   member   │ runs `network create --closed`, and exports 3 blocks: {}…",

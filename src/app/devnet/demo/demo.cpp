@@ -375,7 +375,7 @@ class Demo {
         std::string id;
         for (std::size_t i = 0; i < 3; ++i) {
             const auto exported =
-                operator_credential(peers_[i].home, peers_[i].api)
+                operator_credential(peers_[i].node())
                     .post("/v1/exports", Json::object({{"from", 0}, {"to", height}}));
             if (i == 0) id = text_of(exported, "id");
             if (text_of(exported, "id") != id)
@@ -480,10 +480,7 @@ class Demo {
 
     void add_sample() const {
         step(11, "Peer 1 imports the records of a small university");
-        CommonOptions common;
-        common.home = peers_[0].home;
-        common.node_url = peers_[0].api;
-        line("   " + import_sample(common, *peers_[0].signer,
+        line("   " + import_sample(peers_[0].node(), *peers_[0].signer,
                                    *templates::find_built_in(templates::kDefaultName)));
     }
 

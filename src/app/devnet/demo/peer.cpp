@@ -5,6 +5,7 @@
 #include "client/errors.hpp"
 #include "client/records.hpp"
 #include "client/transactions.hpp"
+#include "client/wallets/wallet_location.hpp"
 #include "http/http_client.hpp"
 #include "os/random.hpp"
 #include "os/whole_file.hpp"
@@ -50,10 +51,10 @@ void DemoPeer::start(const std::string& link, const DemoOptions& options,
     swarm_port = number_of(ready, "swarm");
 }
 
-Json DemoPeer::get(const std::string& path) const { return client::get(api, path); }
+Json DemoPeer::get(const std::string& path) const { return node().get(path); }
 
 std::string DemoPeer::sign_transaction(std::vector<Json> actions) const {
-    return client::sign_transaction(*signer, api, std::move(actions));
+    return client::sign_transaction(*signer, node(), std::move(actions));
 }
 
 DemoPeer::Answer DemoPeer::post(const std::string& token) const {
@@ -70,18 +71,13 @@ std::string DemoPeer::wallet_id() const { return base::text(signer->key().id());
 
 std::int64_t DemoPeer::votes() const { return number_of(get("/v1/state/proposals/P001"), "votes"); }
 
-CommonOptions DemoPeer::command_options() const {
-    CommonOptions common;
-    common.home = home;
-    common.node_url = api;
-    return common;
-}
+Node DemoPeer::node() const { return Node{api, WalletLocation{home}}; }
 
 Json DemoPeer::read_state(bool with_private_values) const {
     auto state = Json::object();
-    for (const auto& collection : request_collections(api)) {
+    for (const auto& collection : request_collections(node())) {
         if (collection.is_protocol) continue;
-        RecordReader reader{command_options(), collection, signer.get()};
+        RecordReader reader{node(), collection, signer.get()};
         if (!with_private_values) reader.skip_private_values();
         auto records = Json::object();
         reader.read({}, [&](const ListedRecord& record) {
@@ -94,7 +90,7 @@ Json DemoPeer::read_state(bool with_private_values) const {
 
 PrivateValues DemoPeer::read_student(const std::string& key, std::int64_t height) const {
     try {
-        return PrivateValues::request(command_options(), "students", key, height, signer.get());
+        return PrivateValues::request(node(), "students", key, height, signer.get());
     } catch (const RefusedError&) {
         return {};
     }

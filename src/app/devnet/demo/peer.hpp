@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "base/json.hpp"
+#include "client/node.hpp"
 #include "client/private_values.hpp"
 #include "devnet/demo/demo.hpp"
 #include "jose/jws.hpp"
@@ -24,6 +25,8 @@ class DemoPeer {
     void start(const std::string& link, const DemoOptions& options,
                const std::function<void(const base::Json&)>& on_line);
 
+    /// Returns the node as its operator reaches it.
+    [[nodiscard]] client::Node node() const;
     [[nodiscard]] base::Json get(const std::string& path) const;
     [[nodiscard]] std::string sign_transaction(std::vector<base::Json> actions) const;
     struct Answer {
@@ -63,7 +66,6 @@ class DemoPeer {
     std::unique_ptr<launch::Process> process;
 
   private:
-    [[nodiscard]] client::CommonOptions command_options() const;
     /// The records of all contracts, by collection and key.
     [[nodiscard]] base::Json read_state(bool with_private_values) const;
 };

@@ -10,9 +10,9 @@
 #include "api/functions/dry_run.hpp"
 #include "api/records/old_blocks.hpp"
 #include "api/respond.hpp"
+#include "client/node.hpp"
 #include "contract/contract.hpp"
 #include "design/service.hpp"
-#include "http/in_process.hpp"
 #include "ledger/functions.hpp"
 #include "node/serving/line_stream.hpp"
 #include "node/tick.hpp"
@@ -57,13 +57,20 @@ class TableJobs::Slot {
     std::string caller_;
 };
 
-class TableJobs::Job {
+/// Runs a task, and is its transport: the requests of the task have the rights of the caller.
+class TableJobs::Job final : public client::Transport {
   public:
-    Job(TableJobs& jobs, std::shared_ptr<Slot> slot, api::Request request, tables::TableCall call,
+    Job(TableJobs& jobs, std::shared_ptr<Slot> slot, api::Request request,
+        std::optional<std::string> action, std::string wallet, std::string body,
         http::Respond respond)
         : jobs_{jobs},
           request_{std::move(request)},
-          call_{std::move(call)},
+          call_{client::Node{"this node", std::nullopt, *this},
+                std::string{request_.route.name()},
+                std::move(action),
+                std::move(wallet),
+                std::move(body),
+                {}},
           stream_{std::move(respond), jobs.stop_.get_token()},
           slot_{std::move(slot)} {}
 
@@ -82,8 +89,6 @@ class TableJobs::Job {
 
   private:
     api::Response serve() {
-        const http::InProcessServer server{std::bind_front(&Job::answer, this),
-                                           std::bind_front(&Job::answer_download, this)};
         call_.stream = std::bind_front(&LineStream::write, &stream_);
         try {
             return call_.route == statement_files::kStatementRoute
@@ -110,8 +115,10 @@ class TableJobs::Job {
         request_.file_key.clear();
     }
 
-    http::HttpReply answer_download(std::string_view target,
-                                    const http::StreamedRequest& download) {
+    [[nodiscard]] bool has_caller() const override { return true; }
+
+    http::HttpReply stream(const std::string& /*address*/, const std::string& target,
+                           const http::StreamedRequest& download) override {
         constexpr std::uint64_t kDownloadPieceBytes = 256 << 10;
         begin_request("GET", target, {});
         for (const auto& [name, value] : download.headers)
@@ -128,8 +135,8 @@ class TableJobs::Job {
         return {200, {}, {}};
     }
 
-    http::HttpReply answer(std::string_view method, std::string_view target,
-                           const http::HttpBody& body) {
+    http::HttpReply send(std::string_view method, const std::string& /*address*/,
+                         const std::string& target, const http::HttpBody& body) override {
         begin_request(method, target, body);
         return to_client_reply(api::answer_if_readable(
             [this] { return request_.path == "/v1/dry-run" ? dry_run() : *dispatch(); }));
@@ -194,10 +201,8 @@ http::UploadDecision TableJobs::accept(api::Request request, const api::TableReq
         const std::scoped_lock lock{threads_mutex_};
         if (stop_.stop_requested())
             return respond(ask_uploader_to_wait(503, "The node is stopping or reopening."));
-        tables::TableCall call{
-            std::string{request.route.name()}, what.action, caller, std::move(body), {}};
-        start(std::make_unique<Job>(*this, std::move(slot), std::move(request), std::move(call),
-                                    std::move(respond)));
+        start(std::make_unique<Job>(*this, std::move(slot), std::move(request), what.action, caller,
+                                    std::move(body), std::move(respond)));
     };
     return http::Upload{std::move(receive)};
 }

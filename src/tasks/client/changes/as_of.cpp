@@ -7,7 +7,6 @@
 
 #include "base/percent.hpp"
 #include "client/client.hpp"
-#include "client/clock.hpp"
 #include "client/errors.hpp"
 #include "registers/period.hpp"
 
@@ -21,7 +20,7 @@ std::string AsOf::describe() const {
     if (!time) return fmt::format("block {}", height);
     return fmt::format("{} {} (block {}{})", registers::write_local_time(*time, zone),
                        registers::name_time_zone(zone), height,
-                       *time < now() ? "" : "; further changes can follow until then");
+                       has_passed ? "" : "; further changes can follow until then");
 }
 
 std::string write_zone_parameter(std::optional<lang::UtcOffset> zone) {
@@ -35,12 +34,13 @@ lang::UtcOffset read_zone(const base::Json& answer) {
     return {minutes};
 }
 
-AsOf request_as_of(const std::string& url, const std::string& collection, const std::string& moment,
+AsOf request_as_of(const Node& node, const std::string& collection, const std::string& moment,
                    std::optional<lang::UtcOffset> zone) {
-    const auto page = get(url, "/v1/records/" + base::percent_encode(collection) + "?limit=0&at=" +
-                                   base::percent_encode(moment) + write_zone_parameter(zone));
+    const auto page = node.get("/v1/records/" + base::percent_encode(collection) + "?limit=0&at=" +
+                               base::percent_encode(moment) + write_zone_parameter(zone));
     const auto& as_of = member_of(page, "as_of");
-    return {number_of(page, "height"), base::Time{number_of(as_of, "time")}, read_zone(as_of)};
+    const base::Time time{number_of(as_of, "time")};
+    return {number_of(page, "height"), time, read_zone(as_of), time < node.clock().now()};
 }
 
 }  // namespace client

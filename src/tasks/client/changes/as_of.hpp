@@ -7,6 +7,7 @@
 
 #include "base/id.hpp"
 #include "base/json.hpp"
+#include "client/node.hpp"
 #include "lang/utc_offset.hpp"
 
 namespace client {
@@ -15,6 +16,7 @@ struct AsOf {
     std::int64_t height = 0;
     std::optional<base::Time> time = {};  // the last second, unless the user has named a height
     lang::UtcOffset zone = {};
+    bool has_passed = true;  // `time` was over when the node answered
 
     /// The day for the conditions of a view.
     [[nodiscard]] std::optional<std::int64_t> day() const;
@@ -28,8 +30,8 @@ std::string write_zone_parameter(std::optional<lang::UtcOffset> zone);
 /// Reads the member `utc_offset` of an answer.  Throws RefusedError.
 lang::UtcOffset read_zone(const base::Json& answer);
 
-/// `moment` has a form of registers::Moment.  Throws as the requests of client.hpp do.
-AsOf request_as_of(const std::string& url, const std::string& collection, const std::string& moment,
+/// `moment` has a form of registers::Moment.  Throws as the requests of client::Node do.
+AsOf request_as_of(const Node& node, const std::string& collection, const std::string& moment,
                    std::optional<lang::UtcOffset> zone);
 
 }  // namespace client

@@ -13,7 +13,6 @@
 #include "client/contract_source.hpp"
 #include "client/private_values.hpp"
 #include "client/records.hpp"
-#include "client/sign_in.hpp"
 #include "registers/period.hpp"
 
 namespace client {
@@ -41,9 +40,9 @@ std::string write_change_log_query(const ChangeLogSelection& selection) {
 
 class ChangeLogPages {
   public:
-    ChangeLogPages(const CommonOptions& common, bool keeps_digests)
-        : common_{common}, keeps_digests_{keeps_digests} {
-        for (auto& collection : request_collections(node_url(common)))
+    ChangeLogPages(const Node& node, bool keeps_digests)
+        : node_{node}, keeps_digests_{keeps_digests} {
+        for (auto& collection : request_collections(node))
             collections_[collection.name] = collection;
     }
 
@@ -80,20 +79,20 @@ class ChangeLogPages {
   private:
     Json request_either(const std::string& query) {
         const auto private_path = "/v1/change-log/private" + query;
-        if (is_signed_in_) return get_signed_in(common_, private_path);
-        auto page = get(node_url(common_), "/v1/change-log" + query);
+        if (is_signed_in_) return node_.get_signed_in(private_path);
+        auto page = node_.get("/v1/change-log" + query);
         const auto& changes = list_of(page, "changes");
         const auto sealed = std::ranges::find_if(changes, has_digests);
         if (sealed == changes.end() || keeps_digests_ || std::exchange(has_tried_, true))
             return page;
         const auto note = try_private_request(text_of(*sealed, "collection"),
-                                              [&] { page = get_signed_in(common_, private_path); });
+                                              [&] { page = node_.get_signed_in(private_path); });
         is_signed_in_ = note.empty();
         if (!note.empty()) summary.notes.insert(note);
         return page;
     }
 
-    const CommonOptions& common_;
+    const Node& node_;
     bool keeps_digests_;
     bool has_tried_ = false;  // to sign in
     bool is_signed_in_ = false;
@@ -119,9 +118,9 @@ const Json* find_logged_member(const Json* record, const std::string& name) {
 }  // namespace
 
 ChangeLogSummary read_change_log(
-    const CommonOptions& common, const ChangeLogSelection& selection,
+    const Node& node, const ChangeLogSelection& selection,
     const std::function<void(const Json& change, lang::UtcOffset zone)>& visit) {
-    ChangeLogPages pages{common, selection.keeps_digests};
+    ChangeLogPages pages{node, selection.keeps_digests};
     auto left = selection.limit.value_or(INT64_MAX);
     for_each_page([&](const std::string& after) {
         auto page = pages.request(write_change_log_query(selection) + after);

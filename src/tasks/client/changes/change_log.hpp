@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "base/json.hpp"
-#include "client/common_options.hpp"
+#include "client/node.hpp"
 #include "lang/utc_offset.hpp"
 
 namespace client {
@@ -34,9 +34,9 @@ struct ChangeLogSummary {
 
 /// Calls `visit` for each change as `/v1/change-log` describes it, newest first.  Its private
 /// values and reasons are like those of ListedRecord.  Signs in when it meets the first one, and
-/// continues without them if the node refuses that.  Throws as the requests of client.hpp do.
+/// continues without them if the node refuses that.  Throws as the requests of client::Node do.
 ChangeLogSummary read_change_log(
-    const CommonOptions& common, const ChangeLogSelection& selection,
+    const Node& node, const ChangeLogSelection& selection,
     const std::function<void(const base::Json& change, lang::UtcOffset zone)>& visit);
 
 /// Returns `created`, `changed`, `deleted` or `erased`.

@@ -29,10 +29,10 @@ std::vector<std::string> load_function_names(NodeRecords& records) {
     return names;
 }
 
-registers::FunctionSources request_function_sources(const std::string& url) {
-    return [url](const std::string& name, std::int64_t version) {
+registers::FunctionSources request_function_sources(const Node& node) {
+    return [node](const std::string& name, std::int64_t version) {
         const auto function =
-            find(url, "/v1/functions/" + base::percent_encode(fmt::format("{}@{}", name, version)));
+            node.find("/v1/functions/" + base::percent_encode(fmt::format("{}@{}", name, version)));
         return function && function->find("source") ? text_of(*function, "source") : "";
     };
 }
@@ -53,10 +53,11 @@ void compare_with_state(ComparedContract& contract, const contract::RecordView& 
 
 }  // namespace
 
-ComparedContract::ComparedContract(const std::string& url, const Source& source)
+ComparedContract::ComparedContract(const Node& node, const Source& source)
     : draft{registers::make_contract_draft(source.contract, source.text)} {
-    NodeRecords records{url};
-    compare_with_state(*this, records, load_function_names(records), request_function_sources(url));
+    NodeRecords records{node};
+    compare_with_state(*this, records, load_function_names(records),
+                       request_function_sources(node));
 }
 
 ComparedContract::ComparedContract(const Source& earlier, const Source& source)
@@ -66,11 +67,10 @@ ComparedContract::ComparedContract(const Source& earlier, const Source& source)
     compare_with_state(*this, network.records(), network.functions(), network.sources());
 }
 
-std::vector<std::string> find_single_function_hazards(const std::string& url,
-                                                      const Source& source) {
-    NodeRecords records{url};
+std::vector<std::string> find_single_function_hazards(const Node& node, const Source& source) {
+    NodeRecords records{node};
     return registers::CollectionHistory{records, load_function_names(records),
-                                        request_function_sources(url)}
+                                        request_function_sources(node)}
         .find_single_hazards(source.text);
 }
 

@@ -4,13 +4,14 @@
 #include <vector>
 
 #include "client/contract_source.hpp"
+#include "client/node.hpp"
 #include "registers/differences/contract_difference.hpp"
 
 namespace client {
 
 struct ComparedContract {
     /// Compares the source with the contracts and functions of the node.
-    ComparedContract(const std::string& url, const Source& source);
+    ComparedContract(const Node& node, const Source& source);
     /// Compares it with a network that has registered only `earlier`.
     ComparedContract(const Source& earlier, const Source& source);
 
@@ -22,7 +23,7 @@ struct ComparedContract {
 
 /// For a source whose actions become single functions.  Returns how they could fail on the records
 /// of the registered ones.
-std::vector<std::string> find_single_function_hazards(const std::string& url, const Source& source);
+std::vector<std::string> find_single_function_hazards(const Node& node, const Source& source);
 
 /// Names something in the contract that protocol version 1 lacks, or returns an empty text.
 std::string find_version_2_feature(const lang::Contract& contract);

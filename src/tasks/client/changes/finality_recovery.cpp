@@ -36,16 +36,16 @@ Json make_timeout_action(std::int64_t blocks) {
                          {"changes", Json::object({{kTimeoutParam, blocks}})}});
 }
 
-std::int64_t find_usual_timeout(const std::string& url, std::int64_t short_timeout) {
+std::int64_t find_usual_timeout(const Node& node, std::int64_t short_timeout) {
     auto timeout = ledger::Params{}.finality_timeout_blocks;
-    if (!get(url, "/v1/status").find("read_model")) {
+    if (!node.get("/v1/status").find("read_model")) {
         logging::write_note(
             "note: Without a read model, the node does not know the earlier value of " +
             std::string{kTimeoutParam} + ". This command uses the default.");
         return timeout;
     }
     for_each_page([&](const std::string& after) {
-        auto page = get(url, "/v1/history/params/now?limit=50" + after);
+        auto page = node.get("/v1/history/params/now?limit=50" + after);
         for (const Json& version : list_of(page, "versions")) {
             const Json* rules = version.find("value");
             if (!rules || timeout_in(*rules) <= short_timeout) continue;
@@ -57,10 +57,10 @@ std::int64_t find_usual_timeout(const std::string& url, std::int64_t short_timeo
     return timeout;
 }
 
-FinalitySituation read_finality_situation(const std::string& url) {
-    const auto status = get(url, "/v1/status");
+FinalitySituation read_finality_situation(const Node& node) {
+    const auto status = node.get("/v1/status");
     const Json& final = member_of(member_of(status, "finality"), "final");
-    const auto rules = get(url, "/v1/state/params");
+    const auto rules = node.get("/v1/state/params");
     const Json* planned = rules.find("next");
     const Json& now = member_of(rules, "now");
     FinalitySituation situation{number_of(status, "height"),

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "base/json.hpp"
+#include "client/node.hpp"
 
 namespace client {
 
@@ -19,7 +20,7 @@ inline constexpr const char* kTimeoutParam = "finality_timeout_blocks";
 base::Json make_timeout_action(std::int64_t blocks);
 
 /// Returns the last value that was not the short one.
-std::int64_t find_usual_timeout(const std::string& url, std::int64_t short_timeout);
+std::int64_t find_usual_timeout(const Node& node, std::int64_t short_timeout);
 
 /// The current situation of the network.
 struct FinalitySituation {
@@ -32,7 +33,7 @@ struct FinalitySituation {
     std::string notice = {};         // after which a new value applies
 };
 
-FinalitySituation read_finality_situation(const std::string& url);
+FinalitySituation read_finality_situation(const Node& node);
 
 /// Returns the actions that begin the recovery without the wallet `id`, which the user calls
 /// `name`. `witnesses` have the role.  Throws RefusedError if there is nothing to do, or no other

@@ -31,13 +31,13 @@ TEST(FinalityRecovery, it_takes_the_role_and_shortens_the_timeout_only_while_fin
 }
 
 TEST(FinalityRecovery, the_usual_timeout_is_the_last_one_that_was_not_short) {
-    FakeNode node;
-    node.answers["/v1/status"] = R"({"read_model":{}})";
-    node.answers["/v1/history/params/now?limit=50"] =
+    FakeNode fake;
+    fake.answers["/v1/status"] = R"({"read_model":{}})";
+    fake.answers["/v1/history/params/now?limit=50"] =
         R"({"versions":[{"value":{"params":{"finality_timeout_blocks":100}}},)"
         R"({"value":{"params":{"finality_timeout_blocks":700}}},)"
         R"({"value":{"params":{"finality_timeout_blocks":900}}}]})";
-    EXPECT_EQ(find_usual_timeout(node.url, 100), 700);
+    EXPECT_EQ(find_usual_timeout(fake.node, 100), 700);
 }
 
 }  // namespace

@@ -9,6 +9,7 @@
 #include "api/request.hpp"
 #include "base/percent.hpp"
 #include "client/client.hpp"
+#include "client/node.hpp"
 #include "contract/contract.hpp"
 
 namespace client {
@@ -16,7 +17,7 @@ namespace client {
 /// The records of a node.  Requests each record only once.
 class NodeRecords final : public contract::RecordView {
   public:
-    explicit NodeRecords(std::string url) : url_{std::move(url)} {}
+    explicit NodeRecords(Node node) : node_{std::move(node)} {}
     [[nodiscard]] std::optional<std::string_view> get(
         const contract::RecordKey& key) const override {
         auto known = known_.find(key);
@@ -26,7 +27,7 @@ class NodeRecords final : public contract::RecordView {
 
     /// Requests a collection of the protocol at once, and returns its keys.
     std::vector<std::string> load(const std::string& collection) {
-        const auto records = client::get(url_, "/v1/state/" + collection);
+        const auto records = node_.get("/v1/state/" + collection);
         std::vector<std::string> keys;
         for (const auto& [key, value] : members_of(records)) {
             known_[{collection, key}] = base::write_json(value);
@@ -37,12 +38,12 @@ class NodeRecords final : public contract::RecordView {
 
   private:
     [[nodiscard]] std::optional<std::string> fetch(const contract::RecordKey& key) const {
-        const auto record = find(url_, "/v1/state/" + base::percent_encode(key.collection) + '/' +
-                                           base::percent_encode(key.key));
+        const auto record = node_.find("/v1/state/" + base::percent_encode(key.collection) + '/' +
+                                       base::percent_encode(key.key));
         return record ? std::optional{base::write_json(*record)} : std::nullopt;
     }
 
-    std::string url_;
+    Node node_;
     mutable std::map<contract::RecordKey, std::optional<std::string>> known_;
 };
 

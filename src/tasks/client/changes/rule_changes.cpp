@@ -37,7 +37,7 @@ std::string describe_notice(const Json& rules, std::int64_t after) {
     return fmt::format("{} s and at least {} blocks", seconds, after);
 }
 
-Json::Array request_switch_warnings(const std::string& url, const Json::Array& actions) {
+Json::Array request_switch_warnings(const Node& node, const Json::Array& actions) {
     Json::Array changes;  // without the other actions, which can be large
     bool sets_version = false;
     for (const Json& action : actions) {
@@ -47,8 +47,7 @@ Json::Array request_switch_warnings(const std::string& url, const Json::Array& a
     }
     if (changes.empty()) return {};
     const auto body = base::write_json(Json::object({{"actions", changes}}));
-    const auto reply =
-        send_request("POST", full_url(url, "/v1/protocol-check"), {"application/json", body});
+    const auto reply = node.send("POST", "/v1/protocol-check", {"application/json", body});
     if (reply.status != 404) return list_of(read_reply(reply), "warnings");
     if (!sets_version) return {};
     return Json::Array(

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "base/json.hpp"
+#include "client/node.hpp"
 
 namespace client {
 
@@ -15,7 +16,7 @@ std::string describe_notice(const base::Json& rules, std::int64_t after);
 
 /// Asks the node for the warnings of api/status/protocol_switch.hpp.  A node that does not know
 /// the request has an older program, which is a warning too.
-base::Json::Array request_switch_warnings(const std::string& url, const base::Json::Array& actions);
+base::Json::Array request_switch_warnings(const Node& node, const base::Json::Array& actions);
 /// Whether the warnings say that a miner or a witness may not follow the switch.
 bool may_leave_nodes_behind(const base::Json::Array& warnings);
 

@@ -9,7 +9,6 @@
 
 #include "base/percent.hpp"
 #include "client/client.hpp"
-#include "client/clock.hpp"
 #include "client/contracts/function_registration.hpp"
 #include "client/errors.hpp"
 #include "client/organisations/staff.hpp"
@@ -26,19 +25,18 @@ namespace {
 
 /// Returns the uploads of the wallet by id.  Leaves out those that could expire while a change is
 /// open, and those that the uploads of one more contract could displace.
-std::map<std::string, Json> request_lasting_uploads(const std::string& url,
-                                                    const std::string& wallet) {
+std::map<std::string, Json> request_lasting_uploads(const Node& node, const std::string& wallet) {
     constexpr auto kAgeMax = (ledger::kUploadSeconds - ledger::kChangeSeconds) / 2;
     constexpr auto kNewest = ledger::kUploadsMax - ledger::kContractFunctionsMax - 1;
     std::map<std::string, Json> uploads;
-    const auto list = find(url, "/v1/state/epochs/uploads." + wallet);
+    const auto list = node.find("/v1/state/epochs/uploads." + wallet);
     if (!list) return uploads;
     for (const Json& item :
          list_of(*list, "uploads") | std::views::reverse | std::views::take(kNewest)) {
         const auto id = text_of(item, "id");
-        if (number_of(item, "iat") < now().seconds - kAgeMax) continue;
+        if (number_of(item, "iat") < node.clock().now().seconds - kAgeMax) continue;
         const auto key = fmt::format("upload.{}.{}", wallet, id);
-        if (auto record = find(url, "/v1/state/epochs/" + base::percent_encode(key)))
+        if (auto record = node.find("/v1/state/epochs/" + base::percent_encode(key)))
             uploads.emplace(id, std::move(*record));
     }
     return uploads;
@@ -56,14 +54,14 @@ Json make_upload_action(const jose::PublicKey& key, const char* kind, const std:
 
 }  // namespace
 
-Json::Array upload_contract(const std::string& url, jose::Signer& signer, const Source& source,
+Json::Array upload_contract(const Node& node, jose::Signer& signer, const Source& source,
                             const ComparedContract& contract) {
     const auto& [payload, functions] = contract.draft;
     if (functions.size() > ledger::kContractFunctionsMax)
         throw RefusedError{"A contract has at most 64 actions. Split it."};
     const auto& key = signer.key();
     const auto uploads =
-        request_lasting_uploads(url, text_of(request_own_wallet(url, signer), "id"));
+        request_lasting_uploads(node, text_of(request_own_wallet(node, signer), "id"));
     Json::Array missing;
     if (!uploads.contains(text_of(payload, "source")))
         missing.push_back(make_upload_action(key, "source", source.text, "The source"));
@@ -77,19 +75,20 @@ Json::Array upload_contract(const std::string& url, jose::Signer& signer, const 
             ids.push_back(found->first);
             continue;
         }
-        const auto token = sign_payload(signer, jose::Typ::function, function);
+        const auto token = sign_payload(signer, jose::Typ::function, function, node.clock().now());
         ids.push_back(base::hex(base::sha256(token)));
         missing.push_back(
             make_upload_action(key, "token", token, "The action " + text_of(function, "name")));
     }
-    for (const auto& together : split_into_transactions(url, key, missing, false))
-        wait_for_block(url, text_of(submit_transaction(signer, url, together), "id"),
+    for (const auto& together : split_into_transactions(node, key, missing, false))
+        wait_for_block(node, text_of(submit_transaction(signer, node, together), "id"),
                        kBlockWaitSeconds);
     Json::Array change;
     for (const auto& name : contract.difference.cut_off)
         change.push_back(Json::object({{"action", "retire_function"}, {"name", name}}));
-    const auto token = sign_payload(signer, jose::Typ::contract,
-                                    lang::contract_payload(source.contract, source.text, ids));
+    const auto token =
+        sign_payload(signer, jose::Typ::contract,
+                     lang::contract_payload(source.contract, source.text, ids), node.clock().now());
     change.push_back(Json::object({{"action", "contract.register"}, {"token", token}}));
     std::ranges::copy(contract.difference.guards, std::back_inserter(change));
     return change;

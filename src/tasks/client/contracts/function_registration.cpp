@@ -9,7 +9,6 @@
 
 #include "api/records/documents.hpp"
 #include "client/client.hpp"
-#include "client/clock.hpp"
 #include "client/errors.hpp"
 #include "client/open_changes.hpp"
 #include "client/organisations/staff.hpp"
@@ -81,14 +80,14 @@ bool is_same_program(const Json& payload, const Json& other) {
     });
 }
 
-std::string sign_payload(jose::Signer& signer, jose::Typ typ, Json payload) {
-    payload.set("iat", now().seconds);
+std::string sign_payload(jose::Signer& signer, jose::Typ typ, Json payload, base::Time now) {
+    payload.set("iat", now.seconds);
     return jose::sign_token(signer, typ, base::write_json(payload));
 }
 
-std::vector<Json::Array> split_into_transactions(const std::string& url, const jose::PublicKey& key,
+std::vector<Json::Array> split_into_transactions(const Node& node, const jose::PublicKey& key,
                                                  const Json::Array& actions, bool may_be_proposed) {
-    const auto gas_max = number_of(member_of(get(url, "/v1/network"), "params"), "tx_gas_max");
+    const auto gas_max = number_of(member_of(node.get("/v1/network"), "params"), "tx_gas_max");
     std::vector<Json::Array> transactions;
     for (const Json& action : actions) {
         auto together = transactions.empty() ? Json::Array{} : transactions.back();
@@ -105,32 +104,32 @@ bool fits_into_token(const jose::PublicKey& key, const Json& action) {
     return estimate_token_bytes(key, Json::Array(1, action)) <= ledger::kEntryBytesMax;
 }
 
-void prepare_admin(const std::string& url, const jose::Signer& signer) {
-    const auto wallet = request_own_wallet(url, signer);
+void prepare_admin(const Node& node, const jose::Signer& signer) {
+    const auto wallet = request_own_wallet(node, signer);
     if (!is_admin(wallet))
         throw RefusedError{
             "Only an admin can register contracts. If you have made your wallet in a "
             "browser, copy its file into the data directory as NAME.jwe with the "
             "mode 600, and pass --wallet NAME."};
-    wait_for_pending(url, text_of(wallet, "id"), kBlockWaitSeconds);
+    wait_for_pending(node, text_of(wallet, "id"), kBlockWaitSeconds);
 }
 
-void refuse_owned_collections(const std::string& url, const std::vector<Json>& payloads) {
+void refuse_owned_collections(const Node& node, const std::vector<Json>& payloads) {
     std::set<std::string> names;
     for (const Json& function : payloads)
         for (const auto& name : texts_of(function, "collections")) names.insert(name);
     for (const auto& name : names)
-        if (const auto owner = find(url, "/v1/state/epochs/collection." + name);
+        if (const auto owner = node.find("/v1/state/epochs/collection." + name);
             owner && !flag_of(*owner, "shared"))
             throw RefusedError{base::Refusal{base::Fault::name_owned,
                                              name + " belongs to " + text_of(*owner, "contract")}};
 }
 
-bool remove_finished_functions(const std::string& url, std::vector<Json>& payloads) {
+bool remove_finished_functions(const Node& node, std::vector<Json>& payloads) {
     // A change that is applied between the two requests then counts as proposed, and not as
     // missing.
-    const OpenChanges changes{url};
-    const auto functions = get(url, "/v1/state/functions");
+    const OpenChanges changes{node};
+    const auto functions = node.get("/v1/state/functions");
     std::erase_if(payloads,
                   [&](const Json& one) { return is_function_registered(one, functions); });
     return 0 < std::erase_if(payloads, [&](const Json& one) {

@@ -28,27 +28,27 @@ TEST(FunctionRegistration, programs_are_compared_without_their_version_and_sourc
 }
 
 TEST(FunctionRegistration, large_actions_are_spread_over_transactions) {
-    FakeNode node;
-    node.answers["/v1/network"] = R"({"params":{"tx_gas_max":1000000000}})";
+    FakeNode fake;
+    fake.answers["/v1/network"] = R"({"params":{"tx_gas_max":1000000000}})";
     const auto signer = test_keys::signer("founder");
     const auto make = [](std::size_t bytes) {
         return ledger::register_function_action(std::string(bytes, 'a'));
     };
     const Json::Array actions(3, make(ledger::kEntryBytesMax / 3));
-    EXPECT_THAT(split_into_transactions(node.url, signer->key(), actions, true),
+    EXPECT_THAT(split_into_transactions(fake.node, signer->key(), actions, true),
                 ElementsAre(SizeIs(2), SizeIs(1)));
     EXPECT_FALSE(fits_into_token(signer->key(), make(ledger::kEntryBytesMax)));
 }
 
 TEST(FunctionRegistration, a_collection_of_a_contract_is_refused_unless_it_is_shared) {
-    FakeNode node;
+    FakeNode fake;
     const std::vector<Json> payloads(1, *base::parse_json(R"({"collections":["books"]})"));
-    EXPECT_NO_THROW(refuse_owned_collections(node.url, payloads));
-    auto& owner = node.answers["/v1/state/epochs/collection.books"];
+    EXPECT_NO_THROW(refuse_owned_collections(fake.node, payloads));
+    auto& owner = fake.answers["/v1/state/epochs/collection.books"];
     owner = R"({"contract":"library","shared":true})";
-    EXPECT_NO_THROW(refuse_owned_collections(node.url, payloads));
+    EXPECT_NO_THROW(refuse_owned_collections(fake.node, payloads));
     owner = R"({"contract":"library","shared":false})";
-    EXPECT_THAT([&] { refuse_owned_collections(node.url, payloads); },
+    EXPECT_THAT([&] { refuse_owned_collections(fake.node, payloads); },
                 ThrowsMessage<RefusedError>(HasSubstr("books belongs to library")));
 }
 

@@ -49,16 +49,16 @@ ArgumentFields::Texts FileArguments::replace_paths(const ArgumentFields& fields,
     return replaced;
 }
 
-Json FileArguments::upload(const CommonOptions& common, jose::Signer& signer, Json action) const {
+Json FileArguments::upload(const Node& node, jose::Signer& signer, Json action) const {
     if (files_.empty()) return action;
-    const auto credential = sign_in(common, "private", &signer);
+    const auto credential = sign_in(node, "private", &signer);
     std::int64_t bytes = 0;
     for (const auto& [root, file] : files_) bytes += file.size;
     (void)credential.get("/v1/files?size=" + std::to_string(bytes));
     visit_files(action, [&](const std::string& /*path*/, Json& value) {
         if (const auto file = files_.find(text_of(value, contract::kFileRootMember));
             file != files_.end())
-            value = upload_file(login_origin(common), credential, file->second);
+            value = upload_file(credential, file->second);
     });
     return action;
 }

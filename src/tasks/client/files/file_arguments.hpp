@@ -5,8 +5,8 @@
 #include <string>
 
 #include "client/argument_fields.hpp"
-#include "client/common_options.hpp"
 #include "client/files/local_file.hpp"
+#include "client/node.hpp"
 #include "jose/jws.hpp"
 
 namespace client {
@@ -25,7 +25,7 @@ class FileArguments {
 
     /// Asks the node whether it has room for all files, and then uploads them.  Returns the action
     /// with their values.
-    [[nodiscard]] base::Json upload(const CommonOptions& common, jose::Signer& signer,
+    [[nodiscard]] base::Json upload(const Node& node, jose::Signer& signer,
                                     base::Json action) const;
 
   private:

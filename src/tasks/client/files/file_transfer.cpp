@@ -7,7 +7,6 @@
 #include <chrono>
 #include <cstdint>
 #include <filesystem>
-#include <thread>
 
 #include "api/request.hpp"
 #include "base/percent.hpp"
@@ -16,7 +15,6 @@
 #include "client/files/partial_file.hpp"
 #include "client/node_reply.hpp"
 #include "client/user_files.hpp"
-#include "http/in_process.hpp"
 #include "http/streamed_request.hpp"
 #include "log/notes.hpp"
 
@@ -30,36 +28,34 @@ namespace {
 constexpr std::chrono::minutes kFetchTime{10};
 
 /// Repeats the request while the node is busy or fetches the file.  Signs in if the node asks.
-void request_file(const CommonOptions& common, const std::string& path,
-                  http::StreamedRequest request, std::string& bearer) {
-    const auto deadline = std::chrono::steady_clock::now() + kFetchTime;
-    // The key of the file is as secret as a login.
-    const bool is_in_process = common.node_url == http::kInProcessUrl;
-    const auto url = (is_in_process ? common.node_url : login_origin(common)) + path;
+void request_file(const Node& node, const std::string& path, http::StreamedRequest request,
+                  std::string& bearer) {
+    const auto deadline = node.clock().steady_now() + kFetchTime;
+    const bool has_caller = node.transport().has_caller();
     for (int attempt = 1;; ++attempt) {
         request.bearer = bearer;
-        const auto reply = http::streamed_request(url, request);
+        const auto reply = node.stream(path, request);
         if (reply.status == 200) return;
-        if (reply.status == 401 && bearer.empty()) {
-            bearer = sign_in(common, "private").bearer();
+        if (reply.status == 401 && bearer.empty() && !has_caller) {
+            bearer = sign_in(node, "private").bearer();
             continue;
         }
         const std::chrono::seconds delay{std::max(reply.retry_after_seconds, 1)};
         if ((reply.status != 503 && reply.status != 429) ||
-            std::chrono::steady_clock::now() + delay > deadline) {
+            node.clock().steady_now() + delay > deadline) {
             read_reply(reply);
             throw RefusedError{"The node has not sent the file."};
         }
-        if (attempt == 3 && !is_in_process)
+        if (attempt == 3 && !has_caller)
             logging::write_note("note: The node does not have the file yet, or is busy. This "
                                 "command tries again for ten minutes.");
-        std::this_thread::sleep_for(delay);
+        node.clock().sleep_for(delay);
     }
 }
 
 }  // namespace
 
-Json upload_file(const std::string& origin, const Credential& credential, const LocalFile& file) {
+Json upload_file(const Credential& credential, const LocalFile& file) {
     const InputFile input{file.path};
     base::Sha256Stream hash;
     const auto read = [&](std::size_t count) {
@@ -69,9 +65,9 @@ Json upload_file(const std::string& origin, const Credential& credential, const 
         return piece;
     };
     // A proxy could log a name in the query, so it is added to the value here.
-    const auto url = origin + (file.is_private ? "/v1/files?private=1" : "/v1/files");
-    auto value = read_reply(http::streamed_request(
-        url, {.bearer = credential.bearer(), .read_body = read, .body_bytes = file.size}));
+    const auto* path = file.is_private ? "/v1/files?private=1" : "/v1/files";
+    auto value = read_reply(credential.node().stream(
+        path, {.bearer = credential.bearer(), .read_body = read, .body_bytes = file.size}));
     if (!input.read_piece(1).empty())
         throw RefusedError{file.path + " has changed during its upload."};
     const Json* details = contract::find_file_details(value);
@@ -87,7 +83,7 @@ Json upload_file(const std::string& origin, const Credential& credential, const 
     return value;
 }
 
-void stream_file(const CommonOptions& common, const Json& value, std::string& bearer,
+void stream_file(const Node& node, const Json& value, std::string& bearer,
                  const std::function<void(std::string_view)>& write) {
     const bool is_private = value.find(contract::kFileSecretMember) != nullptr;
     const Json& details = is_private ? member_of(value, contract::kFileSecretMember) : value;
@@ -106,7 +102,7 @@ void stream_file(const CommonOptions& common, const Json& value, std::string& be
         request.headers.emplace_back("File-Key", text_of(details, "key"));
     const auto root = base::percent_encode(text_of(value, contract::kFileRootMember));
     try {
-        request_file(common, fmt::format("/v1/files/{}?size={}", root, size), std::move(request),
+        request_file(node, fmt::format("/v1/files/{}?size={}", root, size), std::move(request),
                      bearer);
     } catch (const http::ConnectionError& error) {
         if (missing == size) throw;
@@ -118,14 +114,13 @@ void stream_file(const CommonOptions& common, const Json& value, std::string& be
         throw RefusedError{mismatch};
 }
 
-void download_file(const CommonOptions& common, const Json& value, const std::string& path,
-                   bool may_replace) {
+void download_file(const Node& node, const Json& value, const std::string& path, bool may_replace) {
     const bool is_private = value.find(contract::kFileSecretMember) != nullptr;
     const PartialFile output{path, is_private ? 0600U : 0666U};
     if (std::filesystem::exists(path) && !may_replace) refuse_existing_file(path);
     std::string bearer;
     std::uint64_t size = 0;
-    stream_file(common, value, bearer, [&](std::string_view piece) {
+    stream_file(node, value, bearer, [&](std::string_view piece) {
         output.write_at(size, piece);
         size += piece.size();
     });

@@ -14,8 +14,8 @@ namespace client {
 
 namespace {
 
-JoinToken fetch_join_token(const std::string& url, const std::string& code) {
-    const auto answer = get(url, "/v1/join-requests");
+JoinToken fetch_join_token(const Node& node, const std::string& code) {
+    const auto answer = node.get("/v1/join-requests");
     for (const auto& item : list_of(answer, "join_requests"))
         if (auto request = read_listed_request(item); request && request->applicant.code == code)
             return std::move(*request);
@@ -33,9 +33,9 @@ std::string unwrap_code(const std::string& argument) {
 
 std::optional<JoinToken> read_listed_request(const base::Json& item) {
     const auto token = text_of(item, "token");
-    if (const auto* node = item.find("node")) {
+    if (const auto* its_node = item.find("node")) {
         const auto whole = api::read_organisation_request(
-            api::to_json({text_of(item, "organisation_name"), token, text_of(*node, "token")}));
+            api::to_json({text_of(item, "organisation_name"), token, text_of(*its_node, "token")}));
         if (!whole) return std::nullopt;
         return JoinToken{token, whole->manager, true, whole};
     }
@@ -45,20 +45,24 @@ std::optional<JoinToken> read_listed_request(const base::Json& item) {
 }
 
 // A code comes first, so that a file with the name of a code cannot take its place.
-JoinToken find_join_token(const CommonOptions& common, const std::string& request) {
-    if (const auto code = api::parse_join_code(unwrap_code(request)))
-        return fetch_join_token(node_url(common), *code);
+std::optional<JoinToken> read_join_token_file(const std::string& request) {
+    if (api::parse_join_code(unwrap_code(request))) return std::nullopt;
     if (!names_input(request))
         throw UsageError{request + " is neither a file nor a code of 16 characters. "
                                    "`jotchain admit` lists the requests to join."};
     const auto token = read_wallet_token(request);
     // The node says what is wrong with a token that lacks a member.
-    return {token, api::read_applicant(token).value_or(api::Applicant{})};
+    return JoinToken{token, api::read_applicant(token).value_or(api::Applicant{})};
 }
 
-JoinToken find_staff_token(const CommonOptions& common, const std::string& request,
+JoinToken find_join_token(const Node& node, const std::string& request) {
+    if (auto token = read_join_token_file(request)) return std::move(*token);
+    return fetch_join_token(node, api::parse_join_code(unwrap_code(request)).value());
+}
+
+JoinToken find_staff_token(const Node& node, const std::string& request,
                            const std::string& organisation, ledger::Post post) {
-    auto found = find_join_token(common, request);
+    auto found = find_join_token(node, request);
     if (found.applicant.organisation != organisation || found.applicant.post != post)
         throw UsageError{"This wallet has not agreed to be " + describe_post(organisation, post) +
                          ". Its owner does that with `" +

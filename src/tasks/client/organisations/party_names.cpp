@@ -16,14 +16,14 @@ using base::Json;
 
 namespace {
 
-PartyNames::Names request_party_names(const std::string& url, PartyNames::Kind kind) {
+PartyNames::Names request_party_names(const Node& node, PartyNames::Kind kind) {
     PartyNames::Names names;
     if (kind == PartyNames::Kind::wallet) {
-        const auto wallets = get(url, "/v1/state/wallets");
+        const auto wallets = node.get("/v1/state/wallets");
         for (const auto& [id, wallet] : members_of(wallets)) names[id] = text_of(wallet, "name");
         return names;
     }
-    const auto answer = get(url, "/v1/organisations");
+    const auto answer = node.get("/v1/organisations");
     for (const Json& one : list_of(answer, "organisations"))
         names[text_of(one, "id")] = text_of(one, "name");
     return names;
@@ -38,8 +38,8 @@ std::optional<contract::Format::Kind> find_party_kind(const Json& schema) {
     return std::nullopt;
 }
 
-PartyNames::PartyNames(const std::string& url)
-    : list_{[url](Kind kind) { return request_party_names(url, kind); }} {}
+PartyNames::PartyNames(const Node& node)
+    : list_{[node](Kind kind) { return request_party_names(node, kind); }} {}
 
 PartyNames::Directory& PartyNames::open(Kind kind) {
     if (const auto known = directories_.find(kind); known != directories_.end())

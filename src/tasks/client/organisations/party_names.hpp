@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "base/json.hpp"
+#include "client/node.hpp"
 #include "contract/formats.hpp"
 
 namespace client {
@@ -29,13 +30,13 @@ struct PartyMatch {
 };
 
 /// Revoked wallets count too: one admin can revoke a wallet and register another with its name.
-/// The first call for a kind asks the node, and throws as the requests of client.hpp do.
+/// The first call for a kind asks the node, and throws as the requests of client::Node do.
 class PartyNames {
   public:
     using Kind = contract::Format::Kind;               // organisation or wallet
     using Names = std::map<std::string, std::string>;  // by id
 
-    explicit PartyNames(const std::string& url);
+    explicit PartyNames(const Node& node);
     explicit PartyNames(std::function<Names(Kind)> list) : list_{std::move(list)} {}
 
     /// `text` is an id or a name.

@@ -58,12 +58,12 @@ RoleDifference find_role_difference(const RoleRequest& request, const RoleSet& p
     return difference;
 }
 
-void check_typed_roles(const RoleRequest& request, const std::string& url, const RoleSet& present) {
+void check_typed_roles(const RoleRequest& request, const Node& node, const RoleSet& present) {
     RoleSet typed;
     for (const auto* roles : {&request.roles, &request.give, &request.take})
         typed.insert(roles->begin(), roles->end());
     std::erase_if(typed, [&](const auto& role) { return present.contains(role); });
-    check_roles(url, {typed.begin(), typed.end()});
+    check_roles(node, {typed.begin(), typed.end()});
 }
 
 Json make_roles_action(const char* name, const std::string& wallet,
@@ -75,12 +75,11 @@ Json make_roles_action(const char* name, const std::string& wallet,
                          {"wallet", wallet}});
 }
 
-Json::Array plan_staff_actions(const RoleRequest& request, const std::string& url,
-                               const Json& wallet, const jose::Signer& signer,
-                               RoleDifference& difference) {
+Json::Array plan_staff_actions(const RoleRequest& request, const Node& node, const Json& wallet,
+                               const jose::Signer& signer, RoleDifference& difference) {
     const auto id = text_of(wallet, "id");
     const auto organisation = organisation_of(wallet);
-    const auto own = request_own_wallet(url, signer);
+    const auto own = request_own_wallet(node, signer);
     auto staff = extract_staff_roles(difference);
     // A list of all roles means those about which the user decides.
     if (!request.has_take && !is_admin(own)) difference.take.clear();
@@ -92,7 +91,7 @@ Json::Array plan_staff_actions(const RoleRequest& request, const std::string& ur
     if (flag_of(wallet, "manager") ? request.no_manager : request.manager)
         actions.push_back(Json::object(
             {{"action", "staff.set_manager"}, {"manager", request.manager}, {"wallet", id}}));
-    if (!actions.empty()) require_manager(url, signer, organisation);
+    if (!actions.empty()) require_manager(node, signer, organisation);
     return actions;
 }
 

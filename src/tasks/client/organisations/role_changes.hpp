@@ -5,6 +5,7 @@
 #include <string>
 
 #include "base/json.hpp"
+#include "client/node.hpp"
 #include "jose/jws.hpp"
 
 namespace client {
@@ -34,13 +35,13 @@ struct RoleDifference {
 RoleDifference find_role_difference(const RoleRequest& request, const RoleSet& present);
 
 /// Finds mistyped roles.  The wallet may have one that no function uses any more.
-void check_typed_roles(const RoleRequest& request, const std::string& url, const RoleSet& present);
+void check_typed_roles(const RoleRequest& request, const Node& node, const RoleSet& present);
 
 base::Json make_roles_action(const char* name, const std::string& wallet,
                              const RoleDifference& difference);
 
 /// Returns the actions of a manager, and leaves those of the admins in `difference`.
-base::Json::Array plan_staff_actions(const RoleRequest& request, const std::string& url,
+base::Json::Array plan_staff_actions(const RoleRequest& request, const Node& node,
                                      const base::Json& wallet, const jose::Signer& signer,
                                      RoleDifference& difference);
 

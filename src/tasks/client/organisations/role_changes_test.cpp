@@ -31,17 +31,17 @@ TEST(RoleChanges, an_empty_or_contradictory_request_is_refused) {
 }
 
 TEST(StaffAdmission, a_registered_wallet_keeps_the_roles_that_its_organisation_may_give) {
-    FakeNode node;
+    FakeNode fake;
     JoinToken request;
     request.token = "t";
-    node.answers["/v1/wallets/" + base::text(request.applicant.key)] =
+    fake.answers["/v1/wallets/" + base::text(request.applicant.key)] =
         R"({"id":"w","roles":["clerk","judge"]})";
     const auto organisation = *base::parse_json(R"({"roles":["buyer","clerk"]})");
-    EXPECT_EQ(base::write_json(plan_staff_admission(node.url, request, organisation, {}, true)),
+    EXPECT_EQ(base::write_json(plan_staff_admission(fake.node, request, organisation, {}, true)),
               R"([{"action":"staff.add","roles":["clerk"],"token":"t"},)"
               R"({"action":"staff.set_manager","manager":true,"wallet":"w"}])");
     const std::vector<std::string> roles{"miner"};
-    EXPECT_THROW(plan_staff_admission(node.url, request, organisation, roles, false), UsageError);
+    EXPECT_THROW(plan_staff_admission(fake.node, request, organisation, roles, false), UsageError);
 }
 
 }  // namespace

@@ -37,22 +37,22 @@ void check_organisation_id(const std::string& id) {
                          "digits and underscores, and begin with a letter."};
 }
 
-bool has_version_2(const std::string& url) {
-    const auto network = get(url, "/v1/network");
+bool has_version_2(const Node& node) {
+    const auto network = node.get("/v1/network");
     return network.find("protocol_version") && number_of(network, "protocol_version") >= 2;
 }
 
-void require_version_2(const std::string& url, const std::string& what) {
-    if (!has_version_2(url))
+void require_version_2(const Node& node, const std::string& what) {
+    if (!has_version_2(node))
         throw RefusedError{what + " needs protocol version 2. The admins switch to it with "
                                   "`jotchain network params --protocol-version 2`. It applies 64 "
                                   "blocks after their approval."};
 }
 
-Json request_organisation(const std::string& url, const std::string& id) {
+Json request_organisation(const Node& node, const std::string& id) {
     check_organisation_id(id);
-    if (auto found = find(url, "/v1/organisations/" + id)) return std::move(*found);
-    const auto all = find(url, "/v1/state/roles/organisations");
+    if (auto found = node.find("/v1/organisations/" + id)) return std::move(*found);
+    const auto all = node.find("/v1/state/roles/organisations");
     const auto meant =
         base::closest_match(id, all ? texts_of(*all, "ids") : std::vector<std::string>{});
     throw UsageError{"There is no organisation " + id + '.' +
@@ -60,8 +60,8 @@ Json request_organisation(const std::string& url, const std::string& id) {
                                     : " Did you mean " + meant + '?')};
 }
 
-Json request_own_wallet(const std::string& url, const jose::Signer& signer) {
-    return get(url, "/v1/wallets/" + base::text(signer.key().id()));
+Json request_own_wallet(const Node& node, const jose::Signer& signer) {
+    return node.get("/v1/wallets/" + base::text(signer.key().id()));
 }
 
 std::string organisation_of(const Json& answer) {
@@ -76,17 +76,17 @@ bool is_manager_of(const std::string& organisation, const Json& wallet) {
     return organisation_of(wallet) == organisation && flag_of(wallet, "manager");
 }
 
-void require_manager(const std::string& url, const jose::Signer& signer,
+void require_manager(const Node& node, const jose::Signer& signer,
                      const std::string& organisation) {
-    if (!is_manager_of(organisation, request_own_wallet(url, signer)))
+    if (!is_manager_of(organisation, request_own_wallet(node, signer)))
         throw RefusedError{"Only a manager of " + organisation +
                            " can do this, and admins cannot. `jotchain organisation show " +
                            organisation + "` lists its managers."};
 }
 
-bool is_own_staff(const std::string& url, const jose::Signer& signer, const std::string& wallet) {
-    const auto organisation = organisation_of(get(url, "/v1/wallets/" + wallet));
-    if (!organisation.empty()) require_manager(url, signer, organisation);
+bool is_own_staff(const Node& node, const jose::Signer& signer, const std::string& wallet) {
+    const auto organisation = organisation_of(node.get("/v1/wallets/" + wallet));
+    if (!organisation.empty()) require_manager(node, signer, organisation);
     return !organisation.empty();
 }
 
@@ -119,16 +119,15 @@ std::string sign_resume_token(jose::Signer& signer, const std::string& name,
     return sign_consent(signer, name, network, ledger::resume_subject(organisation, left_at));
 }
 
-Json request_appointment(const std::string& url, const std::string& organisation,
-                         std::int64_t number) {
-    const auto all = list_of(request_organisation(url, organisation), "appointments");
+Json request_appointment(const Node& node, const std::string& organisation, std::int64_t number) {
+    const auto all = list_of(request_organisation(node, organisation), "appointments");
     if (number < 1 || number > std::ssize(all))
         throw UsageError{"There is no such appointment. `jotchain organisation show " +
                          organisation + "` lists them."};
     return all.at(static_cast<std::size_t>(number - 1));
 }
 
-Json::Array create_organisation_actions(const std::string& url, const std::string& id,
+Json::Array create_organisation_actions(const Node& node, const std::string& id,
                                         const std::string& name,
                                         const std::vector<std::string>& roles,
                                         const std::string& token) {
@@ -136,7 +135,7 @@ Json::Array create_organisation_actions(const std::string& url, const std::strin
     if (std::ranges::any_of(roles, ledger::is_network_role))
         throw UsageError{"An organisation cannot give admin, miner or witness. Leave them out, and "
                          "then give them to a wallet with `jotchain roles`."};
-    const auto existing = get(url, "/v1/organisations");
+    const auto existing = node.get("/v1/organisations");
     for (const Json& other : list_of(existing, "organisations"))
         if (text_of(other, "name") == name && text_of(other, "id") != id)
             throw UsageError{"The organisation " + text_of(other, "id") +
@@ -146,7 +145,7 @@ Json::Array create_organisation_actions(const std::string& url, const std::strin
                                          {"name", name},
                                          {"roles", ledger::strings_to_json(roles)},
                                          {"token", token}}));
-    auto unguarded = base::loose::list_texts(get(url, "/v1/network"), "unguarded_roles");
+    auto unguarded = base::loose::list_texts(node.get("/v1/network"), "unguarded_roles");
     std::erase_if(unguarded, [&](const auto& role) { return std::ranges::count(roles, role) > 0; });
     if (!unguarded.empty()) actions.push_back(registers::make_role_guard(id, unguarded));
     return actions;

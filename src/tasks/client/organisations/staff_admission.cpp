@@ -28,12 +28,12 @@ std::vector<std::string> find_kept_roles(const Json& wallet, const Json& organis
 
 }  // namespace
 
-Json::Array plan_staff_admission(const std::string& url, const JoinToken& request,
+Json::Array plan_staff_admission(const Node& node, const JoinToken& request,
                                  const Json& organisation,
                                  const std::optional<std::vector<std::string>>& chosen_roles,
                                  bool is_manager) {
     const auto key = base::text(request.applicant.key);
-    const auto registered = find(url, "/v1/wallets/" + key);
+    const auto registered = node.find("/v1/wallets/" + key);
     const auto roles = registered && !chosen_roles
                            ? find_kept_roles(*registered, organisation)
                            : chosen_roles.value_or(std::vector<std::string>{});

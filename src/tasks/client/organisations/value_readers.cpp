@@ -37,9 +37,9 @@ std::set<std::string> list_call_readers(const Json& wallet, const Json& action) 
 }
 
 /// The node may be too old to report this itself.
-void refuse_new_readers(const std::string& url, const std::string& name, const Json& params) {
-    if (number_of(get(url, "/v1/state/functions/" + name), "version") == 1) return;
-    const auto functions = get(url, "/v1/state/functions");
+void refuse_new_readers(const Node& node, const std::string& name, const Json& params) {
+    if (number_of(node.get("/v1/state/functions/" + name), "version") == 1) return;
+    const auto functions = node.get("/v1/state/functions");
     Json::Array versions;
     for (const auto& [key, function] : members_of(functions))
         if (key.starts_with(name + '@')) versions.push_back(function);
@@ -65,7 +65,7 @@ bool has_private_arguments(const Json& params, const Json& action) {
 }
 
 /// Returns an empty text if the source names nobody.
-std::string find_declared_reader(const std::string& url, const registers::ReaderSource& source,
+std::string find_declared_reader(const Node& node, const registers::ReaderSource& source,
                                  const Json& action) {
     if (const auto* named = registers::find_argument(action, source.argument).string())
         return *named;
@@ -74,16 +74,17 @@ std::string find_declared_reader(const std::string& url, const registers::Reader
     if (key.is_null() || !contract::is_name(source.collection) || !contract::is_record_key(text))
         return {};
     const auto page =
-        get(url, "/v1/records/" + source.collection + "?key=" + base::percent_encode(text));
+        node.get("/v1/records/" + source.collection + "?key=" + base::percent_encode(text));
     const auto& records = list_of(page, "records");
     return records.empty() ? ""
                            : loose::text_or_empty(member_of(records[0], "value"), source.member);
 }
 
-std::string describe_call_readers(const std::string& url, const Json& wallet, const Json& action) {
+std::string describe_call_readers(const Node& node, const Json& wallet, const Json& action) {
     std::vector<std::string> names;
     for (const auto& id : list_call_readers(wallet, action))
-        names.push_back(fmt::format("{} ({})", id, text_of(request_organisation(url, id), "name")));
+        names.push_back(
+            fmt::format("{} ({})", id, text_of(request_organisation(node, id), "name")));
     return fmt::format("The private values of {} are only for {}.", text_of(action, "action"),
                        fmt::join(names, ", "));
 }
@@ -99,40 +100,39 @@ void add_further_readers(Json& action, const std::vector<std::string>& further) 
     action.set(kReadersArgument, std::move(readers));
 }
 
-void add_declared_readers(const std::string& url, const Json& params, Json& action) {
+void add_declared_readers(const Node& node, const Json& params, Json& action) {
     const auto sources = registers::read_reader_sources(params);
     if (sources.empty() || !has_private_arguments(params, action)) return;
     for (const auto& source : sources)
-        if (const auto id = find_declared_reader(url, source, action); !id.empty())
+        if (const auto id = find_declared_reader(node, source, action); !id.empty())
             add_further_readers(action, {id});
 }
 
-void check_receiving_node(const std::string& url, const Json& wallet,
-                          const Json::Array& sealed_actions) {
+void check_receiving_node(const Node& node, const Json& wallet, const Json::Array& sealed_actions) {
     if (organisation_of(wallet).empty()) return;
     Json status;
     for (const Json& action : sealed_actions) {
         if (action.find(kReadersArgument) == nullptr) continue;
         if (wallet.find("revoked") &&
-            request_organisation(url, organisation_of(wallet)).find("suspended"))
+            request_organisation(node, organisation_of(wallet)).find("suspended"))
             throw RefusedError{"Nothing was sent, because the organisation " +
                                organisation_of(wallet) +
                                " is suspended. Only the admins can end that."};
-        if (status.is_null()) status = get(url, "/v1/status");
-        const auto node = organisation_of(status);
-        if (!node.empty() && list_call_readers(wallet, action).contains(node)) continue;
+        if (status.is_null()) status = node.get("/v1/status");
+        const auto receiver = organisation_of(status);
+        if (!receiver.empty() && list_call_readers(wallet, action).contains(receiver)) continue;
         throw RefusedError{base::Refusal{
             base::Fault::wrong_organisation,
             fmt::format("nothing was sent, because the node belongs to {}, and you to {}",
-                        node.empty() ? "no organisation" : node, organisation_of(wallet))}};
+                        receiver.empty() ? "no organisation" : receiver, organisation_of(wallet))}};
     }
 }
 
-std::vector<std::string> choose_readers(const std::string& url, const jose::Signer& signer,
+std::vector<std::string> choose_readers(const Node& node, const jose::Signer& signer,
                                         const ReaderChoice& choice, Json::Array& actions) {
     if (std::ssize(choice.further) > contract::kFurtherReadersMax)
         throw UsageError{"--readers takes at most 8 organisations."};
-    const auto wallet = find(url, "/v1/wallets/" + base::text(signer.key().id())).value_or(Json{});
+    const auto wallet = node.find("/v1/wallets/" + base::text(signer.key().id())).value_or(Json{});
     if (organisation_of(wallet).empty()) {
         if (choice.further.empty()) return {};
         throw UsageError{"Only the staff of an organisation can use --readers."};
@@ -146,9 +146,9 @@ std::vector<std::string> choose_readers(const std::string& url, const jose::Sign
         if (name == nullptr || ledger::find_protocol_action(*name)) continue;
         auto known = functions.find(*name);
         if (known == functions.end()) {
-            known = functions.emplace(*name, ArgumentFields::request(url, *name)).first;
+            known = functions.emplace(*name, ArgumentFields::request(node, *name)).first;
             if (!choice.accepts_new_readers)
-                refuse_new_readers(url, *name, known->second.schema().document());
+                refuse_new_readers(node, *name, known->second.schema().document());
         }
         if (!contract::has_readers_argument(known->second.schema().document())) continue;
         // Only the reason of a deletion is private, so any node can take one that has none.
@@ -158,13 +158,13 @@ std::vector<std::string> choose_readers(const std::string& url, const jose::Sign
         add_further_readers(action, choice.further);
         // Sealing adds the declared readers.  An idempotency key must not depend on a record.
         Json& call = restricted.emplace_back(action);
-        add_declared_readers(url, known->second.schema().document(), call);
+        add_declared_readers(node, known->second.schema().document(), call);
         auto& sentence = sentences[known->first + base::write_json(*call.find(kReadersArgument))];
-        if (sentence.empty()) sentence = describe_call_readers(url, wallet, call);
+        if (sentence.empty()) sentence = describe_call_readers(node, wallet, call);
     }
     if (sentences.empty() && !choice.further.empty())
         throw UsageError{"--readers needs an action with `private(owner)` values. Leave it out."};
-    check_receiving_node(url, wallet, restricted);
+    check_receiving_node(node, wallet, restricted);
     std::vector<std::string> list;
     list.reserve(sentences.size());
     for (auto& item : sentences) list.push_back(std::move(item.second));

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "base/json.hpp"
+#include "client/node.hpp"
 #include "jose/jws.hpp"
 
 namespace client {
@@ -19,18 +20,18 @@ void add_further_readers(base::Json& action, const std::vector<std::string>& fur
 
 /// Adds the readers that the function with the schema `params` takes from its arguments and from
 /// stored records, if the call has a private value.
-void add_declared_readers(const std::string& url, const base::Json& params, base::Json& action);
+void add_declared_readers(const Node& node, const base::Json& params, base::Json& action);
 
 /// Throws RefusedError if the call has `@readers`, and the node belongs to none of its readers.  A
 /// node would refuse the values too, but only after it has seen them.  `wallet` is the node's
 /// description of the sender.
-void check_receiving_node(const std::string& url, const base::Json& wallet,
+void check_receiving_node(const Node& node, const base::Json& wallet,
                           const base::Json::Array& sealed_actions);
 
 /// Adds the chosen readers to the calls with `private(owner)` values, and returns sentences that
 /// say who can read them.  Throws as `check_receiving_node` does.  Also throws if a reader is
 /// unknown, if no call can have readers, or if the user must accept that the readers have changed.
-std::vector<std::string> choose_readers(const std::string& url, const jose::Signer& signer,
+std::vector<std::string> choose_readers(const Node& node, const jose::Signer& signer,
                                         const ReaderChoice& choice, base::Json::Array& actions);
 
 }  // namespace client

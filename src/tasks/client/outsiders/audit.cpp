@@ -23,8 +23,8 @@ base::Hash hash_in_answer(const Json& value) {
     return *hash;
 }
 
-Landmark request_landmark(const std::string& url, std::int64_t height) {
-    const auto block = get(url, fmt::format("/v1/blocks/{}", height));
+Landmark request_landmark(const Node& node, std::int64_t height) {
+    const auto block = node.get(fmt::format("/v1/blocks/{}", height));
     return {height, base::hex(hash_in_answer(member_of(block, "id"))), {number_of(block, "iat")}};
 }
 
@@ -41,11 +41,11 @@ std::map<std::int64_t, Landmark> landmarks_of(const Note& note) {
     return landmarks;
 }
 
-Note describe_checkpoint(const std::string& url, const Json& answer) {
-    Note note{"jotchain/network/" + request_landmark(url, 0).id, number_of(answer, "size"),
+Note describe_checkpoint(const Node& node, const Json& answer) {
+    Note note{"jotchain/network/" + request_landmark(node, 0).id, number_of(answer, "size"),
               hash_in_answer(member_of(answer, "root"))};
     for (std::int64_t distance = 1;; distance *= 2) {
-        const auto block = request_landmark(url, std::max<std::int64_t>(note.size - distance, 0));
+        const auto block = request_landmark(node, std::max<std::int64_t>(note.size - distance, 0));
         note.extensions.push_back(
             fmt::format("block {} {} {}", block.height, block.id, block.time.seconds));
         if (block.height == 0) return note;
@@ -54,8 +54,8 @@ Note describe_checkpoint(const std::string& url, const Json& answer) {
 
 }  // namespace
 
-Note take_checkpoint(const std::string& url) {
-    return describe_checkpoint(url, get(url, "/v1/checkpoint"));
+Note take_checkpoint(const Node& node) {
+    return describe_checkpoint(node, node.get("/v1/checkpoint"));
 }
 
 Note read_checkpoint(const std::string& file) {
@@ -76,10 +76,10 @@ Note read_checkpoint(const std::string& file) {
     return *note;
 }
 
-AuditResult audit(const std::string& url, const Note& saved) {
+AuditResult audit(const Node& node, const Note& saved) {
     using enum AuditResult::Verdict;
-    const auto answer = get(url, fmt::format("/v1/checkpoint?old={}", saved.size));
-    AuditResult result{rewritten, describe_checkpoint(url, answer)};
+    const auto answer = node.get(fmt::format("/v1/checkpoint?old={}", saved.size));
+    AuditResult result{rewritten, describe_checkpoint(node, answer)};
     std::vector<base::Hash> proof;
     for (const auto& hash : list_of(answer, "consistency")) proof.push_back(hash_in_answer(hash));
     result.has_proof = vouchers::is_consistent({saved.size, saved.root},
@@ -87,7 +87,7 @@ AuditResult audit(const std::string& url, const Note& saved) {
     // Also if the proof is right: the node could show an old tree, but serve other blocks.
     for (const auto& [height, block] : landmarks_of(saved)) {
         if (height >= result.now.size) break;
-        const auto present = request_landmark(url, height);
+        const auto present = request_landmark(node, height);
         if (present.id == block.id) {
             result.unchanged = block;
             continue;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Checks that a node's history continues a checkpoint that an auditor has saved.
 #pragma once
+#include "client/node.hpp"
 #include "vouchers/signed_note.hpp"
 
 namespace client {
@@ -25,9 +26,9 @@ struct AuditResult {
 };
 
 /// Returns the node's checkpoint, as in AuditResult.
-vouchers::Note take_checkpoint(const std::string& url);
+vouchers::Note take_checkpoint(const Node& node);
 /// Reads a checkpoint of C2SP as a user has saved it.  Throws UsageError.
 vouchers::Note read_checkpoint(const std::string& file);
-AuditResult audit(const std::string& url, const vouchers::Note& saved);
+AuditResult audit(const Node& node, const vouchers::Note& saved);
 
 }  // namespace client

@@ -4,7 +4,6 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <thread>
 
 #include "client/errors.hpp"
 #include "log/notes.hpp"
@@ -16,12 +15,12 @@ using base::Json;
 namespace {
 
 /// Waits for the outsiders whom the node is about to ask.
-Json request_vouchers(const std::string& url, base::Height at) {
+Json request_vouchers(const Node& node, base::Height at) {
     constexpr std::chrono::milliseconds kPause{250};
-    const auto end = std::chrono::steady_clock::now() + std::chrono::seconds{40};
-    for (;; std::this_thread::sleep_for(kPause)) {
-        auto answer = get(url, fmt::format("/v1/vouchers?at={}", at.value));
-        if (!flag_of(answer, "more_soon") || std::chrono::steady_clock::now() > end) return answer;
+    const auto end = node.clock().steady_now() + std::chrono::seconds{40};
+    for (;; node.clock().sleep_for(kPause)) {
+        auto answer = node.get(fmt::format("/v1/vouchers?at={}", at.value));
+        if (!flag_of(answer, "more_soon") || node.clock().steady_now() > end) return answer;
     }
 }
 
@@ -51,14 +50,15 @@ Json vouchers_of(std::string_view token) {
     return list != nullptr ? *list : Json(Json::Array{});
 }
 
-Json move_to_vouched_block(const std::string& url, ProofSubject subject,
+Json move_to_vouched_block(const Node& node, ProofSubject subject,
                            const std::optional<ledger::Checkpoint>& pin, Json payload) {
     if (subject.records.empty()) return payload;
-    const auto answer = request_vouchers(url, block_of_payload(payload).height);
+    const auto answer = request_vouchers(node, block_of_payload(payload).height);
     for (const auto& height : list_of(answer, "earlier")) {
         subject.at = base::write_json(height);
         try {
-            if (auto earlier = request_proof(url, subject, pin); has_same_records(earlier, payload))
+            if (auto earlier = request_proof(node, subject, pin);
+                has_same_records(earlier, payload))
                 return earlier;
         } catch (const RefusedError&) {
             // The node no longer has that state, or the collection did not exist.
@@ -67,10 +67,10 @@ Json move_to_vouched_block(const std::string& url, ProofSubject subject,
     return payload;
 }
 
-bool add_vouchers(const std::string& url, Json& payload) {
+bool add_vouchers(const Node& node, Json& payload) {
     const auto block = block_of_payload(payload);
     auto list = payload.find("vouchers") ? list_of(payload, "vouchers") : Json::Array{};
-    const auto answer = request_vouchers(url, block.height);
+    const auto answer = request_vouchers(node, block.height);
     for (const auto& voucher : list_of(answer, "vouchers"))
         if (list.size() < vouchers::kProofVouchersMax && std::ranges::count(list, voucher) == 0)
             list.push_back(voucher);
@@ -81,8 +81,8 @@ bool add_vouchers(const std::string& url, Json& payload) {
     return true;
 }
 
-void report_vouchers(const std::string& url, const Json& payload) {
-    const auto status = get(url, "/v1/status");
+void report_vouchers(const Node& node, const Json& payload) {
+    const auto status = node.get("/v1/status");
     const auto outsiders = status.find("outsiders") ? list_of(status, "outsiders") : Json::Array{};
     bool has_failure = false;
     for (const auto& one : outsiders) {

@@ -27,15 +27,15 @@ ledger::Checkpoint find_trusted_start(const CheckTrust& trust, const std::string
                      "Pass its id with --network, or a block that it has published with --pin."};
 }
 
-chain::BlockToken prove_final_block(const std::string& url, const ledger::Checkpoint& start,
+chain::BlockToken prove_final_block(const Node& node, const ledger::Checkpoint& start,
                                     const CheckTrust& trust, base::Height height) {
     auto json =
-        get(url, fmt::format("/v1/succession?from={}&at={}", start.height.value, height.value));
+        node.get(fmt::format("/v1/succession?from={}&at={}", start.height.value, height.value));
     members_of(json);
     // With a pin alone, the id can come from the node, because the witnesses have signed it.
     const auto network = !trust.network.empty()    ? parse_network_id(unwrap_hex_id(trust.network))
                          : start.height.value == 0 ? start.id
-                                                   : request_network_id(url);
+                                                   : request_network_id(node);
     json.set("network", network.hex());
     // The form of a proof requires a record, but only the block matters here.
     json.set("records",

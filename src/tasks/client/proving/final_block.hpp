@@ -5,6 +5,7 @@
 
 #include "base/id.hpp"
 #include "chain/block.hpp"
+#include "client/node.hpp"
 #include "ledger/vote.hpp"
 
 namespace client {
@@ -19,7 +20,7 @@ struct CheckTrust {
 ledger::Checkpoint find_trusted_start(const CheckTrust& trust, const std::string& home);
 
 /// Returns the final block at this height.  Throws RefusedError if the node does not prove it.
-chain::BlockToken prove_final_block(const std::string& url, const ledger::Checkpoint& start,
+chain::BlockToken prove_final_block(const Node& node, const ledger::Checkpoint& start,
                                     const CheckTrust& trust, base::Height height);
 
 }  // namespace client

@@ -10,7 +10,6 @@
 #include "chain/proof.hpp"
 #include "chain/proof_token.hpp"
 #include "client/client.hpp"
-#include "client/common_options.hpp"
 #include "client/contract_source.hpp"
 #include "client/errors.hpp"
 #include "client/private_values.hpp"
@@ -82,13 +81,13 @@ std::map<std::string, const Json*> proven_values(const Json& payload) {
     return values;
 }
 
-void check_newest(const std::string& url, const ProofSubject& subject, const Json& payload) {
+void check_newest(const Node& node, const ProofSubject& subject, const Json& payload) {
     const auto values = proven_values(payload);
     for (const auto& key : subject.records) {
         const auto name = record_name(key);
         const auto found = values.find(name);
         const Json* proven = found == values.end() ? nullptr : found->second;
-        const auto newest = find(url, record_path("/v1/state", key));
+        const auto newest = node.find(record_path("/v1/state", key));
         if (newest && proven == nullptr)
             throw RefusedError{fmt::format(
                 "The record {} exists, but it is not final yet. Run this command again when it is; "
@@ -104,7 +103,7 @@ void check_newest(const std::string& url, const ProofSubject& subject, const Jso
     }
 }
 
-void append_disclosures(const CommonOptions& common, const std::vector<std::string>& disclose,
+void append_disclosures(const Node& node, const std::vector<std::string>& disclose,
                         jose::Signer& signer, SignedProof& proof) {
     const auto height = proof.content.block.header.height.value;
     std::map<ledger::RecordKey, PrivateValues> requested;
@@ -112,7 +111,7 @@ void append_disclosures(const CommonOptions& common, const std::vector<std::stri
         const auto& [collection, key] = member.record;
         if (!requested.contains(member.record))
             requested[member.record] =
-                PrivateValues::request(common, collection, key, height, &signer);
+                PrivateValues::request(node, collection, key, height, &signer);
         const auto& values = requested.at(member.record);
         for (const auto found : contract::find_digests(member.text)) {
             const std::string digest{found};

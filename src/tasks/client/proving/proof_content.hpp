@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "base/json.hpp"
-#include "client/common_options.hpp"
+#include "client/node.hpp"
 #include "client/proofs.hpp"
 #include "jose/jws.hpp"
 
@@ -19,11 +19,11 @@ std::map<std::string, const base::Json*> proven_values(const base::Json& payload
 ///
 /// A new record is not in the last final block.  A proof would be correct, but it would say that
 /// the record does not exist.  So this throws RefusedError then.
-void check_newest(const std::string& url, const ProofSubject& subject, const base::Json& payload);
+void check_newest(const Node& node, const ProofSubject& subject, const base::Json& payload);
 
 /// Adds the private values that `disclose` names as MEMBER or COLLECTION/KEY/MEMBER.  Throws
 /// UsageError if the records have no such value, and RefusedError if the node lacks it.
-void append_disclosures(const CommonOptions& common, const std::vector<std::string>& disclose,
+void append_disclosures(const Node& node, const std::vector<std::string>& disclose,
                         jose::Signer& signer, SignedProof& proof);
 
 }  // namespace client

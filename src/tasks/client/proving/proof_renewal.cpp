@@ -49,9 +49,9 @@ ProofSubject subject_of(const chain::CheckedProof& proof) {
     return subject;
 }
 
-base::Json request_renewal(const std::string& url, const chain::CheckedProof& old,
+base::Json request_renewal(const Node& node, const chain::CheckedProof& old,
                            const std::optional<ledger::Checkpoint>& pin) {
-    auto payload = get(url, fmt::format("/v1/succession?from={}&at={}", pin ? pin->height.value : 0,
+    auto payload = node.get(fmt::format("/v1/succession?from={}&at={}", pin ? pin->height.value : 0,
                                         old.block.header.height.value));
     if (block_of_payload(payload).id != old.block.id)
         throw RefusedError{fmt::format(

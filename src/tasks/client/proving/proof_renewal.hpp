@@ -7,6 +7,7 @@
 
 #include "base/json.hpp"
 #include "chain/proof_token.hpp"
+#include "client/node.hpp"
 #include "client/proofs.hpp"
 #include "ledger/vote.hpp"
 
@@ -20,7 +21,7 @@ ProofSubject subject_of(const chain::CheckedProof& proof);
 
 /// The node may no longer have the state of the block, or an index of its transactions.  So the
 /// facts come from the old proof, and the node only proves that their block is final.
-base::Json request_renewal(const std::string& url, const chain::CheckedProof& old,
+base::Json request_renewal(const Node& node, const chain::CheckedProof& old,
                            const std::optional<ledger::Checkpoint>& pin);
 
 }  // namespace client

@@ -26,19 +26,17 @@ std::string visible(const std::string& name) {
 }
 
 /// Throws RefusedError if the node cannot know whether a record has changed after block `height`.
-void check_node(const std::string& url, const base::NetworkId& network, std::int64_t height) {
-    if (text_of(get(url, "/v1/network"), "id") != network.hex())
-        throw RefusedError{"The node " + url + " belongs to another network."};
-    if (const auto head = number_of(get(url, "/v1/status"), "height"); head < height)
-        throw RefusedError{
-            fmt::format("The node {} has only blocks up to {}. Try again later.", url, head)};
+void check_node(const Node& node, const base::NetworkId& network, std::int64_t height) {
+    if (text_of(node.get("/v1/network"), "id") != network.hex())
+        throw RefusedError{"The node " + node.address() + " belongs to another network."};
+    if (const auto head = number_of(node.get("/v1/status"), "height"); head < height)
+        throw RefusedError{fmt::format("The node {} has only blocks up to {}. Try again later.",
+                                       node.address(), head)};
 }
 
 /// Returns the value of the record after block `height` as the node knows it, or null.
-Json find_value(const std::string& url, const ledger::RecordKey& key, std::int64_t height) {
-    CommonOptions common;
-    common.node_url = url;
-    RecordReader reader{common, {key.collection}};
+Json find_value(const Node& node, const ledger::RecordKey& key, std::int64_t height) {
+    RecordReader reader{node, {key.collection}};
     reader.skip_private_values();
     Json value;
     reader.read({.keys = {key.key}, .at = height},
@@ -58,25 +56,25 @@ std::map<std::string, const chain::RecordProof*> records_of(const chain::Proof& 
     return by_name;
 }
 
-Json find_newer_version(const std::string& url, const ledger::RecordKey& key, std::int64_t height) {
-    const auto page = get(url, record_path("/v1/history", key) + "?limit=1");
+Json find_newer_version(const Node& node, const ledger::RecordKey& key, std::int64_t height) {
+    const auto page = node.get(record_path("/v1/history", key) + "?limit=1");
     const auto& versions = list_of(page, "versions");
     return !versions.empty() && number_of(versions[0], "height") > height ? versions[0] : Json{};
 }
 
-std::string find_contradiction(const std::string& url, const chain::CheckedProof& proof) {
+std::string find_contradiction(const Node& node, const chain::CheckedProof& proof) {
     const auto height = proof.block.header.height.value;
-    check_node(url, proof.proof.network, height);
+    check_node(node, proof.proof.network, height);
     for (const auto& [name, record] : records_of(proof.proof)) {
         // The node keeps no old values of these records, but the id of the block commits to them.
         if (!api::is_in_read_model(record->key.collection)) {
-            if (text_of(get(url, "/v1/blocks/" + std::to_string(height)), "id") !=
+            if (text_of(node.get("/v1/blocks/" + std::to_string(height)), "id") !=
                 proof.block.id.hex())
                 return "the block id";
             continue;
         }
         const auto proven = record->text ? *base::parse_json(*record->text) : Json{};
-        if (find_value(url, record->key, height) != proven) return name;
+        if (find_value(node, record->key, height) != proven) return name;
     }
     return {};
 }

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "chain/proof_token.hpp"
+#include "client/node.hpp"
 
 namespace client {
 
@@ -16,11 +17,10 @@ std::map<std::string, const chain::RecordProof*> records_of(const chain::Proof& 
 
 /// Asks a node for the newest version of the record after block `height`.  Returns null if the
 /// record has not changed since.
-base::Json find_newer_version(const std::string& url, const ledger::RecordKey& key,
-                              std::int64_t height);
+base::Json find_newer_version(const Node& node, const ledger::RecordKey& key, std::int64_t height);
 
 /// A forged trust file can lead to a forged block.  Returns the name of a record of which the node
 /// knows another value in this block, "the block id", or an empty text.
-std::string find_contradiction(const std::string& url, const chain::CheckedProof& proof);
+std::string find_contradiction(const Node& node, const chain::CheckedProof& proof);
 
 }  // namespace client

@@ -49,12 +49,12 @@ std::expected<TrustedProof, std::string> check_trusted_proof(const TrustOptions&
     if (!parts) return std::unexpected<std::string>(RefusedError{parts.error()}.what());
     const auto disclosed = DisclosedValues::check(*proof, parts->disclosures);
     if (!disclosed) return std::unexpected<std::string>(RefusedError{disclosed.error()}.what());
-    if (!options.node.empty())
-        if (const auto name = find_contradiction(options.node, *proof); !name.empty())
+    if (options.node)
+        if (const auto name = find_contradiction(*options.node, *proof); !name.empty())
             return std::unexpected(
                 fmt::format("the node {} has a different value for {} in block {}. Find out "
                             "where the id or file that you trust comes from.",
-                            options.node, name, proof->block.header.height.value));
+                            options.node->address(), name, proof->block.header.height.value));
     if (!options.pin.empty() && trusted.pin && proof->start != *trusted.pin)
         logging::write_note(
             "note: The proof does not begin with your pin, so it rests on the network id "

@@ -2,10 +2,12 @@
 // Decides whether the user can believe a proof.
 #pragma once
 #include <expected>
+#include <optional>
 #include <string>
 #include <string_view>
 
 #include "chain/proof_token.hpp"
+#include "client/node.hpp"
 #include "client/proving/disclosed_values.hpp"
 #include "client/proving/trusted_blocks.hpp"
 #include "client/proving/voucher_verdict.hpp"
@@ -14,11 +16,11 @@ namespace client {
 
 /// What the user knows from a source other than the file, as typed.  Empty if it was not given.
 struct TrustOptions {
-    std::string network;  // id
-    std::string link;     // magnet link
-    std::string pin;      // HEIGHT.ID
-    std::string file;     // trust file
-    std::string node;     // address; empty: do not ask a node
+    std::string network;       // id
+    std::string link;          // magnet link
+    std::string pin;           // HEIGHT.ID
+    std::string file;          // trust file
+    std::optional<Node> node;  // which is asked too
     VoucherOptions vouchers;
 };
 

@@ -52,7 +52,7 @@ struct Proving : testing::Test {
     TemporaryFolder home;
     TrustOptions trust;
     std::string other_id = base::hex(base::sha256("other"));
-    FakeNode node;
+    FakeNode fake;
 };
 
 TEST_F(Proving, a_proof_is_believed_only_for_the_network_that_the_user_names) {
@@ -107,11 +107,12 @@ TEST_F(Proving, required_vouchers_must_be_in_the_proof) {
 }
 
 TEST_F(Proving, a_node_must_prove_the_requested_block_from_the_trusted_one) {
-    node.answers["/v1/succession?from=0&at=8"] = base::write_json(payload());
-    node.answers["/v1/succession?from=0&at=7"] = base::write_json(payload());
+    fake.answers["/v1/succession?from=0&at=8"] = base::write_json(payload());
+    fake.answers["/v1/succession?from=0&at=7"] = base::write_json(payload());
     const auto prove = [&](const std::string& network, std::int64_t height) {
         const CheckTrust typed{network, {}};
-        return prove_final_block(node.url, find_trusted_start(typed, home.path()), typed, {height});
+        return prove_final_block(fake.node, find_trusted_start(typed, home.path()), typed,
+                                 {height});
     };
     EXPECT_EQ(prove(net.network().hex(), 8).id, tip().ancestor({8})->id());
     EXPECT_THAT([&] { prove(other_id, 8); },
@@ -125,8 +126,8 @@ TEST_F(Proving, a_renewal_keeps_the_facts_and_begins_with_the_pin) {
     const auto old = read_proof("p", token()).content;
     auto answer = payload(8);
     answer.set("records", base::Json::Array{});
-    node.answers["/v1/succession?from=8&at=8"] = base::write_json(answer);
-    EXPECT_EQ(request_renewal(node.url, old, parse_pin(pin(8))), payload(8));
+    fake.answers["/v1/succession?from=8&at=8"] = base::write_json(answer);
+    EXPECT_EQ(request_renewal(fake.node, old, parse_pin(pin(8))), payload(8));
 }
 
 TEST_F(Proving, a_node_confirms_a_record_without_history_by_the_block_id) {
@@ -134,19 +135,19 @@ TEST_F(Proving, a_node_confirms_a_record_without_history_by_the_block_id) {
     auto proof = check_trusted_proof(trust, home.path(), token()).value().proof;
     std::get<std::vector<chain::RecordProof>>(proof.proof.facts).at(0).key.collection = "finality";
     const auto with_id = [](const std::string& id) { return R"({"id":")" + id + R"("})"; };
-    node.answers["/v1/network"] = with_id(net.network().hex());
-    node.answers["/v1/status"] = R"({"height":13})";
-    node.answers["/v1/blocks/8"] = with_id(proof.block.id.hex());
-    EXPECT_EQ(find_contradiction(node.url, proof), "");
-    node.answers["/v1/blocks/8"] = with_id(other_id);
-    EXPECT_EQ(find_contradiction(node.url, proof), "the block id");
+    fake.answers["/v1/network"] = with_id(net.network().hex());
+    fake.answers["/v1/status"] = R"({"height":13})";
+    fake.answers["/v1/blocks/8"] = with_id(proof.block.id.hex());
+    EXPECT_EQ(find_contradiction(fake.node, proof), "");
+    fake.answers["/v1/blocks/8"] = with_id(other_id);
+    EXPECT_EQ(find_contradiction(fake.node, proof), "the block id");
 }
 
 TEST_F(Proving, a_record_that_is_not_final_yet_is_not_proven_absent) {
     const ProofSubject subject{{{"notes", "new"}}, "final", {}};
-    EXPECT_NO_THROW(check_newest(node.url, subject, payload()));
-    node.answers["/v1/state/notes/new"] = R"("b")";
-    EXPECT_THAT([&] { check_newest(node.url, subject, payload()); },
+    EXPECT_NO_THROW(check_newest(fake.node, subject, payload()));
+    fake.answers["/v1/state/notes/new"] = R"("b")";
+    EXPECT_THAT([&] { check_newest(fake.node, subject, payload()); },
                 ThrowsMessage<RefusedError>(HasSubstr("not final yet")));
 }
 

@@ -51,7 +51,7 @@ std::vector<http::HttpReply> BatchSender::send(std::span<const std::string> tran
     if (const auto count = count_batch(transactions); count > 1 && single_requests_ == 0)
         if (auto replies = send_together(transactions.first(count)); !replies.empty())
             return replies;
-    auto reply = post_transaction(url_, transactions.front());
+    auto reply = post_transaction(node_, transactions.front());
     if (single_requests_ > 0) --single_requests_;
     return {std::move(reply)};
 }
@@ -61,8 +61,7 @@ std::vector<http::HttpReply> BatchSender::send_together(std::span<const std::str
         Json::object({{"transactions", Json::Array(transactions.begin(), transactions.end())}}));
     std::vector<http::HttpReply> replies;
     try {
-        auto reply =
-            send_request("POST", full_url(url_, "/v1/batches"), {"application/json", body});
+        auto reply = node_.send("POST", "/v1/batches", {"application/json", body});
         if (reply.status == 429) return {std::move(reply)};
         // The node is an older one, or a proxy has a lower limit.
         if (reply.status == 404 || reply.status == 413) single_requests_ = SIZE_MAX;
@@ -78,15 +77,14 @@ std::vector<http::HttpReply> BatchSender::send_together(std::span<const std::str
     return replies;
 }
 
-std::map<std::string, Json> request_applied(const std::string& url,
-                                            std::span<const std::string> ids) {
+std::map<std::string, Json> request_applied(const Node& node, std::span<const std::string> ids) {
     std::map<std::string, Json> applied;
     while (!ids.empty()) {
         const auto part = ids.first(std::min(ids.size(), api::kAppliedIdsMax));
         ids = ids.subspan(part.size());
         std::string path = "/v1/applied";
         for (const auto& id : part) path += (&id == part.data() ? "?id=" : "&id=") + id;
-        const auto reply = get_with_retries(full_url(url, path));
+        const auto reply = node.send_with_retries("GET", path);
         if (reply.status != 200) break;
         const auto answer = read_reply(reply);
         for (Json found : list_of(answer, "transactions")) {

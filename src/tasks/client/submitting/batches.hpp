@@ -9,13 +9,14 @@
 #include <vector>
 
 #include "base/json.hpp"
+#include "client/node.hpp"
 #include "http/http_client.hpp"
 
 namespace client {
 
 class BatchSender {
   public:
-    explicit BatchSender(std::string url) : url_{std::move(url)} {}
+    explicit BatchSender(Node node) : node_{std::move(node)} {}
 
     /// Sends as many of the first transactions as fit into a request.  Each has its disclosures.
     /// Returns the answers of `post_transaction` for at least the first one, and throws as it does.
@@ -29,14 +30,14 @@ class BatchSender {
     /// Returns nothing if it is not known what became of the first transaction.
     std::vector<http::HttpReply> send_together(std::span<const std::string> transactions);
 
-    std::string url_;
+    Node node_;
     std::size_t single_requests_ = 0;  // before the next batch
 };
 
 /// Returns, by their ids, the transactions that recent blocks have applied.  Each has the members
 /// that `decide_outcome` reads, and `block` and `height`.  The node reads few blocks for one
 /// request, so the ids should have the order of the chain.  Ask for each of the others alone.
-std::map<std::string, base::Json> request_applied(const std::string& url,
+std::map<std::string, base::Json> request_applied(const Node& node,
                                                   std::span<const std::string> ids);
 
 }  // namespace client

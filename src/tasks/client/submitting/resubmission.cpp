@@ -7,8 +7,6 @@
 #include "base/json.hpp"
 #include "base/percent.hpp"
 #include "client/client.hpp"
-#include "client/clock.hpp"
-#include "client/common_options.hpp"
 #include "client/errors.hpp"
 #include "client/private_values.hpp"
 #include "client/sign_in.hpp"
@@ -16,18 +14,15 @@
 #include "contract/disclosure.hpp"
 #include "jose/jws.hpp"
 #include "ledger/tx.hpp"
-#include "store/api_key.hpp"
 
 namespace client {
 
 namespace {
 
 /// Returns the private values that were submitted with a lost transaction.
-std::vector<contract::Disclosure> request_lost_disclosures(const CommonOptions& common,
-                                                           jose::Signer& signer,
+std::vector<contract::Disclosure> request_lost_disclosures(const Node& node, jose::Signer& signer,
                                                            const std::string& id) {
-    const auto answer =
-        get_signed_in(common, "/v1/disclosures/" + base::percent_encode(id), &signer);
+    const auto answer = node.get_signed_in("/v1/disclosures/" + base::percent_encode(id), &signer);
     std::vector<contract::Disclosure> disclosures;
     for (const auto& text : texts_of(answer, "disclosures")) {
         auto disclosure = contract::parse_disclosure(text);
@@ -39,13 +34,12 @@ std::vector<contract::Disclosure> request_lost_disclosures(const CommonOptions& 
 
 }  // namespace
 
-Submission submit_again(const CommonOptions& common, jose::Signer& signer, const std::string& id,
+Submission submit_again(const Node& node, jose::Signer& signer, const std::string& id,
                         bool is_chosen, std::map<std::int64_t, std::string>& sent) {
-    const auto url = node_url(common);
     // A peer may have the token, and submit it when its number comes up.  In this order, that
     // cannot look as if another transaction had used the number.
-    const auto wallet = get(url, "/v1/wallets/" + base::text(signer.key().id()));
-    const auto found = get(url, "/v1/transactions/" + base::percent_encode(id));
+    const auto wallet = node.get("/v1/wallets/" + base::text(signer.key().id()));
+    const auto found = node.get("/v1/transactions/" + base::percent_encode(id));
     if (text_of(found, "status") != "lost") {
         if (!is_chosen) return {found, id};
         throw RefusedError{"This transaction is not lost."};
@@ -61,13 +55,13 @@ Submission submit_again(const CommonOptions& common, jose::Signer& signer, const
     if (!own) throw RefusedError{"This transaction was signed with another key."};
     if (tx->id.hex() != id) throw RefusedError{"The node returned a different transaction."};
     // The node of somebody else could call an applied transaction lost, to get it signed again.
-    if (!is_chosen && !store::find_api_key(common.home, url))
+    if (!is_chosen && !node.find_api_key())
         throw RefusedError{
             "This is not your data directory's node. It says that these actions were lost: " +
             base::write_json(tx->actions) +
             ". If you want them applied now, pass this id to `jotchain resubmit`."};
     const auto next = number_of(wallet, "next_seq");
-    const bool expired = tx->exp < now();
+    const bool expired = tx->exp < node.clock().now();
     if (!expired && tx->seq > next)
         throw RefusedError{
             "This transaction is still valid, but before it the network expects transaction "
@@ -76,19 +70,19 @@ Submission submit_again(const CommonOptions& common, jose::Signer& signer, const
             " of this wallet. Submit another transaction, or wait until this one has expired. "
             "Then try again."};
     if (const auto rival = sent.extract(tx->seq); rival && !expired) {
-        wait_for_block(url, rival.mapped(), kBlockWaitSeconds);
-        return submit_again(common, signer, id, is_chosen, sent);
+        wait_for_block(node, rival.mapped(), kBlockWaitSeconds);
+        return submit_again(node, signer, id, is_chosen, sent);
     }
     const bool valid = !expired && tx->seq == next;
     std::vector<contract::Disclosure> disclosures;
-    if (has_digests(tx->actions)) disclosures = request_lost_disclosures(common, signer, id);
+    if (has_digests(tx->actions)) disclosures = request_lost_disclosures(node, signer, id);
     try {
-        if (valid) return {submit_token(url, contract::write_sd_jwt({token, disclosures})), id};
+        if (valid) return {submit_token(node, contract::write_sd_jwt({token, disclosures})), id};
     } catch (const NeedsApprovalError&) {
         // The network has got more admins.  The proposal has the same number, so only one of the
         // two transactions can enter a block.
     }
-    auto submitted = submit_or_propose(signer, url, tx->actions, disclosures);
+    auto submitted = submit_or_propose(signer, node, tx->actions, disclosures);
     sent[next] = submitted.id;
     return submitted;
 }

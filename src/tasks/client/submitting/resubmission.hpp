@@ -10,7 +10,7 @@
 #include <map>
 #include <string>
 
-#include "client/common_options.hpp"
+#include "client/node.hpp"
 #include "client/transactions.hpp"
 #include "jose/jws.hpp"
 
@@ -18,7 +18,7 @@ namespace client {
 
 /// Submits the transaction, or a new one with its actions.  `sent` has the ids of the transactions
 /// that this command has submitted, by their numbers.  `is_chosen`: the user has named this id.
-Submission submit_again(const CommonOptions& common, jose::Signer& signer, const std::string& id,
+Submission submit_again(const Node& node, jose::Signer& signer, const std::string& id,
                         bool is_chosen, std::map<std::int64_t, std::string>& sent);
 
 }  // namespace client

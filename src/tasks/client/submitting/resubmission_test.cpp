@@ -7,6 +7,7 @@
 #include "client/errors.hpp"
 #include "client/node_fixture.hpp"
 #include "client/submitting/resubmission.hpp"
+#include "client/wallets/wallet_location.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 namespace client {
@@ -18,17 +19,18 @@ using testing::HasSubstr;
 /// The node says that transaction 2 of bob is lost, and expects his transaction 1.
 struct Resubmission : testing::Test {
     std::string refusal(const std::string& who, bool is_chosen = true) try {
-        node.answers["/v1/wallets/" + base::text(net.key(who).id())] = R"({"next_seq":1})";
-        node.answers["/v1/transactions/" + id] = base::write_json(found);
+        fake.answers["/v1/wallets/" + base::text(net.key(who).id())] = R"({"next_seq":1})";
+        fake.answers["/v1/transactions/" + id] = base::write_json(found);
         std::map<std::int64_t, std::string> sent;
-        submit_again({home.path(), {}, {}, node.url}, net.signer(who), id, is_chosen, sent);
+        submit_again(fake.node.with_wallet(WalletLocation{home.path()}), net.signer(who), id,
+                     is_chosen, sent);
         return {};
     } catch (const RefusedError& error) {
         return error.what();
     }
 
     chain::TestNetwork net;
-    FakeNode node;
+    FakeNode fake;
     TemporaryFolder home;
     std::string token =
         net.tx("bob", {net.network(), 2, now(), {now().seconds + 600}, {chain::note("a")}});

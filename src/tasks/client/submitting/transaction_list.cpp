@@ -70,9 +70,9 @@ Json::Array read_transaction_object(const Json& json) {
     return *actions;
 }
 
-void check_sealed_size(const std::string& url, Json::Array actions) {
+void check_sealed_size(const Node& node, Json::Array actions) {
     std::vector<contract::Disclosure> disclosures;
-    seal_actions(url, actions, disclosures);
+    seal_actions(node, actions, disclosures);
     if (base::base64url(base::write_json(Json(std::move(actions)))).size() > ledger::kEntryBytesMax)
         throw RefusedError{"The signed transaction would have more than " +
                            text::describe_size(ledger::kEntryBytesMax) + ". Split its actions."};
@@ -115,10 +115,10 @@ TransactionList::TransactionList(const Json& json) {
                             [&] { transactions_.push_back(read_transaction_object(items[i])); });
 }
 
-void TransactionList::normalise(const std::string& url) {
+void TransactionList::normalise(const Node& node) {
     for (std::size_t i = 0; i < size(); ++i)
         run_for_transaction(i, size(), kNoneSubmitted,
-                            [&] { prepare_typed_actions(url, transactions_[i]); });
+                            [&] { prepare_typed_actions(node, transactions_[i]); });
 }
 
 void TransactionList::edit(const std::function<void(Actions&)>& change) {
@@ -129,11 +129,11 @@ void TransactionList::edit(const std::function<void(Actions&)>& change) {
         for (Json& action : actions) action = std::move(all.at(next++));
 }
 
-void TransactionList::check(const std::string& url) const {
+void TransactionList::check(const Node& node) const {
     if (size() == 1) return;
     for (std::size_t i = 0; i < size(); ++i)
         run_for_transaction(i, size(), kNoneSubmitted,
-                            [&] { check_sealed_size(url, transactions_[i]); });
+                            [&] { check_sealed_size(node, transactions_[i]); });
 }
 
 TransactionList::Actions TransactionList::join_for_dry_run() const {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "base/json.hpp"
+#include "client/node.hpp"
 
 namespace client {
 
@@ -28,12 +29,12 @@ class TransactionList {
     [[nodiscard]] std::size_t size() const { return transactions_.size(); }
 
     /// Calls `prepare_typed_actions` for each transaction.
-    void normalise(const std::string& url);
+    void normalise(const Node& node);
     /// Lets `change` edit the actions of all transactions as one list.  It must keep their number.
     void edit(const std::function<void(Actions&)>& change);
     /// Throws RefusedError if one of several transactions is too large, or has an action that is
     /// unknown or does not fit its schema.  A single one gets these checks when it is sent.
-    void check(const std::string& url) const;
+    void check(const Node& node) const;
 
     /// Returns all actions, because later transactions may need the changes of earlier ones.
     /// Throws UsageError if several transactions have more actions than one may have.

@@ -42,11 +42,10 @@ void add_possible_keys(const ArgumentFields& fields, const Json& action, Possibl
     });
 }
 
-std::vector<std::string> request_function_collections(const std::string& url,
-                                                      const std::string& name) {
+std::vector<std::string> request_function_collections(const Node& node, const std::string& name) {
     const auto path = "/v1/state/functions/" + name;
-    const auto version = number_of(get(url, path), "version");
-    return texts_of(get(url, path + '@' + std::to_string(version)), "collections");
+    const auto version = number_of(node.get(path), "version");
+    return texts_of(node.get(path + '@' + std::to_string(version)), "collections");
 }
 
 void warn_of_look_alike(const std::string& id, const std::string& other) {
@@ -57,11 +56,10 @@ void warn_of_look_alike(const std::string& id, const std::string& other) {
 }
 
 /// A node that cannot answer now must not delay the transaction, so there is no warning then.
-void warn_of_look_alike_keys(const std::string& url, const ArgumentFields& fields,
-                             PossibleKeys keys) {
-    auto matches = request_key_matches(url, keys).value_or(std::vector<KeyMatch>{});
+void warn_of_look_alike_keys(const Node& node, const ArgumentFields& fields, PossibleKeys keys) {
+    auto matches = request_key_matches(node, keys).value_or(std::vector<KeyMatch>{});
     std::vector<std::string> used;
-    if (!matches.empty()) used = request_function_collections(url, fields.action());
+    if (!matches.empty()) used = request_function_collections(node, fields.action());
     std::erase_if(matches, [&used](const KeyMatch& match) {
         return !match.exists || std::ranges::count(used, match.collection) == 0;
     });
@@ -79,16 +77,16 @@ void warn_of_look_alike_keys(const std::string& url, const ArgumentFields& field
 
 }  // namespace
 
-void prepare_typed_actions(const std::string& url, std::vector<Json>& actions) {
+void prepare_typed_actions(const Node& node, std::vector<Json>& actions) {
     std::map<std::string, ArgumentFields> functions;
     std::map<std::size_t, const ArgumentFields*> calls;  // by the index of the action
-    NormalTexts texts{url};
+    NormalTexts texts{node};
     for (std::size_t i = 0; i < actions.size(); ++i) {
         const Json* member = actions[i].find("action");
         const auto* name = member == nullptr ? nullptr : member->string();
         if (name == nullptr || ledger::find_protocol_action(*name)) continue;
         if (!functions.contains(*name))
-            functions.emplace(*name, ArgumentFields::request(url, *name));
+            functions.emplace(*name, ArgumentFields::request(node, *name));
         calls[i] = &functions.at(*name);
         texts.note(*calls[i], actions[i]);
     }
@@ -102,7 +100,7 @@ void prepare_typed_actions(const std::string& url, std::vector<Json>& actions) {
             add_possible_keys(*fields, actions[i], keys[fields->action()]);
     }
     for (const auto& [name, possible] : keys)
-        warn_of_look_alike_keys(url, functions.at(name), possible);
+        warn_of_look_alike_keys(node, functions.at(name), possible);
 }
 
 }  // namespace client

@@ -5,11 +5,12 @@
 #include <vector>
 
 #include "base/json.hpp"
+#include "client/node.hpp"
 
 namespace client {
 
 /// Gives the texts in the actions of contracts their one form, checks their dates, and warns of ids
 /// that look like other ones.  Throws RefusedError.
-void prepare_typed_actions(const std::string& url, std::vector<base::Json>& actions);
+void prepare_typed_actions(const Node& node, std::vector<base::Json>& actions);
 
 }  // namespace client

@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "client/wallets/passphrases.hpp"
+#include "client/wallets/wallet_location.hpp"
 #include "jose/data_keys.hpp"
 #include "jose/jws.hpp"
 
@@ -22,9 +23,9 @@ inline constexpr std::string_view kRecoverySuffix = ".recovery.jwe";
 std::filesystem::path recovery_path(const std::filesystem::path& key_file);
 
 /// Returns `wallet_path`.  Throws UsageError if the wallet does not exist.
-std::string find_wallet_file(const CommonOptions& common);
+std::string find_wallet_file(const WalletLocation& location);
 /// Creates the data directory and returns `wallet_path`.  Throws UsageError if the wallet exists.
-std::string prepare_wallet_file(const CommonOptions& common);
+std::string prepare_wallet_file(const WalletLocation& location);
 
 struct UnlockedKey {
     std::unique_ptr<jose::Signer> signer;
@@ -36,12 +37,12 @@ enum class KeyUser { command, node };
 
 /// Opens a wallet file, with its passphrase or with the PIN of its HSM.  Throws RefusedError.
 /// It never uses an agent.  `known` is the passphrase if the user has entered it before.
-UnlockedKey unlock_key(const CommonOptions& common, const std::string& path,
+UnlockedKey unlock_key(const WalletLocation& location, const std::string& path,
                        KeyUser user = KeyUser::command, const Passphrase& known = nullptr);
 
 /// Creates the wallet for a key in an HSM.  With `bits`, it first creates the key there.
-std::unique_ptr<jose::Signer> create_hsm_wallet(const CommonOptions& common, const std::string& uri,
-                                                std::optional<int> bits);
+std::unique_ptr<jose::Signer> create_hsm_wallet(const WalletLocation& location,
+                                                const std::string& uri, std::optional<int> bits);
 
 struct NodeKeys {
     std::unique_ptr<jose::Signer> signer;
@@ -53,7 +54,7 @@ struct NodeKeys {
 /// private.jwe at the first start.  If this file still has the passphrase of a wallet that was
 /// replaced, it gets that of the new wallet.  No passphrase remains in memory.  `known` may be
 /// null.
-NodeKeys open_node_keys(const CommonOptions& common, const std::string& previous_passphrase_file,
+NodeKeys open_node_keys(const WalletLocation& location, const std::string& previous_passphrase_file,
                         bool votes, const Passphrase& known);
 
 }  // namespace client

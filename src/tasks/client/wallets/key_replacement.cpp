@@ -6,7 +6,6 @@
 #include "base/id.hpp"
 #include "base/json.hpp"
 #include "client/client.hpp"
-#include "client/common_options.hpp"
 #include "client/user_files.hpp"
 #include "client/wallets/key_files.hpp"
 #include "client/wallets/passphrases.hpp"
@@ -22,36 +21,36 @@ namespace client {
 
 using base::Json;
 
-std::vector<wallet::Replacement> prepare_install(const CommonOptions& common,
+std::vector<wallet::Replacement> prepare_install(const WalletLocation& location,
                                                  const std::string& new_file,
                                                  const Passphrase& old_passphrase,
                                                  const Passphrase& new_passphrase) {
-    const std::filesystem::path path = wallet_path(common);
+    const std::filesystem::path path = wallet_path(location);
     std::vector<wallet::Replacement> files{
         {path.filename(), wallet::read_key_file(path), wallet::read_key_file(new_file)}};
     const auto data_keys = path.parent_path() / kDataKeysFile;
     if (path.filename() != "wallet.jwe" || !new_passphrase || !std::filesystem::exists(data_keys))
         return files;
     const auto file = decrypt_file(data_keys, wallet::read_key_file(data_keys),
-                                   old_passphrase ? old_passphrase : given_passphrase(common));
+                                   old_passphrase ? old_passphrase : given_passphrase(location));
     files.push_back(
         {kDataKeysFile, file->text,
          wallet::encrypt_keys(file->plaintext.bytes, new_passphrase->bytes, wallet::kJwkSetType)});
     return files;
 }
 
-std::string sign_new_key_token(jose::Signer& signer, const Json& wallet, const std::string& url) {
-    const auto network = request_network_id(url);
+std::string sign_new_key_token(jose::Signer& signer, const Json& wallet, const Node& node) {
+    const auto network = request_network_id(node);
     const auto id = parse_wallet_id(text_of(wallet, "id"));
-    return sign_wallet_token(signer, text_of(wallet, "name"), &network, &id);
+    return sign_wallet_token(signer, text_of(wallet, "name"), &network, &id, node.clock().now());
 }
 
-void install_key(const CommonOptions& common, const std::string& new_file, bool keeps_old,
+void install_key(const WalletLocation& location, const std::string& new_file, bool keeps_old,
                  const base::NetworkId& network, const base::KeyId& new_key,
                  const std::vector<wallet::Replacement>& files) {
     constexpr std::size_t kVotesBytesMax = 65'536;
-    const auto wallet_file = wallet_path(common);
-    const store::DataDir dir{common.home};
+    const auto wallet_file = wallet_path(location);
+    const store::DataDir dir{location.home};
     if (keeps_old) {
         const auto votes = dir.read_file(store::VoteStore::kFile, kVotesBytesMax);
         dir.write_file(kPreviousKeyFile, read_bytes(wallet_file, text::kKeyFileLimit), 0600);

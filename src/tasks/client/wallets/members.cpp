@@ -46,8 +46,8 @@ void add_roles_of(const Json& function, std::set<std::string>& used) {
 
 }  // namespace
 
-std::string find_wallet_id(const std::string& url, const std::string& wallet) {
-    const auto wallets = get(url, "/v1/state/wallets");
+std::string find_wallet_id(const Node& node, const std::string& wallet) {
+    const auto wallets = node.get("/v1/state/wallets");
     if (wallets.find(wallet) != nullptr) return wallet;
     std::vector<std::string> found;
     std::vector<std::string> names;
@@ -70,9 +70,9 @@ std::string find_wallet_id(const std::string& url, const std::string& wallet) {
                      ". Use the id of the right one:" + ids};
 }
 
-std::map<std::string, VotingKeys> find_voting_keys(const std::string& url) {
-    const auto finality = get(url, "/v1/state/finality/now");
-    const auto keys = get(url, "/v1/state/keys");
+std::map<std::string, VotingKeys> find_voting_keys(const Node& node) {
+    const auto finality = node.get("/v1/state/finality/now");
+    const auto keys = node.get("/v1/state/keys");
     std::map<std::string, VotingKeys> by_wallet;
     for (const char* list : {"voters", "witnesses"}) {
         for (const auto& key : texts_of(finality, list)) {
@@ -84,9 +84,9 @@ std::map<std::string, VotingKeys> find_voting_keys(const std::string& url) {
     return by_wallet;
 }
 
-void check_roles(const std::string& url, const std::vector<std::string>& roles) {
+void check_roles(const Node& node, const std::vector<std::string>& roles) {
     std::set<std::string> used{"admin", "miner", "witness"};
-    const auto functions = get(url, "/v1/state/functions");
+    const auto functions = node.get("/v1/state/functions");
     for (const auto& [name, function] : members_of(functions)) add_roles_of(function, used);
     for (const auto& role : roles) {
         if (used.contains(role)) continue;

@@ -4,6 +4,8 @@
 #include <string>
 #include <vector>
 
+#include "client/node.hpp"
+
 namespace client {
 
 // The wallets of a network and their roles, as the commands of admins name them.
@@ -11,7 +13,7 @@ namespace client {
 /// Returns the id of a registered wallet.  `wallet` is its id, or its name if no other wallet has
 /// that name.  Revoked wallets count too: one admin alone can revoke a wallet and register another
 /// one with its name.  Throws UsageError if the text does not identify one wallet.
-std::string find_wallet_id(const std::string& url, const std::string& wallet);
+std::string find_wallet_id(const Node& node, const std::string& wallet);
 
 inline constexpr const char* kLeavingWitnessNote =
     "Its node must continue to vote until `jotchain wallet list` no longer shows it in the list of "
@@ -23,10 +25,10 @@ struct VotingKeys {
     bool old = false;  // one that the wallet has replaced
 };
 /// The wallets that have such keys, by id.
-std::map<std::string, VotingKeys> find_voting_keys(const std::string& url);
+std::map<std::string, VotingKeys> find_voting_keys(const Node& node);
 
 /// Throws UsageError if neither the protocol nor a registered function uses one of these roles: it
 /// is probably mistyped.
-void check_roles(const std::string& url, const std::vector<std::string>& roles);
+void check_roles(const Node& node, const std::vector<std::string>& roles);
 
 }  // namespace client

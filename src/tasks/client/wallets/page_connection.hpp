@@ -7,8 +7,8 @@
 #include "base/id.hpp"
 #include "base/json.hpp"
 #include "client/client.hpp"
-#include "client/clock.hpp"
 #include "client/errors.hpp"
+#include "client/node.hpp"
 #include "client/sign_in.hpp"
 #include "jose/jws.hpp"
 #include "ledger/tokens/login_token.hpp"
@@ -18,9 +18,9 @@ namespace client {
 /// The command's side of a browser session.  Its functions throw SignedOutError when it has ended.
 class PageConnection {
   public:
-    PageConnection(jose::Signer& signer, std::string origin)
+    PageConnection(jose::Signer& signer, const Node& node)
         : signer_{signer},
-          origin_{std::move(origin)},
+          node_{node.at_login_origin()},
           credential_{request_token()},
           session_{credential_.post("/v1/browser/open", base::Json::object())} {}
     PageConnection(const PageConnection&) = delete;
@@ -37,7 +37,7 @@ class PageConnection {
         const auto code = text_of(session_, "code");
         // The code becomes part of a local HTML file, so the node must not be able to add markup.
         if (!base::hash_from_hex(code)) throw RefusedError{"The node has sent an invalid code."};
-        return origin_ + "/#login/" + code;
+        return node_.address() + "/#login/" + code;
     }
 
     [[nodiscard]] const Credential& credential() const { return credential_; }
@@ -45,9 +45,9 @@ class PageConnection {
     /// Returns `has_page`, `number`, and `actions` or `certificate` if the page waits for an
     /// answer.
     base::Json poll(base::Json answer = base::Json::object()) {
-        if (now().seconds - logged_in_.seconds >= ledger::kLoginSecondsMax / 2) {
+        if (node_.clock().now().seconds - logged_in_.seconds >= ledger::kLoginSecondsMax / 2) {
             credential_ = request_token();
-            logged_in_ = now();
+            logged_in_ = node_.clock().now();
         }
         answer.set("id", text_of(session_, "id"));
         return credential_.post("/v1/browser/poll", answer);
@@ -55,12 +55,12 @@ class PageConnection {
 
   private:
     Credential request_token() {
-        return {origin_, text_of(log_in(signer_, origin_, {"browser", "private"}), "access_token")};
+        return {node_, text_of(log_in(signer_, node_, {"browser", "private"}), "access_token")};
     }
 
     jose::Signer& signer_;
-    std::string origin_;
-    base::Time logged_in_ = now();
+    Node node_;
+    base::Time logged_in_ = node_.clock().now();
     Credential credential_;
     base::Json session_;
 };

@@ -58,8 +58,8 @@ Passphrase read_passphrase(const std::string& file) {
     return passphrase;
 }
 
-Passphrase given_passphrase(const CommonOptions& common) {
-    if (auto passphrase = read_passphrase(common.passphrase_file)) return passphrase;
+Passphrase given_passphrase(const WalletLocation& location) {
+    if (auto passphrase = read_passphrase(location.passphrase_file)) return passphrase;
     auto variable = wallet::passphrase_from_environment();
     return variable ? make_passphrase(std::move(*variable)) : nullptr;
 }

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "client/common_options.hpp"
+#include "client/wallets/wallet_location.hpp"
 #include "jose/secret.hpp"
 
 namespace client {
@@ -22,7 +22,7 @@ using Passphrase = std::shared_ptr<const PassphraseText>;
 /// Returns the first line of the file, or null if `file` is empty.
 Passphrase read_passphrase(const std::string& file);
 /// Returns the passphrase from --passphrase-file or the environment, or null.
-Passphrase given_passphrase(const CommonOptions& common);
+Passphrase given_passphrase(const WalletLocation& location);
 /// Returns the passphrase and its other spellings with which a file may have been encrypted: as it
 /// was given, with plain spaces and none at its ends, and after a byte order mark.
 std::vector<Passphrase> list_spellings(const Passphrase& passphrase);

@@ -3,7 +3,6 @@
 
 #include <filesystem>
 
-#include "client/clock.hpp"
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
 #include "client/wallets/key_files.hpp"
@@ -21,43 +20,43 @@ namespace {
 
 constexpr std::int64_t kWalletTokenSeconds = 30 * 24 * 60 * 60;
 
-std::string name_path(const CommonOptions& common) {
-    return std::filesystem::path{wallet_path(common)}.replace_extension(".name").string();
+std::string name_path(const WalletLocation& location) {
+    return std::filesystem::path{wallet_path(location)}.replace_extension(".name").string();
 }
 
 }  // namespace
 
-std::string wallet_path(const CommonOptions& common) {
-    store::check_data_format(common.home);  // every use of a key file or a login begins here
-    if (common.wallet + ".jwe" == kDataKeysFile)
+std::string wallet_path(const WalletLocation& location) {
+    store::check_data_format(location.home);  // every use of a key file or a login begins here
+    if (location.wallet + ".jwe" == kDataKeysFile)
         throw UsageError{"A wallet cannot be called private, because the node uses the file "
                          "private.jwe. Choose another name."};
-    if ((common.wallet + ".jwe").ends_with(kRecoverySuffix))
+    if ((location.wallet + ".jwe").ends_with(kRecoverySuffix))
         throw UsageError{
             "The name of a wallet cannot end with .recovery, because such files belong "
             "to recovery sheets. Choose another name."};
-    return common.home + '/' + (common.wallet.empty() ? "wallet" : common.wallet) + ".jwe";
+    return location.home + '/' + (location.wallet.empty() ? "wallet" : location.wallet) + ".jwe";
 }
 
-std::string wallet_name(const CommonOptions& common) {
-    const auto name = read_first_line(name_path(common));
+std::string wallet_name(const WalletLocation& location) {
+    const auto name = read_first_line(name_path(location));
     return ledger::is_label(name) ? name : "";
 }
 
-void save_wallet_name(const CommonOptions& common, const std::string& name) {
-    write_text(name_path(common), name + '\n');
+void save_wallet_name(const WalletLocation& location, const std::string& name) {
+    write_text(name_path(location), name + '\n');
 }
 
-std::unique_ptr<jose::Signer> open_wallet(const CommonOptions& common, Consent consent) {
-    return std::make_unique<WalletSigner>(common, consent);
+std::unique_ptr<jose::Signer> open_wallet(const WalletLocation& location, Consent consent) {
+    return std::make_unique<WalletSigner>(location, consent);
 }
 
-std::vector<std::filesystem::path> list_wallets_with_agent(const CommonOptions& common) {
-    if (!common.wallet.empty()) return {find_wallet_file(common)};
-    if (!std::filesystem::is_directory(common.home))
-        throw UsageError{"The data directory " + common.home +
+std::vector<std::filesystem::path> list_wallets_with_agent(const WalletLocation& location) {
+    if (!location.wallet.empty()) return {find_wallet_file(location)};
+    if (!std::filesystem::is_directory(location.home))
+        throw UsageError{"The data directory " + location.home +
                          " does not exist. Choose another one with --home."};
-    return wallet::list_wallets_with_socket(common.home);
+    return wallet::list_wallets_with_socket(location.home);
 }
 
 // The key may vote in any network, so the file names none.
@@ -82,18 +81,20 @@ base::Json key_document(const jose::PublicKey& key) {
 }
 
 std::string make_wallet_payload(const jose::PublicKey& key, const std::string& name,
-                                const base::NetworkId* network, const base::WalletId* new_key_of) {
+                                const base::NetworkId* network, const base::WalletId* new_key_of,
+                                base::Time time) {
     check_name(name);
     // The clock of the miner who adds the token to a block may be a minute behind ours.
-    const base::Time from{now().seconds - 60};
+    const base::Time from{time.seconds - 60};
     return ledger::wallet_payload(name, key, network, from, {from.seconds + kWalletTokenSeconds},
                                   new_key_of);
 }
 
 std::string sign_wallet_token(jose::Signer& signer, const std::string& name,
-                              const base::NetworkId* network, const base::WalletId* new_key_of) {
+                              const base::NetworkId* network, const base::WalletId* new_key_of,
+                              base::Time time) {
     return jose::sign_token(signer, jose::Typ::wallet,
-                            make_wallet_payload(signer.key(), name, network, new_key_of));
+                            make_wallet_payload(signer.key(), name, network, new_key_of, time));
 }
 
 base::WalletId parse_wallet_id(const std::string& text) {

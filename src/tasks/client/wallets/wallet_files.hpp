@@ -6,20 +6,21 @@
 #include <vector>
 
 #include "base/id.hpp"
-#include "client/common_options.hpp"
+#include "client/clock.hpp"
+#include "client/wallets/wallet_location.hpp"
 #include "jose/jws.hpp"
 
 namespace client {
 
 // The encrypted key files in a data directory.
 
-/// `DIR/wallet.jwe`, or `DIR/NAME.jwe` with --wallet.
-std::string wallet_path(const CommonOptions& common);
+/// `DIR/wallet.jwe`, or `DIR/NAME.jwe` if the location names a wallet.
+std::string wallet_path(const WalletLocation& location);
 
 /// Returns the name that `wallet new --name` gave the wallet, or an empty string.  A file beside
 /// the key file contains it.
-std::string wallet_name(const CommonOptions& common);
-void save_wallet_name(const CommonOptions& common, const std::string& name);
+std::string wallet_name(const WalletLocation& location);
+void save_wallet_name(const WalletLocation& location, const std::string& name);
 
 /// What shows that the user agrees to a signature.
 enum class Consent {
@@ -31,11 +32,11 @@ enum class Consent {
 /// `consent` allows that.  Otherwise, it needs the passphrase or the PIN, may ask on the terminal,
 /// and takes half a second.  `sign` does the same if the agent has ended or refuses the text
 /// (wallet/agent/signing_policy.hpp).  Both throw UsageError and RefusedError.
-std::unique_ptr<jose::Signer> open_wallet(const CommonOptions& common,
+std::unique_ptr<jose::Signer> open_wallet(const WalletLocation& location,
                                           Consent consent = Consent::unlocked_wallet);
 /// Returns the wallet files that may have an agent: that of --wallet, or else those of the data
 /// directory.  Throws UsageError if the wallet or the directory does not exist.
-std::vector<std::filesystem::path> list_wallets_with_agent(const CommonOptions& common);
+std::vector<std::filesystem::path> list_wallets_with_agent(const WalletLocation& location);
 
 /// Writes to votes.json that this new key, which is in wallet.jwe, has never voted.
 ///
@@ -56,11 +57,12 @@ base::Json key_document(const jose::PublicKey& key);
 /// with `new_key_of` can only replace the key of that wallet.
 std::string sign_wallet_token(jose::Signer& signer, const std::string& name,
                               const base::NetworkId* network,
-                              const base::WalletId* new_key_of = nullptr);
+                              const base::WalletId* new_key_of = nullptr, base::Time time = now());
 /// Returns the payload of such a token.
 std::string make_wallet_payload(const jose::PublicKey& key, const std::string& name,
                                 const base::NetworkId* network,
-                                const base::WalletId* new_key_of = nullptr);
+                                const base::WalletId* new_key_of = nullptr,
+                                base::Time time = now());
 /// Throws UsageError if the text is not the id of a wallet.
 base::WalletId parse_wallet_id(const std::string& text);
 /// Reads a wallet token from a file.  Throws UsageError if the file does not contain a token.

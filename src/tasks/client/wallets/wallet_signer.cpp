@@ -11,18 +11,18 @@
 
 namespace client {
 
-WalletSigner::WalletSigner(CommonOptions common, Consent consent)
-    : common_{std::move(common)}, signer_{open(consent)}, key_{signer_->key()} {}
+WalletSigner::WalletSigner(WalletLocation location, Consent consent)
+    : location_{std::move(location)}, signer_{open(consent)}, key_{signer_->key()} {}
 
 std::unique_ptr<jose::Signer> WalletSigner::open(Consent consent) {
-    const auto path = find_wallet_file(common_);
+    const auto path = find_wallet_file(location_);
     auto unlocked =
         consent == Consent::unlocked_wallet ? wallet::find_unlocked_wallet(path) : std::nullopt;
     has_unused_passphrase_ = !unlocked;
-    if (!unlocked) return unlock_key(common_, path).signer;
+    if (!unlocked) return unlock_key(location_, path).signer;
     return wallet::make_agent_signer(std::move(*unlocked), [this, path](const auto& reason) {
         logging::write_note("note: " + reason);
-        return unlock_key(common_, path).signer;
+        return unlock_key(location_, path).signer;
     });
 }
 
@@ -30,7 +30,7 @@ std::string WalletSigner::sign(std::string_view text) {
     if (!signer_) {
         auto opened = open(Consent::passphrase);
         if (opened->key() != key_)
-            throw RefusedError{wallet_path(common_) +
+            throw RefusedError{wallet_path(location_) +
                                " was replaced while this command was running. Run it again."};
         signer_ = std::move(opened);
     }

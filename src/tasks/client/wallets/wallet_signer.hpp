@@ -4,8 +4,8 @@
 #include <string>
 #include <string_view>
 
-#include "client/common_options.hpp"
 #include "client/wallets/wallet_files.hpp"
+#include "client/wallets/wallet_location.hpp"
 #include "jose/jws.hpp"
 
 namespace client {
@@ -13,7 +13,7 @@ namespace client {
 /// What `open_wallet` returns.  It knows its file, so it can ask for the passphrase later.
 class WalletSigner final : public jose::Signer {
   public:
-    WalletSigner(CommonOptions common, Consent consent);
+    WalletSigner(WalletLocation location, Consent consent);
 
     [[nodiscard]] const jose::PublicKey& key() const override { return key_; }
     std::string sign(std::string_view text) override;
@@ -25,7 +25,7 @@ class WalletSigner final : public jose::Signer {
   private:
     std::unique_ptr<jose::Signer> open(Consent consent);
 
-    CommonOptions common_;
+    WalletLocation location_;
     bool has_unused_passphrase_ = false;
     std::unique_ptr<jose::Signer> signer_;  // null: the next signature opens the wallet again
     jose::PublicKey key_;

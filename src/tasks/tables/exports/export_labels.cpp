@@ -143,13 +143,12 @@ std::string fill_title(std::string_view pattern, const TextMap& values) {
 /// Reads titles as web/src/registers/titles.ts does, but dates and decimals keep their stored form.
 class TitleReader {
   public:
-    TitleReader(client::CommonOptions common, std::string language, std::optional<std::int64_t> at)
-        : common_{std::move(common)},
-          url_{client::node_url(common_)},
+    TitleReader(client::Node node, std::string language, std::optional<std::int64_t> at)
+        : node_{std::move(node)},
           language_{std::move(language)},
           at_{at},
-          contracts_{client::member_of(client::get(url_, "/v1/contracts"), "contracts")},
-          listed_{client::request_collections(url_)} {}
+          contracts_{client::member_of(node_.get("/v1/contracts"), "contracts")},
+          listed_{client::request_collections(node_)} {}
 
     [[nodiscard]] LabelledCollection describe(const std::string& collection) const {
         return {contracts_, collection, language_};
@@ -194,7 +193,7 @@ class TitleReader {
         std::ranges::copy_if(keys, std::back_inserter(selection.keys), contract::is_record_key);
         const auto listed = std::ranges::find(listed_, collection, &client::ListedCollection::name);
         if (selection.keys.empty() || listed == listed_.end()) return {};
-        client::RecordReader reader{common_, *listed};
+        client::RecordReader reader{node_, *listed};
         // The node logs each read of private values.
         const auto described = describe(collection);
         if (std::ranges::none_of(
@@ -207,8 +206,7 @@ class TitleReader {
         return records;
     }
 
-    client::CommonOptions common_;
-    std::string url_;
+    client::Node node_;
     std::string language_;
     std::optional<std::int64_t> at_;
     Json contracts_;
@@ -250,9 +248,9 @@ void insert_title_column(ExportSheet& sheet, std::size_t column, const std::stri
 
 }  // namespace
 
-bool add_labels(ExportSheet& sheet, const client::CommonOptions& common,
-                const std::string& language, std::optional<std::int64_t> at) {
-    TitleReader reader{common, language, at};
+bool add_labels(ExportSheet& sheet, const client::Node& node, const std::string& language,
+                std::optional<std::int64_t> at) {
+    TitleReader reader{node, language, at};
     const auto collection = reader.describe(sheet.name);
     const auto& description = collection.description();
     if (!description.is_declared) return false;
@@ -261,7 +259,7 @@ bool add_labels(ExportSheet& sheet, const client::CommonOptions& common,
     const bool has_key_members = std::ranges::all_of(
         description.key, [&](const auto& name) { return std::ranges::count(paths, name) > 0; });
     sheet.numbers.resize(paths.size());
-    client::PartyNames parties{client::node_url(common)};
+    client::PartyNames parties{node};
     // From the right, so that the columns that are still to do keep their positions.
     for (auto column = paths.size(); column-- > 0;) {
         const auto& path = paths[column];

@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "client/common_options.hpp"
+#include "client/node.hpp"
 #include "tables/exports/export_table.hpp"
 
 namespace tables {
@@ -18,8 +18,8 @@ namespace tables {
 ///
 /// An organisation or a wallet gets its name, if no other one has it.
 ///
-/// Returns true if a title has a private value.  Throws as the requests of client.hpp do.
-bool add_labels(ExportSheet& sheet, const client::CommonOptions& common,
-                const std::string& language, std::optional<std::int64_t> at = {});
+/// Returns true if a title has a private value.  Throws as the requests of client::Node do.
+bool add_labels(ExportSheet& sheet, const client::Node& node, const std::string& language,
+                std::optional<std::int64_t> at = {});
 
 }  // namespace tables

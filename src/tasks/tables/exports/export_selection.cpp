@@ -7,7 +7,6 @@
 
 #include "base/json.hpp"
 #include "client/client.hpp"
-#include "client/common_options.hpp"
 #include "client/errors.hpp"
 #include "client/records.hpp"
 #include "log/notes.hpp"
@@ -25,11 +24,10 @@ namespace {
 
 /// Returns the keys that the records of the collection of `--in` name.  Takes the filters out of
 /// `selection` whose members that collection has.
-std::vector<std::string> read_linked_keys(const CommonOptions& common,
-                                          const ExportSelection& options,
+std::vector<std::string> read_linked_keys(const Node& node, const ExportSelection& options,
                                           RecordSelection& selection) {
     const auto dot = options.in.find('.');
-    const auto links = request_collection(node_url(common), options.in.substr(0, dot));
+    const auto links = request_collection(node, options.in.substr(0, dot));
     if (links.count == 0 && links.members.empty()) return {};
     const auto& name = options.collection;
     const auto member = dot != std::string::npos
@@ -43,7 +41,7 @@ std::vector<std::string> read_linked_keys(const CommonOptions& common,
     for (const auto& filter : std::exchange(selection.conditions, {}))
         (links.find(filter.member) ? linking : selection).conditions.push_back(filter);
     std::vector<std::string> keys;
-    RecordReader{common, links}.read(linking, [&](const ListedRecord& record) {
+    RecordReader{node, links}.read(linking, [&](const ListedRecord& record) {
         if (const Json* key = record.value.find(member)) keys.push_back(write_cell(*key));
     });
     return keys;
@@ -68,20 +66,19 @@ std::optional<std::vector<std::string>> read_present_keys(RecordReader& reader,
 
 }  // namespace
 
-ExportTable read_export_table(const CommonOptions& common, const ExportSelection& options,
+ExportTable read_export_table(const Node& node, const ExportSelection& options,
                               std::int64_t height) {
     if (options.at && !options.search.empty())
         throw UsageError{"An earlier day cannot be searched. Use either --at or --search."};
-    const auto url = node_url(common);
-    RecordReader reader{common, request_collection(url, options.collection)};
+    RecordReader reader{node, request_collection(node, options.collection)};
     ExportTable table{reader.collection(), registers::CollectionDescription::parse(
-                                               request_collection_entry(url, options.collection))};
+                                               request_collection_entry(node, options.collection))};
     RecordSelection selection{.at = height,
                               .conditions = parse_where_options(options.where),
                               .view = options.view,
                               .today = options.at ? options.at->day() : std::nullopt};
     if (!options.in.empty()) {
-        selection.keys = read_linked_keys(common, options, selection);
+        selection.keys = read_linked_keys(node, options, selection);
         if (selection.keys.empty()) return table;
     }
     if (auto keys =
@@ -94,8 +91,8 @@ ExportTable read_export_table(const CommonOptions& common, const ExportSelection
     return table;
 }
 
-lang::UtcOffset request_utc_offset(const std::string& url, const std::string& collection) {
-    const auto answer = get(url, "/v1/contracts");
+lang::UtcOffset request_utc_offset(const Node& node, const std::string& collection) {
+    const auto answer = node.get("/v1/contracts");
     return registers::choose_utc_offset(list_of(answer, "contracts"), {collection});
 }
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "client/changes/as_of.hpp"
-#include "client/common_options.hpp"
+#include "client/node.hpp"
 #include "lang/utc_offset.hpp"
 #include "tables/exports/export_table.hpp"
 
@@ -24,10 +24,10 @@ struct ExportSelection {
 };
 
 /// Returns the chosen records as they were after this block.
-ExportTable read_export_table(const client::CommonOptions& common, const ExportSelection& options,
+ExportTable read_export_table(const client::Node& node, const ExportSelection& options,
                               std::int64_t height);
 
 /// Returns the time zone of the contract that declares the collection.
-lang::UtcOffset request_utc_offset(const std::string& url, const std::string& collection);
+lang::UtcOffset request_utc_offset(const client::Node& node, const std::string& collection);
 
 }  // namespace tables

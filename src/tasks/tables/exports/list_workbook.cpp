@@ -9,7 +9,6 @@
 #include <string_view>
 
 #include "base/loose_json.hpp"
-#include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/records.hpp"
 #include "contract/formats.hpp"
@@ -83,11 +82,9 @@ client::RecordSelection parse_list_selection(const Json& request) {
 
 }  // namespace
 
-std::optional<std::string> write_list_workbook(const Json& request,
-                                               const client::CommonOptions& common,
+std::optional<std::string> write_list_workbook(const Json& request, const client::Node& node,
                                                std::size_t cells_max) try {
     check_list_request(request);
-    const auto url = client::node_url(common);
     const auto name = loose::text_or_empty(request, "collection");
     auto selection = parse_list_selection(request);
     ReportLayout layout{
@@ -97,17 +94,17 @@ std::optional<std::string> write_list_workbook(const Json& request,
         .sort = loose::text_or_empty(request, "sort"),
         .at = selection.at};
     if (!request.find("sort") && !selection.view.empty())
-        layout.sort = client::request_view(url, name, selection.view).sort;
+        layout.sort = client::request_view(node, name, selection.view).sort;
     if (request.find("labels")) layout.language = loose::text_or_empty(request, "labels");
     layout.totals.zone = request.find("utc_offset")
                              ? lang::UtcOffset{loose::number_or(request, "utc_offset", 0)}
-                             : request_utc_offset(url, name);
+                             : request_utc_offset(node, name);
     // Only the node knows the order in which the screen has rows with equal values.
     const bool is_sorted_by_node = !selection.at && selection.keys.empty();
     if (is_sorted_by_node) selection.sort = layout.sort;
-    client::RecordReader reader{common, client::request_collection(url, name)};
+    client::RecordReader reader{node, client::request_collection(node, name)};
     ExportTable table{reader.collection(), registers::CollectionDescription::parse(
-                                               client::request_collection_entry(url, name))};
+                                               client::request_collection_entry(node, name))};
     reader.read(selection, [&](const client::ListedRecord& record) {
         table.add(record);
         if (table.count_cells() > cells_max) throw TooManyCells{};
@@ -115,7 +112,7 @@ std::optional<std::string> write_list_workbook(const Json& request,
     if (!is_sorted_by_node && !layout.sort.empty()) table.sort(layout.sort);
     layout.columns = table.list_columns_of(loose::list_texts(request, "columns"));
     if (table.size() * layout.columns.size() > cells_max) return std::nullopt;
-    return make_report(table, layout, common).write_xlsx();
+    return make_report(table, layout, node).write_xlsx();
 } catch (const TooManyCells&) {
     return std::nullopt;
 }

@@ -5,15 +5,14 @@
 #include <string>
 
 #include "base/json.hpp"
-#include "client/common_options.hpp"
+#include "client/node.hpp"
 
 namespace tables {
 
 /// Reads the list that a `WorkbookOfList` of the API names, and returns its report as an .xlsx
 /// file. Returns nullopt if the records have more cells than this.  Throws UsageError and
 /// RefusedError.
-std::optional<std::string> write_list_workbook(const base::Json& request,
-                                               const client::CommonOptions& common,
+std::optional<std::string> write_list_workbook(const base::Json& request, const client::Node& node,
                                                std::size_t cells_max);
 
 }  // namespace tables

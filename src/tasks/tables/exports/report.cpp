@@ -65,8 +65,8 @@ class TotalsSheet {
     }
 
     /// Sets `has_private_titles` if it adds such titles.
-    ExportSheet finish(const client::CommonOptions& common, bool& has_private_titles) && {
-        if (layout_.language && add_labels(sheet_, common, *layout_.language, layout_.at))
+    ExportSheet finish(const client::Node& node, bool& has_private_titles) && {
+        if (layout_.language && add_labels(sheet_, node, *layout_.language, layout_.at))
             has_private_titles = true;
         // The titles of references may have become a new first column.
         auto& header = *sheet_.rows.front().array();
@@ -122,8 +122,7 @@ class TotalsSheet {
 
 }  // namespace
 
-Report make_report(ExportTable& table, const ReportLayout& layout,
-                   const client::CommonOptions& common) {
+Report make_report(ExportTable& table, const ReportLayout& layout, const client::Node& node) {
     const auto& group = layout.totals.group;
     std::optional<api::Totals> totals;
     if (group || !layout.totals.of.empty())
@@ -134,8 +133,8 @@ Report make_report(ExportTable& table, const ReportLayout& layout,
     Report report{table.to_sheet(columns), std::nullopt, table.has_private_values()};
     if (totals)
         report.totals = TotalsSheet{report.rows.name, *totals, layout, table.description()}.finish(
-            common, report.has_private_values);
-    if (layout.language && add_labels(report.rows, common, *layout.language, layout.at))
+            node, report.has_private_values);
+    if (layout.language && add_labels(report.rows, node, *layout.language, layout.at))
         report.has_private_values = true;
     return report;
 }

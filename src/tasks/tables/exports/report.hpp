@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "api/records/totals_query.hpp"
-#include "client/common_options.hpp"
+#include "client/node.hpp"
 #include "tables/exports/export_table.hpp"
 
 namespace tables {
@@ -39,8 +39,7 @@ struct Report {
 };
 
 /// Orders the rows of the table by their groups.  Throws as ExportTable and `add_labels` do.
-Report make_report(ExportTable& table, const ReportLayout& layout,
-                   const client::CommonOptions& common);
+Report make_report(ExportTable& table, const ReportLayout& layout, const client::Node& node);
 
 /// Whether a report gives this name to its second sheet.
 bool is_totals_sheet(std::string_view name);

@@ -28,13 +28,13 @@ struct OutdatedRecord {
     bool is_of_other = false;
 };
 
-ArgumentFields request_recompute_fields(const std::string& url, const std::string& collection) {
-    const auto answer = get(url, "/v1/contracts");
+ArgumentFields request_recompute_fields(const Node& node, const std::string& collection) {
+    const auto answer = node.get("/v1/contracts");
     for (const Json& contract : list_of(answer, "contracts"))
         if (const auto name =
                 registers::ActionDescription{contract, {}}.find_action(collection, "recompute");
             !name.empty() && !contract.find("retired"))
-            return ArgumentFields::request(url, name);
+            return ArgumentFields::request(node, name);
     throw RefusedError{"The collection " + collection +
                        " has no action that recomputes its records. It has no formulas, or only "
                        "actions that are written by hand can change it."};
@@ -72,22 +72,21 @@ std::vector<ImportRow> try_recomputing(DryRunner& runner, std::span<const Outdat
 
 }  // namespace
 
-Recomputation recompute_records(const CommonOptions& common, const RecomputeSettings& settings,
+Recomputation recompute_records(const Node& node, const RecomputeSettings& settings,
                                 jose::Signer& signer, const RowProgress& progress) {
-    const auto url = node_url(common);
-    const auto listed = request_collection(url, settings.collection);
-    const auto fields = request_recompute_fields(url, listed.name);
-    const auto wallet = request_own_wallet(url, signer);
-    RowSealer sealer{url, false};
+    const auto listed = request_collection(node, settings.collection);
+    const auto fields = request_recompute_fields(node, listed.name);
+    const auto wallet = request_own_wallet(node, signer);
+    RowSealer sealer{node, false};
     sealer.add_function(fields);
-    DryRunner runner{common, text_of(wallet, "id"), &signer, sealer};
+    DryRunner runner{node, text_of(wallet, "id"), &signer, sealer};
     // The list does not show what an interrupted run has left in the pool.
-    const auto seq = wait_for_pending(url, text_of(wallet, "id"), settings.wait_seconds);
+    const auto seq = wait_for_pending(node, text_of(wallet, "id"), settings.wait_seconds);
     const auto records =
         read_outdated_records(runner.reader(listed.name), runner.describe(listed.name),
                               fields.action(), organisation_of(wallet));
     ImportJournal no_journal;
-    RowSender sender{{url, fields.action(), fields.schema(), seq, settings.wait_seconds},
+    RowSender sender{{node, fields.action(), fields.schema(), seq, settings.wait_seconds},
                      sealer,
                      signer,
                      no_journal};

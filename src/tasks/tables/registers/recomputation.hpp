@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "client/common_options.hpp"
+#include "client/node.hpp"
 #include "jose/jws.hpp"
 #include "tables/row_sender.hpp"
 
@@ -28,8 +28,7 @@ struct Recomputation {
 /// Sends the generated action `recompute` for each outdated record that the signer may write.  The
 /// node knows which records remain, so it can be repeated after an interruption.  Throws
 /// RefusedError and ConnectionError.
-Recomputation recompute_records(const client::CommonOptions& common,
-                                const RecomputeSettings& settings, jose::Signer& signer,
-                                const RowProgress& progress);
+Recomputation recompute_records(const client::Node& node, const RecomputeSettings& settings,
+                                jose::Signer& signer, const RowProgress& progress);
 
 }  // namespace tables

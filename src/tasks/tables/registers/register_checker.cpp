@@ -2,7 +2,6 @@
 #include "tables/registers/register_checker.hpp"
 
 #include "base/loose_json.hpp"
-#include "client/client.hpp"
 #include "tables/registers/computed_columns.hpp"
 #include "tables/registers/correction.hpp"
 #include "tables/registers/row_order.hpp"
@@ -15,17 +14,16 @@ using base::Json;
 
 namespace {
 
-ArgumentFields request_update_fields(const std::string& url, const ArgumentFields& fields) {
+ArgumentFields request_update_fields(const Node& node, const ArgumentFields& fields) {
     const auto& description = fields.description();
     const auto name = description.find_action(description.collection(), "update");
-    return name.empty() ? fields : make_reason_optional(ArgumentFields::request(url, name));
+    return name.empty() ? fields : make_reason_optional(ArgumentFields::request(node, name));
 }
 
 }  // namespace
 
-RegisterChecker::RegisterChecker(DryRunner& runner, const ImportColumns& columns,
-                                 const std::string& url)
-    : runner_{runner}, columns_{columns}, update_{request_update_fields(url, columns.fields())} {}
+RegisterChecker::RegisterChecker(DryRunner& runner, const ImportColumns& columns, const Node& node)
+    : runner_{runner}, columns_{columns}, update_{request_update_fields(node, columns.fields())} {}
 
 void RegisterChecker::check(const RowList& rows) {
     const auto& collection = columns_.fields().description().collection();

@@ -2,6 +2,7 @@
 #pragma once
 #include <string>
 
+#include "client/node.hpp"
 #include "tables/columns.hpp"
 #include "tables/dry_runner.hpp"
 
@@ -11,8 +12,8 @@ namespace tables {
 /// record a row means, so it compares first, and needs a dry run only for what would change.
 class RegisterChecker {
   public:
-    /// `url` is that of the runner's node.
-    RegisterChecker(DryRunner& runner, const ImportColumns& columns, const std::string& url);
+    /// `node` is that of the runner.
+    RegisterChecker(DryRunner& runner, const ImportColumns& columns, const client::Node& node);
 
     /// Checks a part of the rows.  Requires: they are sorted by level.
     void check(const RowList& rows);

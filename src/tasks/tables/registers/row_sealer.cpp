@@ -79,7 +79,7 @@ std::expected<SealedAction, std::string> RowSealer::seal(const Json& plain) cons
         field->set_in(action,
                       has_reason() ? reason_ : std::string(static_cast<std::size_t>(length), '?'));
     }
-    add_declared_readers(url_, schema.document(), action);
+    add_declared_readers(node_, schema.document(), action);
     return SealedAction::seal(schema, action);
 }
 

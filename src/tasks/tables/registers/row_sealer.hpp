@@ -7,6 +7,7 @@
 
 #include "base/json.hpp"
 #include "client/argument_fields.hpp"
+#include "client/node.hpp"
 #include "tables/batch.hpp"
 
 namespace tables {
@@ -17,9 +18,9 @@ namespace tables {
 /// it is no part of a fingerprint, and an import that continues with another reason repeats no row.
 class RowSealer {
   public:
-    /// The node at `url` has the records that name readers.
-    RowSealer(std::string url, bool shares_reason)
-        : url_{std::move(url)}, shares_reason_{shares_reason} {}
+    /// The node has the records that name readers.
+    RowSealer(client::Node node, bool shares_reason)
+        : node_{std::move(node)}, shares_reason_{shares_reason} {}
 
     /// Throws RefusedError if the function gives a sign-off.
     void add_function(const client::ArgumentFields& fields);
@@ -34,7 +35,7 @@ class RowSealer {
     [[nodiscard]] std::expected<SealedAction, std::string> seal(const base::Json& plain) const;
 
   private:
-    std::string url_;
+    client::Node node_;
     bool shares_reason_;
     std::map<std::string, client::ArgumentFields> functions_;  // by name
     std::string reason_;

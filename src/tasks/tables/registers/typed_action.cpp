@@ -3,8 +3,6 @@
 
 #include "base/json.hpp"
 #include "client/argument_fields.hpp"
-#include "client/client.hpp"
-#include "client/common_options.hpp"
 #include "client/errors.hpp"
 #include "client/files/file_arguments.hpp"
 #include "client/normal_texts.hpp"
@@ -41,7 +39,7 @@ std::string identify_typed_party(const ArgumentField& field, const std::string& 
 
 }  // namespace
 
-Json read_named_action(const CommonOptions& common, const std::string& name,
+Json read_named_action(const Node& node, const std::string& name,
                        const std::vector<std::string>& arguments, bool is_verbatim,
                        std::optional<PartialUpdate>& update, FileArguments& files) {
     if (ledger::find_protocol_action(name))
@@ -55,10 +53,10 @@ Json read_named_action(const CommonOptions& common, const std::string& name,
                              " is not FIELD=VALUE. If a value contains spaces, put it in quotes."};
         texts.emplace_back(field.substr(0, equals), field.substr(equals + 1));
     }
-    const auto fields = ArgumentFields::request(node_url(common), name);
+    const auto fields = ArgumentFields::request(node, name);
     if (fields.description().verb() == "update") update = PartialUpdate{fields};
     ArgumentFields::Texts values;
-    PartyNames parties{node_url(common)};
+    PartyNames parties{node};
     for (auto& [path, text] : files.replace_paths(fields, texts)) {
         const auto* field = fields.find(path);
         if (field && update && text.empty() && !field->is_required) {
@@ -79,13 +77,13 @@ Json read_named_action(const CommonOptions& common, const std::string& name,
     return std::move(*action);
 }
 
-Json complete_update(const CommonOptions& common, jose::Signer& signer, const PartialUpdate& update,
+Json complete_update(const Node& node, jose::Signer& signer, const PartialUpdate& update,
                      const Json& given, bool has_idempotency_key) {
     if (has_idempotency_key && given.find(registers::kRevisionArgument) == nullptr)
         throw UsageError{"With --idempotency-key, pass revision=NUMBER too. Otherwise a second "
                          "attempt would be another action."};
     const auto& collection = update.fields.description().collection();
-    RecordReader reader{common, request_collection(node_url(common), collection), &signer};
+    RecordReader reader{node, request_collection(node, collection), &signer};
     const auto key = find_record_key(update.fields, given);
     const auto records = read_current_records(reader, {key});
     if (!records.contains(key))

@@ -8,8 +8,8 @@
 
 #include "base/json.hpp"
 #include "client/argument_fields.hpp"
-#include "client/common_options.hpp"
 #include "client/files/file_arguments.hpp"
+#include "client/node.hpp"
 #include "jose/jws.hpp"
 
 namespace tables {
@@ -21,12 +21,12 @@ struct PartialUpdate {
 };
 
 /// Makes an action of its name and the arguments FIELD=VALUE.
-base::Json read_named_action(const client::CommonOptions& common, const std::string& name,
+base::Json read_named_action(const client::Node& node, const std::string& name,
                              const std::vector<std::string>& arguments, bool is_verbatim,
                              std::optional<PartialUpdate>& update, client::FileArguments& files);
 
 /// Adds the other members and the revision of the record.
-base::Json complete_update(const client::CommonOptions& common, jose::Signer& signer,
+base::Json complete_update(const client::Node& node, jose::Signer& signer,
                            const PartialUpdate& update, const base::Json& given,
                            bool has_idempotency_key);
 
