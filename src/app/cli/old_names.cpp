@@ -47,6 +47,8 @@ bool has_name(const std::vector<std::string>& words, std::size_t index, std::str
 
 void replace_old_names(std::vector<std::string>& words) {
     if (!words.empty() && words.front() == "notarize") words.front() = "notarise";
+    const std::size_t command = !words.empty() && words.front() == "help" ? 1 : 0;
+    if (command < words.size() && words[command] == "changes") words[command] = "proposals";
     for (std::size_t i = 1; i < words.size() && words[i] != "--"; ++i) {
         const auto found = std::ranges::find_if(kOldNames, [&](const OldName& one) {
             return one.command == words.front() && has_name(words, i, one.old_name);

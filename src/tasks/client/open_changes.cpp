@@ -133,7 +133,7 @@ const Change& OpenChanges::identify(const std::string& beginning) const {
         if (!change.id.starts_with(beginning)) continue;
         if (found != nullptr)
             throw UsageError{"The ids of several changes begin with " + beginning +
-                             ". Pass more characters. `jotchain changes` lists the ids."};
+                             ". Pass more characters. `jotchain proposals` lists the ids."};
         found = &change;
     }
     if (found == nullptr)

@@ -43,7 +43,8 @@ def read_help_pages(*command):
 
 def list_commands():
     """An option that takes a value ends with `=`.  An argument is its position."""
-    for command, page in read_help_pages().items():
+    pages = read_help_pages() | read_help_pages("changes")  # the help lists it as `proposals`
+    for command, page in pages.items():
         sections = read_sections(page)
         arguments = re.findall(r"^  \S", sections.get("Arguments", ""), re.MULTILINE)
         words = {str(position + 1) for position in range(len(arguments))}

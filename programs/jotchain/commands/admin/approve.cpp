@@ -59,7 +59,7 @@ void add_approve(cli::CommandLine& line) {
          .summary = "Approve a change that another admin has proposed.",
          .details =
              "When more than half of the admins have approved, the change is applied at once. "
-             "`jotchain changes` lists the open changes.",
+             "`jotchain proposals` lists the open proposals.",
          .example = "jotchain approve 8f3a2b1c…"});
     auto& options = command.make_options<ApproveOptions>();
     command

@@ -61,7 +61,7 @@ void register_functions(const cli::CommonOptions& common, std::vector<Json> payl
         if (!payloads.empty()) return submit_functions(common, *signer, payloads);
     }
     if (common.json) return print_json(Json::object({{"applied", !is_waiting}}));
-    print(is_waiting ? "The upgrade waits for other admins. `jotchain changes` lists its changes."
+    print(is_waiting ? "The upgrade waits for other admins. `jotchain proposals` lists its changes."
                      : "There is nothing to upgrade.");
 }
 

@@ -387,7 +387,7 @@ void print_status(const Json& status) {
     print_row("pending", count(number_of(status, "pending"), "transaction"));
     for (const auto& line : describe_lost(status)) print_row("lost", line);
     if (const auto open = number_of(status, "open_changes"); open > 0)
-        print_row("changes", fmt::format("{} open; `jotchain changes` shows the details", open));
+        print_row("changes", fmt::format("{} open; `jotchain proposals` shows the details", open));
     for (const char* name = "private"; const auto& line : describe_private_values(status))
         print_row(std::exchange(name, ""), line);
     for (const char* name = "files"; const auto& line : describe_attachments(status))

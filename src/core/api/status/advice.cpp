@@ -214,8 +214,9 @@ std::string approval_advice(const engine::View& view, const NodeInfo& info) {
         });
     if (waiting == 0) return {};
     return std::to_string(waiting) + (waiting == 1 ? " change waits" : " changes wait") +
-           " for your decision as an admin. `jotchain changes` shows what would change. If you do "
-           "not agree, run `jotchain changes --acknowledge`. Otherwise the admin who proposed a "
+           " for your decision as an admin. `jotchain proposals` shows what would change. If you "
+           "do "
+           "not agree, run `jotchain proposals --acknowledge`. Otherwise the admin who proposed a "
            "change can apply it alone after 90 days.";
 }
 

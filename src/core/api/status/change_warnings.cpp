@@ -69,7 +69,7 @@ Json warn_of_absence(const ledger::Change& change, const ledger::State& state) {
     auto warning = make_warning(
         "proposer_alone",
         fmt::format("No other admin has sent a transaction since the proposal. If that remains so, "
-                    "{} can apply it alone from {} on. To prevent this, run `jotchain changes "
+                    "{} can apply it alone from {} on. To prevent this, run `jotchain proposals "
                     "--acknowledge`.",
                     ledger::find_wallet(state, change.proposer)->name, base::utc_text(from)));
     warning.set("from", from.seconds);

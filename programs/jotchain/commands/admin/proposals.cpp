@@ -135,14 +135,15 @@ void show_changes(const ChangesOptions& options) {
 
 }  // namespace
 
-void add_changes(cli::CommandLine& line) {
+void add_proposals(cli::CommandLine& line) {
     auto& command = line.add(
-        {.name = "changes",
+        {.name = "proposals",
          .summary = "List the changes that admins have proposed and that are not approved yet.",
          .details =
              "If a network has several admins, more than half of them must approve important "
-             "changes. Other commands, such as `jotchain roles`, propose them when necessary.",
-         .example = "jotchain changes"});
+             "changes. Other commands, such as `jotchain roles`, propose them when necessary. "
+             "This command is also called `changes`.",
+         .example = "jotchain proposals"});
     auto& options = command.make_options<ChangesOptions>();
     const auto change = command.add_text(
         "change", options.change,
