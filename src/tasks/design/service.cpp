@@ -13,7 +13,6 @@
 #include "lang/parser.hpp"
 #include "ledger/organisations/record_lists.hpp"
 #include "tables/preview_json.hpp"
-#include "tables/table_service.hpp"
 
 namespace design {
 
@@ -42,7 +41,7 @@ api::Response refuse_design_body(const std::string& expected) {
                         "The body must be " + expected + ", which /v1/openapi.json describes.");
 }
 
-api::Response serve_proposal(const tables::TableCall& call) {
+api::Response answer_proposal(const tables::TableCall& call) {
     const std::string_view body = call.body;
     const auto end = body.find('\n');
     const bool has_trails = client::request_generation(call.node) >= 3;
@@ -102,7 +101,7 @@ Json compile_draft(const client::Node& node, const std::string& source,
     return answer;
 }
 
-api::Response serve_compiler(const tables::TableCall& call) {
+api::Response answer_compiler(const tables::TableCall& call) {
     const auto json = base::parse_json(call.body).value_or(Json{});
     std::string source;
     std::vector<Edit> edits;
@@ -128,7 +127,7 @@ api::Response serve_compiler(const tables::TableCall& call) {
     return api::json_response(Json::object({{"compiled", std::move(compiled)}}));
 }
 
-api::Response serve_cells(const tables::TableCall& call) {
+api::Response answer_cells(const tables::TableCall& call) {
     if (call.body.size() > kCellsBytesMax)
         return api::problem(413, "Payload Too Large", "The cells have more than 4 MiB.");
     try {
@@ -140,17 +139,27 @@ api::Response serve_cells(const tables::TableCall& call) {
     }
 }
 
-}  // namespace
-
-api::Response serve(tables::TableCall& call) {
-    if (!call.route.starts_with("/v1/design/")) return tables::serve_table(call);
+api::Response answer_or_refuse(auto answer, const tables::TableCall& call) {
     try {
-        if (call.route == "/v1/design/cells") return serve_cells(call);
-        return call.route == "/v1/design/proposal" ? serve_proposal(call) : serve_compiler(call);
+        return answer(call);
     } catch (const tables::ImportError& error) {
         return api::json_response(
             Json::object({{"refusal", tables::describe_remark(error.remark())}}));
     }
+}
+
+}  // namespace
+
+api::Response serve_proposal(const tables::TableCall& call) {
+    return answer_or_refuse(answer_proposal, call);
+}
+
+api::Response serve_compiler(const tables::TableCall& call) {
+    return answer_or_refuse(answer_compiler, call);
+}
+
+api::Response serve_cells(const tables::TableCall& call) {
+    return answer_or_refuse(answer_cells, call);
 }
 
 }  // namespace design

@@ -5,8 +5,10 @@
 
 namespace design {
 
-/// Answers `POST /v1/design/…`, which docs/SPEC.md describes, and passes other calls to
-/// `tables::serve_table`.  It writes neither to the disk nor to the log.
-api::Response serve(tables::TableCall& call);
+// These answer `POST /v1/design/…`, which docs/SPEC.md describes.  They write neither to the disk
+// nor to the log.
+api::Response serve_proposal(const tables::TableCall& call);
+api::Response serve_compiler(const tables::TableCall& call);
+api::Response serve_cells(const tables::TableCall& call);
 
 }  // namespace design

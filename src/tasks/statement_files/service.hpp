@@ -5,8 +5,6 @@
 
 namespace statement_files {
 
-inline constexpr const char* kStatementRoute = "/v1/statements";
-
 /// Answers `POST /v1/statements`, which docs/SPEC.md describes.  It writes nothing to the disk.
 api::Response serve_statement(const tables::TableCall& call);
 

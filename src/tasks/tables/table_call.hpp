@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the node gives to `serve_table` and `design::serve`.
+// What the node gives to the service of an api::TableRequest.
 #pragma once
-#include <cstddef>
 #include <functional>
 #include <optional>
 #include <string>
@@ -11,14 +10,10 @@
 
 namespace tables {
 
-/// A file of 32 MiB, and 4 MiB for the choices of the user.
-inline constexpr std::size_t kUploadBytesMax = 36 << 20;
-
 /// The requests to `node` have the rights of the caller.  They
 /// and `stream` throw http::ConnectionError if the client has left, time is up or the node stops.
 struct TableCall {
     client::Node node;
-    std::string route;                  // of the endpoint, such as /v1/import/{action}
     std::optional<std::string> action;  // of an import
     std::string wallet;                 // of the caller; empty for the operator
     std::string body;

@@ -23,7 +23,7 @@ using base::Json;
 
 namespace {
 
-constexpr std::size_t kPreviewOptionsBytesMax = kUploadBytesMax - sheets::kFileBytesMax;
+constexpr std::size_t kPreviewOptionsBytesMax = api::kTableBodyBytesMax - sheets::kFileBytesMax;
 constexpr std::size_t kPreviewLineBytes = 256 << 10;  // a line of rows ends after this size
 constexpr std::chrono::milliseconds kPreviewProgressPause{200};
 /// A parsed value needs 40 bytes or more, but only two in the body.

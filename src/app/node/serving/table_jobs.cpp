@@ -19,6 +19,7 @@
 #include "os/random.hpp"
 #include "statement_files/service.hpp"
 #include "tables/table_call.hpp"
+#include "tables/table_service.hpp"
 
 namespace node {
 
@@ -61,13 +62,12 @@ class TableJobs::Slot {
 class TableJobs::Job final : public client::Transport {
   public:
     Job(TableJobs& jobs, std::shared_ptr<Slot> slot, api::Request request,
-        std::optional<std::string> action, std::string wallet, std::string body,
-        http::Respond respond)
+        const api::TableRequest& what, std::string wallet, std::string body, http::Respond respond)
         : jobs_{jobs},
+          kind_{what.kind},
           request_{std::move(request)},
           call_{client::Node{"this node", std::nullopt, *this},
-                std::string{request_.route.name()},
-                std::move(action),
+                what.action,
                 std::move(wallet),
                 std::move(body),
                 {}},
@@ -88,12 +88,23 @@ class TableJobs::Job final : public client::Transport {
     }
 
   private:
+    api::Response call_service() {
+        using Kind = api::TableRequest::Kind;
+        switch (kind_) {
+            case Kind::check_import:
+            case Kind::workbook: return tables::serve_table(call_);
+            case Kind::statement: return statement_files::serve_statement(call_);
+            case Kind::proposal: return design::serve_proposal(call_);
+            case Kind::compile: return design::serve_compiler(call_);
+            case Kind::cells: return design::serve_cells(call_);
+        }
+        std::unreachable();
+    }
+
     api::Response serve() {
         call_.stream = std::bind_front(&LineStream::write, &stream_);
         try {
-            return call_.route == statement_files::kStatementRoute
-                       ? statement_files::serve_statement(call_)
-                       : design::serve(call_);
+            return call_service();
         } catch (const http::ConnectionError&) {
             if (!is_signed_out_) throw;
             return api::unauthorized("The access token has ended during the check. Log in again.");
@@ -109,7 +120,7 @@ class TableJobs::Job final : public client::Transport {
     void begin_request(std::string_view method, std::string_view target,
                        const http::HttpBody& body) {
         stream_.keep_alive();
-        request_.set_target(method, target);  // also finds the row of the endpoint
+        request_.set_target(method, target);
         request_.content_type = body.type;
         request_.body = body.bytes;
         request_.file_key.clear();
@@ -138,8 +149,10 @@ class TableJobs::Job final : public client::Transport {
     http::HttpReply send(std::string_view method, const std::string& /*address*/,
                          const std::string& target, const http::HttpBody& body) override {
         begin_request(method, target, body);
-        return to_client_reply(api::answer_if_readable(
-            [this] { return request_.path == "/v1/dry-run" ? dry_run() : *dispatch(); }));
+        return to_client_reply(api::answer_if_readable([this] {
+            return request_.route.policy().subject == api::Subject::dry_run ? dry_run()
+                                                                            : *dispatch();
+        }));
     }
 
     api::Response dry_run() {
@@ -163,6 +176,7 @@ class TableJobs::Job final : public client::Transport {
     }
 
     TableJobs& jobs_;
+    api::TableRequest::Kind kind_;
     api::Request request_;  // has the caller
     tables::TableCall call_;
     LineStream stream_;
@@ -175,14 +189,10 @@ TableJobs::TableJobs(const base::Latest<engine::View>& view, http::Handler dispa
                      SharedResponses& responses, const logging::Logger& log)
     : view_{view}, dispatch_{std::move(dispatch)}, responses_{responses}, log_{log} {}
 
-http::UploadDecision TableJobs::accept(api::Request request, const api::TableRequest& what,
-                                       std::uint64_t bytes) {
+http::UploadDecision TableJobs::accept(api::Request request, const api::TableRequest& what) {
     if (what.action)
         if (auto refusal = refuse_action(request.caller, *what.action))
             return std::unexpected{std::move(*refusal)};
-    if (bytes > tables::kUploadBytesMax)
-        return std::unexpected{
-            api::problem(413, "Payload Too Large", "The file is larger than 32 MiB. Split it.")};
     const auto caller = request.caller.wallet ? base::text(*request.caller.wallet) : "";
     {
         const std::scoped_lock lock{callers_mutex_};
@@ -201,7 +211,7 @@ http::UploadDecision TableJobs::accept(api::Request request, const api::TableReq
         const std::scoped_lock lock{threads_mutex_};
         if (stop_.stop_requested())
             return respond(ask_uploader_to_wait(503, "The node is stopping or reopening."));
-        start(std::make_unique<Job>(*this, std::move(slot), std::move(request), what.action, caller,
+        start(std::make_unique<Job>(*this, std::move(slot), std::move(request), what, caller,
                                     std::move(body), std::move(respond)));
     };
     return http::Upload{std::move(receive)};

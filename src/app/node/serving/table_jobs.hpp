@@ -38,8 +38,7 @@ class TableJobs {
 
     /// Reserves a slot, which the receiver holds and passes on to its job.  The receiver must not
     /// outlive this object.  Requires: the table of endpoints allows the request.
-    http::UploadDecision accept(api::Request request, const api::TableRequest& what,
-                                std::uint64_t bytes);
+    http::UploadDecision accept(api::Request request, const api::TableRequest& what);
     /// Ends all jobs, and waits for their threads.  No job begins afterwards.
     void stop();
 
