@@ -9,6 +9,7 @@
 
 #include "api/status/protocol_advice.hpp"
 #include "chain/genesis.hpp"
+#include "node/command_event.hpp"
 #include "node/no_space.hpp"
 #include "store/file_names.hpp"
 
@@ -29,13 +30,6 @@ constexpr std::size_t kVerifiedAheadBytes = 1 << 20;
 
 /// Ends the effects of an event if the node is stopped while it waits for disk space.
 struct StoppedOnFullDisk {};
-
-engine::Event event_of(engine::Ticket ticket, api::SubmitToken& request) {
-    return engine::TokenSubmitted{ticket, std::move(request.token), std::move(request.disclosures)};
-}
-engine::Event event_of(engine::Ticket ticket, const api::ExportBlocks& request) {
-    return engine::ExportRequested{ticket, request.from, request.to};
-}
 
 bool has_other_block(const chain::ValidBlock& tip, const ledger::Checkpoint& block) {
     return block.height <= tip.height() && block.height >= tip.first_height() &&
@@ -424,8 +418,7 @@ void Loop::handle(ApiCommand command) {
         verify_ahead(submit->token);
     const auto ticket = next_ticket_++;
     tickets_.emplace(ticket, std::move(command.respond));
-    driver_.handle(
-        std::visit([&](auto& request) { return event_of(ticket, request); }, command.command));
+    driver_.handle(to_event(ticket, std::move(command.command)));
 }
 
 void Loop::handle(const miner::Solution& solution) {

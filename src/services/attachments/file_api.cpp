@@ -7,6 +7,7 @@
 #include "api/records/documents.hpp"
 #include "attachments/downloads.hpp"
 #include "attachments/file_keeper.hpp"
+#include "attachments/file_problems.hpp"
 #include "attachments/uploads.hpp"
 
 namespace attachments {
@@ -30,6 +31,7 @@ std::optional<bool> are_saved(FileIndex& index, const std::vector<FileValue>& va
 
 void FileApi::answer(const api::AttachmentRequest& what, const api::Request& request,
                      const http::Respond& respond) {
+    if (keeper_ == nullptr) return respond(files_unavailable());
     using enum api::AttachmentRequest::Kind;
     switch (what.kind) {
         case room: return respond(answer_room_check(*keeper_, request, is_closed_));
@@ -44,6 +46,7 @@ void FileApi::answer(const api::AttachmentRequest& what, const api::Request& req
 }
 
 http::UploadDecision FileApi::accept(const api::Request& request, std::uint64_t bytes) {
+    if (keeper_ == nullptr) return std::unexpected{files_unavailable()};
     return accept_upload(*keeper_, request, bytes, is_closed_);
 }
 

@@ -24,7 +24,10 @@ Clock& machine_clock() {
     return clock;
 }
 
-base::Time now() { return {static_cast<std::int64_t>(std::time(nullptr))}; }
+// std::time() would show the previous second for up to 10 ms.
+base::Time now() {
+    return {std::chrono::system_clock::to_time_t(std::chrono::system_clock::now())};
+}
 
 lang::UtcOffset find_utc_offset(base::Time time) {
     const std::time_t seconds = time.seconds;

@@ -140,7 +140,7 @@ MadeStatement make_statement(NodeSource& source, const Order& order, archive::Ou
     auto& subject = contents.subject;
     std::optional<base::Time> at;
     if (order.at) at = clamp_time(order.at->last(subject.zone));
-    Prover prover{source.node(), order.pin};
+    Prover prover{source.node(), order.pin, order.signer};
     const auto proof = prover.prove_heads(subject.list_trails(), at);
     const auto proven = read_proven(proof.content, subject.list_trails());
     subject.at = at.value_or(proven.time);

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "archive/bytes.hpp"
+#include "jose/jws.hpp"
 #include "lang/utc_offset.hpp"
 #include "ledger/vote.hpp"
 #include "registers/period.hpp"
@@ -31,6 +32,7 @@ struct Order {
     bool has_files = false;
     std::optional<ledger::Checkpoint> pin = {};
     std::int64_t entries_max = statements::kEntriesMax;
+    jose::Signer* signer = nullptr;  // of the proofs; default: a new key, which takes time to make
 };
 
 struct MadeStatement {

@@ -47,10 +47,12 @@ bool has_reached(const ledger::TrailHeads& heads, const ledger::TrailHeads& newe
 
 }  // namespace
 
-Prover::Prover(client::Node node, std::optional<ledger::Checkpoint> pin)
-    : node_{std::move(node)},
-      pin_{pin},
-      signer_{jose::signer_from_der(wallet::generate_private_der(kProofKeyBits)).value()} {}
+Prover::Prover(client::Node node, std::optional<ledger::Checkpoint> pin, jose::Signer* signer)
+    : node_{std::move(node)}, pin_{pin}, signer_{signer} {
+    if (signer_ != nullptr) return;
+    new_key_ = jose::signer_from_der(wallet::generate_private_der(kProofKeyBits)).value();
+    signer_ = new_key_.get();
+}
 
 client::SignedProof Prover::prove_heads(const std::vector<std::string>& trails,
                                         std::optional<base::Time> at) {

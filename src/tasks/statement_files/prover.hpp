@@ -17,7 +17,8 @@ namespace statement_files {
 /// are signed by a new key, which is then forgotten.  All have the vouchers that the node has.
 class Prover {
   public:
-    Prover(client::Node node, std::optional<ledger::Checkpoint> pin);
+    /// A `signer` that is not null takes the place of the new key.
+    Prover(client::Node node, std::optional<ledger::Checkpoint> pin, jose::Signer* signer);
 
     /// Proves the heads in a final block.  Waits a while for changes that are not final yet.
     client::SignedProof prove_heads(const std::vector<std::string>& trails,
@@ -29,7 +30,8 @@ class Prover {
   private:
     client::Node node_;
     std::optional<ledger::Checkpoint> pin_;
-    std::unique_ptr<jose::Signer> signer_;
+    std::unique_ptr<jose::Signer> new_key_;
+    jose::Signer* signer_;
 };
 
 }  // namespace statement_files

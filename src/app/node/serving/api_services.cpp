@@ -16,11 +16,11 @@
 namespace node {
 
 ApiServices::ApiServices(const std::string& home, std::int64_t rate, mail::MailService* daily_mail,
-                         std::function<base::Time()> now, const base::Latest<engine::View>& view,
+                         const client::Clock& clock, const base::Latest<engine::View>& view,
                          const base::Latest<api::NodeInfo>& info, const logging::Logger& log)
     : path_{home + '/' + api::kJoinRequestsFile},
       mail_{daily_mail},
-      now_{std::move(now)},
+      clock_{clock},
       view_{view},
       info_{info},
       log_{log},
@@ -69,7 +69,7 @@ api::Response ApiServices::answer(api::WorkerRequest what, const api::Request& r
     using enum api::WorkerRequest;
     const auto view = view_.get();
     const auto& tip = *view->tip;
-    const auto now = now_();
+    const auto now = clock_.now();
     if (what != dry_run) join_requests_.remove_finished(view->final->state, now);
     const auto list = [&] { return join_requests_.list(tip.state, now); };
     switch (what) {

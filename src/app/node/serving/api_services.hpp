@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <atomic>
-#include <functional>
 #include <mutex>
 
 #include "api/access/join_requests.hpp"
@@ -11,6 +10,7 @@
 #include "api/status/key_replacements.hpp"
 #include "api/status/node_info.hpp"
 #include "base/latest.hpp"
+#include "client/clock.hpp"
 #include "engine/view.hpp"
 #include "log/logger.hpp"
 #include "node/serving/api_worker.hpp"
@@ -27,7 +27,7 @@ class ApiServices {
   public:
     /// See ApiWorker for `rate`.  `daily_mail` may be null.
     ApiServices(const std::string& home, std::int64_t rate, mail::MailService* daily_mail,
-                std::function<base::Time()> now, const base::Latest<engine::View>& view,
+                const client::Clock& clock, const base::Latest<engine::View>& view,
                 const base::Latest<api::NodeInfo>& info, const logging::Logger& log);
 
     std::shared_ptr<const api::Response> describe(const api::FunctionRequest& request);
@@ -44,7 +44,7 @@ class ApiServices {
 
     const std::string path_;
     mail::MailService* const mail_;
-    const std::function<base::Time()> now_;
+    const client::Clock& clock_;
     const base::Latest<engine::View>& view_;
     const base::Latest<api::NodeInfo>& info_;
     const logging::Logger& log_;

@@ -64,7 +64,7 @@ struct Dispatcher::Impl {
     const bool is_closed = chain::is_closed(*view.get()->genesis);
     Logins logins{options.home, options.api_key, options.rate};
     SharedResponses responses;
-    ApiServices services{options.home, options.rate, options.mail, options.now, view, info, log};
+    ApiServices services{options.home, options.rate, options.mail, *options.clock, view, info, log};
     attachments::FileApi files{options.files, is_closed, options.swarm_port};
     TrackerService tracker{files, options.swarm_port};
     // The answer to a submission can arrive after the API has closed.
@@ -136,7 +136,7 @@ struct Dispatcher::Impl {
     ListenerGroup::MayListen while_signed_in(const api::Caller& caller) {
         if (!is_closed || caller.has_api_key) return nullptr;
         return [this, id = caller.token_id] {
-            return logins.is_active(id, *view.get()->tip, options.now());
+            return logins.is_active(id, *view.get()->tip, options.clock->now());
         };
     }
 
@@ -383,8 +383,8 @@ struct Dispatcher::Impl {
         const bool asks_to_join = what == api::WorkerRequest::add_join_request ||
                                   what == api::WorkerRequest::add_organisation_request;
         if (asks_to_join && api::is_outsider(request, *view.get())) {
-            for_outsider =
-                api::answer_outsider_join(what, request, *view.get()->genesis, options.now());
+            for_outsider = api::answer_outsider_join(what, request, *view.get()->genesis,
+                                                     options.clock->now());
             if (for_outsider->status != 202) return respond(std::move(*for_outsider));
         }
         services.submit(what, request, [this, respond, for_outsider](api::Response response) {
@@ -415,12 +415,12 @@ struct Dispatcher::Impl {
         return response;
     }
 
-    static std::int64_t steady_ms() {
-        return std::chrono::steady_clock::now().time_since_epoch() / std::chrono::milliseconds{1};
+    [[nodiscard]] std::int64_t steady_ms() const {
+        return options.clock->steady_now().time_since_epoch() / std::chrono::milliseconds{1};
     }
 
     Logins::Call login_call(const api::Request& request, const chain::ValidBlock& tip) const {
-        const auto now = options.now();
+        const auto now = options.clock->now();
         return {request,
                 tip,
                 {origins.of(request, request.tls ? own_port : local_port), now},

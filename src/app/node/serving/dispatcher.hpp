@@ -1,20 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <cstdint>
-#include <functional>
 #include <memory>
 #include <string>
 #include <vector>
 
 #include "api/status/node_info.hpp"
 #include "base/latest.hpp"
+#include "client/clock.hpp"
 #include "engine/view.hpp"
 #include "http/http_server.hpp"
 #include "log/logger.hpp"
 #include "node/event_queue.hpp"
 #include "node/heartbeat.hpp"
 #include "node/options.hpp"
-#include "node/tick.hpp"
 #include "read_model/read_model.hpp"
 
 namespace attachments {
@@ -41,11 +40,11 @@ struct ApiOptions {
     const base::Latest<http::TlsIdentity>* identity = nullptr;  // null: no TLS
     read_model::ReadModel* lists = nullptr;                     // null: the node has no read model
     bool only_status = false;                                   // the node rebuilds its state
-    attachments::FileKeeper* files = nullptr;                   // null: no request may need files
+    attachments::FileKeeper* files = nullptr;                   // null: requests for files get 503
     mail::MailService* mail = nullptr;                          // null: the node sends no mail
     const Options* sign_on = nullptr;  // those of the node; null: it offers no single sign-on
     bool is_behind_proxy = false;
-    std::function<base::Time()> now = wall_clock;  // any thread may call it
+    const client::Clock* clock = &client::machine_clock();  // any thread may read it
 };
 
 /// Takes a request from its credential to its response: it finds and charges the caller, calls the

@@ -32,6 +32,8 @@ api::Response ask_uploader_to_wait(int status, const std::string& why) {
     return response;
 }
 
+}  // namespace
+
 http::HttpReply to_client_reply(api::Response response) {
     http::HttpReply reply{response.status, std::move(response.type), std::move(response.body)};
     for (const auto& [name, value] : response.headers)
@@ -39,8 +41,6 @@ http::HttpReply to_client_reply(api::Response response) {
             std::from_chars(value.data(), value.data() + value.size(), reply.retry_after_seconds);
     return reply;
 }
-
-}  // namespace
 
 /// Frees the slot of a caller when it is destroyed.
 class TableJobs::Slot {

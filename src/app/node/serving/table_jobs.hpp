@@ -20,12 +20,16 @@
 #include "api/service_requests.hpp"
 #include "base/latest.hpp"
 #include "engine/view.hpp"
+#include "http/http_client.hpp"
 #include "http/http_server.hpp"
 #include "ledger/apply.hpp"
 #include "log/logger.hpp"
 #include "node/serving/shared_responses.hpp"
 
 namespace node {
+
+/// Returns what a client would have received.
+http::HttpReply to_client_reply(api::Response response);
 
 /// Any thread may call it.
 class TableJobs {
