@@ -20,6 +20,10 @@ set_tests_properties(lint_catches PROPERTIES LABELS lint)  # it needs clang-tidy
 jot_check(translations ${python} -B ${root}/tests/modules/translations.py)
 jot_check(document_links ${python} -B ${root}/tests/modules/document_links.py)
 
+# The logic of the web application and of the library for JavaScript, without a browser.
+jot_check(web_test ${root}/web/test/run)
+jot_check(client_js_vectors node --test ${root}/clients/js/test/vectors.js ${root}/clients/js/test/notary_vectors.js)
+
 # Tests that concern several modules.
 jot_test(torrent_libtorrent_test unit SOURCES modules/torrent_libtorrent_test.cpp USES base LINKS PkgConfig::libtorrent)
 jot_test(oisc_programs_test unit SOURCES oisc/programs_test.cpp USES lang oisc)

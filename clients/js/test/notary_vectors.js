@@ -1,4 +1,4 @@
-// Usage: node notary_vectors.js FOLDER.  The library agrees with tests/vectors/notary.
+// The library agrees with tests/vectors/notary.
 import assert from "node:assert/strict";
 import {readFileSync} from "node:fs";
 import {
@@ -10,7 +10,8 @@ import {
   verifyProof,
 } from "jotchain";
 
-const read = (name) => JSON.parse(readFileSync(`${process.argv[2]}/${name}.json`));
+const FOLDER = new URL("../../../tests/vectors/notary/", import.meta.url);
+const read = (name) => JSON.parse(readFileSync(new URL(`${name}.json`, FOLDER)));
 
 function ignoreRefusal(error) {
   if (!(error instanceof VerificationError)) throw error;

@@ -1,11 +1,12 @@
-// Usage: node vectors.js FOLDER.  The library accepts exactly the valid test vectors.
+// The library accepts exactly the valid test vectors.
 import assert from "node:assert/strict";
 import {readFileSync} from "node:fs";
 import {Sealer, VerificationError, verifyProof} from "jotchain";
 import {splitSdJwt} from "../src/disclosures.js";
 import {canonicalJson, fromBase64url, fromHex, parseJson, toHex} from "../src/encoding.js";
 
-const read = (name) => JSON.parse(readFileSync(`${process.argv[2]}/${name}.json`));
+const FOLDER = new URL("../../../tests/vectors/", import.meta.url);
+const read = (name) => JSON.parse(readFileSync(new URL(`${name}.json`, FOLDER)));
 
 async function checkAll(file, check) {
   for (const vector of read(file))

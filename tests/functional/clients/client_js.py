@@ -3,11 +3,11 @@ clients/js/test/live.js."""
 # Threat: forged-proof, forged-disclosure, mistyped-action, api-impersonation, false-answer, second-signature
 import json
 
-from harness import CLIENTS, FOLDER, JOTCHAIN, TESTS
+from harness import CLIENTS, FOLDER, JOTCHAIN
 from libraries import check_readme, run, start_node
 from wallets import Wallet
 
-run("node", CLIENTS / "js/test/vectors.js", TESTS / "vectors")
+run("node", CLIENTS / "js/test/vectors.js")  # the evidence against forged proofs and disclosures
 
 alice = Wallet("alice")
 node = start_node(alice)

@@ -1,4 +1,4 @@
-"""The command, the library for JavaScript and the programs in verifiers/ agree with tests/vectors/notary."""
+"""The command and the programs in verifiers/ agree with tests/vectors/notary."""
 import functools
 import json
 import os
@@ -8,8 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from cases import run_cases
-from harness import CLIENTS, FOLDER, TESTS, jotchain
-from libraries import run
+from harness import FOLDER, TESTS, jotchain
 
 Json = dict[str, Any]
 
@@ -62,5 +61,4 @@ def check_vouchers(vector: Json) -> None:
 os.chdir(FOLDER)
 run_cases({f"{name}: {vector['name']}": functools.partial(check, vector)
            for name, check in (("files", check_file), ("vouchers", check_vouchers))
-           for vector in json.loads((VECTORS / f"{name}.json").read_text())}
-          | {"all vectors in JavaScript": lambda: run("node", CLIENTS / "js/test/notary_vectors.js", VECTORS)})
+           for vector in json.loads((VECTORS / f"{name}.json").read_text())})

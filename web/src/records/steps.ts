@@ -1,30 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the user has written in this tab, as the steps that Ctrl+Z undoes in a list.
-import {signal} from "@preact/signals";
-import {TaskQueue} from "jotchain/time";
 import {findChange} from "../state/changes";
 import {walletId} from "../state/session";
-
-/** `before` has the private values that the user could read.  A new record has none. */
-export type Write = {key: string; before?: unknown; isDeleted?: boolean};
-export type Step = {title: string; writes: Write[]};
-
-const STEPS_MAX = 100;
-
-export class Steps {
-  readonly undo = signal<Step[]>([]);
-  readonly redo = signal<Step[]>([]);
-  /** By `REVISION/KEY`, the later revision to which an undo has given the same values. */
-  readonly equals = new Map<string, number>();
-  /** An undo waits for the tasks in it, so that it does not take the step before theirs. */
-  readonly turns = new TaskQueue();
-
-  add(title: string, writes: Write[]): void {
-    if (!writes.length) return;
-    this.undo.value = [...this.undo.value, {title, writes}].slice(-STEPS_MAX);
-    this.redo.value = [];
-  }
-}
+import {Steps, type Write} from "./undo_stacks";
 
 const all = new Map<string, Steps>();
 walletId.subscribe(() => all.clear());

@@ -12,6 +12,41 @@ export const TICKS = -1;
 export const clamp = (value: number, min: number, max: number): number =>
   Math.max(min, Math.min(max, value));
 
+/** The cursor can also be in the header and among the tick boxes. */
+export const clampPosition = ({line, column}: Position, last: Position): Position => ({
+  line: clamp(line, HEADER, last.line),
+  column: clamp(column, TICKS, last.column),
+});
+
+/** Returns where a key leads, which can be outside the grid.  `page` counts the visible lines. */
+export function findTarget(
+  {key, isFar}: {key: string; isFar: boolean},
+  {line, column}: Position,
+  last: Position,
+  page: number,
+): Position | undefined {
+  switch (key) {
+    case "ArrowUp":
+      return {line: isFar ? 0 : line - 1, column};
+    case "ArrowDown":
+      return {line: isFar ? last.line : line + 1, column};
+    case "ArrowLeft":
+      return {line, column: isFar ? 0 : column - 1};
+    case "ArrowRight":
+      return {line, column: isFar ? last.column : column + 1};
+    case "Home":
+      return {line: isFar ? 0 : line, column: 0};
+    case "End":
+      return {line: isFar ? last.line : line, column: last.column};
+    case "PageUp":
+      return {line: Math.max(0, line - page), column};
+    case "PageDown":
+      return {line: Math.min(last.line, line + page), column};
+    default:
+      return undefined;
+  }
+}
+
 export class Cursor {
   readonly at = signal<Position>({line: 0, column: 0});
   /** The opposite corner of the range, if there is one. */
@@ -32,6 +67,24 @@ export class Cursor {
   put(position: Position, lineId?: string): void {
     this.lineId = lineId;
     batch(() => ([this.at.value, this.corner.value] = [position, undefined]));
+  }
+
+  /** A range has no header, tick boxes or totals.  `last` is the last cell above the totals. */
+  selectUpTo({line, column}: Position, last: Position): void {
+    const at = this.at.value;
+    if (at.line === HEADER || at.line > last.line || at.column === TICKS) return;
+    this.corner.value = {line: clamp(line, 0, last.line), column: clamp(column, 0, last.column)};
+  }
+
+  /** Counts the selected columns and records.  A tick box stands for the first column. */
+  measure(lines: Lines): {column: number; columnCount: number; rowCount: number} {
+    const {top, bottom, left, right} = this.area;
+    const column = Math.max(0, left);
+    return {
+      column,
+      columnCount: Math.max(0, right) + 1 - column,
+      rowCount: lines.countRowsAbove(bottom + 1) - lines.countRowsAbove(top),
+    };
   }
 
   /** Finds the cursor's line again.  `last` is the last position that exists. */

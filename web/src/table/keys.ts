@@ -5,9 +5,8 @@ import {stepsOf} from "../records/steps";
 import {linkToRecord, navigate} from "../state/router";
 import {t} from "../texts";
 import "../texts/en_grid";
-import {type Position, TICKS, clamp} from "./cursor";
+import {type Position, TICKS, clampPosition, findTarget} from "./cursor";
 import type {Editing} from "./editing";
-import {HEADER} from "./lines";
 import {clearRange, fillDown, readRange} from "./ranges";
 import {explainColumn} from "./read_only";
 import {setWidth} from "./widths";
@@ -25,46 +24,14 @@ export const hasCommandKey = ({ctrlKey, metaKey, altKey}: KeyboardEvent): boolea
 const listControls = (cell: Element): HTMLElement[] =>
   [...cell.querySelectorAll<HTMLElement>(CONTROLS)].filter((one) => !one.closest("[popover]"));
 
-function findTarget(
-  event: KeyboardEvent,
-  {line, column}: Position,
-  last: Position,
-  page: number,
-): Position | undefined {
-  const isFar = hasCommandKey(event);
-  switch (event.key) {
-    case "ArrowUp":
-      return {line: isFar ? 0 : line - 1, column};
-    case "ArrowDown":
-      return {line: isFar ? last.line : line + 1, column};
-    case "ArrowLeft":
-      return {line, column: isFar ? 0 : column - 1};
-    case "ArrowRight":
-      return {line, column: isFar ? last.column : column + 1};
-    case "Home":
-      return {line: isFar ? 0 : line, column: 0};
-    case "End":
-      return {line: isFar ? last.line : line, column: last.column};
-    case "PageUp":
-      return {line: Math.max(0, line - page), column};
-    case "PageDown":
-      return {line: Math.min(last.line, line + page), column};
-    default:
-      return undefined;
-  }
+function move(editing: Editing, position: Position): void {
+  editing.moveTo(clampPosition(position, editing.sheet.last));
 }
 
-function move(editing: Editing, {line, column}: Position): void {
-  const {last} = editing.sheet;
-  editing.moveTo({line: clamp(line, HEADER, last.line), column: clamp(column, TICKS, last.column)});
-}
-
-export function selectUpTo(editing: Editing, {line, column}: Position): void {
+export function selectUpTo(editing: Editing, position: Position): void {
   const {cursor, last, lines} = editing.sheet;
   editing.leave();
-  const [at, {count}] = [cursor.at.value, lines.value];
-  if (at.line === HEADER || at.line >= count || at.column === TICKS) return;
-  cursor.corner.value = {line: clamp(line, 0, count - 1), column: clamp(column, 0, last.column)};
+  cursor.selectUpTo(position, {...last, line: lines.value.count - 1});
 }
 
 /** Returns the columns of the cursor's row in which the user can type. */
@@ -251,7 +218,8 @@ export function handleKey(editing: Editing, event: KeyboardEvent, page: number):
     return true;
   }
   const from = (event.shiftKey && cursor.corner.value) || cursor.at.value;
-  const to = !event.altKey && findTarget(event, from, {...last, line: lines.value.count - 1}, page);
+  const press = {key: event.key, isFar: hasCommandKey(event)};
+  const to = !event.altKey && findTarget(press, from, {...last, line: lines.value.count - 1}, page);
   if (to) (event.shiftKey ? selectUpTo : move)(editing, to);
   return !!to || handleCellKey(editing, event, cell);
 }

@@ -23,8 +23,9 @@ import "../texts/en_transfer";
 import {formatNumber} from "../texts/format";
 import {openDialog, showDialog} from "../widgets/sheet";
 import {checkSize} from "./copy";
-import {PastePlan, type Records, fillSelection} from "./paste_plan";
+import {PastePlan} from "./paste_plan";
 import {PastePreview} from "./paste_preview";
+import {type Records, fillSelection} from "./pasted_rows";
 import {findDecimalMark, readRange} from "./range_text";
 import type {GridRange} from "./shown_list";
 

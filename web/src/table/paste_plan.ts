@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Turns pasted cells into a file for the importer.  A paste means positions, and the importer means
 // keys and names.  So the file gets a header, and each row the key of the record below it.
-import type {LedgerFunction, Row} from "jotchain/types";
+import type {LedgerFunction} from "jotchain/types";
 import {findCreate, findUpdate} from "../forms/revisions";
 import {type Field, listFields} from "../import/field";
 import {type Finding, asText, isChange} from "../import/row";
@@ -12,40 +12,13 @@ import {describeCollection} from "../state/descriptions";
 import {t} from "../texts";
 import "../texts/en_transfer";
 import {fold, formatList} from "../texts/format";
-import {cleanText} from "../texts/unicode";
 import {escapeFormulas, quoteCell} from "../ui/download";
 import {copyCell} from "./copy";
+import {type Cell, type PasteTarget, type PastedRow, type Records, matchRow} from "./pasted_rows";
 import type {GridRange} from "./shown_list";
-
-/**
- * A pasted row.  `texts` has only the cells that differ from those of its record.  That is the one
- * below it, unless the row has a key of its own.
- */
-type Line = {record?: Row<unknown>; texts: Map<string, string>; ownKey?: string};
-
-type Cell = [Member, string];
-export type Records = Map<string, Row<unknown>>;
 
 /** The header is row 1 of the file. */
 const FIRST_ROW = 2;
-
-/** Repeats the cells if they fit into the selection several times, as a single one does. */
-export function fillSelection(cells: string[][], {rowCount, columnCount}: GridRange): string[][] {
-  const repeat = <T>(items: T[], size: number): T[] =>
-    size > 0 && size % items.length === 0
-      ? Array.from({length: size}, (_, index) => items[index % items.length])
-      : items;
-  const fits = rowCount % cells.length === 0 && columnCount % cells[0].length === 0;
-  return fits ? repeat(cells, rowCount).map((row) => repeat(row, columnCount)) : cells;
-}
-
-/** It misses a key in a local spelling.  The importer still finds that record. */
-function writeKey(cells: Cell[]): string {
-  const parts = cells.map(([{schema}, text]) =>
-    schema.type === "integer" && /^\d{1,15}$/.test(text) ? Number(text) : cleanText(text),
-  );
-  return parts.length === 1 ? String(parts[0]) : JSON.stringify(parts);
-}
 
 const pathOf = (name: string): string => `record.${name}`;
 
@@ -54,11 +27,10 @@ export class PastePlan {
   /** The columns of the file. */
   readonly fields: Field[];
   #notes = new Set<string>();
-  #lines: Line[];
+  #lines: PastedRow[];
   /** These follow the fields.  The importer only compares them with its results. */
   #computed: string[];
   #members: Member[];
-  #key: string[];
   #collection: string;
 
   /** `keys` are those of the records below the first pasted rows, which `known` must have. */
@@ -66,7 +38,7 @@ export class PastePlan {
     const {key, replaced, computed} = describeCollection(list.collection);
     const [create, update] = [findCreate(list.collection), findUpdate(list.collection)];
     if (!create && !update) throw new Error(t.clipboard.notAllowed);
-    [this.#collection, this.#key, this.#members] = [list.collection, key, list.members];
+    [this.#collection, this.#members] = [list.collection, list.members];
 
     const width = Math.max(...cells.map((row) => row.findLastIndex(Boolean) + 1));
     const columns = list.columns.slice(column, column + Math.max(width, cells[0].length));
@@ -75,15 +47,23 @@ export class PastePlan {
     if (columns.every((one, at) => fold(one.title) === fold(cells[0][at]?.trim() ?? "")))
       this.#notes.add(t.clipboard.hasHeader);
     const members = columns.flatMap(({member}) => member ?? []);
+    const table: PasteTarget = {
+      key,
+      members: list.members,
+      known,
+      spell: (member, record) => copyCell(member, record).text,
+    };
     this.#lines = cells.map((row, index) =>
-      this.#readLine(
+      matchRow(
         columns.flatMap(({member}, at): Cell[] =>
           member && at < row.length ? [[member, row[at]]] : [],
         ),
         known.get(keys[index]),
-        known,
+        table,
       ),
     );
+    if (this.#lines.some(({ownKey}, index) => ownKey !== undefined && known.has(keys[index])))
+      this.#notes.add(t.clipboard.otherKeys(this.#label(key)));
 
     const paths = new Set(listFields((create ?? update)!).map(({path}) => path));
     this.#computed = [...computed.keys()].filter((name) => this.#isPasted(name));
@@ -176,31 +156,6 @@ export class PastePlan {
     );
   }
 
-  #readLine(cells: Cell[], below: Row<unknown> | undefined, known: Records): Line {
-    const isKey = ([{name}]: Cell): boolean => this.#key.includes(name);
-    const select = (record?: Row<unknown>): Cell[] =>
-      cells.filter(([member, text]) => {
-        const shown = copyCell(member, record?.value).text;
-        return text !== shown && text !== escapeFormulas(shown);
-      });
-    const toTexts = (some: Cell[]): Map<string, string> =>
-      new Map(some.map(([{name}, text]) => [name, text]));
-    const pastedKey = toTexts(select(below).filter((cell) => isKey(cell) && cell[1].trim()));
-    const selectValues = (record?: Row<unknown>): Cell[] =>
-      select(record).filter((one) => !isKey(one));
-    if (pastedKey.size === 0) return {record: below, texts: toTexts(selectValues(below))};
-    if (below) this.#notes.add(t.clipboard.otherKeys(this.#label(this.#key)));
-    const key = this.#key
-      .flatMap((name) => this.#members.filter((one) => one.name === name))
-      .map((member): Cell => [
-        member,
-        pastedKey.get(member.name) ?? escapeFormulas(copyCell(member, below?.value).text),
-      ]);
-    const ownKey = writeKey(key);
-    const record = known.get(ownKey);
-    return {record, ownKey, texts: toTexts([...key, ...selectValues(record)])};
-  }
-
   #isPasted(name: string): boolean {
     return this.#lines.some(({texts}) => texts.has(name));
   }
@@ -211,7 +166,7 @@ export class PastePlan {
     );
   }
 
-  #writeCell({record, texts}: Line, field: Field): string {
+  #writeCell({record, texts}: PastedRow, field: Field): string {
     const [, name, ...inner] = field.steps;
     if (texts.has(name)) return texts.get(name)!;
     const member = this.#members.find((one) => one.name === name);

@@ -10,6 +10,7 @@ import {AsOfButton} from "../records/days";
 import {reportFailure} from "../records/failure";
 import {StatementButton} from "../records/statement";
 import {stepsOf} from "../records/steps";
+import type {Direction} from "../records/undo_stacks";
 import {describeCollection} from "../state/descriptions";
 import {offlineSince} from "../state/events";
 import {hasRole, mayCall} from "../state/network";
@@ -28,7 +29,7 @@ import {ListOutput} from "./list_output";
 import {openCreation} from "./save_row";
 import {removeOwnView} from "./save_view";
 import type {ShownList} from "./shown_list";
-import {type Direction, reverseStep} from "./undo";
+import {reverseStep} from "./undo";
 import type {Worksheet} from "./worksheet";
 
 type HeadProps = {list: ShownList; added: ListAdditions; own?: OwnView};

@@ -12,15 +12,14 @@ import {findErased} from "../records/erasures";
 import {readVersions} from "../records/history";
 import {listOffers, nameRecord} from "../records/offers";
 import {planRestore} from "../records/restore";
-import {type Step, type Write, stepsOf} from "../records/steps";
+import {stepsOf} from "../records/steps";
+import type {Direction, Step, Write} from "../records/undo_stacks";
 import {listMembers} from "../registers/members";
 import {readRecords} from "../state/records";
 import {walletId} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_grid";
 import {type BothForms, type Plan, planUpdate, savePlans} from "./plans";
-
-export type Direction = "undo" | "redo";
 
 /** Returns the revision with which the user has created a record, or 0 if it was somebody else. */
 async function findFirstRevision(collection: string, key: string, now: number): Promise<number> {
@@ -62,11 +61,8 @@ async function isNewest(
 ): Promise<boolean> {
   if (isDeleted || !stored) return !!isDeleted && !stored;
   const now = revisionOf(stored);
-  let made: number | undefined = before
-    ? revisionOf(before) + 1
-    : await findFirstRevision(collection, key, now);
-  while (made !== undefined && made < now) made = stepsOf(collection).equals.get(`${made}/${key}`);
-  return made === now && revisionOf(shown) === now;
+  const made = before ? revisionOf(before) + 1 : await findFirstRevision(collection, key, now);
+  return stepsOf(collection).isUnchanged(key, made, now) && revisionOf(shown) === now;
 }
 
 /** Returns the writes that it has made, or nothing if the user has cancelled. */
@@ -76,7 +72,7 @@ async function saveReversal(
   title: string,
 ): Promise<Write[] | undefined> {
   const writes = new Map(step.writes.map((write) => [write.key, write]));
-  const [keys, {equals}] = [[...writes.keys()], stepsOf(collection)];
+  const [keys, steps] = [[...writes.keys()], stepsOf(collection)];
   const [shown, stored] = await Promise.all([
     readRecords(collection, keys),
     readRecords(collection, keys, {private: false}),
@@ -95,21 +91,14 @@ async function saveReversal(
   return saved?.map((key) => {
     const [{before}, replaced] = [writes.get(key)!, shown.get(key)?.value];
     if (before && !incomplete.has(key))
-      equals.set(`${revisionOf(before)}/${key}`, revisionOf(replaced ?? before) + 1);
+      steps.markEqual(key, revisionOf(before), revisionOf(replaced ?? before) + 1);
     return {key, before: replaced, isDeleted: !before};
   });
 }
 
 /** Reverses the newest step of a stack.  A step that is refused is reported, and dropped. */
 export function reverseStep(collection: string, direction: Direction): Promise<void> {
-  const {undo, redo, turns} = stepsOf(collection);
-  const [from, to] = direction === "undo" ? [undo, redo] : [redo, undo];
-  return turns.run(async () => {
-    const step = from.value.at(-1);
-    const writes =
-      step && (await saveReversal(collection, step, t.grid.reversed[direction](step.title)));
-    if (!writes) return;
-    from.value = from.value.filter((other) => other !== step);
-    if (writes.length > 0) to.value = [...to.value, {title: step.title, writes}];
-  });
+  return stepsOf(collection).reverse(direction, (step) =>
+    saveReversal(collection, step, t.grid.reversed[direction](step.title)),
+  );
 }

@@ -67,14 +67,10 @@ export class Worksheet {
   }
 
   get range(): GridRange {
-    const {top, bottom, left, right} = this.cursor.area;
-    const lines = this.lines.value;
-    const column = Math.max(0, left);
+    const {top} = this.cursor.area;
     return {
       list: this.list,
-      column,
-      columnCount: Math.max(0, right) + 1 - column,
-      rowCount: lines.countRowsAbove(bottom + 1) - lines.countRowsAbove(top),
+      ...this.cursor.measure(this.lines.value),
       readRows: (count) => this.#readRows(top, count),
     };
   }
