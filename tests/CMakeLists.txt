@@ -103,6 +103,8 @@ jot_compile_for_tests(jotchain_history_writer)
 #
 #     PYTHONPATH=tests/support /usr/bin/python3 tests/functional/cli/cli_usage.py build/dev/jotchain
 #
+# A file NAME_test.py is the test NAME, and runs with pytest (conftest.py).  New tests take that form.
+#
 # Only `scripts/test --long` runs those in long/.  The exit code 77 means that the test could not run, because
 # something that it needs is missing.
 foreach(label functional foreign browser network released package long)
@@ -114,7 +116,12 @@ foreach(label functional foreign browser network released package long)
         if(name STREQUAL "package_upgrades")
             set(program /usr/bin/jotchain)
         endif()
-        add_test(NAME ${name} COMMAND ${python} ${root}/tests/${script} ${program})
+        if(name MATCHES "^(.+)_test$")
+            set(name ${CMAKE_MATCH_1})
+            add_test(NAME ${name} COMMAND env JOT_PROGRAM=${program} ${python} -m pytest ${root}/tests/${script})
+        else()
+            add_test(NAME ${name} COMMAND ${python} ${root}/tests/${script} ${program})
+        endif()
         set_tests_properties(${name} PROPERTIES LABELS ${label} COST 100 TIMEOUT 1800 SKIP_RETURN_CODE 77
             ENVIRONMENT PYTHONPATH=${root}/tests/support)
         if(JOT_LONG_TESTS)
@@ -128,6 +135,15 @@ foreach(label functional foreign browser network released package long)
             set_tests_properties(${name} PROPERTIES FIXTURES_REQUIRED package TIMEOUT 7200)
         endif()
     endforeach()
+endforeach()
+
+# Each file playwright/NAME.spec.js is the test NAME.  The first one that runs downloads Playwright.
+file(GLOB specs CONFIGURE_DEPENDS playwright/*.spec.js)
+foreach(spec ${specs})
+    get_filename_component(name ${spec} NAME_WE)
+    add_test(NAME ${name} COMMAND env JOT_PROGRAM=$<TARGET_FILE:jotchain> ${root}/tests/playwright/run
+        playwright/${name}.spec.js --forbid-only --output ${CMAKE_BINARY_DIR}/playwright/${name})
+    set_tests_properties(${name} PROPERTIES LABELS browser COST 100 TIMEOUT 1800 PROCESSORS 3)
 endforeach()
 
 # The package, the archive and the image contain the program of build/release, on which the other tests run too.

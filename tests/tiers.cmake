@@ -2,6 +2,7 @@
 # those with `long` in the third.  Any other test is in the second tier unless this file names it.
 
 # These run on the unoptimised program, without root, and with only the packages of `scripts/setup --first-tier`.
+# Name no test of playwright/ here, so that the first tier does not download Playwright.
 set(first_tier
     sim_short
     # What a newcomer does first

@@ -19,7 +19,7 @@ with tempfile.TemporaryDirectory() as name:
     subprocess.run(["node", ROOT / "packaging/documents.mjs", packaged], check=True)
     assert "](OPERATIONS.md)" in (packaged / "README.md").read_text(), "links between packaged files stay links"
     sources = [path for pattern in ("*.md", "docs/**/*.md", "clients/*/*.md", "web/*.md", "tests/**/README.md")
-               for path in ROOT.glob(pattern)]
+               for path in ROOT.glob(pattern) if "node_modules" not in path.parts]
     broken = find_broken_links([*sources, *packaged.glob("*.md")])
     for path in filter(pathlib.Path.is_file, (ROOT / "packaging").rglob("*")):
         broken += [f"{path}: {document}" for document in re.findall(r"\b[A-Z_]+\.md\b", path.read_text())

@@ -195,6 +195,9 @@ def clock_ahead(seconds):
     return {**ENV, **preloading("skip_time"), "CLOCK_AHEAD": str(seconds)}
 
 
+NODES = []  # node_fixtures.py removes those of a case when it ends
+
+
 class Node:
     """A node, with its process and its data directory (`home`)."""
 
@@ -207,6 +210,7 @@ class Node:
         self.reservation = None
         self.env = ENV  # for the node, and for commands that use its data directory
         atexit.register(self.kill)
+        NODES.append(self)
 
     def create_network(self, name="test", *options, key=None, founder=None, template=None, closed=False,
                        organisation=None, protocol=None, difficulty=256):
@@ -323,10 +327,14 @@ class Node:
         return jotchain(*arguments, "--home", self.home, code=code, env=self.env)
 
 
-def print_logs(*error):
-    """Ends a failed test with the last lines that each node has logged."""
+def print_last_lines():
     for log in sorted(FOLDER.glob("*.log")):
         print(f"--- {log.name}", *(line[:300] for line in log.read_text(errors="replace").splitlines()[-15:]), sep="\n")
+
+
+def print_logs(*error):
+    """Ends a failed test with the last lines that each node has logged."""
+    print_last_lines()
     sys.stdout.flush()
     sys.__excepthook__(*error)
 

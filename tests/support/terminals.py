@@ -19,8 +19,7 @@ class NodeTerminal:
         screen, device = pty.openpty()
         self.process = subprocess.Popen(command, cwd=cwd, env=env, stdin=device, stdout=device, stderr=device)
         os.close(device)
-        atexit.register(self.process.wait)
-        atexit.register(self.process.kill)
+        atexit.register(self.close)
         threading.Thread(target=self._copy, args=[screen], daemon=True).start()
         self.wait_for_text("API on")
 
@@ -28,6 +27,10 @@ class NodeTerminal:
         with self.log.open("ab", buffering=0) as log, contextlib.suppress(OSError):  # EIO when the node has ended
             while output := os.read(screen, 65_536):
                 log.write(output)
+
+    def close(self) -> None:
+        self.process.kill()
+        self.process.wait()
 
     def text(self) -> str:
         return self.log.read_text(errors="replace")

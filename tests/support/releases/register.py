@@ -24,14 +24,19 @@ def set_clock(now):
     ENV.update({"CLOCK_AHEAD": str(shift)} if "CLOCK_AHEAD" in ENV else clock_ahead(shift), TZ="UTC")
 
 
+def open_register(release, name, folder):
+    """Returns the node and the facts of a release, in a new folder within FOLDER and at the time of its recording."""
+    os.chdir(unpack(release, folder, name))
+    facts = json.loads(pathlib.Path("facts.json").read_text())
+    set_clock(facts["time"] + 60)
+    return Node(f"{folder.relative_to(FOLDER)}/home"), facts
+
+
 def open_registers(name):
-    """Yields the node and the facts of each release, in its folder and at the time of its recording."""
+    """Opens the register of each release in turn."""
     assert REGISTER_RELEASES
     for release in REGISTER_RELEASES:
-        os.chdir(unpack(release, FOLDER / f"{release}_{name}", name))
-        facts = json.loads(pathlib.Path("facts.json").read_text())
-        set_clock(facts["time"] + 60)
-        yield Node(f"{release}_{name}/home"), facts
+        yield open_register(release, name, FOLDER / f"{release}_{name}")
 
 
 def restore(node, backup, *options):

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+// Each case gets its own node, from the same Python code as the cases of pytest.
+import {spawn} from "node:child_process";
+import {once} from "node:events";
+import {createInterface} from "node:readline";
+import {fileURLToPath} from "node:url";
+import {test as base, expect} from "@playwright/test";
+
+const SCRIPT = fileURLToPath(new URL("../support/usual_register.py", import.meta.url));
+
+export const test = base.extend({
+  /** The node of tests/support/usual_register.py.  The browser gets its clock. */
+  async usualRegister({context}, use, testInfo) {
+    const script = spawn("/usr/bin/python3", [SCRIPT, process.env.JOT_PROGRAM], {
+      stdio: ["pipe", "pipe", "inherit"],
+    });
+    const lines = [];
+    const output = createInterface(script.stdout).on("line", (line) => lines.push(line));
+    const ended = once(script, "close");
+    try {
+      await Promise.race([once(output, "line"), ended]);
+      expect(lines[0], "the node has started").toMatch(/^{/);
+      const node = JSON.parse(lines.shift());
+      await context.clock.setSystemTime(node.timeMs);
+      const headers = {Authorization: `Bearer ${node.apiKey}`};
+      await use({...node, get: async (path) => (await fetch(node.url + path, {headers})).json()});
+    } finally {
+      script.stdin.end();
+      await ended;
+      if (testInfo.status !== testInfo.expectedStatus) console.log(lines.join("\n"));
+    }
+  },
+
+  /** A page of the usual register on which its founder has signed in.  No script may throw. */
+  async office({page, usualRegister}, use) {
+    const errors = [];
+    page.on("pageerror", (error) => errors.push(error));
+    await page.goto(`${usualRegister.url}/#sign-in`);
+    await page.locator("input[name=file]").setInputFiles(usualRegister.walletFile);
+    await page.locator("input[name=passphrase]").fill(usualRegister.passphrase);
+    await page.keyboard.press("Enter");
+    await expect(page.locator(".me .face")).toBeVisible();
+    await use(page);
+    expect(errors).toEqual([]);
+  },
+});
