@@ -98,7 +98,7 @@ def check_include(where, module, line, modules, header, test, used):
     if m := re.match(r'\s*#\s*include\s+"([^"]+)"', line):
         first = m[1].split("/")[0]
         if first == "tests":
-            return [] if test else [f"{at}: only tests may include {m[1]}"]
+            return [] if test or module == "test_node" else [f"{at}: only tests may include {m[1]}"]
         if "/" not in m[1]:
             return [] if module == "programs" else [f'{at}: write the module: #include "module/…"']
         if not test:

@@ -1,12 +1,14 @@
 jot_module(client
     USES base jose oisc wire text templates contract ledger chain vouchers lang registers workbench api store wallet
         log http os
-    TESTS_USE testnet)
+    TESTS_USE testnet test_node)
 jot_module(backup USES base jose text chain chain_store api store wallet log attachments webhooks client os)
 jot_module(tables
-    USES base jose text csv sheets contract registers ledger api read_model log http client templates lang os)
+    USES base jose text csv sheets contract registers ledger api read_model log http client templates lang os
+    TESTS_USE test_node)
 jot_module(statement_files
-    USES base jose archive sheets contract ledger chain lang registers statements api wallet client tables)
+    USES base jose archive sheets contract ledger chain lang registers statements api wallet client tables
+    TESTS_USE test_node http)
 jot_module(design USES base text sheets contract ledger lang api client tables TESTS_USE registers workbench)
 jot_module(certificates
     USES base jose text archive contract registers lang ledger api store log client os

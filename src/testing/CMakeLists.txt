@@ -1,2 +1,10 @@
 jot_module(testnet PURE TESTING USES base jose ledger chain)
 jot_module(sim PURE TESTING USES base jose ledger chain testnet wire disk chain_store engine)
+
+if(NOT JOT_TESTS)  # the next module needs GoogleTest
+    return()
+endif()
+jot_module(test_node TESTING
+    USES base testnet tables statement_files read_model private_data os node log lang jose http engine disk design csv
+        client chain archive api
+    LINKS source_tree GTest::gtest)

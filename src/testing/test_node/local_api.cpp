@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "test_node/local_api.hpp"
+
+#include <gtest/gtest.h>
+
+#include <chrono>
+#include <functional>
+#include <future>
+#include <mutex>
+#include <stdexcept>
+#include <utility>
+
+#include "api/records/transaction_wait.hpp"
+#include "http/http_server.hpp"
+#include "os/random.hpp"
+#include "os/whole_file.hpp"
+#include "tests/keys/test_keys.hpp"
+
+namespace test_node {
+
+namespace {
+
+constexpr std::chrono::milliseconds kWaitStep{100};
+
+/// As for any http::Respond, only the first call counts.
+http::Respond respond_to(std::promise<http::Reply> promise) {
+    return [shared = std::make_shared<std::promise<http::Reply>>(std::move(promise)),
+            once = std::make_shared<std::once_flag>()](http::Reply reply) {
+        std::call_once(*once, [&] { shared->set_value(std::move(reply)); });
+    };
+}
+
+}  // namespace
+
+LocalApi::LocalApi(const std::string& home, const chain::Chain& first_blocks, jose::Signer& key)
+    : host_{first_blocks, key, std::bind_front(&LocalApi::publish, this)} {
+    auto info = std::make_shared<api::NodeInfo>();
+    info->alone = true;
+    info->started = host_.now();
+    info->task = api::NodeInfo::Task::mine;
+    info->wallet = base::text(key.key().id());
+    info_.set(std::move(info));
+    // Without this file, the first login would generate a key.
+    os::write_file(home + "/sessions.key", test_keys::private_der("grace"), 0600);
+    lists_.emplace(home + "/read_model.db", view(),
+                   [](const std::string& warning) { ADD_FAILURE() << warning; });
+    dispatcher_.emplace(node::ApiOptions{.address = "127.0.0.1",
+                                         .home = home,
+                                         .api_key = os::random_bytes(32),
+                                         .origins = {kOrigin},
+                                         .lists = &*lists_,
+                                         .clock = &host_},
+                        host_.queue(), view_, info_, metrics_, log_, heartbeat_);
+}
+
+LocalApi::~LocalApi() {
+    dispatcher_->stop();
+    dispatcher_.reset();  // it uses the clock and the queue of the host
+}
+
+void LocalApi::publish(std::shared_ptr<const engine::View> next) {
+    if (lists_) lists_->follow(next);
+    view_.set(std::move(next));
+    if (dispatcher_) dispatcher_->update_waits();
+}
+
+api::Response LocalApi::answer(api::Request request) {
+    const auto wait = api::parse_wait(request).value_or(std::nullopt);
+    const auto deadline = host_.steady_now() + std::chrono::seconds{wait ? wait->seconds : 0};
+    const auto sleep_until = [&](const auto& is_over) {
+        while (host_.steady_now() < deadline && !is_over()) host_.sleep_for(kWaitStep);
+    };
+    if (wait && wait->id) {
+        sleep_until([&] { return api::is_wait_over(*view(), *wait->id, wait->goal); });
+        request.query.insert(0, "timeout=0&");  // the dispatcher would wait in real time
+    }
+    std::promise<http::Reply> promise;
+    auto future = promise.get_future();
+    dispatch(std::move(request), respond_to(std::move(promise)));
+    host_.run();
+    while (host_.owes_answer()) host_.sleep_for(kWaitStep);
+    if (wait && !wait->id)
+        sleep_until(
+            [&] { return future.wait_for(std::chrono::seconds{0}) == std::future_status::ready; });
+    auto reply = future.get();
+    if (reply.take_over() || reply.streamed().read_next)
+        throw std::logic_error{"The node of a unit test cannot stream a response."};
+    reply.finish();
+    return *reply;
+}
+
+void LocalApi::dispatch(api::Request request, const http::Respond& respond) {
+    heartbeat_.beat();
+    if (request.body.size() <= api::kHttpBodyBytesMax) return dispatcher_->handle(request, respond);
+    auto body = std::exchange(request.body, {});
+    auto upload = dispatcher_->accept_upload(request, body.size());
+    if (!upload) return respond(std::move(upload.error()));
+    upload->receive(std::move(body), respond);
+}
+
+}  // namespace test_node

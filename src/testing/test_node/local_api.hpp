@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "api/request.hpp"
+#include "base/latest.hpp"
+#include "chain/chain.hpp"
+#include "log/logger.hpp"
+#include "node/serving/dispatcher.hpp"
+#include "node/serving/metrics.hpp"
+#include "read_model/read_model.hpp"
+#include "test_node/lone_host.hpp"
+
+namespace test_node {
+
+/// Logins name this origin.  No machine can have its name (RFC 6761).
+inline constexpr const char* kOrigin = "https://node.invalid:8443";
+
+/// Takes the place of node::ApiServer: it connects the node's own dispatcher and read model with a
+/// LoneHost.  Their threads are real, but a request returns only when it has its response.
+class LocalApi {
+  public:
+    /// `home` is an empty directory.
+    LocalApi(const std::string& home, const chain::Chain& first_blocks, jose::Signer& key);
+    ~LocalApi();
+
+    /// Advances the clock while the request waits.  Throws std::logic_error for a streamed
+    /// response.
+    api::Response answer(api::Request request);
+    [[nodiscard]] client::Clock& clock() { return host_; }
+    [[nodiscard]] std::shared_ptr<const engine::View> view() const { return view_.get(); }
+
+  private:
+    void publish(std::shared_ptr<const engine::View> next);
+    void dispatch(api::Request request, const http::Respond& respond);
+
+    logging::Logger log_{logging::Logger::Style::silent};
+    node::ServiceManager manager_;
+    node::Heartbeat heartbeat_{manager_};
+    node::Metrics metrics_;
+    base::Latest<engine::View> view_;
+    base::Latest<api::NodeInfo> info_;
+    // These two need the first view of the host.
+    std::optional<read_model::ReadModel> lists_;
+    std::optional<node::Dispatcher> dispatcher_;
+    LoneHost host_;
+};
+
+}  // namespace test_node

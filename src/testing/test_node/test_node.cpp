@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "test_node/test_node.hpp"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <stdexcept>
+#include <utility>
+#include <vector>
+
+#include "chain/default_params.hpp"
+#include "client/client.hpp"
+#include "client/sign_in.hpp"
+#include "http/http_client.hpp"
+#include "node/serving/table_jobs.hpp"
+#include "test_node/local_api.hpp"
+#include "testnet/testnet.hpp"
+#include "tests/keys/test_keys.hpp"
+#include "tests/support/temporary_folder.hpp"
+
+namespace test_node {
+
+namespace {
+
+using Keys = std::map<std::string, std::unique_ptr<jose::Signer>>;
+
+Keys read_keys(const Register& wanted) {
+    Keys keys;
+    keys.emplace("founder", test_keys::signer("founder"));
+    for (const auto& [name, roles] : wanted.users) keys.emplace(name, test_keys::signer(name));
+    return keys;
+}
+
+std::unique_ptr<chain::Chain> make_first_blocks(const Register& wanted, const Keys& keys) {
+    auto& founder = *keys.at("founder");
+    chain::GenesisOptions options{.name = "test",
+                                  .founder_name = "founder",
+                                  .founder = founder.key(),
+                                  .params = {},
+                                  .time = {testnet::kStart},
+                                  .version = 3,
+                                  .is_closed = true};
+    options.params.checkpoint_interval = chain::default_checkpoint_interval(options.version);
+    options.params.difficulty_min = options.difficulty;
+    options.params.miner_spacing = 1;
+    std::vector<testnet::Wallet> wallets;
+    wallets.reserve(wanted.users.size());
+    for (const auto& [name, roles] : wanted.users)
+        wallets.push_back({keys.at(name).get(), name, roles});
+    ledger::ValidationCache cache;
+    return testnet::create_network(options, founder, {}, wallets, cache);
+}
+
+/// Carries the requests of all users, and loses those that the test has chosen.
+class LossyTransport final : public client::Transport {
+  public:
+    explicit LossyTransport(LocalApi& server) : server_{server} {}
+    ~LossyTransport() override {
+        for (const auto& [endpoint, what] : losses_)
+            ADD_FAILURE() << "No request to " << endpoint->path << " was lost.";
+    }
+
+    void lose(Loss what, const api::Endpoint& endpoint) { losses_.emplace_back(&endpoint, what); }
+
+    http::HttpReply send(std::string_view method, const std::string& /*address*/,
+                         const std::string& target, const http::HttpBody& body) override {
+        api::Request request;
+        request.set_target(method, target);
+        request.body = body.bytes;
+        request.content_type = body.type;
+        request.client = "192.0.2.1";
+        request.tls = true;
+        if (!body.bearer.empty()) request.authorization = "Bearer " + std::string{body.bearer};
+        const auto planned =
+            std::ranges::find(losses_, request.route.endpoint, &PlannedLoss::first);
+        if (planned == losses_.end())
+            return node::to_client_reply(server_.answer(std::move(request)));
+        if (planned->second == Loss::answer) {
+            // The test means the request that follows the login.
+            if (auto response = server_.answer(std::move(request)); response.status == 401)
+                return node::to_client_reply(std::move(response));
+        }
+        losses_.erase(planned);
+        throw http::ConnectionError{"The connection was lost."};
+    }
+
+    http::HttpReply stream(const std::string& /*address*/, const std::string& /*target*/,
+                           const http::StreamedRequest& /*request*/) override {
+        throw std::logic_error{"The node of a unit test has no attached files."};
+    }
+
+  private:
+    using PlannedLoss = std::pair<const api::Endpoint*, Loss>;
+
+    LocalApi& server_;
+    std::vector<PlannedLoss> losses_;
+};
+
+/// Sends the access token of one wallet, and logs in when needed.  So no task opens a key file.
+class SignedInTransport final : public client::Transport {
+  public:
+    SignedInTransport(client::Transport& next, client::Clock& clock, jose::Signer& key)
+        : next_{next}, stranger_{kOrigin, std::nullopt, next, clock}, key_{key} {}
+
+    http::HttpReply send(std::string_view method, const std::string& address,
+                         const std::string& target, const http::HttpBody& body) override {
+        const auto attempt = [&] {
+            return next_.send(method, address, target, {body.type, body.bytes, token_});
+        };
+        if (!token_.empty())
+            if (auto reply = attempt(); reply.status != 401) return reply;
+        token_ = client::text_of(client::log_in(key_, stranger_, {"private"}), "access_token");
+        return attempt();
+    }
+
+    http::HttpReply stream(const std::string& address, const std::string& target,
+                           const http::StreamedRequest& request) override {
+        return next_.stream(address, target, request);
+    }
+
+    [[nodiscard]] bool has_caller() const override { return true; }
+
+  private:
+    client::Transport& next_;
+    client::Node stranger_;
+    jose::Signer& key_;
+    std::string token_;
+};
+
+}  // namespace
+
+struct TestNode::Parts {
+    TemporaryFolder home;
+    Keys keys;
+    LocalApi server;
+    LossyTransport transport{server};
+    std::map<std::string, SignedInTransport> logins;
+    std::map<std::string, User> users;
+
+    explicit Parts(const Register& wanted)
+        : keys{read_keys(wanted)},
+          server{home.path(), *make_first_blocks(wanted, keys), *keys.at("founder")} {
+        for (const auto& [name, key] : keys) {
+            auto& login = logins.try_emplace(name, transport, server.clock(), *key).first->second;
+            users.emplace(name,
+                          User{client::Node{kOrigin, std::nullopt, login, server.clock()}, *key});
+        }
+    }
+};
+
+TestNode::TestNode(const Register& wanted) : parts_{std::make_unique<Parts>(wanted)} {
+    user("founder").register_source(wanted.source);
+}
+
+TestNode::~TestNode() = default;
+
+const User& TestNode::user(const std::string& name) const { return parts_->users.at(name); }
+
+client::Clock& TestNode::clock() { return parts_->server.clock(); }
+
+std::string TestNode::path_of(const std::string& file) const { return parts_->home / file; }
+
+void TestNode::lose(Loss what, std::string_view method, std::string_view path) {
+    const auto* endpoint = api::find_route(method, path).endpoint;
+    ASSERT_NE(endpoint, nullptr) << "No such endpoint: " << method << ' ' << path;
+    parts_->transport.lose(what, *endpoint);
+}
+
+}  // namespace test_node

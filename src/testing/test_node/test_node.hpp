@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <string_view>
+
+#include "client/clock.hpp"
+#include "test_node/user.hpp"
+#include "test_node/usual_register.hpp"
+
+namespace test_node {
+
+/// What a broken connection loses.  The client cannot tell the two apart.
+enum class Loss : std::uint8_t { request, answer };
+
+/// The only node of a closed network with protocol version 3, inside the process of a test.
+///
+///     TestNode node;
+///     node.user("alice").import_table("people", make_people_csv(3));
+///     node.clock().sleep_for(std::chrono::days{30});
+///     node.user("carol").node.get("/v1/records/people");
+///
+/// The engine, the logins, the handlers, the read model and the private store are the real ones.
+/// There are no sockets, peers, restarts, attached files or streamed responses.  Salts and ids are
+/// random.  Only one thread may use it.
+class TestNode {
+  public:
+    /// Throws client::RefusedError if the source cannot be registered.
+    explicit TestNode(const Register& wanted = {});
+    ~TestNode();
+
+    [[nodiscard]] const User& user(const std::string& name) const;
+    /// Returns the clock of the node and of all users.  It begins just after testnet::kStart, and
+    /// advances only while a task or the test waits.
+    [[nodiscard]] client::Clock& clock();
+    /// Returns a path for a file of the test, which is deleted with the node.
+    [[nodiscard]] std::string path_of(const std::string& file) const;
+
+    /// Makes the next request to the endpoint of this path throw http::ConnectionError.  Each call
+    /// affects one request, and the test fails if there is none.
+    void lose(Loss what, std::string_view method, std::string_view path);
+
+  private:
+    struct Parts;
+    std::unique_ptr<Parts> parts_;
+};
+
+}  // namespace test_node
