@@ -40,6 +40,11 @@ WEB_LAYERS = ("texts ui state widgets files registers forms records certificates
               "designer table notary network guide home university shell setup verify").split()
 PRINTS = re.compile(r"\b(stdout|stderr|std::c(out|err|log)|(fmt|std)::print(ln)?|(?<![.>])(printf|puts)(?=\())\b")
 MAY_PRINT = "log store/system_disk"  # the second one ends the process with a message
+# Only the module os may close descriptors, sync files and start processes.  Classes have their own `close` and `fork`,
+# so these two count only with `::`, or with the arguments of the system call.
+OS_CALLS = re.compile(r"(?<![\w.>:])(::close|close(?=\(\w*(?:fd|descriptor|socket|pipe))|::fork|fork(?=\(\))|"
+                      r"(?:std)?(?:::)?(?:fsync|fdatasync|syncfs|renameat2|vfork|posix_spawnp?|popen|system|"
+                      r"exec[lv]p?e?|waitpid))\(")
 TOPICS_MAX = 32  # in one folder; a header, its source and its test are one topic
 MEANINGLESS = {"util", "utils", "common", "misc", "helpers"}
 COLUMNS = 100
@@ -193,7 +198,10 @@ def check(root):
             out += check_include((name, number), module, line, modules, header, test, used)
             out += [f"{name}:{number}: {fault}" for fault in check_layers(name, line) if not test]
             may_print = test or module == "programs" or is_in(name, module, MAY_PRINT)
-            if not may_print and PRINTS.search(re.sub(r'"(\\.|[^"])*"|//.*', "", line)):
+            code = re.sub(r'"(\\.|[^"])*"|//.*', "", line)
+            if not test and module != "os" and (call := OS_CALLS.search(code)):
+                out.append(f"{name}:{number}: only os may call {call[1]}. Use os/file, os/whole_file or os/process.")
+            if not may_print and PRINTS.search(code):
                 out.append(f"{name}:{number}: a module cannot print. Return the text, or use the module log.")
             if not test and not name.startswith(TEMPLATE_FOLDERS):
                 out += [f"{name}:{number}: only a template may know {word}. Read it from a description or from "
@@ -255,6 +263,10 @@ def self_test():
         "src/app/node/files/p.cpp": ['#include "node/loop.hpp"', "files is below loop"],
         "programs/jotchain/cli/q.cpp": ['#include "programs/jotchain/commands/a.hpp"', "cli is below commands"],
         "src/app/node/r.cpp": ['if (member == "isbn") return;', "only a template may know isbn"],
+        "src/app/node/closes.cpp": ["::close(file);", "only os may call ::close"],
+        "src/app/node/closes_too.cpp": ["close(descriptor_);", "only os may call close"],
+        "src/app/node/syncs.cpp": ["check(fdatasync(file));", "only os may call fdatasync"],
+        "programs/jotchain/forks.cpp": ["if (fork() == 0) return;", "only os may call fork"],
         "web/src/ui/s.tsx": ['import type {Query} from "../state/query";', "ui is below state"],
         "web/src/state/deep/t.ts": ['await import("../../home/page");', "state is below home"],
         "web/src/unlisted/u.ts": ["export {};", "add the folder unlisted"],

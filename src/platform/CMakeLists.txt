@@ -1,9 +1,9 @@
-jot_module(os LINKS OpenSSL::Crypto Threads::Threads)
+jot_module(os USES base LINKS OpenSSL::Crypto Threads::Threads)
 jot_module(store USES base disk engine api os)
-jot_module(swarm USES base wire LINKS PkgConfig::libtorrent OpenSSL::SSL Threads::Threads)
+jot_module(swarm USES base wire os LINKS PkgConfig::libtorrent OpenSSL::SSL Threads::Threads)
 jot_module(miner HOT USES base LINKS Threads::Threads)
 jot_module(wallet USES base jose text os TESTS_USE ledger LINKS OpenSSL::Crypto)
-jot_module(log USES base)
+jot_module(log USES base os)
 jot_module(http USES base jose api store log os LINKS OpenSSL::SSL Threads::Threads PkgConfig::libcurl)
 
 # The mining kernels need unrolled loops and variables in registers, so every build type optimises them.

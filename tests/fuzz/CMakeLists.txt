@@ -18,7 +18,7 @@ jot_fuzz(compiler  USES workbench)
 set(http_sources http/http_server.cpp http/detached_connection.cpp http/http_tls.cpp
     http/addresses.cpp)
 list(TRANSFORM http_sources PREPEND ${PROJECT_SOURCE_DIR}/src/platform/)
-jot_fuzz(http      USES base api store OpenSSL::SSL SOURCES ${http_sources})
+jot_fuzz(http      USES base api store os OpenSSL::SSL SOURCES ${http_sources})
 jot_fuzz(image     USES lang contract)
 jot_fuzz(json      USES base contract)
 jot_fuzz(magnet    USES wire)

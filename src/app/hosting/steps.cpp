@@ -59,7 +59,7 @@ void copy_program(const std::string& source) {
             if (entry.is_regular_file())
                 copy_readable(entry, fresh / entry.path().lexically_relative(source));
     os::write_file(fresh / fs::path{kCopyMark}.filename(), "", 0644);
-    if (::syncfs(os::File{fresh, O_RDONLY}.descriptor()) != 0) os::throw_errno(fresh);
+    if (!os::File{fresh, O_RDONLY}.sync_file_system()) os::throw_errno(fresh);
     // A node that runs keeps the files that it has mapped.
     if (fs::exists(folder)) fs::rename(folder, old);
     fs::rename(fresh, folder);

@@ -91,20 +91,19 @@ void write_register_settings(const std::string& home) {
 /// A file in memory that child processes inherit.  Unlike their arguments, others cannot read it.
 class InheritedSecret {
   public:
-    explicit InheritedSecret(const std::string& text) : descriptor_{::memfd_create("secret", 0)} {
-        if (descriptor_ < 0 || ::write(descriptor_, text.data(), text.size()) != std::ssize(text))
-            os::throw_errno("cannot pass the passphrase to the node");
+    explicit InheritedSecret(const std::string& text)
+        : file_{os::File::adopt(::memfd_create("secret", 0))} {
+        constexpr const char* kProblem = "cannot pass the passphrase to the node";
+        if (!file_.is_open()) os::throw_errno(kProblem);
+        os::write_all(file_, text, kProblem);
     }
-    ~InheritedSecret() { ::close(descriptor_); }
-    InheritedSecret(const InheritedSecret&) = delete;
-    InheritedSecret& operator=(const InheritedSecret&) = delete;
 
     [[nodiscard]] std::string path() const {
-        return "/proc/self/fd/" + std::to_string(descriptor_);
+        return "/proc/self/fd/" + std::to_string(file_.descriptor());
     }
 
   private:
-    int descriptor_;
+    os::File file_;
 };
 
 }  // namespace

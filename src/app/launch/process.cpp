@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "launch/process.hpp"
 
-#include <fcntl.h>
 #include <poll.h>
-#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -12,10 +10,11 @@
 #include <cstring>
 #include <fstream>
 #include <stdexcept>
-#include <system_error>
 #include <thread>
+#include <utility>
 
 #include "os/own_program.hpp"
+#include "os/process.hpp"
 
 namespace launch {
 
@@ -23,45 +22,20 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 
-struct Child {
-    pid_t pid = -1;
-    int output = -1;  // pipe with its stdout and stderr
-};
-
 /// An empty `program` means this one.
-Child spawn(const std::vector<std::string>& arguments, bool ends_with_parent,
-            const std::string& program = {}) {
-    int ends[2];
-    if (::pipe2(ends, O_CLOEXEC) != 0)
-        throw std::system_error{errno, std::generic_category(), "pipe"};
-    std::vector<char*> argv;
-    std::string self = program.empty() ? "jotchain" : program;
-    argv.push_back(self.data());
-    for (const auto& argument : arguments) argv.push_back(const_cast<char*>(argument.c_str()));
-    argv.push_back(nullptr);
+os::Child spawn(std::vector<std::string> arguments, bool ends_with_parent,
+                const std::string& program = {}) {
+    arguments.insert(arguments.begin(), program.empty() ? "jotchain" : program);
     // /proc/self/exe also works after root has become a user who cannot reach the program's path.
     const std::string own = os::archive_folder() ? os::own_program().string() : "/proc/self/exe";
-    const auto& path = program.empty() ? own : program;
-    const pid_t parent = ::getpid();
-    const pid_t pid = ::fork();
-    if (pid < 0) throw std::system_error{errno, std::generic_category(), "fork"};
-    if (pid == 0) {
-        if (ends_with_parent) ::prctl(PR_SET_PDEATHSIG, SIGTERM);
-        if (::getppid() != parent) ::_exit(3);
-        ::dup2(ends[1], STDOUT_FILENO);
-        ::dup2(ends[1], STDERR_FILENO);
-        ::setpgid(0, 0);  // Control-C reaches only this process, which then stops its children
-        ::execvp(path.c_str(), argv.data());
-        ::_exit(3);
-    }
-    ::close(ends[1]);
-    return {pid, ends[0]};
+    return os::start_captured(program.empty() ? own : program, std::move(arguments),
+                              ends_with_parent);
 }
 
 }  // namespace
 
 struct Process::Impl {
-    Child child;
+    os::Child child;
     std::string buffer;
     std::ofstream copy;  // may be closed
     bool ended = false;
@@ -80,11 +54,11 @@ struct Process::Impl {
             if (ended) return std::nullopt;
             const auto left =
                 std::chrono::duration_cast<std::chrono::milliseconds>(until - Clock::now());
-            pollfd wait{child.output, POLLIN, 0};
+            pollfd wait{child.pipe.descriptor(), POLLIN, 0};
             const int timeout = static_cast<int>(std::max<std::int64_t>(left.count(), 0));
             if (::poll(&wait, 1, timeout) <= 0) return std::nullopt;  // timeout, or a signal
             char piece[4096];
-            const auto got = ::read(child.output, piece, sizeof piece);
+            const auto got = ::read(child.pipe.descriptor(), piece, sizeof piece);
             if (got < 0 && errno == EINTR) continue;
             if (got <= 0)
                 ended = true;
@@ -103,15 +77,8 @@ Process::~Process() {
     impl_->drain = {};
     while (impl_->copy.is_open() && impl_->read_line(Clock::now())) {
     }
-    ::close(impl_->child.output);
-    if (impl_->released) return;
-    ::kill(impl_->child.pid, SIGTERM);
-    const auto until = Clock::now() + std::chrono::seconds{10};
-    int status = 0;
-    while (::waitpid(impl_->child.pid, &status, WNOHANG) == 0) {
-        if (Clock::now() > until) ::kill(impl_->child.pid, SIGKILL);
-        ::usleep(10'000);
-    }
+    impl_->child.pipe.close();
+    if (!impl_->released) os::terminate_child(pid(), std::chrono::seconds{10});
 }
 
 std::optional<base::Json> Process::read_line(std::chrono::milliseconds timeout) {
@@ -169,18 +136,17 @@ int Process::pid() const { return impl_->child.pid; }
 
 std::vector<std::string> run(const std::vector<std::string>& arguments,
                              const std::string& program) {
-    const Child child = spawn(arguments, true, program);
+    auto child = spawn(arguments, true, program);
     std::string text;
     char piece[4096];
     for (;;) {
-        const auto got = ::read(child.output, piece, sizeof piece);
+        const auto got = ::read(child.pipe.descriptor(), piece, sizeof piece);
         if (got < 0 && errno == EINTR) continue;
         if (got <= 0) break;
         text.append(piece, static_cast<std::size_t>(got));
     }
-    ::close(child.output);
-    int status = 0;
-    ::waitpid(child.pid, &status, 0);
+    child.pipe.close();
+    const int status = os::wait_for_child(child.pid).value_or(0);
     std::vector<std::string> lines;
     while (!text.empty()) {
         const auto end = std::min(text.find('\n'), text.size());

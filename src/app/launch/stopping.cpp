@@ -16,6 +16,7 @@ extern "C" {  // glibc 2.36 does not declare these functions as C
 #include <thread>
 
 #include "node/node.hpp"
+#include "os/file.hpp"
 #include "store/data_dir.hpp"
 #include "wire/magnet.hpp"
 
@@ -44,18 +45,16 @@ bool terminate_by_id(int process, const std::string& home) {
 /// Ends a process and waits until it has ended.  Returns false after 60 seconds.  A descriptor
 /// refers to the process, because its id may already belong to another one.
 bool terminate(int process, const std::string& home) {
-    const int descriptor = ::pidfd_open(process, 0);
-    if (descriptor < 0 && errno == ESRCH) return true;
-    if (descriptor < 0 && errno == ENOSYS) return terminate_by_id(process, home);
-    if (descriptor < 0) throw_stop_error(process);
+    const auto handle = os::File::adopt(::pidfd_open(process, 0));
+    if (!handle.is_open() && errno == ESRCH) return true;
+    if (!handle.is_open() && errno == ENOSYS) return terminate_by_id(process, home);
+    if (!handle.is_open()) throw_stop_error(process);
     // If the node still holds the lock, the descriptor refers to the node.
     if (store::find_lock_owner(home) == process &&
-        ::pidfd_send_signal(descriptor, SIGTERM, nullptr, 0) != 0 && errno != ESRCH)
+        ::pidfd_send_signal(handle.descriptor(), SIGTERM, nullptr, 0) != 0 && errno != ESRCH)
         throw_stop_error(process);
-    pollfd ended{.fd = descriptor, .events = POLLIN, .revents = 0};
-    const int count = ::poll(&ended, 1, static_cast<int>(kStopTimeout.count()));
-    ::close(descriptor);
-    return count > 0;
+    pollfd ended{.fd = handle.descriptor(), .events = POLLIN, .revents = 0};
+    return ::poll(&ended, 1, static_cast<int>(kStopTimeout.count())) > 0;
 }
 
 /// Time for the node to close its connections and files after a signal.

@@ -44,15 +44,11 @@ ServiceManager::ServiceManager()
     else if (!address_.starts_with('/'))
         return;
     if (address_.size() < sizeof(sockaddr_un::sun_path))
-        socket_ = ::socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-}
-
-ServiceManager::~ServiceManager() {
-    if (socket_ >= 0) ::close(socket_);
+        socket_ = os::File::adopt(::socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0));
 }
 
 void ServiceManager::keep_alive() {
-    if (socket_ >= 0 && Clock::now() >= next_message_) send_state();
+    if (socket_.is_open() && Clock::now() >= next_message_) send_state();
 }
 
 void ServiceManager::set_status(std::string text) {
@@ -83,12 +79,12 @@ void ServiceManager::send_state() {
 }
 
 bool ServiceManager::send(std::string_view message) const {
-    if (socket_ < 0) return false;
+    if (!socket_.is_open()) return false;
     sockaddr_un address{};
     address.sun_family = AF_UNIX;
     std::ranges::copy(address_, address.sun_path);
     const auto length = static_cast<socklen_t>(offsetof(sockaddr_un, sun_path) + address_.size());
-    return ::sendto(socket_, message.data(), message.size(), MSG_NOSIGNAL,
+    return ::sendto(socket_.descriptor(), message.data(), message.size(), MSG_NOSIGNAL,
                     reinterpret_cast<const sockaddr*>(&address), length) >= 0;
 }
 

@@ -4,6 +4,8 @@
 #include <string>
 #include <string_view>
 
+#include "os/file.hpp"
+
 namespace node {
 
 /// Tells systemd how the node is, with the datagrams that sd_notify(3) describes.  Does nothing
@@ -12,7 +14,6 @@ namespace node {
 class ServiceManager {
   public:
     ServiceManager();
-    ~ServiceManager();
     ServiceManager(const ServiceManager&) = delete;
     ServiceManager& operator=(const ServiceManager&) = delete;
 
@@ -31,7 +32,7 @@ class ServiceManager {
     /// Returns false if the datagram was not delivered.
     bool send(std::string_view message) const;
 
-    int socket_ = -1;
+    os::File socket_;
     std::string address_;                    // an abstract one begins with a null byte
     std::chrono::microseconds watchdog_{0};  // 0 if systemd does not watch this process
     std::string status_;

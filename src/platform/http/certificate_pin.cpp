@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "http/certificate_pin.hpp"
 
-#include <dirent.h>
+#include <fcntl.h>
 #include <fmt/core.h>
 #include <pwd.h>
 #include <sys/file.h>
@@ -9,7 +9,6 @@
 
 #include <cstdlib>
 #include <filesystem>
-#include <memory>
 #include <system_error>
 
 #include "log/notes.hpp"
@@ -30,10 +29,6 @@ std::string config_folder() {
     const passwd* user = ::getpwuid(::geteuid());
     return std::string{user != nullptr ? user->pw_dir : ""} + "/.config";
 }
-
-struct DirectoryCloser {
-    void operator()(DIR* directory) const { ::closedir(directory); }
-};
 
 }  // namespace
 
@@ -92,8 +87,8 @@ std::string CertificatePin::load() const {
 bool CertificatePin::save(const std::string& pin, SaveMode mode) const {
     try {
         store::create_data_dir(folder_);
-        const std::unique_ptr<DIR, DirectoryCloser> lock{::opendir(folder_.c_str())};
-        if (lock == nullptr || ::flock(::dirfd(lock.get()), LOCK_EX) != 0) os::throw_errno(folder_);
+        const os::File lock{folder_, O_RDONLY | O_DIRECTORY};
+        if (::flock(lock.descriptor(), LOCK_EX) != 0) os::throw_errno(folder_);
         if (mode == SaveMode::keep && std::filesystem::exists(path_)) return false;
         os::write_file(path_, pin + '\n', 0600);
         return true;

@@ -3,6 +3,8 @@
 #include <memory>
 #include <string>
 
+#include "os/file.hpp"
+
 namespace http {
 
 class TlsSession;
@@ -31,7 +33,7 @@ class DetachedConnection {
     [[nodiscard]] bool has_ended() const;
 
   private:
-    int socket_;
+    os::File socket_;
     std::unique_ptr<TlsSession> tls_;
     std::string unsent_;
 };

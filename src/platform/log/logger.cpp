@@ -19,6 +19,7 @@
 
 #include "base/invisible.hpp"
 #include "log/log_text.hpp"
+#include "os/file.hpp"
 
 namespace logging {
 
@@ -164,12 +165,9 @@ void Logger::rotate_file() const {
 }
 
 void Logger::open_file() const {
-    const int file = ::open(path_.c_str(), O_RDWR | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
-    const bool opened =
-        file >= 0 && ::dup2(file, STDOUT_FILENO) >= 0 && ::dup2(file, STDERR_FILENO) >= 0;
-    const int why = errno;
-    if (file >= 0) ::close(file);
-    if (!opened) throw std::system_error{why, std::generic_category(), path_};
+    const os::File file{path_, O_RDWR | O_CREAT | O_APPEND, 0600};
+    for (const int stream : {STDOUT_FILENO, STDERR_FILENO})
+        if (::dup2(file.descriptor(), stream) < 0) os::throw_errno(path_);
     log_output().find_cut_line();
 }
 

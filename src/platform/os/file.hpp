@@ -1,33 +1,56 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <cstddef>
+#include <cstdio>
 #include <filesystem>
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace os {
 
 /// Throws std::system_error with the current `errno`.
 [[noreturn]] void throw_errno(const std::string& what);
 
-/// An open file, which is closed by the destructor.
+/// Owns a descriptor, and closes it.  Child processes inherit no file that it opens.
 class File {
   public:
+    File() = default;
     /// Throws std::system_error.
     File(const std::filesystem::path& path, int flags, unsigned mode = 0);
     /// Takes the result of a call such as `socket`.  Throws std::system_error if it is negative.
     explicit File(int descriptor);
-    ~File();
-    File(const File&) = delete;
-    File& operator=(const File&) = delete;
+    // These two do not throw.  After a failure, the result is not open, and `errno` has the reason.
+    static File try_open(const std::string& path, int flags, unsigned mode = 0);
+    static File adopt(int descriptor);
+
+    File(File&& other) noexcept : descriptor_{std::exchange(other.descriptor_, -1)} {}
+    File& operator=(File&& other) noexcept;
+    ~File() { close(); }
+
+    [[nodiscard]] bool is_open() const { return descriptor_ >= 0; }
+    /// Returns -1 if the file is not open.
     [[nodiscard]] int descriptor() const { return descriptor_; }
+    /// Does not change `errno`.
+    void close();
+
+    // These functions wait for the disk.  After a failure, they return false and set `errno`.
+    [[nodiscard]] bool sync() const;
+    /// Leaves out the metadata that a reader does not need, such as the time of the last change.
+    [[nodiscard]] bool sync_data() const;
+    [[nodiscard]] bool sync_file_system() const;
 
   private:
-    int descriptor_;
+    int descriptor_ = -1;
 };
+
+/// Flushes a stream, and then syncs it as `File::sync` does.
+[[nodiscard]] bool sync_stream(std::FILE* stream);
 
 /// Reads at most `count` bytes and appends them to `text`.  Returns false at the end of the file.
 bool read_some(const File& file, std::size_t count, std::string& text);
-void write_all(const File& file, std::string_view text);
+/// Throws std::system_error with the text `what`.
+void write_all(const File& file, std::string_view text,
+               const std::string& what = "Cannot write a file");
 
 }  // namespace os

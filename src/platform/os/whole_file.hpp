@@ -25,4 +25,13 @@ void write_file(const std::string& path, std::string_view text, unsigned mode,
 void write_file(const std::string& path, const NextPart& next_part, unsigned mode,
                 std::string temporary = {});
 
+/// Writes a new file, and returns when it is on the disk.  Returns false if the path exists,
+/// without changing what is there.  If the process is killed, the file is complete or does not
+/// exist, but a hidden file `.NAME.<hex>` may remain.  It makes no copy of the text.  Throws
+/// std::system_error.
+[[nodiscard]] bool write_new_file(const std::string& path, std::string_view text, unsigned mode);
+
+/// Returns false and sets `errno` after a failure.  That is EEXIST if `to` exists.
+[[nodiscard]] bool rename_without_replacing(const std::string& from, const std::string& to);
+
 }  // namespace os

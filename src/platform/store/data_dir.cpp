@@ -20,27 +20,6 @@
 
 namespace store {
 
-namespace {
-
-/// Closes a file at the end of the scope.
-struct Closer {
-    int fd = -1;
-    ~Closer() {
-        if (fd >= 0) ::close(fd);
-    }
-};
-
-void write_all(int fd, std::string_view text, const std::string& path) {
-    while (!text.empty()) {
-        const auto written = ::write(fd, text.data(), text.size());
-        if (written < 0 && errno == EINTR) continue;
-        if (written < 0) os::throw_errno(path);
-        text.remove_prefix(static_cast<std::size_t>(written));
-    }
-}
-
-}  // namespace
-
 bool is_entry_name(std::string_view text) {
     return !text.empty() && text.size() <= 32 &&
            text.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") == text.npos;
@@ -63,22 +42,13 @@ DataDir::DataDir(std::string folder) : folder_{std::move(folder)} {
     check_data_format(folder_);
     create_data_dir(folder_);
     const std::string path = folder_ + "/lock";
-    lock_ = ::open(path.c_str(), O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600);
-    if (lock_ < 0) os::throw_errno(path);
-    if (::flock(lock_, LOCK_EX | LOCK_NB) == 0) {
-        if (::ftruncate(lock_, 0) != 0) os::throw_errno(path);
-        write_all(lock_, std::to_string(::getpid()) + '\n', path);
-        return;
+    lock_ = os::File{path, O_RDWR | O_CREAT | O_NOFOLLOW, 0600};
+    if (::flock(lock_.descriptor(), LOCK_EX | LOCK_NB) != 0) {
+        if (errno == EWOULDBLOCK) throw std::runtime_error{folder_ + " is in use by another node."};
+        os::throw_errno(path);
     }
-    const bool in_use = errno == EWOULDBLOCK;
-    ::close(lock_);
-    lock_ = -1;
-    if (in_use) throw std::runtime_error{folder_ + " is in use by another node."};
-    os::throw_errno(path);
-}
-
-DataDir::~DataDir() {
-    if (lock_ >= 0) ::close(lock_);
+    if (::ftruncate(lock_.descriptor(), 0) != 0) os::throw_errno(path);
+    os::write_all(lock_, std::to_string(::getpid()) + '\n', path);
 }
 
 void DataDir::remove_file(const std::string& name) const {
@@ -88,10 +58,10 @@ void DataDir::remove_file(const std::string& name) const {
 std::optional<int> find_lock_owner(const std::string& folder) {
     constexpr std::size_t kBytesMax = 32;
     const std::string path = folder + "/lock";
-    const Closer lock{::open(path.c_str(), O_RDWR | O_CLOEXEC)};
-    if (lock.fd < 0 && errno == ENOENT) return std::nullopt;
-    if (lock.fd < 0) os::throw_errno(path);
-    if (::flock(lock.fd, LOCK_SH | LOCK_NB) == 0) return std::nullopt;
+    const auto lock = os::File::try_open(path, O_RDWR);
+    if (!lock.is_open() && errno == ENOENT) return std::nullopt;
+    if (!lock.is_open()) os::throw_errno(path);
+    if (::flock(lock.descriptor(), LOCK_SH | LOCK_NB) == 0) return std::nullopt;
     if (errno != EWOULDBLOCK) os::throw_errno(path);
     const auto text = os::read_file(path, kBytesMax).value_or("");
     int process = 0;

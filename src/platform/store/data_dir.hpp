@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "os/file.hpp"
 #include "os/whole_file.hpp"
 
 namespace store {
@@ -25,7 +26,6 @@ class DataDir {
     /// process has locked it, UnknownFormat if a newer program has written it, and
     /// std::system_error for all other errors.
     explicit DataDir(std::string folder);
-    ~DataDir();
     DataDir(const DataDir&) = delete;
     DataDir& operator=(const DataDir&) = delete;
 
@@ -43,7 +43,7 @@ class DataDir {
 
   private:
     std::string folder_;
-    int lock_ = -1;
+    os::File lock_;
 };
 
 /// Returns the id of the process that has locked this data directory, or nullopt if there is none.

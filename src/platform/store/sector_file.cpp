@@ -6,8 +6,8 @@
 #include <unistd.h>
 
 #include <cerrno>
-#include <system_error>
 
+#include "os/file.hpp"
 #include "os/whole_file.hpp"
 
 namespace store {
@@ -20,17 +20,16 @@ void SectorFile::write(std::string_view text) {
 }
 
 bool SectorFile::overwrite(std::string_view text) const {
-    const int fd = ::open(path_.c_str(), O_WRONLY | O_NOFOLLOW | O_CLOEXEC);
-    if (fd < 0) return false;
+    const auto file = os::File::try_open(path_, O_WRONLY | O_NOFOLLOW);
     struct stat info{};
-    const bool fits = ::fstat(fd, &info) == 0 && info.st_size == std::ssize(text);
+    if (!file.is_open() || ::fstat(file.descriptor(), &info) != 0 ||
+        info.st_size != std::ssize(text))
+        return false;
     errno = EIO;  // for a short write
-    const bool has_failed =
-        fits && (::pwrite(fd, text.data(), text.size(), 0) != info.st_size || ::fdatasync(fd) != 0);
-    const int error = errno;
-    ::close(fd);
-    if (has_failed) throw std::system_error{error, std::generic_category(), path_};
-    return fits;
+    if (::pwrite(file.descriptor(), text.data(), text.size(), 0) != info.st_size ||
+        !file.sync_data())
+        os::throw_errno(path_);
+    return true;
 }
 
 }  // namespace store

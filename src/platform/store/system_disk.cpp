@@ -10,8 +10,10 @@
 #include <cerrno>
 #include <cstdio>
 #include <filesystem>
+#include <utility>
 
 #include "base/assert.hpp"
+#include "os/file.hpp"
 #include "store/disk_progress.hpp"
 
 namespace store {
@@ -36,19 +38,16 @@ namespace {
 
 class SystemFile final : public disk::File {
   public:
-    /// Takes the result of `open`.
-    SystemFile(int fd, const std::string& path) : fd_{fd} {
-        if (fd_ < 0) throw_disk_error(path);
+    /// Takes the result of `try_open`.
+    SystemFile(os::File file, const std::string& path) : file_{std::move(file)} {
+        if (!file_.is_open()) throw_disk_error(path);
         path_ = path;
         count_disk_progress();
     }
-    SystemFile(const SystemFile&) = delete;
-    SystemFile& operator=(const SystemFile&) = delete;
-    ~SystemFile() override { ::close(fd_); }
 
     [[nodiscard]] std::uint64_t size() const override {
         struct stat info{};
-        if (::fstat(fd_, &info) != 0) throw_disk_error(path_);
+        if (::fstat(file_.descriptor(), &info) != 0) throw_disk_error(path_);
         count_disk_progress();  // each read and each append begins here
         return static_cast<std::uint64_t>(info.st_size);
     }
@@ -57,8 +56,8 @@ class SystemFile final : public disk::File {
         const auto end = size();
         std::string bytes(std::min(count, end - std::min(offset, end)), '\0');
         for (std::size_t at = 0; at < bytes.size();) {
-            const auto read =
-                ::pread(fd_, &bytes[at], bytes.size() - at, static_cast<off_t>(offset + at));
+            const auto read = ::pread(file_.descriptor(), &bytes[at], bytes.size() - at,
+                                      static_cast<off_t>(offset + at));
             if (read < 0 && errno == EINTR) continue;
             if (read < 0) throw_disk_error(path_);
             if (read == 0) bytes.resize(at);
@@ -69,7 +68,7 @@ class SystemFile final : public disk::File {
 
     [[nodiscard]] disk::Mapping map(std::uint64_t bytes_max, disk::Access access) const override {
         const auto length = std::max<std::size_t>(bytes_max, 1);
-        void* data = ::mmap(nullptr, length, PROT_READ, MAP_SHARED, fd_, 0);
+        void* data = ::mmap(nullptr, length, PROT_READ, MAP_SHARED, file_.descriptor(), 0);
         if (data == MAP_FAILED) throw_disk_error(path_);
         ::madvise(data, length, access == disk::Access::random ? MADV_RANDOM : MADV_SEQUENTIAL);
         return {static_cast<char*>(data), [length](char* begin) { ::munmap(begin, length); }};
@@ -79,7 +78,8 @@ class SystemFile final : public disk::File {
         const auto old_size = size();
         const int error = write_at(old_size, bytes);
         if (error == 0) return;
-        if (size() != old_size && ::ftruncate(fd_, static_cast<off_t>(old_size)) != 0)
+        if (size() != old_size &&
+            ::ftruncate(file_.descriptor(), static_cast<off_t>(old_size)) != 0)
             exit_after_disk_error(path_);
         throw_disk_error(path_, error);
     }
@@ -89,12 +89,11 @@ class SystemFile final : public disk::File {
     }
 
     void truncate(std::uint64_t size) override {
-        if (::ftruncate(fd_, static_cast<off_t>(size)) != 0) throw_disk_error(path_);
+        if (::ftruncate(file_.descriptor(), static_cast<off_t>(size)) != 0) throw_disk_error(path_);
     }
 
     void sync() override {
-        while (::fdatasync(fd_) != 0)
-            if (errno != EINTR) exit_after_disk_error(path_);
+        if (!file_.sync_data()) exit_after_disk_error(path_);
         count_disk_progress();
     }
 
@@ -102,7 +101,7 @@ class SystemFile final : public disk::File {
     /// Returns the number of the error, or 0.
     [[nodiscard]] int write_at(std::uint64_t offset, std::string_view bytes) const {
         for (auto at = static_cast<off_t>(offset); !bytes.empty();) {
-            const auto written = ::pwrite(fd_, bytes.data(), bytes.size(), at);
+            const auto written = ::pwrite(file_.descriptor(), bytes.data(), bytes.size(), at);
             if (written < 0 && errno == EINTR) continue;
             if (written < 0) return errno;
             at += written;
@@ -111,7 +110,7 @@ class SystemFile final : public disk::File {
         return 0;
     }
 
-    int fd_;
+    os::File file_;
     std::string path_;
 };
 
@@ -119,17 +118,17 @@ class SystemFile final : public disk::File {
 
 std::unique_ptr<disk::File> SystemDisk::open(const std::string& path) {
     const auto name = full(path);
-    const int fd = ::open(name.c_str(), O_RDWR | O_CLOEXEC);
-    if (fd < 0 && errno == ENOENT) return nullptr;
-    return std::make_unique<SystemFile>(fd, name);
+    auto file = os::File::try_open(name, O_RDWR);
+    if (!file.is_open() && errno == ENOENT) return nullptr;
+    return std::make_unique<SystemFile>(std::move(file), name);
 }
 
 std::unique_ptr<disk::File> SystemDisk::create(const std::string& path) {
     const auto name = full(path);
     // Truncating the old file instead would end the process when a thread reads its mapping.
     if (::unlink(name.c_str()) != 0 && errno != ENOENT) throw_disk_error(name);
-    const int fd = ::open(name.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0644);
-    return std::make_unique<SystemFile>(fd, name);
+    auto file = os::File::try_open(name, O_RDWR | O_CREAT | O_EXCL, 0644);
+    return std::make_unique<SystemFile>(std::move(file), name);
 }
 
 void SystemDisk::rename(const std::string& from, const std::string& to) {
@@ -171,11 +170,9 @@ std::vector<std::string> SystemDisk::list(const std::string& folder) const {
 
 void SystemDisk::sync_folder(const std::string& folder) {
     const auto name = full(folder);
-    const int fd = ::open(name.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    if (fd < 0) throw_disk_error(name);
-    while (::fsync(fd) != 0)
-        if (errno != EINTR) exit_after_disk_error(name);
-    ::close(fd);
+    const auto file = os::File::try_open(name, O_RDONLY | O_DIRECTORY);
+    if (!file.is_open()) throw_disk_error(name);
+    if (!file.sync()) exit_after_disk_error(name);
     count_disk_progress();
 }
 

@@ -17,6 +17,7 @@
 #include <stdexcept>
 #include <system_error>
 
+#include "os/file.hpp"
 #include "wire/peer_limits.hpp"
 
 namespace swarm {
@@ -146,13 +147,9 @@ void restart_lsd(lt::session& session) {
 }
 
 void sync_to_disk(const std::string& path, int flags) {
-    const int file = ::open(path.c_str(), flags | O_CLOEXEC);
-    const bool synced = file >= 0 && ::fsync(file) == 0;
-    const int why = errno;
-    if (file >= 0) ::close(file);
-    if (!synced)
-        throw std::system_error{why, std::generic_category(),
-                                "Cannot write " + path + " to the disk"};
+    const auto problem = "Cannot write " + path + " to the disk";
+    const auto file = os::File::try_open(path, flags);
+    if (!file.is_open() || !file.sync()) os::throw_errno(problem);
 }
 
 }  // namespace swarm

@@ -11,9 +11,8 @@ namespace wallet {
 /// and Error if the file has more than `bytes_max` bytes.
 std::string read_file(const std::filesystem::path& path, std::size_t bytes_max);
 
-/// Writes a new file with mode 0600.  Returns when it is on the disk.  If the process is killed,
-/// the file is complete or does not exist, but a hidden file `.NAME.<hex>` may remain.  Throws
-/// Error if the path already exists, without changing what is there, and std::system_error.
+/// Calls os::write_new_file with mode 0600.  Throws Error if the path exists, and
+/// std::system_error.
 void write_new_file(const std::filesystem::path& path, std::string_view text);
 
 }  // namespace wallet

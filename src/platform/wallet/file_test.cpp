@@ -2,15 +2,10 @@
 #include "wallet/file.hpp"
 
 #include <gtest/gtest.h>
-#include <sys/resource.h>
 
-#include <atomic>
-#include <csignal>
 #include <filesystem>
 #include <fstream>
 #include <system_error>
-#include <thread>
-#include <vector>
 
 #include "wallet/error.hpp"
 
@@ -45,37 +40,6 @@ TEST_F(NewFile, does_not_replace_an_existing_file) {
     EXPECT_THROW(wallet::write_new_file(folder_ / "file", "new"), wallet::Error);
     EXPECT_EQ(wallet::read_file(folder_ / "file", 10), "old");
     EXPECT_EQ(files(), 1);
-}
-
-TEST_F(NewFile, is_written_once_when_threads_compete) {
-    std::atomic<int> written = 0;
-    std::vector<std::thread> threads;
-    for (int i = 0; i < 8; ++i)
-        threads.emplace_back([&, i] {
-            try {
-                wallet::write_new_file(folder_ / "file", std::string(1'000, static_cast<char>(i)));
-                ++written;
-            } catch (const wallet::Error&) {
-            }
-        });
-    for (auto& thread : threads) thread.join();
-    EXPECT_EQ(written, 1);
-    EXPECT_EQ(files(), 1);
-    const std::string text = wallet::read_file(folder_ / "file", 1'000);
-    EXPECT_EQ(text, std::string(1'000, text.front()));
-}
-
-TEST_F(NewFile, leaves_nothing_behind_when_the_disk_is_full) {
-    rlimit before{};
-    getrlimit(RLIMIT_FSIZE, &before);
-    const rlimit small{.rlim_cur = 1'000, .rlim_max = before.rlim_max};
-    const auto old_handler = std::signal(SIGXFSZ, SIG_IGN);
-    setrlimit(RLIMIT_FSIZE, &small);
-    EXPECT_THROW(wallet::write_new_file(folder_ / "file", std::string(2'000, 'x')),
-                 std::system_error);
-    setrlimit(RLIMIT_FSIZE, &before);
-    std::signal(SIGXFSZ, old_handler);
-    EXPECT_EQ(files(), 0);
 }
 
 TEST_F(NewFile, is_read_only_up_to_the_size_limit) {

@@ -32,7 +32,7 @@ class Journal {
   public:
     explicit Journal(const fs::path& folder)
         : folder_{folder}, directory_{folder, O_RDONLY | O_DIRECTORY} {
-        check(flock(directory_.descriptor(), LOCK_EX));
+        check(flock(directory_.descriptor(), LOCK_EX) == 0);
         fs::remove(folder_ / kUnfinishedName);
     }
 
@@ -64,10 +64,10 @@ class Journal {
             if (!text.empty())
                 write(name, text, name);
             else if (fs::remove(folder_ / name))
-                check(fsync(directory_.descriptor()));
+                check(directory_.sync());
         }
         fs::remove(path);
-        check(fsync(directory_.descriptor()));
+        check(directory_.sync());
     }
 
   private:
@@ -91,17 +91,17 @@ class Journal {
         if (geteuid() == 0) {
             struct stat old{};
             if (lstat((folder_ / model).c_str(), &old) != 0)
-                check(fstat(directory_.descriptor(), &old));
-            check(fchown(file.descriptor(), old.st_uid, old.st_gid));
+                check(fstat(directory_.descriptor(), &old) == 0);
+            check(fchown(file.descriptor(), old.st_uid, old.st_gid) == 0);
         }
         os::write_all(file, text);
-        check(fsync(file.descriptor()));
+        check(file.sync());
         fs::rename(folder_ / kUnfinishedName, folder_ / name);
-        check(fsync(directory_.descriptor()));
+        check(directory_.sync());
     }
 
-    void check(int result) const {
-        if (result != 0)
+    void check(bool has_succeeded) const {
+        if (!has_succeeded)
             throw std::system_error{errno, std::generic_category(),
                                     "Cannot replace the key files in " + folder_.string()};
     }

@@ -1,12 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backup/child_process.hpp"
 
-#include <fcntl.h>
 #include <poll.h>
-#include <sys/prctl.h>
 #include <sys/socket.h>
-#include <sys/wait.h>
-#include <unistd.h>
 
 #include <algorithm>
 #include <array>
@@ -17,6 +13,7 @@
 
 #include "base/time_text.hpp"
 #include "os/file.hpp"
+#include "os/process.hpp"
 #include "text/saved_text.hpp"
 
 namespace backup {
@@ -30,60 +27,27 @@ constexpr std::size_t kMessagesBytesMax = 64 << 10;
 constexpr std::size_t kShownMessageBytes = 1'000;
 constexpr std::size_t kPipePieceBytes = 64 << 10;
 
-std::vector<char*> list_pointers(std::vector<std::string>& texts) {
-    std::vector<char*> pointers(texts.size() + 1);
-    std::ranges::transform(texts, pointers.begin(), [](std::string& one) { return one.data(); });
-    return pointers;
-}
-
-/// Runs after fork, so it allocates nothing.  A change of the user clears the signal for the death
-/// of the parent, so that comes later.
-[[noreturn]] void execute(const std::array<int, 3>& streams, const char* folder, pid_t parent,
-                          char* const* arguments, char* const* environment) {
-    const auto user = ::geteuid();
-    const auto group = ::getegid();
-    bool is_ready = true;
-    for (int number = 0; const int stream : streams)
-        is_ready = is_ready && ::dup2(stream, number++) >= 0;
-    ::closefrom(STDERR_FILENO + 1);
-    if (is_ready && ::setsid() >= 0 && ::chdir(folder) == 0 &&
-        ::setresgid(group, group, group) == 0 && ::setresuid(user, user, user) == 0 &&
-        ::prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 && ::prctl(PR_SET_PDEATHSIG, SIGKILL) == 0 &&
-        ::getppid() == parent)
-        ::execve(arguments[0], arguments, environment);
-    constexpr std::string_view kProblem = "The owner of the data directory cannot run it.";
-    ::_exit(::write(STDERR_FILENO, kProblem.data(), kProblem.size()) < 0 ? 126 : 127);
-}
-
 }  // namespace
 
 ChildProcess::ChildProcess(Call call) : call_{std::move(call)} {
-    std::array<std::optional<os::File>, 3> theirs;
-    std::array<int, 3> streams{};
+    std::array<os::File, 3> theirs;
     // Unlike a pipe, a socket can be written without the risk of SIGPIPE.
     for (std::size_t number = 0; auto* ours : {&input_, &output_, &errors_}) {
         std::array<int, 2> ends{};
         if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0)
             os::throw_errno(call_.program);
         ours->emplace(ends[0]);
-        streams.at(number) = theirs.at(number).emplace(ends[1]).descriptor();
-        ++number;
+        theirs.at(number++) = os::File{ends[1]};
     }
     call_.arguments.insert(call_.arguments.begin(), call_.program);
-    const auto arguments = list_pointers(call_.arguments);
-    const auto environment = list_pointers(call_.environment);
-    const auto parent = ::getpid();
-    process_ = ::fork();
-    if (process_ < 0) os::throw_errno(call_.program);
-    if (process_ == 0)
-        execute(streams, call_.folder.c_str(), parent, arguments.data(), environment.data());
+    process_ = os::start_confined(call_.arguments, call_.environment, call_.folder, theirs,
+                                  "The owner of the data directory cannot run it.");
 }
 
 ChildProcess::~ChildProcess() {
     if (process_ == 0) return;
     ::kill(process_, SIGKILL);
-    while (::waitpid(process_, nullptr, 0) < 0 && errno == EINTR) {
-    }
+    os::wait_for_child(process_);
 }
 
 void ChildProcess::write(std::string_view bytes) {
@@ -137,11 +101,10 @@ void ChildProcess::exchange(std::string_view& unsent) {
 
 void ChildProcess::wait_for_exit() {
     if (process_ == 0) return;
-    int status = 0;
-    while (::waitpid(process_, &status, 0) < 0)
-        if (errno != EINTR) os::throw_errno(call_.program);
+    const auto status = os::wait_for_child(process_);
+    if (!status) os::throw_errno(call_.program);
     process_ = 0;
-    if (status != 0) fail(" has failed");
+    if (*status != 0) fail(" has failed");
 }
 
 void ChildProcess::fail(const std::string& problem) const {

@@ -2,7 +2,6 @@
 #include "backup/output_folder.hpp"
 
 #include <fcntl.h>
-#include <unistd.h>
 
 #include <algorithm>
 #include <system_error>
@@ -45,7 +44,7 @@ BackupFile OutputFolder::write(const std::string& name, const Fill& fill) {
     } catch (const std::system_error& error) {
         throw std::system_error{error.code(), "Cannot copy to " + path.string()};
     }
-    if (fsync(file.descriptor()) != 0) os::throw_errno(path);
+    if (!file.sync()) os::throw_errno(path);
     BackupFile result{name};
     read_mapped(path_, name, [&](std::string_view content) {
         result.bytes = std::ssize(content);

@@ -43,8 +43,8 @@ ActingAsOwner::ActingAsOwner(std::string home) : home_{std::move(home)} {
     if (!owner) return;
     earlier_group_ = ::getegid();
     earlier_groups_.resize(static_cast<std::size_t>(::getgroups(0, nullptr)));
-    earlier_folder_ = ::open(".", O_PATH | O_CLOEXEC);
-    if (earlier_folder_ < 0 ||
+    earlier_folder_ = os::File::try_open(".", O_PATH);
+    if (!earlier_folder_.is_open() ||
         ::getgroups(static_cast<int>(earlier_groups_.size()), earlier_groups_.data()) < 0 ||
         ::chdir(home_.c_str()) != 0 || ::setgroups(0, nullptr) != 0 ||
         ::setegid(owner->st_gid) != 0 || ::seteuid(owner->st_uid) != 0)
@@ -53,12 +53,11 @@ ActingAsOwner::ActingAsOwner(std::string home) : home_{std::move(home)} {
 }
 
 ActingAsOwner::~ActingAsOwner() {
-    if (earlier_folder_ < 0) return;
+    if (!earlier_folder_.is_open()) return;
     const bool is_root = ::seteuid(0) == 0 && ::setegid(earlier_group_) == 0 &&
                          ::setgroups(earlier_groups_.size(), earlier_groups_.data()) == 0 &&
-                         ::fchdir(earlier_folder_) == 0;
+                         ::fchdir(earlier_folder_.descriptor()) == 0;
     JOT_ASSERT(is_root);
-    ::close(earlier_folder_);
 }
 
 void refuse_foreign_file(const std::string& home, int descriptor, const std::string& path) {

@@ -5,6 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "os/file.hpp"
+
 namespace client {
 
 // Operators run commands as root in the data directory of the service.  An attacker who controls
@@ -27,7 +29,7 @@ class ActingAsOwner {
 
   private:
     std::string home_;
-    int earlier_folder_ = -1;  // -1 if nothing has changed
+    os::File earlier_folder_;  // not open if nothing has changed
     gid_t earlier_group_ = 0;
     std::vector<gid_t> earlier_groups_;
 };

@@ -46,16 +46,14 @@ std::string explain_json_mistake(std::string_view json, std::size_t position) {
 
 InputFile::InputFile(const std::string& path)
     : name_{path == "-" ? "stdin" : path},
-      descriptor_{path == "-" ? ::fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, 0)
-                              : ::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NOCTTY)} {
-    if (descriptor_ < 0) refuse_unreadable(name_);
+      file_{path == "-" ? os::File::adopt(::fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, 0))
+                        : os::File::try_open(path, O_RDONLY | O_NOCTTY)} {
+    if (!file_.is_open()) refuse_unreadable(name_);
 }
-
-InputFile::~InputFile() { ::close(descriptor_); }
 
 std::optional<std::size_t> InputFile::check_size(const text::InputLimit& limit) const {
     struct stat info{};
-    if (::fstat(descriptor_, &info) != 0 || !S_ISREG(info.st_mode)) return std::nullopt;
+    if (::fstat(descriptor(), &info) != 0 || !S_ISREG(info.st_mode)) return std::nullopt;
     const auto size = static_cast<std::size_t>(info.st_size);
     if (size > limit.bytes) throw TooLargeError{text::describe_excess(name_, limit, size)};
     return size;
@@ -65,9 +63,9 @@ std::string InputFile::read_piece(std::size_t count) const {
     std::string piece(count, '\0');
     std::size_t size = 0;
     while (size < count) {
-        const auto got = ::read(descriptor_, piece.data() + size, count - size);
+        const auto got = ::read(descriptor(), piece.data() + size, count - size);
         if (got == 0) break;
-        if (pollfd input{descriptor_, POLLIN, 0}; got < 0 && errno == EAGAIN)
+        if (pollfd input{descriptor(), POLLIN, 0}; got < 0 && errno == EAGAIN)
             ::poll(&input, 1, -1);  // the parent process has made stdin non-blocking
         else if (got < 0 && errno != EINTR)
             refuse_unreadable(name_);

@@ -9,6 +9,7 @@
 
 #include "base/json.hpp"
 #include "client/errors.hpp"
+#include "os/file.hpp"
 #include "text/input_limits.hpp"
 
 namespace client {
@@ -22,13 +23,12 @@ class TooLargeError : public RefusedError {
 class InputFile {
   public:
     explicit InputFile(const std::string& path);
-    ~InputFile();
     InputFile(const InputFile&) = delete;
     InputFile& operator=(const InputFile&) = delete;
 
     /// Returns the path, or "stdin".
     [[nodiscard]] const std::string& name() const { return name_; }
-    [[nodiscard]] int descriptor() const { return descriptor_; }
+    [[nodiscard]] int descriptor() const { return file_.descriptor(); }
     /// Returns the size of a regular file, after it has compared it with the limit.
     [[nodiscard]] std::optional<std::size_t> check_size(const text::InputLimit& limit) const;
     /// Returns the next `count` bytes, or fewer at the end.
@@ -38,7 +38,7 @@ class InputFile {
 
   private:
     std::string name_;
-    int descriptor_;
+    os::File file_;
 };
 
 /// Returns the content of a file as it is.  text/saved_text.hpp decodes it.

@@ -81,8 +81,7 @@ void ImportJournal::append_line(const std::string& line) {
 }
 
 void ImportJournal::sync() {
-    if (file_ && (std::fflush(file_.get()) != 0 || ::fsync(::fileno(file_.get())) != 0))
-        os::throw_errno(path_);
+    if (file_ && !os::sync_stream(file_.get())) os::throw_errno(path_);
 }
 
 }  // namespace tables

@@ -6,16 +6,17 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <cerrno>
 #include <chrono>
 #include <csignal>
-#include <system_error>
+#include <string>
 #include <thread>
 
 #include "api/status/advice.hpp"
 #include "client/client.hpp"
 #include "client/node.hpp"
 #include "client/user_files.hpp"
+#include "os/file.hpp"
+#include "os/process.hpp"
 #include "programs/jotchain/cli/exit_code.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
@@ -29,56 +30,32 @@ namespace {
 
 constexpr int kMachineFailed = 3;  // exit code
 
-[[noreturn]] void fail(const char* what) {
-    throw std::system_error{errno, std::generic_category(), what};
-}
-
 /// Separates the background process from the terminal, and tells the parent process through `pipe`
 /// that it is ready.
-void leave_terminal(int pipe) {
+void leave_terminal(os::File& pipe) {
     ::prctl(PR_SET_PDEATHSIG, 0);
     ::setsid();
-    const int null = ::open("/dev/null", O_RDONLY | O_CLOEXEC);
-    if (null < 0 || ::dup2(null, STDIN_FILENO) < 0) fail("/dev/null");
-    ::close(null);
-    const char ready = 1;
-    if (::write(pipe, &ready, 1) != 1) fail("cannot write to a pipe");
-    ::close(pipe);
-}
-
-/// Returns false if the background process ended before it was ready.
-bool read_ready(int pipe) {
-    char ready = 0;
-    ssize_t got = 0;
-    do got = ::read(pipe, &ready, 1);
-    while (got < 0 && errno == EINTR);
-    return got == 1;
+    if (::dup2(os::File{"/dev/null", O_RDONLY}.descriptor(), STDIN_FILENO) < 0)
+        os::throw_errno("/dev/null");
+    os::write_all(pipe, "1", "cannot write to a pipe");
+    pipe.close();
 }
 
 }  // namespace
 
 void run_in_background(const std::function<void(std::function<void()> when_ready)>& work) {
-    int ends[2];
-    if (::pipe2(ends, O_CLOEXEC) != 0) fail("pipe");
-    const pid_t parent = ::getpid();
-    const pid_t child = ::fork();
-    if (child < 0) fail("fork");
-    if (child == 0) {
-        ::close(ends[0]);
-        ::prctl(PR_SET_PDEATHSIG, SIGTERM);
-        if (::getppid() != parent) throw ExitCode{kMachineFailed};
-        work([pipe = ends[1]] { leave_terminal(pipe); });
+    auto child = os::fork_with_pipe(true);
+    if (child.pid == 0) {
+        work([&child] { leave_terminal(child.pipe); });
         throw ExitCode{0};
     }
-    ::close(ends[1]);
     // Control-C reaches both processes.  This one waits until the other has stopped.
     std::signal(SIGINT, SIG_IGN);
-    const bool ready = read_ready(ends[0]);
+    std::string received;
+    const bool ready = os::read_some(child.pipe, 1, received);
     std::signal(SIGINT, SIG_DFL);
-    ::close(ends[0]);
     if (ready) return;
-    int status = 0;
-    ::waitpid(child, &status, 0);
+    const int status = os::wait_for_child(child.pid).value_or(0);
     throw ExitCode{WIFEXITED(status) ? WEXITSTATUS(status) : kMachineFailed};
 }
 

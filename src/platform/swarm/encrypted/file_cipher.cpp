@@ -7,10 +7,9 @@
 #include <unistd.h>
 
 #include <array>
-#include <cerrno>
 #include <filesystem>
 #include <memory>
-#include <system_error>
+#include <stdexcept>
 #include <utility>
 
 #include "base/assert.hpp"
@@ -21,7 +20,7 @@ namespace {
 /// Returns the result of a system call, unless that has failed.
 template <class Number>
 Number checked_call(Number result, const std::string& path) {
-    if (result < 0) throw std::system_error{errno, std::generic_category(), path};
+    if (result < 0) os::throw_errno(path);
     return result;
 }
 
@@ -34,24 +33,18 @@ void require_openssl(bool has_worked) {
 /// Without O_NONBLOCK, a pipe in the folder of a mirror would stop the thread.
 PartFile::PartFile(std::string path, Mode mode)
     : path_{std::move(path)},
-      descriptor_{checked_call(::open(path_.c_str(),
-                                      O_CLOEXEC | (mode == Mode::read ? O_RDONLY | O_NONBLOCK
-                                                                      : O_RDWR | O_CREAT | O_TRUNC),
-                                      0600),
-                               path_)} {}
-
-PartFile::~PartFile() { ::close(descriptor_); }
+      file_{path_, mode == Mode::read ? O_RDONLY | O_NONBLOCK : O_RDWR | O_CREAT | O_TRUNC, 0600} {}
 
 std::int64_t PartFile::size() const {
     struct stat status{};
-    checked_call(::fstat(descriptor_, &status), path_);
+    checked_call(::fstat(file_.descriptor(), &status), path_);
     return status.st_size;
 }
 
 std::string PartFile::read(std::int64_t begin, std::int64_t end) const {
     std::string bytes(static_cast<std::size_t>(end - begin), '\0');
     for (auto at = begin; at < end;) {
-        const auto count = checked_call(::pread(descriptor_, bytes.data() + (at - begin),
+        const auto count = checked_call(::pread(file_.descriptor(), bytes.data() + (at - begin),
                                                 static_cast<std::size_t>(end - at), at),
                                         path_);
         if (count == 0) throw std::runtime_error{path_ + " is too short"};
@@ -63,18 +56,18 @@ std::string PartFile::read(std::int64_t begin, std::int64_t end) const {
 void PartFile::write(std::int64_t begin, std::string_view bytes) const {
     while (!bytes.empty()) {
         const auto count =
-            checked_call(::pwrite(descriptor_, bytes.data(), bytes.size(), begin), path_);
+            checked_call(::pwrite(file_.descriptor(), bytes.data(), bytes.size(), begin), path_);
         bytes.remove_prefix(static_cast<std::size_t>(count));
         begin += count;
     }
 }
 
 void PartFile::move_to(const std::string& path) {
-    checked_call(::fsync(descriptor_), path_);
+    if (!file_.sync()) os::throw_errno(path_);
     std::filesystem::rename(path_, path);
     path_ = path;
     const PartFile folder{std::filesystem::path{path}.parent_path(), Mode::read};
-    checked_call(::fsync(folder.descriptor_), path_);
+    if (!folder.file_.sync()) os::throw_errno(path_);
 }
 
 base::Hash derive_file_key(std::string_view name, const std::function<std::string()>& next_part) {

@@ -11,6 +11,7 @@
 #include <string_view>
 
 #include "base/hash.hpp"
+#include "os/file.hpp"
 
 namespace swarm {
 
@@ -21,7 +22,6 @@ class PartFile {
   public:
     enum class Mode : std::uint8_t { read, create };
     PartFile(std::string path, Mode mode);
-    ~PartFile();
     PartFile(const PartFile&) = delete;
     PartFile& operator=(const PartFile&) = delete;
 
@@ -34,7 +34,7 @@ class PartFile {
 
   private:
     std::string path_;
-    int descriptor_;
+    os::File file_;
 };
 
 /// Returns the key of the file with this name.  `next_part` returns an empty text at its end.

@@ -13,17 +13,18 @@
 #include "base/hash.hpp"
 #include "client/errors.hpp"
 #include "os/random.hpp"
+#include "os/whole_file.hpp"
 
 namespace client {
 
 namespace {
 
-/// Opens a file next to `path` of which even a killed process leaves nothing.  Returns -1 if the
-/// system cannot do that.
-int open_unnamed(const std::string& path, mode_t mode) {
-    if (::access("/proc/self/fd", X_OK) != 0) return -1;
-    return ::open(std::filesystem::absolute(path).parent_path().c_str(),
-                  O_RDWR | O_TMPFILE | O_CLOEXEC, mode);
+/// Opens a file next to `path` of which even a killed process leaves nothing.  It is not open if
+/// the system cannot do that.
+os::File open_unnamed(const std::string& path, mode_t mode) {
+    if (::access("/proc/self/fd", X_OK) != 0) return {};
+    return os::File::try_open(std::filesystem::absolute(path).parent_path(), O_RDWR | O_TMPFILE,
+                              mode);
 }
 
 }  // namespace
@@ -39,22 +40,21 @@ PartialFile::PartialFile(const std::string& path, mode_t mode)
     const auto existing = std::filesystem::symlink_status(path);
     if (std::filesystem::exists(existing) && !std::filesystem::is_regular_file(existing))
         throw UsageError{path + " exists and is not a regular file. Choose another name."};
-    descriptor_ = open_unnamed(draft_, mode);
-    is_unnamed_ = descriptor_ >= 0;
-    if (!is_unnamed_)
-        descriptor_ = ::open(draft_.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, mode);
-    check(descriptor_ >= 0);
+    file_ = open_unnamed(draft_, mode);
+    is_unnamed_ = file_.is_open();
+    if (!is_unnamed_) file_ = os::File::try_open(draft_, O_RDWR | O_CREAT | O_EXCL, mode);
+    check(file_.is_open());
 }
 
 PartialFile::~PartialFile() {
-    ::close(descriptor_);
+    file_.close();
     ::unlink(draft_.c_str());
 }
 
 void PartialFile::write_at(std::uint64_t offset, std::string_view bytes) const {
     while (!bytes.empty()) {
         const auto count =
-            ::pwrite(descriptor_, bytes.data(), bytes.size(), static_cast<off_t>(offset));
+            ::pwrite(file_.descriptor(), bytes.data(), bytes.size(), static_cast<off_t>(offset));
         check(count > 0 || errno == EINTR);
         const auto written = static_cast<std::size_t>(std::max<ssize_t>(count, 0));
         bytes.remove_prefix(written);
@@ -63,14 +63,12 @@ void PartialFile::write_at(std::uint64_t offset, std::string_view bytes) const {
 }
 
 void PartialFile::complete(bool may_replace) const {
-    check(::fsync(descriptor_) == 0);
-    const auto own = "/proc/self/fd/" + std::to_string(descriptor_);
+    check(file_.sync());
+    const auto own = "/proc/self/fd/" + std::to_string(file_.descriptor());
     check(!is_unnamed_ ||
           ::linkat(AT_FDCWD, own.c_str(), AT_FDCWD, draft_.c_str(), AT_SYMLINK_FOLLOW) == 0);
-    // NFS lacks RENAME_NOREPLACE, and FAT lacks links.
-    const bool is_named = ::renameat2(AT_FDCWD, draft_.c_str(), AT_FDCWD, path_.c_str(),
-                                      may_replace ? 0 : RENAME_NOREPLACE) == 0 ||
-                          (errno == EINVAL && ::link(draft_.c_str(), path_.c_str()) == 0);
+    const bool is_named = may_replace ? ::rename(draft_.c_str(), path_.c_str()) == 0
+                                      : os::rename_without_replacing(draft_, path_);
     if (!is_named && errno == EEXIST) refuse_existing_file(path_);
     check(is_named);
 }

@@ -6,6 +6,8 @@
 #include <string>
 #include <string_view>
 
+#include "os/file.hpp"
+
 namespace client {
 
 /// A file that grows without a name, or under one that nobody can predict.  It is removed unless it
@@ -19,7 +21,7 @@ class PartialFile {
     PartialFile& operator=(const PartialFile&) = delete;
 
     /// It is open for reading too.
-    [[nodiscard]] int descriptor() const { return descriptor_; }
+    [[nodiscard]] int descriptor() const { return file_.descriptor(); }
     void write_at(std::uint64_t offset, std::string_view bytes) const;
     /// Gives it its name.  Throws as `refuse_existing_file` does.
     void complete(bool may_replace) const;
@@ -29,7 +31,7 @@ class PartialFile {
 
     std::string path_;
     std::string draft_;
-    int descriptor_ = -1;
+    os::File file_;
     bool is_unnamed_ = false;
 };
 

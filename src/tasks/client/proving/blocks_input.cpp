@@ -9,6 +9,7 @@
 #include <tuple>
 
 #include "ledger/limits.hpp"
+#include "os/file.hpp"
 #include "text/saved_text.hpp"
 
 namespace client {
@@ -18,30 +19,21 @@ namespace {
 /// A file without a name that exists only in memory.
 class MemoryFile {
   public:
-    MemoryFile() : descriptor_{::memfd_create("blocks", MFD_CLOEXEC)} {
-        if (descriptor_ < 0) fail();
+    MemoryFile() : file_{os::File::adopt(::memfd_create("blocks", MFD_CLOEXEC))} {
+        if (!file_.is_open()) os::throw_errno(kProblem);
     }
-    ~MemoryFile() { ::close(descriptor_); }
-    MemoryFile(const MemoryFile&) = delete;
-    MemoryFile& operator=(const MemoryFile&) = delete;
 
     void append(std::string_view bytes) {
         size_ += bytes.size();
-        while (!bytes.empty()) {
-            const auto written = ::write(descriptor_, bytes.data(), bytes.size());
-            if (written < 0 && errno != EINTR) fail();
-            if (written > 0) bytes.remove_prefix(static_cast<std::size_t>(written));
-        }
+        os::write_all(file_, bytes, kProblem);
     }
-    [[nodiscard]] int descriptor() const { return descriptor_; }
+    [[nodiscard]] int descriptor() const { return file_.descriptor(); }
     [[nodiscard]] std::size_t size() const { return size_; }
 
   private:
-    [[noreturn]] static void fail() {
-        throw std::system_error{errno, std::generic_category(), "Cannot copy the blocks to memory"};
-    }
+    static constexpr const char* kProblem = "Cannot copy the blocks to memory";
 
-    int descriptor_;
+    os::File file_;
     std::size_t size_ = 0;
 };
 
