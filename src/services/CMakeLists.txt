@@ -1,9 +1,9 @@
 jot_module(read_model
-    USES base text contract registers ledger chain private_data engine api
+    USES base text contract registers ledger chain private_data engine api os
     TESTS_USE testnet lang disk chain_store
     LINKS PkgConfig::sqlite Threads::Threads)
 jot_module(postgres HOT
-    USES base contract registers ledger chain private_data engine api lang
+    USES base contract registers ledger chain private_data engine api lang os
     LINKS PkgConfig::libpq Threads::Threads)
 jot_module(attachments
     USES base jose contract ledger chain wire private_data engine api read_model store swarm log http os

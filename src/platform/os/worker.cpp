@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "os/worker.hpp"
 
-#include <pthread.h>
-
+#include <algorithm>
 #include <exception>
 #include <utility>
+
+#include "os/thread.hpp"
 
 namespace os {
 
@@ -20,7 +21,7 @@ void Worker::wake() {
 }
 
 void Worker::run(const Task& task, const std::stop_token& stop) {
-    pthread_setname_np(pthread_self(), task.name);
+    set_up_thread(task.name, task.niceness);
     for (std::string problem; !stop.stop_requested();) {
         Pause pause{task.retry_time};
         try {
@@ -36,6 +37,12 @@ void Worker::run(const Task& task, const std::stop_token& stop) {
         changed_.wait_for(lock, stop, pause.most - pause.least, [this] { return is_woken_; });
         is_woken_ = false;
     }
+    if (task.finish) task.finish();
+}
+
+std::chrono::milliseconds time_until(std::chrono::steady_clock::time_point time) {
+    const auto now = std::chrono::steady_clock::now();
+    return std::chrono::ceil<std::chrono::milliseconds>(std::max(time, now) - now);
 }
 
 }  // namespace os

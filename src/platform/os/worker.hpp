@@ -23,6 +23,9 @@ class Worker {
         /// Gets the text of an exception of `round`, unless the round before has had the same.
         std::function<void(const std::string&)> report = {};
         std::chrono::milliseconds retry_time = std::chrono::seconds{1};
+        int niceness = 0;  // see `set_up_thread`
+        /// Runs on the thread after the last round.  It must not throw.
+        std::function<void()> finish = {};
     };
 
     /// The first round begins at once.
@@ -41,5 +44,8 @@ class Worker {
     bool is_woken_ = false;
     std::jthread thread_;
 };
+
+/// Returns the length of a pause that does not end before this time.
+std::chrono::milliseconds time_until(std::chrono::steady_clock::time_point time);
 
 }  // namespace os

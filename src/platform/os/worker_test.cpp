@@ -3,7 +3,10 @@
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <pthread.h>
+#include <sys/resource.h>
 
+#include <array>
 #include <semaphore>
 #include <stdexcept>
 #include <vector>
@@ -42,6 +45,21 @@ TEST(Worker, tries_again_and_reports_a_lasting_problem_once) {
     worker.start({"test", round, [&](const std::string& text) { reported.push_back(text); }, {}});
     done.acquire();
     EXPECT_THAT(reported, testing::ElementsAre("full", "gone", "gone"));
+}
+
+TEST(Worker, finishes_on_its_thread_which_has_a_name_and_a_priority) {
+    std::array<char, 16> name{};
+    int niceness = 0;
+    const auto round = [](const std::stop_token&) { return Worker::Pause{hours{24}}; };
+    const auto finish = [&] {
+        pthread_getname_np(pthread_self(), name.data(), name.size());
+        niceness = getpriority(PRIO_PROCESS, 0);
+    };
+    Worker worker;
+    worker.start({.name = "test", .round = round, .niceness = 19, .finish = finish});
+    worker.stop();
+    EXPECT_STREQ(name.data(), "test");
+    EXPECT_EQ(niceness, 19);
 }
 
 }  // namespace os

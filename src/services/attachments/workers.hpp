@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
-#include <array>
-#include <condition_variable>
 #include <cstdint>
-#include <deque>
 #include <functional>
 #include <mutex>
-#include <thread>
+#include <stop_token>
+#include <utility>
 #include <vector>
+
+#include "os/job_queue.hpp"
 
 namespace attachments {
 
@@ -24,19 +24,17 @@ class Workers {
 
     /// `wake` is called after each job.
     explicit Workers(std::function<void()> wake) : wake_{std::move(wake)} {}
+    ~Workers();
 
     void run(Lane lane, Job job);
     std::vector<Result> take_results();
 
   private:
-    void work(std::deque<Job>& jobs, const std::stop_token& stop);
-
     std::function<void()> wake_;
-    std::mutex mutex_;
-    std::condition_variable_any has_job_;
-    std::array<std::deque<Job>, 2> jobs_;  // by lane
+    std::mutex mutex_;  // guards the results
     std::vector<Result> results_;
-    std::vector<std::jthread> threads_;
+    os::JobQueue quick_{{.name = "file_worker", .threads = 2}};
+    os::JobQueue slow_{{.name = "file_worker"}};
 };
 
 }  // namespace attachments

@@ -5,13 +5,12 @@
 // thread compares the database with it.  So a slow or absent database costs the node neither time
 // nor a growing amount of memory.
 #pragma once
-#include <condition_variable>
 #include <exception>
 #include <memory>
 #include <mutex>
 #include <optional>
-#include <thread>
 
+#include "os/worker.hpp"
 #include "postgres/session.hpp"
 
 namespace postgres {
@@ -26,24 +25,24 @@ class Replicator {
         std::optional<base::Height> height;  // nullopt until the first connection
         bool is_interrupted = false;
     };
-    /// Does not wait for the database.  Throws the Mismatch that has ended the thread, if any.
+    /// Does not wait for the database.  Throws the Mismatch that has ended the replication, if any.
     Progress follow(std::shared_ptr<const engine::View> view);
 
   private:
-    void run(const std::stop_token& stop);
-    void run_session(const std::stop_token& stop);
+    os::Worker::Pause run_round(const std::stop_token& stop);
+    os::Worker::Pause step(const std::stop_token& stop);
 
     const Options options_;
     const Log log_;
-    std::string problem_;  // that the thread has logged, and that still exists
+    std::string problem_;             // that the thread has logged, and that still exists
+    std::optional<Session> session_;  // of the thread
 
-    std::mutex mutex_;  // guards the next four members
-    std::condition_variable_any changed_;
+    std::mutex mutex_;  // guards the next three members
     std::shared_ptr<const engine::View> view_;
     std::exception_ptr mismatch_;
     Progress progress_;
 
-    std::jthread thread_;
+    os::Worker worker_;
 };
 
 }  // namespace postgres

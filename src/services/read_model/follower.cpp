@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "read_model/follower.hpp"
 
-#include <pthread.h>
-
 #include <algorithm>
 #include <filesystem>
 #include <utility>
@@ -10,14 +8,13 @@
 namespace read_model {
 
 Follower::Follower(std::string path, ViewPtr view, Warn warn)
-    : path_{std::move(path)},
-      warn_{std::move(warn)},
-      view_{std::move(view)},
-      thread_{[this](const std::stop_token& stop) { run(stop); }} {}
+    : path_{std::move(path)}, warn_{std::move(warn)}, view_{std::move(view)} {
+    worker_.start({"read_model", [this](const std::stop_token& stop) { return run_round(stop); }});
+}
 
 void Follower::add_task() {
     ++last_ticket_;
-    changed_.notify_all();
+    worker_.wake();
 }
 
 void Follower::follow(ViewPtr view) {
@@ -49,9 +46,9 @@ bool Follower::wait(Ticket ticket, std::chrono::steady_clock::time_point deadlin
     std::unique_lock lock{mutex_};
     if (ticket > std::max(awaited_, done_)) {
         awaited_ = ticket;
-        changed_.notify_all();
+        worker_.wake();
     }
-    return changed_.wait_until(lock, stop, deadline, [&] { return done_ >= ticket; });
+    return task_done_.wait_until(lock, stop, deadline, [&] { return done_ >= ticket; });
 }
 
 Follower::OpenFile Follower::open() const {
@@ -70,35 +67,42 @@ api::ReadModelInfo Follower::info() const {
     return info_;
 }
 
-void Follower::run(const std::stop_token& stop) {
-    pthread_setname_np(pthread_self(), "read_model");
+bool Follower::is_awaited() const {
+    const std::scoped_lock lock{mutex_};
+    return done_ < awaited_;
+}
+
+os::Worker::Pause Follower::run_round(const std::stop_token& stop) {
     constexpr std::chrono::seconds kPause{1};
     constexpr int kCollectFactor = 10;
     constexpr std::chrono::steady_clock::duration kCollectTimeMax = std::chrono::seconds{2};
-    while (!stop.stop_requested()) {
-        const auto start = std::chrono::steady_clock::now();
-        std::string problem;
-        try {
-            work(stop);
-        } catch (const DamagedFile& error) {
-            writer_.reset();
-            report_damage(error.what());
-        } catch (const ledger::DamagedFile&) {
-            // The node reports and repairs this file.  Clients must not learn its path.
-            writer_.reset();
-            problem = "a file with blocks or records is damaged";
-        } catch (const std::exception& error) {
-            writer_.reset();
-            problem = error.what();
-            if (problem != info().problem) warn_("read_model.db cannot be written: " + problem);
-        }
-        std::unique_lock lock{mutex_};
-        info_.problem = problem;
-        const auto took = std::chrono::steady_clock::now() - start;
-        changed_.wait_for(lock, stop, std::min(kCollectFactor * took, kCollectTimeMax),
-                          [&] { return done_ < awaited_; });
-        changed_.wait_for(lock, stop, kPause, [&] { return writer_ && done_ < last_ticket_; });
+    const auto start = std::chrono::steady_clock::now();
+    if (start < collect_until_ && !is_awaited()) return {{}, os::time_until(collect_until_)};
+    std::string problem;
+    try {
+        work(stop);
+    } catch (const DamagedFile& error) {
+        writer_.reset();
+        report_damage(error.what());
+    } catch (const ledger::DamagedFile&) {
+        // The node reports and repairs this file.  Clients must not learn its path.
+        writer_.reset();
+        problem = "a file with blocks or records is damaged";
+    } catch (const std::exception& error) {
+        writer_.reset();
+        problem = error.what();
+        if (problem != info().problem) warn_("read_model.db cannot be written: " + problem);
     }
+    const std::scoped_lock lock{mutex_};
+    info_.problem = problem;
+    const auto end = std::chrono::steady_clock::now();
+    collect_until_ = end + std::min(kCollectFactor * (end - start), kCollectTimeMax);
+    if (!writer_) {
+        collect_until_ += kPause;
+        return {kPause};
+    }
+    if (done_ < last_ticket_) return {};
+    return {{}, kPause};
 }
 
 void Follower::work(const std::stop_token& stop) {
@@ -124,7 +128,7 @@ void Follower::work(const std::stop_token& stop) {
 
     lock.lock();
     done_ = ticket;
-    changed_.notify_all();
+    task_done_.notify_all();
 }
 
 void Follower::open_writer() {

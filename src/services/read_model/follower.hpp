@@ -6,9 +6,9 @@
 #include <mutex>
 #include <set>
 #include <shared_mutex>
-#include <thread>
 
 #include "api/status/node_info.hpp"
+#include "os/worker.hpp"
 #include "read_model/selection.hpp"
 #include "read_model/writer.hpp"
 
@@ -50,20 +50,22 @@ class Follower {
     [[nodiscard]] api::ReadModelInfo info() const;
 
   private:
-    void run(const std::stop_token& stop);
+    os::Worker::Pause run_round(const std::stop_token& stop);
+    [[nodiscard]] bool is_awaited() const;
     void work(const std::stop_token& stop);
     void open_writer();
     void add_task();
 
     const std::string path_;
     const Warn warn_;
-    std::optional<Writer> writer_;  // of the thread
+    std::optional<Writer> writer_;                         // of the thread
+    std::chrono::steady_clock::time_point collect_until_;  // likewise
 
     mutable std::shared_mutex file_mutex_;
     std::int64_t generation_ = 0;  // guarded by file_mutex_
 
     mutable std::mutex mutex_;  // guards the rest
-    mutable std::condition_variable_any changed_;
+    mutable std::condition_variable_any task_done_;
     ViewPtr view_;
     std::set<SortKeysMissing> sortings_;
     std::string damage_;
@@ -72,7 +74,7 @@ class Follower {
     mutable Ticket awaited_ = 0;  // the highest argument of `wait`
     api::ReadModelInfo info_{true, {-1}, {}};
 
-    std::jthread thread_;
+    mutable os::Worker worker_;
 };
 
 }  // namespace read_model

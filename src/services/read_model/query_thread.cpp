@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "read_model/query_thread.hpp"
 
-#include <pthread.h>
-#include <sys/resource.h>
-#include <unistd.h>
-
+#include <memory>
 #include <utility>
 
 #include "api/problems.hpp"
@@ -23,6 +20,8 @@ constexpr std::size_t kJobsPerClientMax = 32;
 constexpr seconds kWaitForWriter{5};
 constexpr seconds kAnonymousTime{1};  // of the processor, for one query
 constexpr seconds kSignedInTime{5};
+/// Validation and members come first if the processor is busy.
+constexpr int kAnonymousNiceness = 5;
 
 /// A query that needs the read model only for old blocks gets an error code of its own.
 api::Response try_later(const api::Query& query, const std::string& reason) {
@@ -49,49 +48,35 @@ QueryThread::QueryThread(Follower& follower, Clients clients, SharedPrivateIndex
     : follower_{follower},
       clients_{clients},
       shared_{shared},
-      thread_{[this](const std::stop_token& stop) { run(stop); }} {}
+      queue_{{.name = "queries",
+              .niceness = clients == Clients::anonymous ? kAnonymousNiceness : 0,
+              .clients_take_turns = true,
+              .clients_max = kClientsMax,
+              .jobs_per_client_max = kJobsPerClientMax,
+              .idle_job = [this](const std::stop_token&) { update_private_index(); },
+              .idle_time = [this] { return take_idle_time(); }}} {
+    queue_.start();
+}
 
 void QueryThread::push(const std::string& client, api::Query query, Respond respond) {
     const auto height = query.may_be_stale ? base::Height{0} : follower_.view()->tip->height();
     const auto ticket = query.may_be_stale ? 0 : follower_.last_ticket();
-    std::unique_lock lock{mutex_};
-    const auto own = jobs_.find(client);
-    if (own == jobs_.end() ? jobs_.size() == kClientsMax
-                           : own->second.size() == kJobsPerClientMax) {
-        lock.unlock();
-        return respond(try_later(query, "Too many requests for lists are waiting."));
-    }
-    jobs_[client].push_back({std::move(query), std::move(respond), ticket, height,
-                             steady_clock::now() + kWaitForWriter});
-    has_jobs_.notify_one();
+    const auto job = std::make_shared<Job>(Job{std::move(query), std::move(respond), ticket, height,
+                                               steady_clock::now() + kWaitForWriter});
+    const auto run = [this, job](const std::stop_token& stop) { job->respond(answer(*job, stop)); };
+    if (!queue_.push(run, client))
+        job->respond(try_later(job->query, "Too many requests for lists are waiting."));
 }
 
-void QueryThread::run(const std::stop_token& stop) {
-    pthread_setname_np(pthread_self(), "queries");
-    // Validation and members come first if the processor is busy.
-    if (clients_ == Clients::anonymous) setpriority(PRIO_PROCESS, static_cast<id_t>(gettid()), 5);
-    while (!stop.stop_requested()) {
-        if (auto job = pop(stop)) {
-            job->respond(answer(*job, stop));
-        } else if (clients_ == Clients::signed_in && follower_.view()->private_values) {
-            // Fills the private index after the start, and removes erased values from it.
-            try_query({[](api::Queries&, const engine::View&) { return api::Response{}; }}, {0});
-        }
-    }
+/// Fills the private index after the start, and removes erased values from it.
+void QueryThread::update_private_index() {
+    if (clients_ == Clients::signed_in && follower_.view()->private_values)
+        try_query({[](api::Queries&, const engine::View&) { return api::Response{}; }}, {0});
 }
 
-std::optional<QueryThread::Job> QueryThread::pop(const std::stop_token& stop) {
-    // The short pause lets the other thread take the index.
-    const std::chrono::milliseconds pause{std::exchange(is_loading_, false) ? 1 : 2'000};
-    std::unique_lock lock{mutex_};
-    if (!has_jobs_.wait_for(lock, stop, pause, [&] { return !jobs_.empty(); })) return std::nullopt;
-    auto next = jobs_.upper_bound(last_client_);
-    if (next == jobs_.end()) next = jobs_.begin();
-    last_client_ = next->first;
-    auto job = std::move(next->second.front());
-    next->second.pop_front();
-    if (next->second.empty()) jobs_.erase(next);
-    return job;
+/// The short pause lets the other thread take the index.
+std::chrono::milliseconds QueryThread::take_idle_time() {
+    return std::chrono::milliseconds{std::exchange(is_loading_, false) ? 1 : 2'000};
 }
 
 api::Response QueryThread::answer(Job& job, const std::stop_token& stop) {

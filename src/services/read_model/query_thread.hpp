@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
-#include <deque>
-#include <map>
 #include <mutex>
 
+#include "os/job_queue.hpp"
 #include "read_model/follower.hpp"
 
 namespace read_model {
@@ -26,7 +25,7 @@ class QueryThread {
     /// Any thread may call this.  `client` is an address or a wallet.
     void push(const std::string& client, api::Query query, Respond respond);
     /// Ends the thread after its current query.
-    void join() { thread_ = {}; }
+    void join() { queue_.stop(); }
 
   private:
     struct Job {
@@ -36,8 +35,8 @@ class QueryThread {
         base::Height height;                             // of the tip when it arrived
         std::chrono::steady_clock::time_point deadline;  // for waiting for the writer
     };
-    void run(const std::stop_token& stop);
-    std::optional<Job> pop(const std::stop_token& stop);
+    void update_private_index();
+    std::chrono::milliseconds take_idle_time();
     api::Response answer(Job& job, const std::stop_token& stop);
     /// Returns nullopt if the file has no block at this height, or the writer has more to do first.
     std::optional<api::Response> try_query(const api::Query& query, base::Height height);
@@ -49,12 +48,7 @@ class QueryThread {
     SharedPrivateIndex& shared_;
     bool is_loading_ = false;  // the index has more to read, so the thread must not wait long
 
-    std::mutex mutex_;  // guards the jobs
-    std::condition_variable_any has_jobs_;
-    std::map<std::string, std::deque<Job>> jobs_;  // by client
-    std::string last_client_;
-
-    std::jthread thread_;
+    os::JobQueue queue_;
 };
 
 }  // namespace read_model

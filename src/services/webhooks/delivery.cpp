@@ -2,14 +2,11 @@
 #include "webhooks/delivery.hpp"
 
 #include <fmt/core.h>
-#include <sys/resource.h>
-#include <unistd.h>
 
 #include <system_error>
 #include <utility>
 
 #include "api/status/webhook_status.hpp"
-#include "http/pause.hpp"
 
 namespace webhooks {
 
@@ -20,23 +17,6 @@ constexpr int kDeliveryNiceness = 5;  // the ledger comes first if the processor
 
 }  // namespace
 
-void FollowedChain::set(chain::ValidBlockPtr tip) {
-    const std::scoped_lock lock{mutex_};
-    if (tip->finality.final != tip_->finality.final) changed_.notify_all();
-    tip_.swap(tip);
-}
-
-chain::ValidBlockPtr FollowedChain::tip() const {
-    const std::scoped_lock lock{mutex_};
-    return tip_;
-}
-
-void FollowedChain::wait_beyond(base::Height height, const std::stop_token& stop) const {
-    std::unique_lock lock{mutex_};
-    changed_.wait_for(lock, stop, kProgressSavePause,
-                      [&] { return tip_->finality.final > height; });
-}
-
 Delivery::Delivery(const Webhook& webhook, const WebhookFiles& files, const FollowedChain& chain,
                    const logging::Logger& log)
     : webhook_{webhook},
@@ -45,30 +25,34 @@ Delivery::Delivery(const Webhook& webhook, const WebhookFiles& files, const Foll
       log_{log},
       progress_{files.read_progress(webhook)},
       info_{
-          .name = webhook.name, .height = progress_.position.height, .problem = progress_.problem},
-      thread_{[this](const std::stop_token& stop) { run(stop); }} {}
+          .name = webhook.name, .height = progress_.position.height, .problem = progress_.problem} {
+    if (!progress_.problem.empty()) log_problem();
+    const auto report = [this](const std::string& problem) {
+        log_.write("webhook_fails", "The webhook " + webhook_.name + " has failed: " + problem,
+                   base::Json::object({{"name", webhook_.name}}), logging::Level::warning);
+    };
+    worker_.start({.name = "webhook",
+                   .round = [this](const std::stop_token& stop) { return run_round(stop); },
+                   .report = report,
+                   .niceness = kDeliveryNiceness,
+                   .finish = [this] { save(); }});
+}
 
 api::WebhookInfo Delivery::info() const {
     const std::scoped_lock lock{mutex_};
     return info_;
 }
 
-void Delivery::run(const std::stop_token& stop) {
-    pthread_setname_np(pthread_self(), "webhook");
-    setpriority(PRIO_PROCESS, static_cast<id_t>(gettid()), kDeliveryNiceness);
-    if (!progress_.problem.empty()) log_problem();
-    while (!stop.stop_requested() && !progress_.is_stopped) {
-        const auto failure = deliver_page(stop);
-        if (!failure || stop.stop_requested()) continue;
-        record(*failure);
-        if (!progress_.is_stopped)
-            http::sleep_unless_stopped(stop, pause_after(failures_in_a_row_, *failure));
-    }
-    save();
+os::Worker::Pause Delivery::run_round(const std::stop_token& stop) {
+    if (progress_.is_stopped) return {std::chrono::hours{24}};  // a replay makes a new Delivery
+    const auto failure = deliver_page(stop);
+    if (!failure || stop.stop_requested()) return {{}, kProgressSavePause};
+    record(*failure);
+    return {pause_after(failures_in_a_row_, *failure)};
 }
 
 std::optional<Failure> Delivery::deliver_page(const std::stop_token& stop) {
-    if (progress_.position.height > chain_.tip()->finality.final)
+    if (progress_.position.height > chain_.get()->finality.final)
         return Failure{fmt::format("Its position {} is after the last final block. Unless the node "
                                    "is catching up, choose another one with `jotchain webhook "
                                    "replay {} --after HEIGHT`.",
@@ -76,7 +60,7 @@ std::optional<Failure> Delivery::deliver_page(const std::stop_token& stop) {
     std::expected<api::ChangePage, std::string> page;
     try {
         // After a failure, only one change is read, because the attempt will probably fail again.
-        page = api::read_changes(*chain_.tip(), progress_.position, webhook_.filter,
+        page = api::read_changes(*chain_.get(), progress_.position, webhook_.filter,
                                  failures_in_a_row_ > 0 ? 1 : api::kChangesPerPageMax);
     } catch (const chain::BeforeSnapshot& error) {
         return Failure{error.what()};
@@ -97,7 +81,7 @@ std::optional<Failure> Delivery::deliver_page(const std::stop_token& stop) {
         advance(change.position, true);
     }
     advance(page->next, false);
-    if (!page->has_more) chain_.wait_beyond(page->next.height, stop);
+    if (page->has_more) wake();
     return std::nullopt;
 }
 

@@ -6,32 +6,19 @@
 // change, and at most once per second, because a sync for each change would limit the rate.  So a
 // crash repeats the changes of about one second, and loses none.
 #pragma once
-#include <condition_variable>
 #include <mutex>
-#include <thread>
 
 #include "api/status/node_info.hpp"
+#include "base/latest.hpp"
 #include "chain/valid_block.hpp"
 #include "log/logger.hpp"
+#include "os/worker.hpp"
 #include "webhooks/receiver.hpp"
 
 namespace webhooks {
 
 /// Passes the newest chain from the loop to the threads that deliver.
-class FollowedChain {
-  public:
-    explicit FollowedChain(chain::ValidBlockPtr tip) : tip_{std::move(tip)} {}
-
-    void set(chain::ValidBlockPtr tip);
-    [[nodiscard]] chain::ValidBlockPtr tip() const;
-    /// Returns when a block above this height is final, after a stop, or after a second.
-    void wait_beyond(base::Height height, const std::stop_token& stop) const;
-
-  private:
-    mutable std::mutex mutex_;
-    mutable std::condition_variable_any changed_;
-    chain::ValidBlockPtr tip_;
-};
+using FollowedChain = base::Latest<chain::ValidBlock>;
 
 /// It has its own thread, so a slow receiver delays nothing else.
 class Delivery {
@@ -43,11 +30,13 @@ class Delivery {
     [[nodiscard]] const Webhook& webhook() const { return webhook_; }
     /// Any thread may call it.  It waits neither for the disk nor for the receiver.
     [[nodiscard]] api::WebhookInfo info() const;
+    /// Call this when more blocks are final.
+    void wake() { worker_.wake(); }
     /// The destructor then has less to wait for.
-    void request_stop() { thread_.request_stop(); }
+    void request_stop() { worker_.request_stop(); }
 
   private:
-    void run(const std::stop_token& stop);
+    os::Worker::Pause run_round(const std::stop_token& stop);
     std::optional<Failure> deliver_page(const std::stop_token& stop);
     void advance(const api::ChangePosition& position, bool was_delivered);
     void record(const Failure& failure);
@@ -68,7 +57,7 @@ class Delivery {
 
     mutable std::mutex mutex_;  // for `info_`
     api::WebhookInfo info_;
-    std::jthread thread_;
+    os::Worker worker_;
 };
 
 }  // namespace webhooks

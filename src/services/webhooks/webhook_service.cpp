@@ -8,7 +8,8 @@ namespace webhooks {
 
 WebhookService::WebhookService(const std::string& home, chain::ValidBlockPtr tip,
                                const logging::Logger& log)
-    : files_{home}, chain_{std::move(tip)}, log_{log} {
+    : files_{home}, log_{log} {
+    chain_.set(std::move(tip));
     // If the directory cannot be read, the deliveries continue, and the next round tries again.
     worker_.start({"webhooks", [this](const std::stop_token&) { return read_files(); }});
 }
@@ -17,6 +18,15 @@ WebhookService::~WebhookService() {
     worker_.stop();
     for (const auto& [name, entry] : entries_)
         if (entry.delivery) entry.delivery->request_stop();
+}
+
+void WebhookService::follow(chain::ValidBlockPtr tip) {
+    const bool has_news = tip->finality.final != chain_.get()->finality.final;
+    chain_.set(std::move(tip));
+    if (!has_news) return;
+    const std::scoped_lock lock{mutex_};
+    for (const auto& [name, entry] : entries_)
+        if (entry.delivery) entry.delivery->wake();
 }
 
 std::vector<api::WebhookInfo> WebhookService::info() const {
@@ -61,6 +71,7 @@ void WebhookService::replace(const std::string& name, std::optional<Entry> entry
     decltype(entries_)::node_type old;
     const std::scoped_lock lock{mutex_};
     old = entries_.extract(name);
+    if (entry && entry->delivery) entry->delivery->wake();  // `follow` could not reach it so far
     if (entry) entries_.emplace(name, std::move(*entry));
 }
 

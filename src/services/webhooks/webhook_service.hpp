@@ -15,7 +15,7 @@ class WebhookService {
     ~WebhookService();
 
     // These functions wait neither for the disk nor for a receiver.
-    void follow(chain::ValidBlockPtr tip) { chain_.set(std::move(tip)); }
+    void follow(chain::ValidBlockPtr tip);
     [[nodiscard]] std::vector<api::WebhookInfo> info() const;
 
   private:

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/serving/api_worker.hpp"
 
-#include <pthread.h>
-
 #include <algorithm>
 #include <ctime>
+#include <memory>
 
 #include "api/access/address_key.hpp"
 
@@ -13,7 +12,7 @@ namespace node {
 namespace {
 
 constexpr std::size_t kWorkerQueueMax = 64;
-constexpr std::ptrdiff_t kWorkerJobsPerClientMax = 16;
+constexpr std::size_t kWorkerJobsPerClientMax = 16;
 constexpr std::int64_t kWorkerBurstSeconds = 50;  // a large import is checked without a pause
 
 /// Returns microseconds per second.  One thread cannot use more than a second per second.
@@ -43,10 +42,11 @@ ApiWorker::ApiWorker(std::int64_t rate)
       client_budgets_{to_worker_budget(rate), to_worker_budget(rate) * kWorkerBurstSeconds},
       stranger_budget_{2 * to_worker_budget(rate), 2 * to_worker_budget(rate) * kWorkerBurstSeconds,
                        0},
-      thread_{[this](const std::stop_token& stop) {
-          pthread_setname_np(pthread_self(), "api worker");
-          while (const auto job = wait_for_job(stop)) job->done(run_within_budget(*job));
-      }} {}
+      queue_{{.name = "api worker",
+              .jobs_max = kWorkerQueueMax,
+              .jobs_per_client_max = kWorkerJobsPerClientMax}} {
+    queue_.start();
+}
 
 void ApiWorker::submit(const api::Request& request, Task task, Done done) {
     const auto& caller = request.caller;
@@ -54,25 +54,12 @@ void ApiWorker::submit(const api::Request& request, Task task, Done done) {
     std::string client;
     if (caller.wallet) client = "wallet " + base::text(*caller.wallet);
     if (is_stranger) client = "address " + api::address_key(request.client);
-    std::unique_lock lock{mutex_};
-    auto& jobs = is_stranger ? stranger_jobs_ : member_jobs_;
-    if (jobs.size() >= kWorkerQueueMax ||
-        std::ranges::count(jobs, client, &Job::client) >= kWorkerJobsPerClientMax) {
-        lock.unlock();
-        return done(ask_worker_client_to_wait(503, "Too many requests are waiting.", 1'000));
-    }
-    jobs.push_back({std::move(client), is_stranger, std::move(task), std::move(done)});
-    has_job_.notify_one();
-}
-
-std::optional<ApiWorker::Job> ApiWorker::wait_for_job(const std::stop_token& stop) {
-    std::unique_lock lock{mutex_};
-    has_job_.wait(lock, stop, [this] { return !member_jobs_.empty() || !stranger_jobs_.empty(); });
-    if (stop.stop_requested()) return std::nullopt;
-    auto& jobs = member_jobs_.empty() ? stranger_jobs_ : member_jobs_;
-    auto job = std::move(jobs.front());
-    jobs.pop_front();
-    return job;
+    const auto job =
+        std::make_shared<Job>(Job{client, is_stranger, std::move(task), std::move(done)});
+    const auto run = [this, job](const std::stop_token&) { job->done(run_within_budget(*job)); };
+    using Priority = os::JobQueue::Priority;
+    if (!queue_.push(run, client, is_stranger ? Priority::low : Priority::normal))
+        job->done(ask_worker_client_to_wait(503, "Too many requests are waiting.", 1'000));
 }
 
 api::Response ApiWorker::run_within_budget(const Job& job) {

@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
-#include <condition_variable>
-#include <deque>
 #include <functional>
-#include <mutex>
-#include <thread>
 
 #include "api/request.hpp"
 #include "base/buckets.hpp"
+#include "os/job_queue.hpp"
 
 namespace node {
 
@@ -36,17 +33,12 @@ class ApiWorker {
         Done done;
     };
 
-    std::optional<Job> wait_for_job(const std::stop_token& stop);
     api::Response run_within_budget(const Job& job);
 
     const bool is_limited_;
     base::Buckets client_budgets_;  // in microseconds; only the thread uses the budgets
     base::Bucket stranger_budget_;
-    std::mutex mutex_;  // guards the queues
-    std::condition_variable_any has_job_;
-    std::deque<Job> member_jobs_;
-    std::deque<Job> stranger_jobs_;
-    std::jthread thread_;
+    os::JobQueue queue_;
 };
 
 }  // namespace node

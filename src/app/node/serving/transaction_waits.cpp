@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/serving/transaction_waits.hpp"
 
-#include <pthread.h>
-
 #include <algorithm>
 #include <utility>
 #include <vector>
@@ -29,9 +27,9 @@ void answer_waiter(const TransactionWaits::Waiter& waiter,
 }  // namespace
 
 TransactionWaits::TransactionWaits(const base::Latest<engine::View>& view, IsCopying is_copying)
-    : view_{view},
-      is_copying_{std::move(is_copying)},
-      thread_{[this](const std::stop_token& stop) { expire_waits(stop); }} {}
+    : view_{view}, is_copying_{std::move(is_copying)} {
+    worker_.start({"waits", [this](const std::stop_token&) { return expire_waits(); }});
+}
 
 bool TransactionWaits::is_over(const engine::View& view, const Waiter& waiter) const {
     return api::is_wait_over(view, waiter.id, waiter.goal) &&
@@ -56,7 +54,7 @@ std::optional<TransactionWaits::Ticket> TransactionWaits::add(Waiter waiter) {
     }
     if (waiter.deadline < next_expiry_) {
         next_expiry_ = waiter.deadline;
-        has_earlier_expiry_.notify_one();
+        worker_.wake();
     }
     waiters_.emplace(next_ticket_, std::move(waiter));
     return next_ticket_++;
@@ -74,7 +72,7 @@ void TransactionWaits::stop() {
         const std::scoped_lock lock{mutex_};
         is_stopped_ = true;
     }
-    thread_ = {};
+    worker_.stop();
     answer_if([](const engine::View&, const Waiter&) { return true; });
 }
 
@@ -94,24 +92,14 @@ void TransactionWaits::answer_if(
     for (const auto& waiter : due) answer_waiter(waiter, view);
 }
 
-void TransactionWaits::expire_waits(const std::stop_token& stop) {
-    pthread_setname_np(pthread_self(), "waits");
-    while (!stop.stop_requested()) {
-        std::unique_lock lock{mutex_};
-        next_expiry_ = Time::max();
-        for (const auto& [ticket, waiter] : waiters_)
-            next_expiry_ = std::min(next_expiry_, waiter.deadline);
-        const auto expiry = next_expiry_;
-        const auto is_earlier = [&] { return next_expiry_ < expiry; };
-        if (expiry == Time::max())
-            has_earlier_expiry_.wait(lock, stop, is_earlier);
-        else
-            has_earlier_expiry_.wait_until(lock, stop, expiry, is_earlier);
-        lock.unlock();
-        answer_if([now = Time::clock::now()](const engine::View&, const Waiter& waiter) {
-            return waiter.deadline <= now;
-        });
-    }
+os::Worker::Pause TransactionWaits::expire_waits() {
+    const auto now = Time::clock::now();
+    answer_if([now](const engine::View&, const Waiter& waiter) { return waiter.deadline <= now; });
+    const std::scoped_lock lock{mutex_};
+    next_expiry_ = now + std::chrono::hours{24};
+    for (const auto& [ticket, waiter] : waiters_)
+        next_expiry_ = std::min(next_expiry_, waiter.deadline);
+    return {{}, os::time_until(next_expiry_)};
 }
 
 }  // namespace node

@@ -1,18 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <chrono>
-#include <condition_variable>
 #include <cstdint>
 #include <functional>
 #include <map>
 #include <mutex>
 #include <optional>
 #include <string>
-#include <thread>
 
 #include "api/records/transaction_wait.hpp"
 #include "base/latest.hpp"
 #include "http/http_server.hpp"
+#include "os/worker.hpp"
 
 namespace node {
 
@@ -61,7 +60,7 @@ class TransactionWaits {
     [[nodiscard]] bool has_slot(const std::string& client) const;
     [[nodiscard]] bool is_over(const engine::View& view, const Waiter& waiter) const;
     void answer_if(const std::function<bool(const engine::View&, const Waiter&)>& is_due);
-    void expire_waits(const std::stop_token& stop);
+    os::Worker::Pause expire_waits();
 
     const base::Latest<engine::View>& view_;
     IsCopying is_copying_;
@@ -70,8 +69,7 @@ class TransactionWaits {
     Ticket next_ticket_ = 0;
     Time next_expiry_ = Time::max();  // at or before the first deadline
     bool is_stopped_ = false;
-    std::condition_variable_any has_earlier_expiry_;
-    std::jthread thread_;
+    os::Worker worker_;
 };
 
 }  // namespace node

@@ -1,12 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/snapshot/history_worker.hpp"
 
-#include <pthread.h>
-#include <sys/resource.h>
-#include <unistd.h>
-
 #include "disk/disk.hpp"
 #include "node/tick.hpp"
+#include "os/thread.hpp"
 
 namespace node {
 
@@ -33,8 +30,7 @@ void HistoryWorker::start(Source source) {
     report_ = report.get_future();
     thread_ = std::jthread{[this, source = std::move(source),
                             report = std::move(report)](const std::stop_token& stop) mutable {
-        pthread_setname_np(pthread_self(), "history");
-        setpriority(PRIO_PROCESS, static_cast<id_t>(gettid()), kHistoryNiceness);
+        os::set_up_thread("history", kHistoryNiceness);
         const auto next = [&](base::Height height) {
             return stop.stop_requested() ? std::nullopt : source(height);
         };

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "swarm/encrypted/encrypted_files.hpp"
 
-#include <pthread.h>
-
 #include <algorithm>
 #include <ranges>
 #include <stdexcept>
@@ -45,13 +43,19 @@ struct EncryptedFiles::Fetch {
 };
 
 EncryptedFiles::EncryptedFiles(EncryptionOptions options, PlainSwarm& swarm)
-    : options_{std::move(options)},
-      swarm_{swarm},
-      thread_{[this](const std::stop_token& stop) { run(stop); }} {}
+    : options_{std::move(options)}, swarm_{swarm} {
+    const auto end_attempts = [this] {
+        for (const auto& one : running_) one->attempt.reset();
+    };
+    worker_.start({.name = "decrypt",
+                   .round = [this](const std::stop_token&) { return run_round(); },
+                   .report = options_.warn,
+                   .finish = end_attempts});
+}
 
 void EncryptedFiles::stop() {
     seeds_.stop();
-    thread_ = {};
+    worker_.stop();
     const std::scoped_lock lock{mutex_};
     is_stopped_ = true;
 }
@@ -89,8 +93,7 @@ void EncryptedFiles::receive(wire::PeerId from, const KeyMessage& message) {
         static_cast<std::size_t>(message.key->bytes) > fetch.request.bytes_max)
         return;
     fetch.keys.emplace(from, *message.key);
-    has_news_ = true;
-    has_work_.notify_one();
+    worker_.wake();
 }
 
 void EncryptedFiles::set_member(wire::PeerId peer, bool is_member) {
@@ -121,8 +124,7 @@ void EncryptedFiles::fetch(wire::FetchRequest request) {
         refused_.push_back({id, request.name, "this node already has a torrent with this hash"});
     else if (known == fetches_.end())
         fetches_.emplace(id, std::make_shared<Fetch>(Fetch{std::move(request)}));
-    has_news_ = true;
-    has_work_.notify_one();
+    worker_.wake();
 }
 
 FetchedEnd EncryptedFiles::fetch_from_end(const base::TorrentId& id) {
@@ -162,41 +164,33 @@ void EncryptedFiles::translate(std::vector<TorrentStats>& torrents) const {
 }
 
 /// Only this thread destroys attempts, and does so before it begins others with the same torrent.
-void EncryptedFiles::run(const std::stop_token& stop) {
-    pthread_setname_np(pthread_self(), "decrypt");
-    std::vector<FetchPtr> running;
-    Time next_release;
-    for (bool is_busy = false; !stop.stop_requested();) {
-        std::unique_lock lock{mutex_};
-        if (!is_busy)
-            has_work_.wait_for(lock, stop, running.empty() ? kReleaseInterval : kDecryptionPoll,
-                               [this] { return has_news_; });
-        has_news_ = false;
-        const auto now = std::chrono::steady_clock::now();
-        if (now >= next_release) {
-            for (const auto& [peer, bytes] : std::exchange(unreleased_, {}))
-                swarm_.release(peer, bytes);
-            next_release = now + kReleaseInterval;
-        }
-        const auto before = std::exchange(running, {});
-        for (const auto& fetch : fetches_ | std::views::values)
-            if (!fetch->is_complete) running.push_back(fetch);
-        auto refused = std::exchange(refused_, {});
-        lock.unlock();
+os::Worker::Pause EncryptedFiles::run_round() {
+    std::unique_lock lock{mutex_};
+    const auto now = std::chrono::steady_clock::now();
+    if (now >= next_release_) {
+        for (const auto& [peer, bytes] : std::exchange(unreleased_, {}))
+            swarm_.release(peer, bytes);
+        next_release_ = now + kReleaseInterval;
+    }
+    const auto before = std::exchange(running_, {});
+    for (const auto& fetch : fetches_ | std::views::values)
+        if (!fetch->is_complete) running_.push_back(fetch);
+    auto refused = std::exchange(refused_, {});
+    lock.unlock();
 
-        for (const auto& fetch : before)
-            if (std::ranges::count(running, fetch) == 0) fetch->attempt.reset();
-        for (auto& event : refused) swarm_.report(std::move(event));
-        is_busy = false;
-        for (const auto& fetch : running) {
-            try {
-                is_busy = advance(*fetch, now) || is_busy;
-            } catch (const std::exception& error) {
-                end_attempt(*fetch, error.what(), now);
-            }
+    for (const auto& fetch : before)
+        if (std::ranges::count(running_, fetch) == 0) fetch->attempt.reset();
+    for (auto& event : refused) swarm_.report(std::move(event));
+    bool is_busy = false;
+    for (const auto& fetch : running_) {
+        try {
+            is_busy = advance(*fetch, now) || is_busy;
+        } catch (const std::exception& error) {
+            end_attempt(*fetch, error.what(), now);
         }
     }
-    for (const auto& fetch : running) fetch->attempt.reset();
+    if (is_busy) return {};
+    return {{}, running_.empty() ? kReleaseInterval : kDecryptionPoll};
 }
 
 bool EncryptedFiles::advance(Fetch& fetch, Time now) {

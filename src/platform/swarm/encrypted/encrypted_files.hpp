@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <chrono>
-#include <condition_variable>
 #include <map>
 #include <memory>
 #include <mutex>
 #include <set>
-#include <thread>
 #include <vector>
 
+#include "os/worker.hpp"
 #include "swarm/encrypted/encrypted_seeds.hpp"
 
 namespace swarm {
@@ -50,7 +49,7 @@ class EncryptedFiles {
     void receive(wire::PeerId from, const KeyMessage& message);
 
     // These functions run on the thread.
-    void run(const std::stop_token& stop);
+    os::Worker::Pause run_round();
     /// Returns true if there was something to do.
     bool advance(Fetch& fetch, Time now);
     void ask_for_key(Fetch& fetch, Time now);
@@ -61,11 +60,13 @@ class EncryptedFiles {
     EncryptionOptions options_;
     PlainSwarm& swarm_;
     EncryptedSeeds seeds_{options_, swarm_};
-    std::uint64_t attempts_ = 0;  // only for the thread
+
+    // Only the thread uses these.
+    std::uint64_t attempts_ = 0;
+    std::vector<FetchPtr> running_;
+    Time next_release_;
 
     mutable std::mutex mutex_;  // guards the members below
-    std::condition_variable_any has_work_;
-    bool has_news_ = false;
     bool is_stopped_ = false;
     std::set<wire::PeerId> members_;
     std::map<base::TorrentId, FetchPtr> fetches_;
@@ -73,7 +74,7 @@ class EncryptedFiles {
     /// Messages are released once per second, so that flow control limits a flood of them.
     std::vector<std::pair<wire::PeerId, std::size_t>> unreleased_;
 
-    std::jthread thread_;
+    os::Worker worker_;
 };
 
 }  // namespace swarm

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "swarm/encrypted/encrypted_seeds.hpp"
 
-#include <pthread.h>
-
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
@@ -40,15 +38,17 @@ EncryptedSeeds::EncryptedSeeds(const EncryptionOptions& options, PlainSwarm& swa
     : options_{options},
       swarm_{swarm},
       folder_{options.home + '/' + kEncryptedFolder + '/'},
-      keys_folder_{options.home + "/file_keys/"},
-      thread_{[this](const std::stop_token& stop) { run(stop); }} {}
+      keys_folder_{options.home + "/file_keys/"} {
+    worker_.start({"encrypt", [this](const std::stop_token& stop) { return run_round(stop); },
+                   options_.warn});
+}
 
 void EncryptedSeeds::share(const std::string& name, const std::string& folder,
                            const base::TorrentId& id) {
     const std::scoped_lock lock{mutex_};
     wanted_.insert_or_assign(name, PlainFile{folder + '/' + name, id});
     due_.insert(name);
-    has_work_.notify_one();
+    worker_.wake();
 }
 
 void EncryptedSeeds::forget(const base::TorrentId& id) {
@@ -57,10 +57,10 @@ void EncryptedSeeds::forget(const base::TorrentId& id) {
         if (file.second.id == id) due_.insert(file.first);
         return file.second.id == id;
     });
-    has_work_.notify_one();
+    worker_.wake();
 }
 
-void EncryptedSeeds::stop() { thread_ = {}; }
+void EncryptedSeeds::stop() { worker_.stop(); }
 
 bool EncryptedSeeds::contains(const base::TorrentId& id) const {
     const std::scoped_lock lock{mutex_};
@@ -85,30 +85,30 @@ TorrentsByName EncryptedSeeds::torrents() const {
     return torrents_;
 }
 
-void EncryptedSeeds::run(const std::stop_token& stop) {
-    pthread_setname_np(pthread_self(), "encrypt");
-    load_copies();
-    auto next_check = std::chrono::steady_clock::now() + kCopyCheckInterval;
-    while (!stop.stop_requested()) {
-        std::unique_lock lock{mutex_};
-        current_.clear();
-        if (has_work_.wait_until(lock, stop, next_check, [this] { return !due_.empty(); }))
-            current_ = std::move(due_.extract(due_.begin()).value());
-        const auto name = current_;
-        lock.unlock();
-        try {
-            if (!name.empty()) {
-                update(name, stop);
-            } else if (!stop.stop_requested()) {
-                next_check = std::chrono::steady_clock::now() + kCopyCheckInterval;
-                check_copies();
-            }
-        } catch (const std::exception& error) {
-            if (!stop.stop_requested() && warned_.insert(name).second)
-                options_.warn(name + " cannot be encrypted for other nodes and mirrors: " +
-                              error.what() + ". The node keeps trying.");
-        }
+os::Worker::Pause EncryptedSeeds::run_round(const std::stop_token& stop) {
+    if (!next_check_) {
+        load_copies();
+        next_check_ = std::chrono::steady_clock::now() + kCopyCheckInterval;
     }
+    std::unique_lock lock{mutex_};
+    current_ = due_.empty() ? std::string{} : std::move(due_.extract(due_.begin()).value());
+    const auto name = current_;
+    lock.unlock();
+    if (const auto left = os::time_until(*next_check_); name.empty() && left.count() > 0)
+        return {{}, left};
+    try {
+        if (!name.empty()) {
+            update(name, stop);
+        } else if (!stop.stop_requested()) {
+            next_check_ = std::chrono::steady_clock::now() + kCopyCheckInterval;
+            check_copies();
+        }
+    } catch (const std::exception& error) {
+        if (!stop.stop_requested() && warned_.insert(name).second)
+            options_.warn(name + " cannot be encrypted for other nodes and mirrors: " +
+                          error.what() + ". The node keeps trying.");
+    }
+    return {};
 }
 
 /// Deletes all files that do not belong to an intact copy.

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
-#include <condition_variable>
+#include <chrono>
 #include <map>
 #include <mutex>
 #include <optional>
 #include <set>
 #include <string>
-#include <thread>
 
+#include "os/worker.hpp"
 #include "swarm/encrypted/key_messages.hpp"
 #include "swarm/encrypted/plain_swarm.hpp"
 
@@ -53,7 +53,7 @@ class EncryptedSeeds {
     };
 
     // These functions run on the thread.
-    void run(const std::stop_token& stop);
+    os::Worker::Pause run_round(const std::stop_token& stop);
     void load_copies();
     void save(const std::string& name, const Copy& copy) const;
     void update(const std::string& name, const std::stop_token& stop);
@@ -70,16 +70,17 @@ class EncryptedSeeds {
     std::string keys_folder_;
     std::map<std::string, Copy> copies_;  // by the name of the plain file; only for the thread
     std::set<std::string> warned_;        // likewise
+    /// Only the thread uses it.  It is nullopt until the copies are loaded.
+    std::optional<std::chrono::steady_clock::time_point> next_check_;
 
-    mutable std::mutex mutex_;  // guards the members below
-    std::condition_variable_any has_work_;
+    mutable std::mutex mutex_;                 // guards the members below
     std::map<std::string, PlainFile> wanted_;  // by name
     std::set<std::string> due_;                // names that `update` must look at
     std::string current_;                      // the name that it looks at now
     std::map<base::TorrentId, FileKey> keys_;
     TorrentsByName torrents_;
 
-    std::jthread thread_;
+    os::Worker worker_;
 };
 
 }  // namespace swarm
