@@ -67,7 +67,8 @@ def _admit(options: argparse.Namespace) -> None:
                     text=json.dumps({"action": "propose_change", "actions": actions}))
     for member, _ in admissions:
         is_admitted = client.record("wallets", member.id)
-        print(f"{member.name}: " + ("admitted" if is_admitted else "other admins must approve; see `jotchain proposals`"))
+        outcome = "admitted" if is_admitted else "other admins must approve; see `jotchain proposals`"
+        print(f"{member.name}: {outcome}")
 
 
 def _verify(options: argparse.Namespace) -> None:
