@@ -59,7 +59,7 @@ pkg_check_modules(libzip REQUIRED IMPORTED_TARGET libzip)
 pkg_check_modules(expat REQUIRED IMPORTED_TARGET expat)
 pkg_check_modules(zlib REQUIRED IMPORTED_TARGET zlib)
 pkg_check_modules(p11kit REQUIRED p11-kit-1)  # only for its PKCS#11 header
-add_library(jot_allocator INTERFACE)  # see docs/ARCHITECTURE.md
+add_library(jot_allocator INTERFACE)  # see src/app/DESIGN.md
 if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize=")
     pkg_check_modules(jemalloc REQUIRED IMPORTED_TARGET jemalloc)
     target_link_libraries(jot_allocator INTERFACE PkgConfig::jemalloc)

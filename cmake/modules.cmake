@@ -48,7 +48,8 @@ function(jot_compile_for_tests target)
 endfunction()
 
 # The compiler spends most of its time on templates of the standard library, again in each translation unit.  So the
-# preset `demo` makes one unit of all pure modules, and one of the others (docs/ARCHITECTURE.md).
+# preset `demo` makes one unit of all pure modules, and one of the others.  g++, or a unit for each module, takes
+# longer.  Such a unit needs up to 1.5 GB, and a macro affects its later files.
 option(JOT_JOIN_MODULES "compile the modules as two libraries" OFF)
 find_program(MOLD mold)
 if(JOT_JOIN_MODULES AND MOLD)  # each of the many test programs links these large units, for which ld needs seconds
