@@ -77,7 +77,7 @@ def extend_register() -> None:
     admin.click("Abzeichnung hinzufügen")
     admin.click("Tabelle hinzufügen")
     admin.fill("Name der Tabelle", "Räume")
-    admin.see("Der Vertrag erhält die Sammlung raume.")
+    admin.see("Der Vertrag erhält die Tabelle raume.")
     admin.check_accessibility("designer_additions")
     designer.apply_changes(admin)
     admin.see("4 Einträge in Nachweise sind neu berechnet.")

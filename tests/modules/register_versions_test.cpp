@@ -97,10 +97,10 @@ class Series {
 
   private:
     std::vector<std::string> find_hazards(const Register& declared) {
-        return registers::compare_contract(
-                   registers::make_contract_draft(compile_register(declared), ""),
-                   network_.records(), network_.functions())
-            .obstacles;
+        return list_english(registers::compare_contract(
+                                registers::make_contract_draft(compile_register(declared), ""),
+                                network_.records(), network_.functions())
+                                .obstacles);
     }
 
     void install() {

@@ -1,12 +1,11 @@
 """The German texts are complete: none is a copy of the English one, and each sentence with which a node describes a
-contract has a pattern.  The tests in tests/browser also look for English on each German page that they check."""
+contract has a translation.  The tests in tests/browser also look for English on each German page that they check."""
 import pathlib
 import re
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 LITERAL = r'"(?:[^"\\\n]|\\.)*"'
-DESCRIBING = [*ROOT.glob("src/language/registers/differences/*_difference.cpp"),
-              ROOT / "src/tasks/design/corrections.cpp"]
+CODE = r'"([a-z_]+\.[a-z_]+)"'
 ENGLISH = re.compile(r"\b(the|is|are|has|of|and|with|for|not|this|you|your|can|must|cannot)\b ", re.IGNORECASE)
 
 
@@ -14,18 +13,44 @@ def read_code(file):
     return re.sub(r"(?m)^\s*(//|/?\*|#include|import ).*", "", file.read_text())
 
 
-def list_pieces(file):
-    """Returns the texts of a C++ file between its placeholders and the ends of its sentences."""
-    joined = re.sub(r'"\s+"', "", read_code(file).replace("'\"'", ""))
-    pieces = [piece.strip() for literal in re.findall(LITERAL, joined)
-              for piece in re.split(r"\{\w*\}|(?<=\.) ", literal[1:-1])]
-    return [piece for piece in pieces if " " in piece and not piece.endswith(";")]
+def list_texts(pattern, code):
+    """Returns pairs of a code and its text, which can consist of several literals."""
+    return [(name, "".join(literal[1:-1] for literal in re.findall(LITERAL, literals)))
+            for name, literals in re.findall(rf"{pattern}((?:[\s+]*{LITERAL})+)", code)]
 
 
-patterns = (ROOT / "web/src/texts/de_sentences.ts").read_text()
-pieces = [piece for file in DESCRIBING for piece in list_pieces(file)]
-assert len(pieces) > 100, pieces
-assert not [piece for piece in pieces if piece not in patterns], [piece for piece in pieces if piece not in patterns]
+def list_wordings():
+    """Returns each registers::Wording of the node."""
+    files = [file for file in ROOT.glob("src/**/*.[ch]pp") if not file.stem.endswith("_test")
+             and re.search(r"\b(Wording|make_sentence|ContractDifference)\b", file.read_text())]
+    return [wording for file in files for wording in list_texts(rf"\{{\s*{CODE},", read_code(file))]
+
+
+def find_faults(wordings, translations):
+    codes = [code for code, _ in wordings]
+    texts = [text for _, text in wordings]
+    faults = [f"{code} is stale" for code in translations if code not in codes]
+    for code, text in wordings:
+        if codes.count(code) > 1 or texts.count(text) > 1:
+            faults.append(f"{code} is written twice")
+        elif code not in translations:
+            faults.append(f"{code} has no translation")
+        elif set(re.findall(r"\$\d*|\{\}", translations[code])) != {f"${n + 1}" for n in range(text.count("{}"))}:
+            faults.append(f"{code} has wrong placeholders")
+    return faults
+
+
+view = [("view.new", "The view {} is new.")]
+assert find_faults(view, {}) == ["view.new has no translation"]
+assert find_faults([], {"view.new": "$1"}) == ["view.new is stale"]
+assert "view.new is written twice" in find_faults(view * 2, {"view.new": "$1"})
+for wrong in "neu", "$2", "$1 $2", "$1 {}":
+    assert find_faults(view, {"view.new": wrong}) == ["view.new has wrong placeholders"]
+
+sentences = dict(list_texts(CODE + ":", read_code(ROOT / "web/src/texts/de_sentences.ts")))
+assert len(sentences) > 100, sentences
+found = find_faults(list_wordings(), sentences)
+assert not found, found
 
 german = [file for file in ROOT.glob("web/src/**/de*.ts") if re.fullmatch(r"de(_\w+)?", file.stem)]
 assert len(german) > 10, german

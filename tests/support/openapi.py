@@ -10,16 +10,19 @@ import jsonschema
 LARGE_NUMBER = re.compile(rb'":[1-9][0-9]+')
 
 
-def resolve(part, document):
-    """Replaces each reference by its target.  The resolver of jsonschema is slow, and threads cannot share it."""
+def resolve(part, document, visiting=()):
+    """Replaces each reference by its target.  The resolver of jsonschema is slow, and threads cannot share it.
+    It gets only the references of a schema to itself."""
     if isinstance(part, list):
-        return [resolve(item, document) for item in part]
+        return [resolve(item, document, visiting) for item in part]
     if not isinstance(part, dict):
         return part
     if "$ref" not in part:
-        return {name: resolve(value, document) for name, value in part.items()}
+        return {name: resolve(value, document, visiting) for name, value in part.items()}
+    if part["$ref"] in visiting:
+        return part
     _, _, kind, name = part["$ref"].split("/")
-    return resolve(document["components"][kind][name], document)
+    return resolve(document["components"][kind][name], document, (*visiting, part["$ref"]))
 
 
 class ApiDescription:
@@ -40,7 +43,8 @@ class ApiDescription:
         return next((key for key in self.operations if key[0] == method and self.patterns[key[1]].fullmatch(path)), None)
 
     def check_value(self, schema, value, what):
-        validator = jsonschema.Draft202012Validator(resolve(schema, self.document))
+        resolved = {**resolve(schema, self.document), "components": self.document["components"]}
+        validator = jsonschema.Draft202012Validator(resolved)
         error = jsonschema.exceptions.best_match(validator.iter_errors(value))
         assert error is None, f"{what} does not match src/core/api/openapi/schemas.json at {error.json_path}: " \
                               f"{error.message:.1000}\n{json.dumps(value):.4000}"

@@ -362,11 +362,13 @@ export interface OpenChange {
 /** What the action with the index `action` changes.  `verified`: the source gives its functions. */
 export interface ContractChange {
   action: number; name: string; sentences: string[]; version?: number; source_id?: string;
-  source_key?: string; verified?: boolean;
+  source_key?: string; verified?: boolean; coded_sentences?: CodedText[];
 }
+/** A sentence of the node.  `text` is English; `code` and `values` are for a translation. */
+export interface CodedText {code: string; text: string; values: (string | CodedText)[]}
 export interface ChangeWarning {
   code: string; message: string; forbids_approval: boolean; wallet?: string; from?: number;
-  wallets?: string[];
+  wallets?: string[]; coded_message?: CodedText;
 }
 /** A view that calls for attention, and the number of its records. */
 export interface WaitingView {collection: string; name: string; count: number}

@@ -177,7 +177,7 @@ class DevSession {
         source.contract = lang::compile(source.text).value();
         const ComparedContract contract{node, source};
         if (!contract.difference.obstacles.empty())
-            throw RefusedError{join(contract.difference.obstacles, " ") +
+            throw RefusedError{join(list_english(contract.difference.obstacles), " ") +
                                (contract.difference.hazards.empty()
                                     ? ""
                                     : " To begin without records, restart `jotchain dev`.")};

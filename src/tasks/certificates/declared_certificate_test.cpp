@@ -113,14 +113,16 @@ TEST(DeclaredCertificate, can_be_added_and_changed_but_not_removed) {
                                                 result);
         return result;
     };
-    EXPECT_THAT(compare(kToolCertificate, kToolCertificate).sentences, IsEmpty());
-    EXPECT_THAT(compare("", kToolCertificate).sentences,
+    EXPECT_THAT(list_english(compare(kToolCertificate, kToolCertificate).sentences), IsEmpty());
+    EXPECT_THAT(list_english(compare("", kToolCertificate).sentences),
                 ElementsAre(HasSubstr("is new. It shows code, maker.title, report")));
     const auto changed =
         compare(kToolCertificate, R"(certificate "Tool" for tools { show id; issue by clerk; })");
-    EXPECT_THAT(changed.sentences, ElementsAre(HasSubstr("shows id."), HasSubstr("`while`")));
-    EXPECT_THAT(changed.obstacles, IsEmpty());
-    EXPECT_THAT(compare(kToolCertificate, "").obstacles, ElementsAre(HasSubstr("is missing")));
+    EXPECT_THAT(list_english(changed.sentences),
+                ElementsAre(HasSubstr("shows id."), HasSubstr("`while`")));
+    EXPECT_THAT(list_english(changed.obstacles), IsEmpty());
+    EXPECT_THAT(list_english(compare(kToolCertificate, "").obstacles),
+                ElementsAre(HasSubstr("is missing")));
 }
 
 TEST(StatusList, has_the_first_index_in_the_lowest_bits_and_refuses_unknown_ones) {

@@ -10,8 +10,12 @@
 #include "design/source_text.hpp"
 #include "lang/builtins.hpp"
 #include "lang/registers/faults.hpp"
+#include "registers/differences/contract_difference.hpp"
 
 namespace design {
+
+using registers::make_sentence;
+using registers::Sentence;
 
 namespace {
 
@@ -27,7 +31,7 @@ TokenRange find_rest(const SourceText& text, const lang::RightsFault& fault) {
     return {first, last};
 }
 
-std::string name_any_owner_role(std::string& source, const lang::RightsFault& fault) {
+Sentence name_any_owner_role(std::string& source, const lang::RightsFault& fault) {
     SourceText text{source};
     const auto rest = find_rest(text, fault);
     const auto end = text.find(rest, "for");
@@ -37,32 +41,37 @@ std::string name_any_owner_role(std::string& source, const lang::RightsFault& fa
     else
         text.replace(text.find({by, end}, "admin"), kAnyOwnerRole);
     source = text.finish();
-    return fmt::format("In line {}, the role {} instead of {} may change the records of all "
-                       "organisations. The admins must approve who gets this role.",
-                       fault.diagnostic.position.line, kAnyOwnerRole,
-                       by == 0 ? "every wallet" : "admin");
+    return make_sentence(
+        {"correction.any_owner", "In line {}, the role {} instead of {} may change the records of "
+                                 "all organisations. The admins must approve who gets this role."},
+        fault.diagnostic.position.line, kAnyOwnerRole,
+        by == 0 ? registers::name_every_wallet() : registers::to_sentence_value("admin"));
 }
 
-std::string declare_erase(std::string& source, const lang::RightsFault& fault) {
+Sentence declare_erase(std::string& source, const lang::RightsFault& fault) {
     SourceText text{source};
     const auto rest = find_rest(text, fault);
     text.add_after({rest.first, text.find(rest, ";")}, "erase by admin;");
     source = text.finish();
-    return fmt::format("Only admins may erase the private values of {}.", fault.collection);
+    return make_sentence({"correction.erase", "Only admins may erase the private values of {}."},
+                         fault.collection);
 }
 
-std::string rename_ambiguous(std::string& source, const lang::RightsFault& fault) {
+Sentence rename_ambiguous(std::string& source, const lang::RightsFault& fault) {
     const auto label = fault.member + " value";
     source = apply_edit(source, {.verb = Edit::Verb::rename,
                                  .collection = fault.collection,
                                  .member = {.name = fault.member, .label = label}});
-    return fmt::format("The column {} of {} is renamed, because conditions could not tell it from "
-                       "the built-in value.{}",
-                       fault.member, fault.collection,
-                       lang::is_caller_value(fault.member)
-                           ? " A right that compares it with another column now tests who makes "
-                             "the change, and no longer this column."
-                           : "");
+    auto sentence =
+        make_sentence({"correction.renamed", "The column {} of {} is renamed, because conditions "
+                                             "could not tell it from the built-in value."},
+                      fault.member, fault.collection);
+    if (lang::is_caller_value(fault.member))
+        append_sentence(sentence,
+                        make_sentence({"correction.tests_caller",
+                                       "A right that compares it with another column now tests who "
+                                       "makes the change, and no longer this column."}));
+    return sentence;
 }
 
 }  // namespace
@@ -82,8 +91,10 @@ CorrectedSource correct_source(std::string source) {
     for (const auto& fault : lang::find_rights_faults(result.source, lang::kGeneration))
         if (fault.diagnostic.is_warning && result.sentences.size() < kEditsMax)
             result.sentences.push_back(
-                fmt::format("Only a developer can correct line {} of the source, where {}.",
-                            fault.diagnostic.position.line, fault.diagnostic.message));
+                make_sentence({"correction.needs_developer",
+                               "Only a developer can correct line {} of the source, where {}."},
+                              fault.diagnostic.position.line,
+                              registers::make_english_sentence(fault.diagnostic.message)));
     return result;
 }
 

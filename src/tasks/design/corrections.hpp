@@ -5,11 +5,13 @@
 #include <string>
 #include <vector>
 
+#include "registers/sentence.hpp"
+
 namespace design {
 
 struct CorrectedSource {
     std::string source;
-    std::vector<std::string> sentences;  // one for each correction
+    std::vector<registers::Sentence> sentences;  // one for each correction
 };
 
 /// The source must have no syntax error.  Throws tables::ImportError.

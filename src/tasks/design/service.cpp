@@ -11,7 +11,7 @@
 #include "design/corrections.hpp"
 #include "design/design_json.hpp"
 #include "lang/parser.hpp"
-#include "ledger/organisations/record_lists.hpp"
+#include "registers/sentence.hpp"
 #include "tables/preview_json.hpp"
 
 namespace design {
@@ -90,14 +90,14 @@ Json compile_draft(const client::Node& node, const std::string& source,
         refuse("no_contract", "The source must begin with `contract NAME`.");
     const client::ComparedContract contract{node, {"", source, std::move(*compiled)}};
     const auto& difference = contract.difference;
-    answer.set("draft",
-               Json::object({{"contract", contract.draft.payload},
-                             {"functions", contract.draft.functions},
-                             {"guards", difference.guards},
-                             {"new_readers", ledger::strings_to_json(difference.new_readers)},
-                             {"obstacles", ledger::strings_to_json(difference.obstacles)},
-                             {"sentences", ledger::strings_to_json(difference.sentences)},
-                             {"takeovers", ledger::strings_to_json(difference.takeovers)}}));
+    auto draft = Json::object({{"contract", contract.draft.payload},
+                               {"functions", contract.draft.functions},
+                               {"guards", difference.guards}});
+    registers::set_sentences(draft, "new_readers", difference.new_readers);
+    registers::set_sentences(draft, "obstacles", difference.obstacles);
+    registers::set_sentences(draft, "sentences", difference.sentences);
+    registers::set_sentences(draft, "takeovers", difference.takeovers);
+    answer.set("draft", std::move(draft));
     return answer;
 }
 
@@ -123,7 +123,7 @@ api::Response answer_compiler(const tables::TableCall& call) {
         edits.empty() ? CorrectedSource{source, {}} : correct_source(edit_source(source, edits));
     tick();
     auto compiled = compile_draft(call.node, next.source, tick);
-    compiled.set("corrections", ledger::strings_to_json(next.sentences));
+    registers::set_sentences(compiled, "corrections", next.sentences);
     return api::json_response(Json::object({{"compiled", std::move(compiled)}}));
 }
 

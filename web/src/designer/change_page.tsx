@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The page #design/CONTRACT.  The node edits the registered source, so a developer's text stays.
 import {apiPath} from "jotchain/transport";
-import type {Contract} from "jotchain/types";
+import type {CodedText, Contract} from "jotchain/types";
 import type {JSX} from "preact";
 import {useEffect, useRef, useState} from "preact/hooks";
 import {contracts, describeCollection, isDeclared, namesCompiler} from "../state/descriptions";
@@ -9,6 +9,7 @@ import {useQuery} from "../state/query";
 import {type PageProps, useLeaveWarning} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
+import {joinTexts} from "../texts/coded_text";
 import "../texts/en_organisations";
 import {NodeText} from "../texts/node_text";
 import {Heading, NotFound, Note} from "../ui/basics";
@@ -37,26 +38,25 @@ type Props = {contract: Contract; source: string; onSent: (sent: Sent) => void};
 const rankEdit = ({verb}: Edit): number => Number(verb === "rename" || verb === "remove");
 
 /** Such changes only follow from those of the columns. */
-const isAboutProgram = (sentence: string): boolean =>
-  /^The (program|limits or the texts) of the action \w+ changes?\.$/.test(sentence);
+const isAboutProgram = ({code}: CodedText): boolean => code.startsWith("program.");
 
 /** The user thinks of columns and lists, so their sentences come first. */
-const rankSentence = (sentence: string): number => Number(sentence.startsWith("The action "));
+const rankSentence = ({code}: CodedText): number => Number(code.startsWith("action."));
 
-const toItem = (sentence: string): JSX.Element => (
+const toItem = (sentence: CodedText): JSX.Element => (
   <li>
     <NodeText text={sentence} />
   </li>
 );
 
 function Differences({compiled}: {compiled?: Compiled}): JSX.Element {
-  const {sentences = [], new_readers: readers = []} = compiled?.draft ?? {};
+  const {coded_sentences: sentences = [], coded_new_readers: readers = []} = compiled?.draft ?? {};
   const programs = sentences.filter(isAboutProgram);
   return (
     <section>
       <h2>{t.designer.differences}</h2>
       <ul class="sentences" aria-live="polite">
-        {compiled?.corrections?.map(toItem)}
+        {compiled?.coded_corrections?.map(toItem)}
         {sentences
           .filter((one) => !isAboutProgram(one))
           .toSorted((a, b) => rankSentence(a) - rankSentence(b))
@@ -64,7 +64,7 @@ function Differences({compiled}: {compiled?: Compiled}): JSX.Element {
       </ul>
       {readers.length > 0 && (
         <Note kind="warn" title={t.contracts.warnings.contract_readers}>
-          <NodeText text={readers.join(" ")} />
+          <NodeText text={joinTexts(readers)} />
         </Note>
       )}
       <p class="under after">{t.designer.recordsStay}</p>

@@ -3,7 +3,7 @@
 // these types, under names that begin with `Design`.
 import {sleep} from "jotchain/time";
 import {apiPath} from "jotchain/transport";
-import type {Action, Schema} from "jotchain/types";
+import type {Action, CodedText, Schema} from "jotchain/types";
 import {useRef} from "preact/hooks";
 import {
   type LastLine,
@@ -130,15 +130,15 @@ export type Draft = {
   contract: {name: string; source: string; collections: Record<string, {private?: unknown}>};
   functions: object[];
   guards: Action[];
-  sentences: string[];
-  takeovers: string[];
-  new_readers: string[];
-  obstacles: string[];
+  coded_sentences: CodedText[];
+  coded_takeovers: CodedText[];
+  coded_new_readers: CodedText[];
+  coded_obstacles: CodedText[];
 };
 export type Compiled = {
   source: string;
   draft?: Draft;
-  corrections?: string[];
+  coded_corrections?: CodedText[];
   errors?: {line: number; text: string; message: string; hint: string}[];
 };
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The end of both forms: what stands against the version, and the button that proposes it.
+import type {CodedText} from "jotchain/types";
 import type {ComponentChildren as Children, JSX} from "preact";
 import {useState} from "preact/hooks";
 import {FileError} from "../import/preview";
@@ -8,6 +9,7 @@ import {TerminalNote, mayAdminister, neededApprovals} from "../members/common";
 import {textsOf} from "../state/descriptions";
 import {hasRole, me, network} from "../state/network";
 import {t} from "../texts";
+import {asEnglish, joinTexts} from "../texts/coded_text";
 import "../texts/en_designer";
 import "../texts/en_pages";
 import {asSentence, labelOf} from "../texts/format";
@@ -38,14 +40,15 @@ export const SourceButton = ({name, source}: {name: string; source: string}): JS
 );
 
 /** The page never takes functions or collections from others.  `--adopt` of the command does. */
-function listObstacles({draft, errors = []}: Compiled): string[] {
+function listObstacles({draft, errors = []}: Compiled): CodedText[] {
   return [
-    ...(draft?.obstacles ?? []),
-    ...(draft?.takeovers ?? []),
-    ...errors.map(
-      (error) =>
+    ...(draft?.coded_obstacles ?? []),
+    ...(draft?.coded_takeovers ?? []),
+    ...errors.map((error) =>
+      asEnglish(
         t.designer.error(error.line, asSentence(error.message), error.text.trim()) +
-        (error.hint && ` ${asSentence(error.hint)}`),
+          (error.hint && ` ${asSentence(error.hint)}`),
+      ),
     ),
   ];
 }
@@ -81,7 +84,8 @@ export async function submitEdit(contract: string, edit: Edit): Promise<string> 
     (cause: unknown) => Promise.reject(new Error(describeRefusal(cause), {cause})),
   );
   const obstacles = listObstacles(compiled);
-  if (obstacles.length > 0) throw new Error([t.designer.cannotChange, ...obstacles].join(" "));
+  if (obstacles.length > 0)
+    throw new Error(`${t.designer.cannotChange} ${joinTexts(obstacles).text}`);
   return register(compiled, [], titleChange(contract));
 }
 
@@ -119,7 +123,7 @@ export function Submit(props: Props): JSX.Element {
       {[error, refusal].map((one) => !!one && <Refusal error={one} />)}
       {obstacles.length > 0 && (
         <Note kind="bad" title={props.advice}>
-          <NodeText text={obstacles.join(" ")} />
+          <NodeText text={joinTexts(obstacles)} />
         </Note>
       )}
       <div class="buttons">

@@ -23,6 +23,7 @@ export const isForbidden = (change: OpenChange) =>
 function translate({
   code,
   message,
+  coded_message: coded,
   wallet = "",
   wallets = [wallet],
   from = 0,
@@ -34,7 +35,10 @@ function translate({
   );
   return Object.hasOwn(texts, code)
     ? texts[code](names, formatDay(from))
-    : [(memberOf(t.contracts.warnings, code) as string) ?? "", <NodeText text={message} />];
+    : [
+        (memberOf(t.contracts.warnings, code) as string) ?? "",
+        <NodeText text={coded ?? message} />,
+      ];
 }
 
 /** Any transaction shows that an admin has not left.  This one changes nothing. */

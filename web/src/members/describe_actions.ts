@@ -3,7 +3,7 @@
 // all arguments of every action, and no description that the proposer has written.
 import {readJoinRequest, readOrganisationRequest, readToken} from "jotchain";
 import {fromBase64url, sha256, toHex} from "jotchain/encoding.js";
-import type {Action, ContractChange, LedgerFunction} from "jotchain/types";
+import type {Action, CodedText, ContractChange, LedgerFunction} from "jotchain/types";
 import {listArguments} from "../registers/schema";
 import {findFunction, members, network} from "../state/network";
 import {client} from "../state/session";
@@ -26,7 +26,7 @@ export type ActionText = {
   /** The action registers a program, which only a command can compare with its source. */
   hasProgram?: boolean;
   /** The node's account of a contract, and whether its source gives the proposed functions. */
-  sentences?: string[]; isVerified?: boolean;
+  sentences?: CodedText[]; isVerified?: boolean;
   details?: [title: string, text: string][];
 };
 

@@ -26,7 +26,7 @@ export async function describeContract(
   one: ContractAction,
   account?: ContractChange,
 ): Promise<ActionText> {
-  const {sentences, verified, source_key: key} = account ?? {};
+  const {coded_sentences: sentences, verified, source_key: key} = account ?? {};
   if (one.action === "contract.retire")
     return {
       title: t.contracts.retire(one.name),

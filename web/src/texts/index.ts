@@ -19,7 +19,7 @@ import type {RegisterTexts} from "./en_register";
 import type {SignOnTexts} from "./en_sign_on";
 import type {StatementTexts} from "./en_statement";
 import type {TransferTexts} from "./en_transfer";
-import type {NodeSentences} from "./node_text";
+import type {NodeSentences} from "./coded_text";
 
 type CommonTexts = typeof english & AccountTexts & FileTexts & FormTexts & InvitationTexts &
   RegisterTexts & SignOnTexts & TransferTexts;

@@ -1,53 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
-// A node writes English.  The page translates the sentences that an admin decides on, and marks the
-// others as English: advice for operators and developers, which names commands and source text.
+// A node writes English.  The sentences that an admin decides on have codes, and are translated.
+// The others are marked as English: advice for operators and developers, which names commands and
+// source text.
+import type {CodedText} from "jotchain/types";
 import type {VNode} from "preact";
 import {t} from ".";
+import {asEnglish, translateText} from "./coded_text";
 import {showInvisible} from "./names";
 
-/**
- * Translations by the English pattern; the first one that matches counts.  `{}` stands for a name,
- * `{…}` for any text, and `{*}` for a text that `parts` translates if it can.
- */
-type Patterns = Record<string, string>;
-export type NodeSentences = {whole: Patterns; parts: Patterns};
-
-/** A contract chooses its names and conditions, and matching must stay quick. */
-const TRANSLATED_LENGTH_MAX = 600;
-const PLACEHOLDERS = /\{[…*]?\}/g;
-
-function translateWith(patterns: Patterns, text: string): string | undefined {
-  for (const [pattern, translation] of Object.entries(patterns)) {
-    const source = pattern
-      .replace(/[.()]/g, "\\$&")
-      .replace(PLACEHOLDERS, (kind) => (kind === "{}" ? "(\\S+?)" : "(.+?)"));
-    const found = new RegExp(`^${source}$`).exec(text);
-    const kinds = pattern.match(PLACEHOLDERS) ?? [];
-    if (found)
-      return translation.replace(
-        /\$(\d)/g,
-        (_, number: number) =>
-          (kinds[number - 1] === "{*}" && translateWith(t.nodeSentences!.parts, found[number])) ||
-          found[number],
-      );
-  }
-}
-
-export function NodeText({text}: {text: string}): VNode {
-  const shown = showInvisible(text);
-  if (!t.nodeSentences) return <>{shown}</>;
+export function NodeText({text}: {text: CodedText | string}): VNode {
+  const coded = typeof text === "string" ? asEnglish(text) : text;
+  const pieces = t.nodeSentences ? translateText(coded, t.nodeSentences) : [coded.text];
   return (
     <>
-      {shown
-        .split(/(?<=\.)( )(?=[A-Z])/)
-        .map((sentence) =>
-          sentence === " "
-            ? sentence
-            : (sentence.length <= TRANSLATED_LENGTH_MAX &&
-                translateWith(t.nodeSentences!.whole, sentence)) || (
-                <span lang="en">{sentence}</span>
-              ),
-        )}
+      {pieces.map((piece) =>
+        typeof piece === "string" ? (
+          showInvisible(piece)
+        ) : (
+          <span lang="en">{showInvisible(piece.english)}</span>
+        ),
+      )}
     </>
   );
 }

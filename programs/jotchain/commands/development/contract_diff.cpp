@@ -23,9 +23,10 @@ void print_difference_as_text(const ComparedContract& contract) {
     const auto& difference = contract.difference;
     if (contract.is_registered) return print("This version of the contract is registered already.");
     print(contract.heading);
-    for (const auto& sentence : difference.sentences) print("  " + sentence);
+    for (const auto& sentence : difference.sentences) print("  " + sentence.text);
     if (difference.sentences.empty()) print("  Its actions and collections stay as they are.");
-    for (const auto& sentence : difference.obstacles) print("It cannot be registered: " + sentence);
+    for (const auto& sentence : difference.obstacles)
+        print("It cannot be registered: " + sentence.text);
     if (difference.obstacles.empty() && !difference.takeovers.empty())
         print("`jotchain contract register` needs --adopt for this.");
 }
@@ -43,10 +44,11 @@ void print_contract_difference(const ContractDiffOptions& options) {
     auto& difference = contract.difference;
     if (contract.is_registered) difference.obstacles.clear();
     if (options.common.json)
-        print_json(Json::object({{"needs_adopt", !difference.takeovers.empty()},
-                                 {"obstacles", ledger::strings_to_json(difference.obstacles)},
-                                 {"registered", contract.is_registered},
-                                 {"sentences", ledger::strings_to_json(difference.sentences)}}));
+        print_json(Json::object(
+            {{"needs_adopt", !difference.takeovers.empty()},
+             {"obstacles", ledger::strings_to_json(list_english(difference.obstacles))},
+             {"registered", contract.is_registered},
+             {"sentences", ledger::strings_to_json(list_english(difference.sentences))}}));
     else
         print_difference_as_text(contract);
     if (!difference.obstacles.empty()) throw ExitCode{1};

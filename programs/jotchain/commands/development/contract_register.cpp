@@ -65,11 +65,12 @@ std::string find_contract_proposal(const Node& node, const ComparedContract& con
 void check_registration(const ContractRegisterOptions& options,
                         const registers::ContractDifference& difference) {
     if (!difference.obstacles.empty())
-        throw RefusedError{"Nothing was registered.\n  " + join(difference.obstacles, "\n  ")};
+        throw RefusedError{"Nothing was registered.\n  " +
+                           join(list_english(difference.obstacles), "\n  ")};
     if (!options.adopt && !difference.takeovers.empty())
         throw RefusedError{
             "Nothing was registered, because the contract affects other functions.\n  " +
-            join(difference.takeovers, "\n  ") + "\nIf you want that, add --adopt." +
+            join(list_english(difference.takeovers), "\n  ") + "\nIf you want that, add --adopt." +
             (difference.cut_off.empty()
                  ? ""
                  : " The change then retires " + join(difference.cut_off) + '.')};
@@ -111,7 +112,7 @@ void register_as_unit(const ContractRegisterOptions& options, const Source& sour
     // The report of a proposal has these sentences.
     if (!common.json && list_of(node.get("/v1/state/roles/admin"), "wallets").size() == 1) {
         print(contract.heading);
-        for (const auto& sentence : contract.difference.sentences) print("  " + sentence);
+        for (const auto& sentence : contract.difference.sentences) print("  " + sentence.text);
     }
     const auto outdated = find_changed_formulas(node, contract);
     submit_actions(common, *signer, upload_contract(node, *signer, source, contract));

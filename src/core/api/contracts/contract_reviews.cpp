@@ -14,26 +14,32 @@
 #include "lang/compiler.hpp"
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/contracts/registration.hpp"
-#include "ledger/organisations/record_lists.hpp"
 #include "registers/role_guards.hpp"
+#include "registers/sentence.hpp"
 
 namespace api {
 
 namespace loose = base::loose;
 using base::Json;
-using ledger::strings_to_json;
+using registers::make_sentence;
 
 namespace {
 
 Json describe_retirement(const std::string& name, const ledger::State& state) {
     const auto record = ledger::find_contract(state, name).value_or(Json{});
-    auto sentence = fmt::format("Retire the contract {} with its actions {}. Its records stay.",
-                                name, fmt::join(loose::list_texts(record, "functions"), ", "));
+    auto sentence = make_sentence(
+        {"contract.retired", "Retire the contract {} with its actions {}. Its records stay."}, name,
+        fmt::format("{}", fmt::join(loose::list_texts(record, "functions"), ", ")));
     for (const auto& [collection, entry] : loose::members_or_none(record, "collections"))
         if (entry.find("history") != nullptr && entry.find("private") != nullptr)
-            sentence += fmt::format(" No action can then erase the earlier private values of {}.",
-                                    collection);
-    return Json::object({{"name", name}, {"sentences", strings_to_json({sentence})}});
+            append_sentence(
+                sentence,
+                make_sentence({"history.not_erasable",
+                               "No action can then erase the earlier private values of {}."},
+                              collection));
+    auto item = Json::object({{"name", name}});
+    registers::set_sentences(item, "sentences", {sentence});
+    return item;
 }
 
 /// Returns the id of the wallet whose key has signed the token, even if it has replaced this key.
@@ -153,17 +159,20 @@ const ContractReviews::Review& ContractReviews::find_review(const std::string& t
     review.basis.clear();
     review.warnings.clear();
     review.roles.clear();
-    review.item = Json::object(
-        {{"name", name},
-         {"sentences", strings_to_json({registers::announce_contract(payload, state_)})},
-         {"source_id", source},
-         {"source_key", prefix + source},
-         {"verified", false},
-         {"version", *payload.find("version")}});
+    review.item = Json::object({{"name", name},
+                                {"source_id", source},
+                                {"source_key", prefix + source},
+                                {"verified", false},
+                                {"version", *payload.find("version")}});
+    registers::set_sentences(review.item, "sentences",
+                             {registers::announce_contract(payload, state_)});
     if (reviews_left_ == 0) {
         review.warnings.push_back(make_warning(
             "contract_unverified",
-            "This node has not examined the contract " + name + " yet. Try again.", true));
+            make_sentence(
+                {"review.pending", "This node has not examined the contract {} yet. Try again."},
+                name),
+            true));
         return review;
     }
     --reviews_left_;
@@ -186,24 +195,27 @@ void ContractReviews::complete(Review& review, const Json& payload,
     const auto source = read(*payload.find("source")->string());
     const auto is_function = [](const Json& upload) { return upload.find("token") != nullptr; };
     if (!source.find("source") || !std::ranges::all_of(draft.functions, is_function))
-        return review.warnings.push_back(
-            make_warning("contract_incomplete",
-                         "A part of the contract " + name +
-                             " is no longer uploaded. Its proposer must withdraw this change, and "
-                             "register the contract again.",
-                         true));
+        return review.warnings.push_back(make_warning(
+            "contract_incomplete",
+            make_sentence({"review.incomplete",
+                           "A part of the contract {} is no longer uploaded. Its proposer must "
+                           "withdraw this change, and register the contract again."},
+                          name),
+            true));
     if (!review.mismatch)
         review.mismatch = find_contract_mismatch(draft, *source.find("source")->string());
     review.item.set("verified", review.mismatch->empty());
     const auto difference = registers::compare_contract(draft, state_, functions_, sources_);
-    auto sentences = base::loose::list_texts(review.item, "sentences");
+    std::vector sentences{registers::announce_contract(payload, state_)};
     for (const auto* more : {&difference.sentences, &difference.obstacles})
         sentences.insert(sentences.end(), more->begin(), more->end());
     if (review.mismatch->empty())
-        sentences.emplace_back("The node has compiled the source, and got exactly this contract.");
+        sentences.push_back(
+            make_sentence({"review.verified",
+                           "The node has compiled the source, and got exactly this contract."}));
     else
         review.warnings.push_back(warn_of_source(name, *review.mismatch));
-    review.item.set("sentences", strings_to_json(sentences));
+    registers::set_sentences(review.item, "sentences", sentences);
     if (auto faults = describe_rights_faults(payload, *source.find("source")->string());
         !faults.empty())
         review.warnings.push_back(make_warning("contract_faults", faults));
@@ -211,20 +223,22 @@ void ContractReviews::complete(Review& review, const Json& payload,
     if (!difference.hazards.empty())
         review.warnings.push_back(make_warning(
             "contract_breaks_records",
-            fmt::format(
-                "Do not approve this: the contract {} could break existing records, so that "
-                "no action can read, correct or delete them. {}",
-                name, difference.hazards.front())));
+            make_sentence({"review.breaks_records",
+                           "Do not approve this: the contract {} could break existing records, so "
+                           "that no action can read, correct or delete them. {}"},
+                          name, difference.hazards.front())));
     if (!difference.takeovers.empty())
-        review.warnings.push_back(make_warning(
-            "contract_takeover", "The contract " + name +
-                                     " takes names or collections that other functions have used. "
-                                     "It does not convert their records."));
-    if (!difference.new_readers.empty())
-        review.warnings.push_back(make_warning(
-            "contract_readers",
-            fmt::format("New values may get more readers than private values have had. {}",
-                        fmt::join(difference.new_readers, " "))));
+        review.warnings.push_back(
+            make_warning("contract_takeover",
+                         make_sentence({"review.takeover",
+                                        "The contract {} takes names or collections that other "
+                                        "functions have used. It does not convert their records."},
+                                       name)));
+    if (difference.new_readers.empty()) return;
+    auto readers = make_sentence(
+        {"review.new_readers", "New values may get more readers than private values have had."});
+    for (const auto& sentence : difference.new_readers) append_sentence(readers, sentence);
+    review.warnings.push_back(make_warning("contract_readers", readers));
 }
 
 }  // namespace api

@@ -58,15 +58,16 @@ struct ContractReviewsTest : testing::Test {
     }
 };
 
-bool says(const Sentences& sentences, std::string_view words) {
-    return std::ranges::any_of(sentences, [&](const auto& one) { return one.contains(words); });
+bool says(const std::vector<registers::Sentence>& sentences, std::string_view words) {
+    return std::ranges::any_of(sentences,
+                               [&](const auto& one) { return one.text.contains(words); });
 }
 
 }  // namespace
 
 TEST_F(ContractReviewsTest, a_new_number_alone_is_no_difference) {
-    EXPECT_EQ(compare(edit_lab({})).sentences, Sentences{});
-    EXPECT_EQ(compare(edit_lab({})).obstacles, Sentences{});
+    EXPECT_EQ(list_english(compare(edit_lab({})).sentences), Sentences{});
+    EXPECT_EQ(list_english(compare(edit_lab({})).obstacles), Sentences{});
     EXPECT_TRUE(says(compare(kLabSource).obstacles, "has version 1 of the contract lab"));
 }
 
@@ -88,9 +89,9 @@ TEST_F(ContractReviewsTest, each_change_has_its_sentence) {
          }) {
         const auto difference = compare(edit_lab({{from, to}}));
         EXPECT_TRUE(says(difference.sentences, words))
-            << testing::PrintToString(difference.sentences);
-        EXPECT_EQ(difference.new_readers, Sentences{}) << words;
-        EXPECT_EQ(difference.takeovers, Sentences{}) << words;
+            << testing::PrintToString(list_english(difference.sentences));
+        EXPECT_EQ(list_english(difference.new_readers), Sentences{}) << words;
+        EXPECT_EQ(list_english(difference.takeovers), Sentences{}) << words;
     }
 }
 
@@ -109,18 +110,19 @@ TEST_F(ContractReviewsTest, further_readers_are_found_under_another_name_too) {
 
 TEST_F(ContractReviewsTest, a_collection_that_is_no_longer_shared_cuts_off_its_users) {
     add(Json::object({{"collections", Json::Array(1, "items")}, {"name", "peek"}, {"version", 1}}));
-    EXPECT_EQ(compare(edit_lab({})).takeovers, Sentences{});
+    EXPECT_EQ(list_english(compare(edit_lab({})).takeovers), Sentences{});
     EXPECT_EQ(compare(edit_lab({{", shared", ""}})).cut_off, Sentences{"peek"});
 }
 
 TEST_F(ContractReviewsTest, the_names_of_a_contract_are_free_only_when_it_is_retired) {
     const auto rival = edit_lab({{"lab", "rival"}});
-    EXPECT_EQ(compare(rival).obstacles, (Sentences{"The contract lab owns the action put.",
-                                                   "The contract lab owns the collection items."}));
+    EXPECT_EQ(list_english(compare(rival).obstacles),
+              (Sentences{"The contract lab owns the action put.",
+                         "The contract lab owns the collection items."}));
     auto retired = compile_draft(kLabSource).payload;
     retired.set("retired", 5);
     records.put(ledger::contract_key("lab"), retired);
-    EXPECT_EQ(compare(rival).obstacles, Sentences{});
+    EXPECT_EQ(list_english(compare(rival).obstacles), Sentences{});
     EXPECT_EQ(compare(rival).takeovers.size(), 2U);
 }
 

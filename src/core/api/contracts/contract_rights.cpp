@@ -19,11 +19,13 @@
 #include "ledger/organisations/record_lists.hpp"
 #include "registers/collection_description.hpp"
 #include "registers/role_guards.hpp"
+#include "registers/sentence.hpp"
 
 namespace api {
 
 namespace loose = base::loose;
 using base::Json;
+using registers::make_sentence;
 
 namespace {
 
@@ -31,7 +33,7 @@ constexpr std::size_t kNamedHoldersMax = 20;
 constexpr std::size_t kNamedFaultsMax = 10;
 
 /// A revoked wallet counts too, because it can be reinstated.
-std::string name_holders(const std::string& role, const ledger::State& state) {
+registers::Sentence name_holders(const std::string& role, const ledger::State& state) {
     std::vector<std::string> names;
     const auto quoted = base::quote_json(role);
     state.for_each_from({"wallets", ""}, [&](auto collection, auto id, auto text) {
@@ -44,9 +46,9 @@ std::string name_holders(const std::string& role, const ledger::State& state) {
                             : fmt::format("{} ({})", loose::text_or_empty(wallet, "name"), id));
         return names.size() <= kNamedHoldersMax;
     });
-    return names.empty()
-               ? "No wallet has it."
-               : fmt::format("These wallets have it already: {}.", fmt::join(names, ", "));
+    if (names.empty()) return make_sentence({"role.no_holders", "No wallet has it."});
+    return make_sentence({"role.holders", "These wallets have it already: {}."},
+                         fmt::format("{}", fmt::join(names, ", ")));
 }
 
 std::string name_granting_organisations(const std::string& role, const ledger::State& state) {
@@ -55,9 +57,7 @@ std::string name_granting_organisations(const std::string& role, const ledger::S
         return !std::ranges::binary_search(ledger::find_organisation(state, id).value().roles,
                                            role);
     });
-    return ids.empty() ? ""
-                       : fmt::format(" The managers of {} can give it without approval.",
-                                     fmt::join(ids, ", "));
+    return fmt::format("{}", fmt::join(ids, ", "));
 }
 
 }  // namespace
@@ -75,12 +75,21 @@ Json::Array warn_of_role_holders(std::set<std::string> roles, const Json::Array&
     roles.insert(guarded.begin(), guarded.end());
     Json::Array warnings;
     for (const auto& role : roles) {
-        const bool is_open = !guarded.contains(role) && !ledger::is_powerful_role(role, state);
-        warnings.push_back(make_warning(
-            "contract_roles",
-            fmt::format("The role {} lets a wallet change the records of all organisations. {}{}{}",
-                        role, name_holders(role, state), name_granting_organisations(role, state),
-                        is_open ? " One admin alone can still give it after this change." : "")));
+        auto message =
+            make_sentence({"role.any_owner",
+                           "The role {} lets a wallet change the records of all organisations."},
+                          role);
+        append_sentence(message, name_holders(role, state));
+        if (const auto ids = name_granting_organisations(role, state); !ids.empty())
+            append_sentence(
+                message,
+                make_sentence({"role.managers", "The managers of {} can give it without approval."},
+                              ids));
+        if (!guarded.contains(role) && !ledger::is_powerful_role(role, state))
+            append_sentence(
+                message, make_sentence({"role.unguarded",
+                                        "One admin alone can still give it after this change."}));
+        warnings.push_back(make_warning("contract_roles", message));
     }
     return warnings;
 }

@@ -84,6 +84,12 @@ Json make_warning(const char* code, const std::string& message, bool forbids_app
         {{"code", code}, {"forbids_approval", forbids_approval}, {"message", message}});
 }
 
+Json make_warning(const char* code, const registers::Sentence& message, bool forbids_approval) {
+    auto warning = make_warning(code, message.text, forbids_approval);
+    warning.set("coded_message", message.to_json());
+    return warning;
+}
+
 const std::int64_t* find_parameter(const Json& owner, const char* list, const char* name) {
     const Json* parameters = owner.find(list);
     const Json* value = parameters == nullptr ? nullptr : parameters->find(name);

@@ -6,6 +6,7 @@
 
 #include "api/status/key_replacements.hpp"
 #include "ledger/approvals.hpp"
+#include "registers/sentence.hpp"
 
 namespace api {
 
@@ -17,6 +18,8 @@ inline constexpr const char* kRecoveryWarning =
     "to verify them.";
 
 base::Json make_warning(const char* code, const std::string& message,
+                        bool forbids_approval = false);
+base::Json make_warning(const char* code, const registers::Sentence& message,
                         bool forbids_approval = false);
 /// Returns the number `name` in the object `list` of an action or a record, or null.
 const std::int64_t* find_parameter(const base::Json& owner, const char* list, const char* name);

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "registers/differences/audit_difference.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <cstdint>
 #include <map>
@@ -27,9 +25,12 @@ std::int64_t read_kept_years(const Json& entry) {
     return history == nullptr ? 0 : loose::number_or(*history, "years", kUntilErased);
 }
 
-std::string name_kept_period(std::int64_t years) {
-    if (years == kUntilErased) return "until they are erased";
-    return fmt::format("for {} year{}", years, years == 1 ? "" : "s");
+Sentence name_kept_period(std::int64_t years) {
+    if (years == kUntilErased)
+        return make_sentence({"period.until_erased", "until they are erased"});
+    return make_sentence(years == 1 ? Wording{"period.year", "for {} year"}
+                                    : Wording{"period.years", "for {} years"},
+                         years);
 }
 
 /// An `erase` of an older generation clears only the present values.
@@ -55,42 +56,54 @@ void describe_history_change(const std::string& collection, const Json& before, 
     const auto old = read_kept_years(before);
     const auto years = read_kept_years(after);
     if (old == years) return;
-    auto text =
-        years == 0
-            ? fmt::format("The collection {} no longer keeps earlier private values and files.",
-                          collection)
-            : fmt::format("The collection {} keeps earlier private values and files {}.",
-                          collection, name_kept_period(years));
-    if (years < old) text += " Those that exist already stay " + name_kept_period(old) + '.';
-    result.sentences.push_back(std::move(text));
+    if (years == 0)
+        result.say({"history.ended",
+                    "The collection {} no longer keeps earlier private values and files."},
+                   collection);
+    else
+        result.say({"history.kept", "The collection {} keeps earlier private values and files {}."},
+                   collection, name_kept_period(years));
+    if (years < old)
+        result.say_also({"history.existing_stay", "Those that exist already stay {}."},
+                        name_kept_period(old));
 }
 
 void describe_sign_off_changes(const std::string& collection, const Json& before, const Json& after,
                                ContractDifference& result) {
-    const auto say = [&](const std::string& name, const std::string& text) {
-        result.sentences.push_back(fmt::format("The sign-off {} of {} {}", name, collection, text));
-    };
     auto earlier = list_sign_offs_by_name(before);
     const auto later = list_sign_offs_by_name(after);
     for (const auto& one : earlier)
-        if (!later.contains(one.first)) say(one.first, "is removed, also from signed records.");
+        if (!later.contains(one.first))
+            result.say(
+                {"sign_off.removed", "The sign-off {} of {} is removed, also from signed records."},
+                one.first, collection);
     for (const auto& item : later) {
         const auto& sign_off = item.second;
         const auto& old = earlier[item.first];
         const auto meaning = base::quote_json(loose::text_or_empty(sign_off, "meaning"));
         if (old.is_null())
-            say(item.first, "is new, and means " + meaning + '.');
+            result.say({"sign_off.new", "The sign-off {} of {} is new, and means {}."}, item.first,
+                       collection, meaning);
         else if (loose::text_or_empty(old, "meaning") != loose::text_or_empty(sign_off, "meaning"))
-            say(item.first, "means " + meaning + ". Signed records keep their meaning.");
-        const auto compare_flag = [&](const char* flag, const char* if_on, const char* if_off) {
+            result.say({"sign_off.meaning",
+                        "The sign-off {} of {} means {}. Signed records keep their meaning."},
+                       item.first, collection, meaning);
+        const auto compare_flag = [&](const char* flag, Wording if_on, Wording if_off) {
             const bool is_on = sign_off.find(flag) != nullptr;
-            if (is_on != (old.find(flag) != nullptr)) say(item.first, is_on ? if_on : if_off);
+            if (is_on != (old.find(flag) != nullptr))
+                result.say(is_on ? if_on : if_off, item.first, collection);
         };
-        compare_flag("not_author",
-                     before.is_null() ? "refuses the authors of a record."
-                                      : "refuses those who write a record from now on.",
-                     "no longer refuses the authors of a record.");
-        compare_flag("locks", "locks a record.", "no longer locks a record.");
+        compare_flag(
+            "not_author",
+            before.is_null()
+                ? Wording{"sign_off.refuses_authors",
+                          "The sign-off {} of {} refuses the authors of a record."}
+                : Wording{"sign_off.refuses_new_authors",
+                          "The sign-off {} of {} refuses those who write a record from now on."},
+            {"sign_off.allows_authors",
+             "The sign-off {} of {} no longer refuses the authors of a record."});
+        compare_flag("locks", {"sign_off.locks", "The sign-off {} of {} locks a record."},
+                     {"sign_off.unlocks", "The sign-off {} of {} no longer locks a record."});
     }
 }
 
@@ -106,14 +119,16 @@ void describe_audit_changes(const Json& before, const Json& after, ContractDiffe
         if (!can_erase_earlier_values(before, name) || can_erase_earlier_values(after, name))
             continue;
         if (entry.find("history") == nullptr) {
-            result.sentences.push_back("If an earlier version has kept private values of " + name +
-                                       ", no action can erase them any more. Erase them first.");
+            result.say(
+                {"history.erase_first", "If an earlier version has kept private values of {}, no "
+                                        "action can erase them any more. Erase them first."},
+                name);
             continue;
         }
-        result.hazards.push_back("The collection " + name +
-                                 " keeps earlier private values, and nobody could erase them. Keep "
-                                 "it, and its right `erase`.");
-        result.obstacles.push_back(result.hazards.back());
+        result.add_hazard(make_sentence(
+            {"history.needs_erase", "The collection {} keeps earlier private values, and nobody "
+                                    "could erase them. Keep it, and its right `erase`."},
+            name));
     }
 }
 

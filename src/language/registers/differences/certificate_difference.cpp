@@ -20,19 +20,26 @@ void describe_certificate_change(const std::string& collection, const Json& befo
     const auto differs = [&](const char* member) {
         return loose::member_or_null(before, member) != loose::member_or_null(after, member);
     };
-    const auto say = [&](const std::string& text) {
-        result.sentences.push_back(fmt::format("The certificate of {} {}", collection, text));
-    };
-    const auto shown = loose::list_texts(after, "show");
+    const auto shown = fmt::format("{}", fmt::join(loose::list_texts(after, "show"), ", "));
     if (before.is_null())
-        return say(fmt::format("is new. It shows {} to its holder.", fmt::join(shown, ", ")));
+        return result.say(
+            {"certificate.new", "The certificate of {} is new. It shows {} to its holder."},
+            collection, shown);
     if (differs("title"))
-        say("is called " + base::quote_json(loose::text_or_empty(after, "title")) + '.');
+        result.say({"certificate.title", "The certificate of {} is called {}."}, collection,
+                   base::quote_json(loose::text_or_empty(after, "title")));
     if (differs("show"))
-        say(fmt::format("shows {}. Those that are issued keep their members.",
-                        fmt::join(shown, ", ")));
-    if (differs("where")) say("has another `while`, which also applies to those that are issued.");
-    if (differs("until")) say("has another `until`. Those that are issued keep their last day.");
+        result.say({"certificate.shows",
+                    "The certificate of {} shows {}. Those that are issued keep their members."},
+                   collection, shown);
+    if (differs("where"))
+        result.say({"certificate.while", "The certificate of {} has another `while`, which also "
+                                         "applies to those that are issued."},
+                   collection);
+    if (differs("until"))
+        result.say({"certificate.until", "The certificate of {} has another `until`. Those that "
+                                         "are issued keep their last day."},
+                   collection);
 }
 
 }  // namespace
@@ -46,10 +53,11 @@ void describe_certificate_changes(const Json& before, const Json& after,
     for (const auto& [name, entry] : loose::members_or_none(before)) {
         if (!entry.find("certificate") || loose::member_or_null(after, name).find("certificate"))
             continue;
-        result.hazards.push_back("The certificate of " + name +
-                                 " is missing, so nobody could withdraw or publish those that are "
-                                 "issued. Keep it, if only with a role that nobody has.");
-        result.obstacles.push_back(result.hazards.back());
+        result.add_hazard(
+            make_sentence({"certificate.missing",
+                           "The certificate of {} is missing, so nobody could withdraw or publish "
+                           "those that are issued. Keep it, if only with a role that nobody has."},
+                          name));
     }
 }
 

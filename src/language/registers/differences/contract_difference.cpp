@@ -27,10 +27,13 @@ using loose::text_or_empty;
 
 namespace {
 
-std::string name_callers(const Json& function) {
+Sentence name_callers(const Json& function) {
     const auto roles = loose::list_texts(function, "roles");
-    return roles.empty() ? "every wallet"
-                         : fmt::format("wallets with the role {}", fmt::join(roles, " or "));
+    if (roles.empty()) return name_every_wallet();
+    auto names = to_sentence_value(roles.front());
+    for (std::size_t index = 1; index < roles.size(); ++index)
+        append_sentence(names, make_sentence({"callers.or", "or {}"}, roles[index]));
+    return make_sentence({"callers.roles", "wallets with the role {}"}, names);
 }
 
 /// What the description of a contract says about one of its actions.
@@ -66,11 +69,11 @@ class ContractComparison {
     }
 
     ContractDifference run() && {
-        check_version("the contract " + name_, earlier_);
+        check_version(make_sentence({"object.contract", "the contract {}"}, name_), earlier_);
         for (const auto& [name, action] : actions_) compare_action(name, *action);
         for (const auto& [name, function] : registered_)
             if (function.contract == name_ && !function.is_retired && !actions_.contains(name))
-                say("The action " + name + " is retired.");
+                result_.say({"action.retired", "The action {} is retired."}, name);
         const auto& collections = member_or_null(payload_, "collections");
         const auto& described = member_or_null(earlier_, "collections");
         for (const auto& [name, entry] : loose::members_or_none(collections)) {
@@ -81,8 +84,10 @@ class ContractComparison {
         }
         for (const auto& collection : loose::members_or_none(described))
             if (!collections.find(collection.name) && !is_index(collection.name))
-                say("The collection " + collection.name +
-                    " is no longer used. Its records stay, but no later version can use them.");
+                result_.say(
+                    {"collection.removed", "The collection {} is no longer used. Its records stay, "
+                                           "but no later version can use them."},
+                    collection.name);
         describe_audit_changes(earlier_, payload_, result_);
         describe_certificate_changes(described, collections, result_);
         describe_views_and_labels(member_or_null(earlier_, "description"),
@@ -91,41 +96,44 @@ class ContractComparison {
     }
 
   private:
-    void say(std::string sentence) { result_.sentences.push_back(std::move(sentence)); }
-    void say_takeover(const std::string& sentence) {
-        say(sentence);
-        result_.takeovers.push_back(sentence);
+    void say_takeover(Wording wording, const auto&... values) {
+        result_.say(wording, values...);
+        result_.takeovers.push_back(result_.sentences.back());
     }
 
-    void check_version(const std::string& what, const Json& record) {
+    void check_version(const Sentence& what, const Json& record) {
         if (read_version(record) >= read_version(payload_))
             result_.obstacles.push_back(
-                fmt::format("The network has version {} of {}, so this one must be higher.",
-                            read_version(record), what));
+                make_sentence({"contract.version_too_low",
+                               "The network has version {} of {}, so this one must be higher."},
+                              read_version(record), what));
     }
 
     /// `what` belongs to another contract.
-    void take_from_contract(const std::string& what, const std::string& owner) {
+    void take_from_contract(const Sentence& what, const std::string& owner) {
         if (read_record(state_, ledger::contract_key(owner)).find("retired"))
             say_takeover(
-                fmt::format("It takes over {} from the retired contract {}.", what, owner));
+                {"takeover.from_retired", "It takes over {} from the retired contract {}."}, what,
+                owner);
         else
-            result_.obstacles.push_back(fmt::format("The contract {} owns {}.", owner, what));
+            result_.obstacles.push_back(
+                make_sentence({"contract.owns", "The contract {} owns {}."}, owner, what));
     }
 
     void compare_action(const std::string& name, const Json& action) {
         const auto found = registered_.find(name);
         const auto* old = found == registered_.end() ? nullptr : &found->second;
         if (old && old->contract != name_) {
+            const auto what = make_sentence({"object.action", "the action {}"}, name);
             if (!old->contract.empty())
-                take_from_contract("the action " + name, old->contract);
+                take_from_contract(what, old->contract);
             else if (!old->is_retired)
-                say_takeover("It takes over the single function " + name + '.');
-            check_version("the action " + name, old->record);
+                say_takeover({"takeover.function", "It takes over the single function {}."}, name);
+            check_version(what, old->record);
         }
         if (old && !old->is_retired) return compare_versions(name, old->record, action);
-        say(fmt::format("The action {} is new. It is for {}, and uses {}.", name,
-                        name_callers(action), name_collections(action)));
+        result_.say({"action.new", "The action {} is new. It is for {}, and uses {}."}, name,
+                    name_callers(action), name_collections(action));
         describe_conditions(name, {}, find_action_entry(payload_, name), result_);
         describe_action_readers(name, {}, action, result_);
     }
@@ -136,11 +144,11 @@ class ContractComparison {
         };
         const auto said = result_.sentences.size();
         if (differs("roles"))
-            say(fmt::format("The action {} is for {} instead of {}.", name, name_callers(action),
-                            name_callers(old)));
-        if (name_collections(old) != name_collections(action))
-            say(fmt::format("The action {} uses {} instead of {}.", name, name_collections(action),
-                            name_collections(old)));
+            result_.say({"action.callers", "The action {} is for {} instead of {}."}, name,
+                        name_callers(action), name_callers(old));
+        if (name_collections(old).text != name_collections(action).text)
+            result_.say({"action.collections", "The action {} uses {} instead of {}."}, name,
+                        name_collections(action), name_collections(old));
         const auto& before = find_action_entry(earlier_, name);
         const auto& after = find_action_entry(payload_, name);
         describe_conditions(name, before, after, result_);
@@ -150,11 +158,12 @@ class ContractComparison {
             member_or_null(before, "collection") != member_or_null(after, "collection"))
             describe_argument_changes(name, old, action, result_);
         if (differs("image"))
-            say("The program of the action " + name + " changes.");
+            result_.say({"program.changed", "The program of the action {} changes."}, name);
         else if (said == result_.sentences.size() &&
                  (differs("cells") || differs("gas_max") || differs("params") ||
                   (earlier_.find("description") && before != after)))
-            say("The limits or the texts of the action " + name + " change.");
+            result_.say({"program.limits", "The limits or the texts of the action {} change."},
+                        name);
     }
 
     /// The index behind `unique` and `ref` follows from the other collections.
@@ -168,10 +177,11 @@ class ContractComparison {
                 member_or_null(earlier_, "collections").find(name));
     }
 
-    [[nodiscard]] std::string name_collections(const Json& function) const {
+    [[nodiscard]] Sentence name_collections(const Json& function) const {
         auto names = loose::list_texts(function, "collections");
         std::erase_if(names, [&](const std::string& name) { return is_index(name); });
-        return names.empty() ? "no collection" : fmt::format("{}", fmt::join(names, ", "));
+        return names.empty() ? make_sentence({"object.no_collection", "no collection"})
+                             : to_sentence_value(fmt::format("{}", fmt::join(names, ", ")));
     }
 
     void check_records(const std::string& name, const Json& entry) {
@@ -180,10 +190,8 @@ class ContractComparison {
             if (find_action_entry(payload_, action).find("any_owner") &&
                 std::ranges::count(loose::list_texts(*function, "collections"), name) > 0)
                 later.has_action_for_any_owner = true;
-        for (const auto& hazard : history_.find_hazards(name_, later)) {
-            result_.hazards.push_back(hazard);
-            result_.obstacles.push_back(hazard);
-        }
+        for (const auto& hazard : history_.find_hazards(name_, later))
+            result_.add_hazard(make_english_sentence(hazard));
     }
 
     /// Finds the other functions that lose a right to the collection.
@@ -195,13 +203,15 @@ class ContractComparison {
                    member_or_null(record, "shared") == Json{true}};
         const ledger::CollectionOwner owner{name_, entry.find("shared") != nullptr};
         if (old && old->contract != name_)
-            take_from_contract("the collection " + name, old->contract);
+            take_from_contract(make_sentence({"object.collection", "the collection {}"}, name),
+                               old->contract);
         const auto uses = [&](const auto& function) {
             return std::ranges::count(loose::list_texts(function.second.record, "collections"),
                                       name) > 0;
         };
         if (!old && std::ranges::any_of(registered_, uses))
-            say_takeover("It takes over the collection " + name + " with its records.");
+            say_takeover(
+                {"takeover.collection", "It takes over the collection {} with its records."}, name);
         for (const auto& item : registered_) {
             const auto& [other, function] = item;
             if (function.is_retired || function.contract == name_ || actions_.contains(other))
@@ -215,10 +225,18 @@ class ContractComparison {
     void report_lost_access(const std::string& function, const std::string& contract,
                             const std::string& collection, ledger::CollectionAccess access) {
         const bool is_cut_off = access == ledger::CollectionAccess::none;
-        say_takeover(fmt::format("The {} can no longer {} {}.",
-                                 contract.empty() ? "single function " + function
-                                                  : "action " + function + " of " + contract,
-                                 is_cut_off ? "use" : "change", collection));
+        if (contract.empty())
+            say_takeover(is_cut_off ? Wording{"function.cannot_use",
+                                              "The single function {} can no longer use {}."}
+                                    : Wording{"function.cannot_change",
+                                              "The single function {} can no longer change {}."},
+                         function, collection);
+        else
+            say_takeover(is_cut_off ? Wording{"action.cannot_use",
+                                              "The action {} of {} can no longer use {}."}
+                                    : Wording{"action.cannot_change",
+                                              "The action {} of {} can no longer change {}."},
+                         function, contract, collection);
         if (is_cut_off && contract.empty()) ledger::insert_sorted(result_.cut_off, function);
     }
 
@@ -242,12 +260,17 @@ ContractDifference compare_contract(const ContractDraft& draft, const contract::
     return difference;
 }
 
-std::string announce_contract(const Json& payload, const contract::RecordView& state) {
+Sentence name_every_wallet() { return make_sentence({"callers.all", "every wallet"}); }
+
+Sentence announce_contract(const Json& payload, const contract::RecordView& state) {
     const auto name = text_or_empty(payload, "name");
     const auto earlier = read_record(state, ledger::contract_key(name));
-    return fmt::format(
-        "Register the contract {} version {}{}.", name, read_version(payload),
-        earlier.is_null() ? "" : fmt::format(", which replaces version {}", read_version(earlier)));
+    if (earlier.is_null())
+        return make_sentence({"contract.new", "Register the contract {} version {}."}, name,
+                             read_version(payload));
+    return make_sentence(
+        {"contract.replaces", "Register the contract {} version {}, which replaces version {}."},
+        name, read_version(payload), read_version(earlier));
 }
 
 }  // namespace registers

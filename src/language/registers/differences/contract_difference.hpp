@@ -9,6 +9,7 @@
 
 #include "base/json.hpp"
 #include "contract/contract.hpp"
+#include "registers/sentence.hpp"
 
 namespace registers {
 
@@ -20,19 +21,31 @@ struct ContractDraft {
 
 struct ContractDifference {
     /// All differences.  It is empty if only the version and the source differ.
-    std::vector<std::string> sentences;
+    std::vector<Sentence> sentences;
     /// Those sentences that say what the contract takes from other functions.
-    std::vector<std::string> takeovers;
+    std::vector<Sentence> takeovers;
     /// Those sentences that say which private values get further readers.
-    std::vector<std::string> new_readers;
+    std::vector<Sentence> new_readers;
     /// Why this version must not be proposed.  They are not among the `sentences`.
-    std::vector<std::string> obstacles;
+    std::vector<Sentence> obstacles;
     /// Those obstacles that could break records.  The network itself does not refuse them.
-    std::vector<std::string> hazards;
+    std::vector<Sentence> hazards;
     /// The single functions that could no longer use one of their collections at all.
     std::vector<std::string> cut_off;
     /// Actions that the change needs after the registration; see role_guards.hpp.
     base::Json::Array guards;
+
+    void say(Wording wording, const auto&... values) {
+        sentences.push_back(make_sentence(wording, values...));
+    }
+    /// Continues the last of the `sentences`.
+    void say_also(Wording wording, const auto&... values) {
+        append_sentence(sentences.back(), make_sentence(wording, values...));
+    }
+    void add_hazard(const Sentence& hazard) {
+        hazards.push_back(hazard);
+        obstacles.push_back(hazard);
+    }
 };
 
 /// Returns the source of a single function, or an empty text if it is not available.  Only the
@@ -44,7 +57,10 @@ ContractDifference compare_contract(const ContractDraft& draft, const contract::
                                     const std::vector<std::string>& functions,
                                     const FunctionSources& sources = {});
 
+/// Names the callers of an action that demands no role.
+Sentence name_every_wallet();
+
 /// Returns "Register the contract NAME version N.", with the version that it replaces.
-std::string announce_contract(const base::Json& payload, const contract::RecordView& state);
+Sentence announce_contract(const base::Json& payload, const contract::RecordView& state);
 
 }  // namespace registers

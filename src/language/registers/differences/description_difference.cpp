@@ -27,11 +27,14 @@ namespace {
 /// Who can read a value.  A later enumerator includes the readers of the earlier ones.
 enum class Audience : std::uint8_t { owner, role, everyone };
 
-const char* name_audience(Audience audience) {
+Sentence name_audience(Audience audience) {
     switch (audience) {
-        case Audience::owner: return "private, for its owner and the organisations that it names";
-        case Audience::role: return "private, for all readers of its collection";
-        case Audience::everyone: return "public";
+        case Audience::owner:
+            return make_sentence(
+                {"audience.owner", "private, for its owner and the organisations that it names"});
+        case Audience::role:
+            return make_sentence({"audience.role", "private, for all readers of its collection"});
+        case Audience::everyone: return make_sentence({"audience.everyone", "public"});
     }
     std::unreachable();
 }
@@ -64,47 +67,53 @@ struct MemberSet {
     }
 };
 
-std::string name_member(const char* kind, const std::string& owner, const std::string& path) {
-    return path.empty() ? "Each value of " + owner
-                        : fmt::format("The {} {} of {}", kind, path, owner);
+enum class MemberKind : std::uint8_t { stored, argument };
+
+Sentence name_member(const std::string& owner, const std::string& path,
+                     MemberKind kind = MemberKind::stored) {
+    if (path.empty()) return make_sentence({"subject.each_value", "Each value of {}"}, owner);
+    return make_sentence(kind == MemberKind::stored
+                             ? Wording{"subject.member", "The member {} of {}"}
+                             : Wording{"subject.argument", "The argument {} of {}"},
+                         path, owner);
 }
 
-void compare_member_sets(const char* kind, const std::string& owner, const MemberSet& before,
+void compare_member_sets(MemberKind kind, const std::string& owner, const MemberSet& before,
                          const MemberSet& after, ContractDifference& result) {
-    auto& sentences = result.sentences;
     auto narrowest_removed = Audience::everyone;
     for (const auto& [path, member] : before.members) {
         if (after.members.contains(path)) continue;
-        sentences.push_back(name_member(kind, owner, path) + " is removed.");
-        if (member.is_private && kind == std::string_view{"member"})
-            sentences.back() += after.keeps_history
-                                    ? " Its private values stay in the history, and can still be "
-                                      "erased."
-                                    : " Records keep its private values until their next change. "
-                                      "Erase them first.";
+        result.say({"member.removed", "{} is removed."}, name_member(owner, path, kind));
+        if (member.is_private && kind == MemberKind::stored)
+            result.say_also(
+                after.keeps_history
+                    ? Wording{"member.stays_in_history",
+                              "Its private values stay in the history, and can still be erased."}
+                    : Wording{"member.erase_first", "Records keep its private values until their "
+                                                    "next change. Erase them first."});
         narrowest_removed = std::min(narrowest_removed, before.audience(member));
     }
     for (const auto& [path, member] : after.members) {
-        const auto subject = name_member(kind, owner, path);
+        const auto subject = name_member(owner, path, kind);
         const auto audience = after.audience(member);
         const auto old = before.members.find(path);
         // A new member may be a removed one under another name.
         auto earlier = narrowest_removed;
         if (old == before.members.end()) {
-            sentences.push_back(
-                fmt::format("{} is new, and {}.", subject, name_audience(audience)));
+            result.say({"member.new", "{} is new, and {}."}, subject, name_audience(audience));
         } else {
             if (old->second.type != member.type)
-                sentences.push_back(subject + " changes its type or its limits.");
+                result.say({"member.type", "{} changes its type or its limits."}, subject);
             if (old->second.is_required != member.is_required)
-                sentences.push_back(
-                    subject + (member.is_required ? " becomes required." : " becomes optional."));
+                result.say(member.is_required ? Wording{"member.required", "{} becomes required."}
+                                              : Wording{"member.optional", "{} becomes optional."},
+                           subject);
             earlier = before.audience(old->second);
             if (earlier != audience)
-                sentences.push_back(fmt::format("{} becomes {}. It was {}.", subject,
-                                                name_audience(audience), name_audience(earlier)));
+                result.say({"member.audience_changed", "{} becomes {}. It was {}."}, subject,
+                           name_audience(audience), name_audience(earlier));
         }
-        if (audience > earlier) result.new_readers.push_back(sentences.back());
+        if (audience > earlier) result.new_readers.push_back(result.sentences.back());
     }
 }
 
@@ -130,8 +139,8 @@ Json describe_renames(const std::string& collection, Json before, const Json& af
             auto schema = member_or_null(before, "schema");
             const auto& members = member_or_null(schema, "properties");
             if (members.find(name) || !members.find(old)) continue;
-            result.sentences.push_back(name_member("member", collection, old) + " is renamed to " +
-                                       name + '.');
+            result.say({"member.renamed", "{} is renamed to {}."}, name_member(collection, old),
+                       name);
             move_member(schema, "properties", old, name);
             rename_item(schema, "required", old, name);
             before.set("schema", std::move(schema));
@@ -143,36 +152,49 @@ Json describe_renames(const std::string& collection, Json before, const Json& af
     return before;
 }
 
+void describe_default(const Sentence& subject, const Json& before, const Json& after,
+                      ContractDifference& result) {
+    if (after.is_null())
+        result.say({"member.default_removed", "{} no longer has the default {}."}, subject,
+                   base::write_json(before));
+    else if (before.is_null())
+        result.say(
+            {"member.default_new", "{} has the default {}, also in stored records that lack it."},
+            subject, base::write_json(after));
+    else
+        result.say({"member.default_changed",
+                    "{} has the default {} instead of {}, also in stored records that lack it."},
+                   subject, base::write_json(after), base::write_json(before));
+}
+
 void describe_member_rules(const std::string& collection, const Json& before, const Json& after,
                            ContractDifference& result) {
     for (const auto& member : list_member_schemas(member_or_null(after, "schema"))) {
         const auto& name = member.name;
         if (name == "revision") continue;
-        const auto say = [&](const std::string& text) {
-            result.sentences.push_back(name_member("member", collection, name) + ' ' + text);
-        };
+        const auto subject = name_member(collection, name);
         const auto& old = member_or_null(member_or_null(before, "defaults"), name);
         const auto& value = member_or_null(member_or_null(after, "defaults"), name);
-        if (old != value)
-            say(value.is_null()
-                    ? "no longer has the default " + base::write_json(old) + '.'
-                    : fmt::format("has the default {}{}, also in stored records that lack it.",
-                                  base::write_json(value),
-                                  old.is_null() ? "" : " instead of " + base::write_json(old)));
-        const auto compare_list = [&](const char* list, const char* if_in, const char* if_out) {
+        if (old != value) describe_default(subject, old, value, result);
+        const auto compare_list = [&](const char* list, Wording if_in, Wording if_out) {
             const auto has = [&](const Json& entry) {
                 return std::ranges::count(loose::list_texts(entry, list), name) > 0;
             };
-            if (has(before) != has(after)) say(has(after) ? if_in : if_out);
+            if (has(before) != has(after)) result.say(has(after) ? if_in : if_out, subject);
         };
         const auto& successor = loose::part_or_null(after, {"replaced", name});
-        if (successor != loose::part_or_null(before, {"replaced", name}))
-            say(successor.string() == nullptr
-                    ? "can get new values again."
-                    : "is replaced by " + *successor.string() + ", and gets no new values.");
-        compare_list("unique", "is unique.", "is no longer unique.");
-        compare_list("initial", "is not set by callers of create and update.",
-                     "can now be set by callers of create and update.");
+        if (successor != loose::part_or_null(before, {"replaced", name})) {
+            if (successor.string() == nullptr)
+                result.say({"member.restored", "{} can get new values again."}, subject);
+            else
+                result.say({"member.replaced", "{} is replaced by {}, and gets no new values."},
+                           subject, *successor.string());
+        }
+        compare_list("unique", {"member.unique", "{} is unique."},
+                     {"member.not_unique", "{} is no longer unique."});
+        compare_list("initial",
+                     {"member.initial", "{} is not set by callers of create and update."},
+                     {"member.not_initial", "{} can now be set by callers of create and update."});
     }
 }
 
@@ -183,24 +205,27 @@ void describe_formulas(const std::string& collection, const Json& before, const 
         const auto old = loose::text_or_empty(member_or_null(before, "computed"), member.name);
         const auto formula = loose::text_or_empty(member_or_null(after, "computed"), member.name);
         if (old == formula) continue;
-        auto text = name_member("member", collection, member.name);
+        const auto subject = name_member(collection, member.name);
         if (formula.empty())
-            text += " is no longer computed. Records keep its last values.";
+            result.say(
+                {"formula.removed", "{} is no longer computed. Records keep its last values."},
+                subject);
         else if (!old.empty())
-            text += fmt::format(" is computed as `{}` instead of `{}`.", formula, old);
+            result.say({"formula.changed", "{} is computed as `{}` instead of `{}`."}, subject,
+                       formula, old);
         else
-            text += fmt::format(" is computed as `{}`.", formula);
+            result.say({"formula.new", "{} is computed as `{}`."}, subject, formula);
         if (old.empty() &&
             !find_member_schema(member_or_null(before, "schema"), member.name).is_null())
-            text += " That replaces its stored values.";
-        result.sentences.push_back(std::move(text));
+            result.say_also({"formula.replaces_values", "That replaces its stored values."});
         is_outdated = is_outdated || !formula.empty();
     }
     if (!is_outdated) return;
-    result.sentences.push_back("The records of " + collection +
-                               " are outdated until they are recomputed.");
+    result.say({"formula.outdated", "The records of {} are outdated until they are recomputed."},
+               collection);
     if (after.find("signs") != nullptr)
-        result.sentences.back() += " A record whose values change then needs new sign-offs.";
+        result.say_also(
+            {"formula.needs_sign_offs", "A record whose values change then needs new sign-offs."});
 }
 
 void describe_numbers(const std::string& collection, const Json& before, const Json& after,
@@ -208,27 +233,27 @@ void describe_numbers(const std::string& collection, const Json& before, const J
     const auto& number = member_or_null(after, "number");
     if (before.find("number") == nullptr || number == *before.find("number")) return;
     const auto pattern = loose::text_or_empty(number, "pattern");
-    result.sentences.push_back(
-        number.is_null()
-            ? "The collection " + collection + " no longer gives running numbers."
-            : fmt::format("New records of {} get numbers of the form {}. Stored ones keep theirs.",
-                          collection, base::quote_json(pattern.empty() ? "{0}" : pattern)));
+    if (number.is_null())
+        result.say({"number.removed", "The collection {} no longer gives running numbers."},
+                   collection);
+    else
+        result.say({"number.changed",
+                    "New records of {} get numbers of the form {}. Stored ones keep theirs."},
+                   collection, base::quote_json(pattern.empty() ? "{0}" : pattern));
 }
 
-/// Says which texts were added and removed.  Each form takes the subject and one of the texts.
+/// Says which texts were added and removed.  Each wording takes the subject and one of the texts.
 /// Returns the sentences about the added ones.
-std::vector<std::string> describe_list_change(const std::string& subject,
-                                              const std::vector<std::string>& before,
-                                              const std::vector<std::string>& after,
-                                              const char* if_added, const char* if_removed,
-                                              ContractDifference& result) {
-    std::vector<std::string> added;
+std::vector<Sentence> describe_list_change(const std::string& subject,
+                                           const std::vector<std::string>& before,
+                                           const std::vector<std::string>& after, Wording if_added,
+                                           Wording if_removed, ContractDifference& result) {
+    std::vector<Sentence> added;
     for (const auto& text : before)
-        if (std::ranges::count(after, text) == 0)
-            result.sentences.push_back(fmt::format(fmt::runtime(if_removed), subject, text));
+        if (std::ranges::count(after, text) == 0) result.say(if_removed, subject, text);
     for (const auto& text : after)
         if (std::ranges::count(before, text) == 0)
-            added.push_back(fmt::format(fmt::runtime(if_added), subject, text));
+            added.push_back(make_sentence(if_added, subject, text));
     result.sentences.insert(result.sentences.end(), added.begin(), added.end());
     return added;
 }
@@ -237,8 +262,11 @@ void describe_collection_readers(const std::string& collection, const Json& befo
                                  const Json& after, ContractDifference& result) {
     const auto added = describe_list_change(
         collection, loose::list_texts(before, "readers"), loose::list_texts(after, "readers"),
-        "New private values of {} are also for the organisation in {}.",
-        "New private values of {} need not be for the organisation in {}.", result);
+        {"collection.reader_added",
+         "New private values of {} are also for the organisation in {}."},
+        {"collection.reader_removed",
+         "New private values of {} need not be for the organisation in {}."},
+        result);
     if (!before.is_null())
         result.new_readers.insert(result.new_readers.end(), added.begin(), added.end());
 }
@@ -256,11 +284,12 @@ std::vector<std::string> name_reader_sources(const Json& function) {
 
 void describe_checks(const std::string& collection, const Json& before, const Json& after,
                      ContractDifference& result) {
-    describe_list_change(collection, loose::list_texts(before, "checks"),
-                         loose::list_texts(after, "checks"),
-                         "The collection {} now checks `{}`. A stored record that fails this must "
-                         "be corrected with its next change.",
-                         "The collection {} no longer checks `{}`.", result);
+    describe_list_change(
+        collection, loose::list_texts(before, "checks"), loose::list_texts(after, "checks"),
+        {"collection.check_added",
+         "The collection {} now checks `{}`. A stored record that fails this must "
+         "be corrected with its next change."},
+        {"collection.check_removed", "The collection {} no longer checks `{}`."}, result);
 }
 
 std::map<std::string, Json> list_views_by_name(const Json& description) {
@@ -274,76 +303,95 @@ std::map<std::string, Json> list_views_by_name(const Json& description) {
 
 void describe_collection_change(const std::string& name, const Json* before, const Json& after,
                                 ContractDifference& result) {
-    auto& sentences = result.sentences;
+    const auto& sentences = result.sentences;
     const auto members = MemberSet::of_collection(after);
     const auto said = sentences.size();
-    if (before == nullptr) sentences.push_back("The contract gets the collection " + name + '.');
-    const auto compare_flag = [&](const char* flag, const char* if_on, const char* if_off) {
+    if (before == nullptr)
+        result.say({"collection.new", "The contract gets the collection {}."}, name);
+    const auto compare_flag = [&](const char* flag, Wording if_on, Wording if_off) {
         const bool is_on = after.find(flag) != nullptr;
         if (is_on != (before != nullptr && before->find(flag) != nullptr))
-            sentences.push_back(
-                fmt::format("The collection {} is {}.", name, is_on ? if_on : if_off));
+            result.say(is_on ? if_on : if_off, name);
     };
-    compare_flag("owned", "owned: each record belongs to an organisation",
-                 "no longer owned: its records are not protected from other organisations");
-    compare_flag("shared", "shared: other contracts can read it", "no longer shared");
+    compare_flag(
+        "owned",
+        {"collection.owned", "The collection {} is owned: each record belongs to an organisation."},
+        {"collection.not_owned", "The collection {} is no longer owned: its records are not "
+                                 "protected from other organisations."});
+    compare_flag("shared",
+                 {"collection.shared", "The collection {} is shared: other contracts can read it."},
+                 {"collection.not_shared", "The collection {} is no longer shared."});
     if (before == nullptr) {
         for (const auto& [path, member] : members.members)
             if (member.is_private)
-                sentences.push_back(fmt::format("{} is {}.", name_member("member", name, path),
-                                                name_audience(members.audience(member))));
+                result.say({"member.audience", "{} is {}."}, name_member(name, path),
+                           name_audience(members.audience(member)));
         describe_collection_readers(name, {}, after, result);
         return;
     }
     const auto renamed = describe_renames(name, *before, after, result);
-    compare_member_sets("member", name, MemberSet::of_collection(renamed), members, result);
+    compare_member_sets(MemberKind::stored, name, MemberSet::of_collection(renamed), members,
+                        result);
     describe_member_rules(name, renamed, after, result);
     describe_checks(name, renamed, after, result);
     describe_formulas(name, renamed, after, result);
     describe_numbers(name, renamed, after, result);
     describe_collection_readers(name, renamed, after, result);
     if (!before->find("key") && after.find("key"))
-        sentences.push_back(fmt::format(
-            "The collection {} has the key ({}). Generated actions find only the records that are "
-            "stored under it.",
-            name, fmt::join(loose::list_texts(after, "key"), ", ")));
+        result.say({"collection.key", "The collection {} has the key ({}). Generated actions find "
+                                      "only the records that are stored under it."},
+                   name, fmt::format("{}", fmt::join(loose::list_texts(after, "key"), ", ")));
     const auto without_audit = [](Json entry) {
         entry.erase("history");
         entry.erase("signs");
         return entry;
     };
     if (said == sentences.size() && without_audit(after) != without_audit(*before))
-        sentences.push_back("The description of the collection " + name + " changes.");
+        result.say({"collection.description", "The description of the collection {} changes."},
+                   name);
 }
 
 void describe_argument_changes(const std::string& action, const Json& before, const Json& after,
                                ContractDifference& result) {
-    compare_member_sets("argument", action, MemberSet::of_action(before),
+    compare_member_sets(MemberKind::argument, action, MemberSet::of_action(before),
                         MemberSet::of_action(after), result);
 }
 
 void describe_conditions(const std::string& action, const Json& before, const Json& after,
                          ContractDifference& result) {
-    const auto say = [&](const std::string& text) {
-        result.sentences.push_back("The action " + action + ' ' + text);
-    };
     const auto old = loose::text_or_empty(before, "condition");
     const auto condition = loose::text_or_empty(after, "condition");
     if (condition.empty() && !old.empty())
-        say("no longer has the condition `" + old + "`.");
+        result.say({"action.condition_removed", "The action {} no longer has the condition `{}`."},
+                   action, old);
+    else if (old.empty() && !condition.empty())
+        result.say({"action.condition_new", "The action {} has the condition `{}`."}, action,
+                   condition);
     else if (condition != old)
-        say("has the condition `" + condition +
-            (old.empty() ? "`." : "` instead of `" + old + "`."));
+        result.say(
+            {"action.condition_changed", "The action {} has the condition `{}` instead of `{}`."},
+            action, condition, old);
     if (const bool needs_reason = loose::text_or_empty(after, "reason") == "required";
         needs_reason != (loose::text_or_empty(before, "reason") == "required"))
-        say(needs_reason ? "needs a reason." : "no longer needs a reason.");
+        result.say(needs_reason
+                       ? Wording{"action.reason", "The action {} needs a reason."}
+                       : Wording{"action.no_reason", "The action {} no longer needs a reason."},
+                   action);
     if (const bool needs_own_key = after.find("own_key") != nullptr;
         needs_own_key != (before.find("own_key") != nullptr))
-        say(needs_own_key ? "needs an own key." : "no longer needs an own key.");
+        result.say(needs_own_key
+                       ? Wording{"action.own_key", "The action {} needs an own key."}
+                       : Wording{"action.no_own_key", "The action {} no longer needs an own key."},
+                   action);
     if (const bool is_for_any = after.find("any_owner") != nullptr;
         is_for_any != (before.find("any_owner") != nullptr))
-        say(is_for_any ? "can change the records of all organisations."
-                       : "can no longer change the records of other organisations.");
+        result.say(
+            is_for_any
+                ? Wording{"action.any_owner",
+                          "The action {} can change the records of all organisations."}
+                : Wording{"action.not_any_owner",
+                          "The action {} can no longer change the records of other organisations."},
+            action);
     const auto list_parties = [](const Json& entry) {
         auto names = loose::list_texts(entry, "for");
         std::erase(names, "owner");
@@ -351,48 +399,56 @@ void describe_conditions(const std::string& action, const Json& before, const Js
     };
     describe_list_change(
         action, list_parties(before), list_parties(after),
-        "The action {} lets the organisation in {} change the record of another owner.",
-        "The action {} no longer lets the organisation in {} change a record.", result);
+        {"action.party_added",
+         "The action {} lets the organisation in {} change the record of another owner."},
+        {"action.party_removed",
+         "The action {} no longer lets the organisation in {} change a record."},
+        result);
 }
 
 void describe_action_readers(const std::string& action, const Json& before, const Json& after,
                              ContractDifference& result) {
     const auto added = describe_list_change(
         action, name_reader_sources(before), name_reader_sources(after),
-        "The action {} shares its private values with the organisation in {}.",
-        "The action {} no longer shares its private values with the organisation in {}.", result);
+        {"action.reader_added",
+         "The action {} shares its private values with the organisation in {}."},
+        {"action.reader_removed",
+         "The action {} no longer shares its private values with the organisation in {}."},
+        result);
     if (!before.is_null())
         result.new_readers.insert(result.new_readers.end(), added.begin(), added.end());
 }
 
 void describe_views_and_labels(const Json& before, const Json& after, ContractDifference& result) {
-    const auto say = [&](const std::string& view, const char* text) {
-        result.sentences.push_back("The view " + base::quote_json(view) + text);
+    const auto say = [&](const std::string& view, Wording wording) {
+        result.say(wording, base::quote_json(view));
     };
     const auto said = result.sentences.size();
     const auto old = list_views_by_name(before);
     const auto views = list_views_by_name(after);
     for (const auto& view : old)
-        if (!views.contains(view.first)) say(view.first, " is removed.");
+        if (!views.contains(view.first))
+            say(view.first, {"view.removed", "The view {} is removed."});
     for (const auto& [name, view] : views) {
         if (!old.contains(name))
-            say(name, " is new.");
+            say(name, {"view.new", "The view {} is new."});
         else if (old.at(name) != view)
-            say(name, " changes.");
+            say(name, {"view.changed", "The view {} changes."});
     }
     const auto differs = [&](const char* part) {
         return member_or_null(before, part) != member_or_null(after, part);
     };
     if (said == result.sentences.size() && differs("views"))
-        result.sentences.emplace_back("The order of the views changes.");
-    if (!before.is_null() && differs("labels")) result.sentences.emplace_back("The labels change.");
+        result.say({"view.order", "The order of the views changes."});
+    if (!before.is_null() && differs("labels"))
+        result.say({"contract.labels", "The labels change."});
     if (!before.is_null() && differs("utc_offset")) {
         const auto name_offset = [](const Json& description) {
             return lang::read_utc_offset(Json::object({{"description", description}})).write();
         };
-        result.sentences.push_back(
-            fmt::format("The day of the contract follows UTC{} instead of UTC{}.",
-                        name_offset(after), name_offset(before)));
+        result.say(
+            {"contract.utc_offset", "The day of the contract follows UTC{} instead of UTC{}."},
+            name_offset(after), name_offset(before));
     }
 }
 

@@ -73,8 +73,8 @@ void expect_changes(std::initializer_list<VersionPair> changes, bool are_members
     };
     for (const auto& change : changes) {
         const auto difference = Versions{}.add(wrap(change.before)).compare(wrap(change.after));
-        expect_hazard(difference.hazards, change);
-        EXPECT_EQ(difference.obstacles, difference.hazards);
+        expect_hazard(list_english(difference.hazards), change);
+        EXPECT_EQ(list_english(difference.obstacles), list_english(difference.hazards));
     }
 }
 
@@ -82,7 +82,11 @@ void expect_changes(std::initializer_list<VersionPair> changes, bool are_members
 
 TEST(RecordHazards, name_the_member_the_version_and_the_correction) {
     EXPECT_THAT(
-        Versions{}.add(items_with("")).add(items_with("")).compare(items_with("n: int;")).hazards,
+        list_english(Versions{}
+                         .add(items_with(""))
+                         .add(items_with(""))
+                         .compare(items_with("n: int;"))
+                         .hazards),
         ElementsAre("The member n of items is required, but records of version 2 can lack it. Give "
                     "it a literal `default` or `initial`, or make it optional: `n?`."));
 }
@@ -122,7 +126,7 @@ TEST(ContractDifference, says_what_formulas_numbers_and_readers_change) {
         key no: number "L{00}"; n: int; twice = n * 2; half = n / 3; gone?: int; create;
         old?: string replaced by buyer; buyer: organisation; price: private(owner, buyer) int; }
         action accept(lot: ref lots) for buyer {})");
-    EXPECT_THAT(difference.obstacles, IsEmpty());
+    EXPECT_THAT(list_english(difference.obstacles), IsEmpty());
     for (const char* sentence :
          {"twice of lots is computed as `n * 2`. That replaces its stored values.",
           "half of lots is computed as `n / 3` instead of `n / 2`.",
@@ -130,8 +134,8 @@ TEST(ContractDifference, says_what_formulas_numbers_and_readers_change) {
           "The records of lots are outdated until they are recomputed.",
           R"(New records of lots get numbers of the form "L{00}".)",
           "accept lets the organisation in buyer change the record of another owner."})
-        EXPECT_THAT(difference.sentences, Contains(HasSubstr(sentence)));
-    EXPECT_THAT(difference.new_readers,
+        EXPECT_THAT(list_english(difference.sentences), Contains(HasSubstr(sentence)));
+    EXPECT_THAT(list_english(difference.new_readers),
                 ElementsAre("The action create_lot shares its private values with the "
                             "organisation in record.buyer.",
                             "New private values of lots are also for the organisation in buyer."));
@@ -258,9 +262,10 @@ TEST(RecordHazards, the_key_and_the_owners_stay) {
 TEST(RecordHazards, a_dropped_collection_cannot_come_back_but_the_index_can) {
     Versions versions;
     versions.add(items_with("a?: int unique;")).add(items_with("removed a;"));
-    EXPECT_THAT(versions.compare(items_with("removed a; b?: int unique;")).hazards, IsEmpty());
-    EXPECT_THAT(versions.compare("").hazards, IsEmpty());
-    EXPECT_THAT(versions.add("").compare(items_with("")).hazards,
+    EXPECT_THAT(list_english(versions.compare(items_with("removed a; b?: int unique;")).hazards),
+                IsEmpty());
+    EXPECT_THAT(list_english(versions.compare("").hazards), IsEmpty());
+    EXPECT_THAT(list_english(versions.add("").compare(items_with("")).hazards),
                 Contains(HasSubstr("The collection items was dropped in version 3 or earlier.")));
 }
 
@@ -270,10 +275,12 @@ TEST(RecordHazards, another_contract_has_no_index_of_the_records) {
     auto retired = *ledger::find_contract(versions.network.records(), "lab");
     retired.set("retired", 5);
     versions.network.records().put(ledger::contract_key("lab"), retired);
-    EXPECT_THAT(versions.compare(items_with("a: int unique;")).hazards, IsEmpty());
-    EXPECT_THAT(versions.compare(items_with("a: int;"), "contract rival").hazards, IsEmpty());
-    EXPECT_THAT(versions.compare(items_with("a: int unique;"), "contract rival").hazards,
-                ElementsAre(HasSubstr("has the records of version 1 of the contract lab")));
+    EXPECT_THAT(list_english(versions.compare(items_with("a: int unique;")).hazards), IsEmpty());
+    EXPECT_THAT(list_english(versions.compare(items_with("a: int;"), "contract rival").hazards),
+                IsEmpty());
+    EXPECT_THAT(
+        list_english(versions.compare(items_with("a: int unique;"), "contract rival").hazards),
+        ElementsAre(HasSubstr("has the records of version 1 of the contract lab")));
 }
 
 TEST(RecordHazards, collections_of_the_older_form_and_of_single_functions_can_be_adopted) {
@@ -289,7 +296,8 @@ TEST(RecordHazards, collections_of_the_older_form_and_of_single_functions_can_be
                  {older, "collection items: { id: string; };", "declare the members"},
                  {older, "collection items: int;", "or use a new collection"},
              })
-            expect_hazard(Versions{}.add(older, heading).compare(change.after).hazards, change);
+            expect_hazard(
+                list_english(Versions{}.add(older, heading).compare(change.after).hazards), change);
     expect_changes(
         {{items_with(""), "collection items: { id: string; };", "Keep the declaration."}}, false);
 }
@@ -340,10 +348,12 @@ TEST(RecordHazards, any_json_can_be_a_description) {
 TEST(ContractDifference, says_when_an_action_begins_or_ceases_to_need_an_own_key) {
     Versions versions;
     versions.add("collection items { key id: int; create with own key; delete; }");
-    EXPECT_THAT(versions.compare("collection items { key id: int; create; delete with own key; }")
-                    .sentences,
-                testing::IsSupersetOf({"The action create_item no longer needs an own key.",
-                                       "The action delete_item needs an own key."}));
+    EXPECT_THAT(
+        list_english(
+            versions.compare("collection items { key id: int; create; delete with own key; }")
+                .sentences),
+        testing::IsSupersetOf({"The action create_item no longer needs an own key.",
+                               "The action delete_item needs an own key."}));
 }
 
 TEST(ContractDifference, says_what_happens_to_history_reasons_and_sign_offs) {
@@ -360,15 +370,16 @@ TEST(ContractDifference, says_what_happens_to_history_reasons_and_sign_offs) {
          {"files for 2 years. Those that exist already stay until they are erased.",
           "update_item no longer needs a reason.", "stay in the history, and can still be erased.",
           R"(seen of items means "OK".)", "no longer refuses the authors", "no longer locks"})
-        EXPECT_THAT(difference.sentences, Contains(HasSubstr(words)));
-    EXPECT_THAT(difference.obstacles, IsEmpty());
+        EXPECT_THAT(list_english(difference.sentences), Contains(HasSubstr(words)));
+    EXPECT_THAT(list_english(difference.obstacles), IsEmpty());
     for (const auto& without_erase : {write("keep history", "removed s, seen;"), std::string{}})
-        EXPECT_THAT(versions.compare(without_erase).hazards,
+        EXPECT_THAT(list_english(versions.compare(without_erase).hazards),
                     Contains(HasSubstr("nobody could erase them")));
     versions.add(write("", "removed s, seen; erase by officer;"));
     const auto last = versions.compare(write("", "removed s, seen;"));
-    EXPECT_THAT(last.sentences, Contains(HasSubstr("no action can erase them any more")));
-    EXPECT_THAT(last.obstacles, IsEmpty());
+    EXPECT_THAT(list_english(last.sentences),
+                Contains(HasSubstr("no action can erase them any more")));
+    EXPECT_THAT(list_english(last.obstacles), IsEmpty());
 }
 
 TEST(ContractDifference, explains_a_register_without_its_index_and_revision) {
@@ -387,11 +398,11 @@ TEST(ContractDifference, explains_a_register_without_its_index_and_revision) {
           "update_item has the condition `n > 5` instead of `a > 0`.",
           R"(The view "Old" is removed.)", R"(The view "New" is new.)",
           R"(The view "Same" changes.)", "The labels change."})
-        EXPECT_THAT(difference.sentences, Contains(HasSubstr(words)));
+        EXPECT_THAT(list_english(difference.sentences), Contains(HasSubstr(words)));
     for (const char* word : {"index", "revision", "argument", "of items is removed"})
-        EXPECT_THAT(difference.sentences, Not(Contains(HasSubstr(word))));
-    EXPECT_THAT(difference.new_readers, IsEmpty());
-    EXPECT_THAT(difference.obstacles, IsEmpty());
+        EXPECT_THAT(list_english(difference.sentences), Not(Contains(HasSubstr(word))));
+    EXPECT_THAT(list_english(difference.new_readers), IsEmpty());
+    EXPECT_THAT(list_english(difference.obstacles), IsEmpty());
 }
 
 }  // namespace registers

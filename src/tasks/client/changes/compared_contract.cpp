@@ -42,7 +42,7 @@ void compare_with_state(ComparedContract& contract, const contract::RecordView& 
                         const registers::FunctionSources& sources) {
     const auto& payload = contract.draft.payload;
     contract.difference = registers::compare_contract(contract.draft, state, functions, sources);
-    contract.heading = registers::announce_contract(payload, state);
+    contract.heading = registers::announce_contract(payload, state).text;
     const auto registered = ledger::find_contract(state, text_of(payload, "name"));
     contract.is_registered =
         registered && !registered->find("retired") &&
