@@ -163,7 +163,7 @@ Value Evaluator::read_collection(const Expr& expr) {
     Value::Parts records;
     for (const auto& key : session_.records.keys(expr.text))
         records.emplace_back(key.key, session_.read(key).value());
-    const auto all = Value::of_parts(Value::Kind::record, std::move(records));
+    const auto all = Value::of_parts(Value::Kind::object, std::move(records));
     charge(expr, all.size / kBytesPerStep);
     return collections_[expr.text] = all;
 }
@@ -193,7 +193,7 @@ Value Evaluator::aggregate(const Expr& expr) {
     auto sum = Value::of_number(0);
     for_each(expr, [&] {
         const auto term = expr.text == "sum" ? evaluate(expr.parts[2]) : Value::of_number(1);
-        if (term.kind != Value::Kind::number) fail_at(expr.parts[2], "`sum` adds only numbers");
+        if (term.kind != Value::Kind::decimal) fail_at(expr.parts[2], "`sum` adds only numbers");
         sum = value_or_fail(expr, apply_operator("+", sum, term));
     });
     return sum;
@@ -210,7 +210,7 @@ Value Evaluator::call(const Expr& expr) {
     if (is("text", 1)) {
         const auto value = evaluate(expr.parts[0]);
         if (value.kind == Value::Kind::time) return Value::of_json(value.to_json());
-        if (value.kind != Value::Kind::number && value.kind != Value::Kind::date)
+        if (value.kind != Value::Kind::decimal && value.kind != Value::Kind::date)
             fail_at(expr.parts[0], "`text` takes a number or a date");
         return Value::of_json(value.to_source());
     }
@@ -275,7 +275,7 @@ Value Evaluator::make_record(const Expr& expr) {
     Value::Parts members;
     if (first == 1) {
         const auto base = evaluate(expr.parts[0]);
-        if (base.kind != Value::Kind::record)
+        if (base.kind != Value::Kind::object)
             fail_at(expr, "`with` changes members, and this value has none");
         members = *base.parts;
     }
@@ -283,7 +283,7 @@ Value Evaluator::make_record(const Expr& expr) {
         std::erase_if(members, [&](const auto& member) { return member.first == expr.names[i]; });
         members.emplace_back(expr.names[i], evaluate(expr.parts[i + first]));
     }
-    return Value::of_parts(Value::Kind::record, std::move(members));
+    return Value::of_parts(Value::Kind::object, std::move(members));
 }
 
 bool Evaluator::holds(const Expr& condition) {
@@ -295,7 +295,7 @@ bool Evaluator::holds(const Expr& condition) {
 Value Evaluator::apply_unary(const Expr& expr) {
     const auto operand = evaluate(expr.parts[0]);
     if (expr.text == "!") return Value::of_json(!operand.is_true());
-    if (operand.kind != Value::Kind::number) fail_at(expr, "the operand of `-` must be a number");
+    if (operand.kind != Value::Kind::decimal) fail_at(expr, "the operand of `-` must be a number");
     return Value::of_number(-operand.word, operand.decimals);
 }
 

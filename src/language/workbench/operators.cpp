@@ -88,7 +88,7 @@ Computed make_number(std::optional<std::int64_t> units, int decimals) {
 }
 
 Computed round_number(const Value& number, const Value& decimals) {
-    if (number.kind != Value::Kind::number || !decimals.is_integer() || decimals.word < 0 ||
+    if (number.kind != Value::Kind::decimal || !decimals.is_integer() || decimals.word < 0 ||
         decimals.word >= contract::kDecimalDigitsMax)
         return std::unexpected{"`round` takes a number, and 0 to 17 decimals"};
     const auto wanted = static_cast<int>(decimals.word);
@@ -120,7 +120,7 @@ Computed apply_operator(const std::string& symbol, const Value& left, const Valu
             return std::unexpected{"this string is too long"};
         return Value::of_json(*left.plain.string() + *right.plain.string());
     }
-    if (left.kind != Value::Kind::number || right.kind != Value::Kind::number)
+    if (left.kind != Value::Kind::decimal || right.kind != Value::Kind::decimal)
         return std::unexpected{"both sides of `" + symbol + "` must be numbers"};
     return apply_to_numbers(symbol, left, right);
 }

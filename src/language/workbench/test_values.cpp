@@ -37,7 +37,7 @@ bool equals_spelling(const Value& value, const std::string& text) {
 }  // namespace
 
 Value Value::of_number(std::int64_t units, int decimals) {
-    return {.kind = Kind::number, .word = units, .decimals = decimals};
+    return {.kind = Kind::decimal, .word = units, .decimals = decimals};
 }
 
 Value Value::of_date(std::int64_t days) { return {.kind = Kind::date, .word = days}; }
@@ -46,7 +46,7 @@ Value Value::of_time(std::int64_t seconds) { return {.kind = Kind::time, .word =
 
 Value Value::of_parts(Kind kind, Parts parts) {
     Value value{.kind = kind};
-    if (kind == Kind::record) std::ranges::sort(parts, {}, &Parts::value_type::first);
+    if (kind == Kind::object) std::ranges::sort(parts, {}, &Parts::value_type::first);
     for (const auto& [name, part] : parts) {
         value.size += name.size() + part.size;
         value.depth = std::max(value.depth, part.depth + 1);
@@ -66,11 +66,12 @@ std::optional<Value> Value::of_decimal(std::string_view text) {
 Value Value::of_json(const Json& json, const Type& type) {
     if (const auto* number = json.integer()) return of_number(*number);
     if (const auto* text = json.string()) {
-        if (plain_type(type).is(Type::Kind::date))
+        const auto wanted = registers::kind_of(plain_type(type));
+        if (wanted == Kind::date)
             if (const auto days = contract::parse_date(*text)) return of_date(*days);
-        if (plain_type(type).is(Type::Kind::instant))
+        if (wanted == Kind::time)
             if (const auto seconds = contract::parse_instant(*text)) return of_time(*seconds);
-        if (plain_type(type).is(Type::Kind::decimal))
+        if (wanted == Kind::decimal)
             if (auto number = of_decimal(*text)) return std::move(*number);
         return {.plain = json, .size = text->size() + 1};
     }
@@ -82,11 +83,11 @@ Value Value::of_json(const Json& json, const Type& type) {
     if (json.members() == nullptr) return {.plain = json};
     for (const auto& [name, member] : *json.members())
         parts.emplace_back(name, of_json(member, part_type(type, name)));
-    return of_parts(Kind::record, std::move(parts));
+    return of_parts(Kind::object, std::move(parts));
 }
 
 const Value* Value::find(std::string_view name) const {
-    if (kind != Kind::record) return nullptr;
+    if (kind != Kind::object) return nullptr;
     const auto found = std::ranges::find(*parts, name, &Parts::value_type::first);
     return found == parts->end() ? nullptr : &found->second;
 }
@@ -100,50 +101,45 @@ std::optional<Value> Value::with_decimals(int wanted) const {
 }
 
 Json Value::to_json(const Type& type) const {
-    switch (kind) {
-        case Kind::plain: break;
-        case Kind::date: return contract::write_date(word).value();
-        case Kind::time: return contract::write_instant(word).value();
-        case Kind::number: {
-            const Type& wanted = plain_type(type);
-            const auto number =
-                with_decimals(wanted.is(Type::Kind::decimal) ? wanted.decimals : decimals)
-                    .value_or(*this);
-            if (number.decimals == 0) return number.word;
-            return contract::write_decimal(number.word, number.decimals).value();
-        }
-        case Kind::list: {
-            Json::Array items;
-            for (const auto& [name, item] : *parts)
-                items.push_back(item.to_json(part_type(type, {})));
-            return items;
-        }
-        case Kind::record: {
-            auto object = Json::object();
-            for (const auto& [name, member] : *parts)
-                object.set(name, member.to_json(part_type(type, name)));
-            return lang::is_file(type) && type.has_private ? make_file_private(object) : object;
-        }
+    if (kind == Kind::date) return contract::write_date(word).value();
+    if (kind == Kind::time) return contract::write_instant(word).value();
+    if (kind == Kind::decimal) {
+        const Type& wanted = plain_type(type);
+        const auto number =
+            with_decimals(wanted.is(Type::Kind::decimal) ? wanted.decimals : decimals)
+                .value_or(*this);
+        if (number.decimals == 0) return number.word;
+        return contract::write_decimal(number.word, number.decimals).value();
+    }
+    if (kind == Kind::list) {
+        Json::Array items;
+        for (const auto& [name, item] : *parts) items.push_back(item.to_json(part_type(type, {})));
+        return items;
+    }
+    if (kind == Kind::object) {
+        auto object = Json::object();
+        for (const auto& [name, member] : *parts)
+            object.set(name, member.to_json(part_type(type, name)));
+        return lang::is_file(type) && type.has_private ? make_file_private(object) : object;
     }
     return plain;
 }
 
 std::string Value::to_source() const {
-    if (kind == Kind::plain || kind == Kind::time || is_integer())
-        return base::write_json(to_json());
+    if (kind == Kind::any || kind == Kind::time || is_integer()) return base::write_json(to_json());
     if (!parts) return *to_json().string();
     if (find(contract::kFileRootMember) != nullptr)
         if (auto file = write_test_file(to_json())) return std::move(*file);
     std::string text;
     for (const auto& [name, part] : *parts)
-        text += (text.empty() ? "" : ", ") + (kind == Kind::record ? name + ": " : "") +
+        text += (text.empty() ? "" : ", ") + (kind == Kind::object ? name + ": " : "") +
                 part.to_source();
     if (kind == Kind::list) return '[' + text + ']';
     return text.empty() ? "{}" : "{ " + text + " }";
 }
 
 std::partial_ordering compare(const Value& left, const Value& right) {
-    if (left.kind != right.kind || left.kind == Value::Kind::plain || left.parts)
+    if (left.kind != right.kind || left.kind == Value::Kind::any || left.parts)
         return std::partial_ordering::unordered;
     // The whole part, and the fraction with as many decimals as any number can have.
     const auto split = [](const Value& value) {
@@ -160,7 +156,7 @@ bool is_equal(const Value& left, const Value& right) {
         if (const auto* text = left.plain.string()) return equals_spelling(right, *text);
         return right.plain.string() != nullptr && equals_spelling(left, *right.plain.string());
     }
-    if (left.kind == Value::Kind::plain) return left.plain == right.plain;
+    if (left.kind == Value::Kind::any) return left.plain == right.plain;
     if (!left.parts) return compare(left, right) == 0;
     // `file(…)` also equals the private form of this file.
     if (left.find(contract::kFileRootMember) != nullptr)

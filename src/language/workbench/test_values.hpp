@@ -11,17 +11,19 @@
 
 #include "base/json.hpp"
 #include "lang/syntax.hpp"
+#include "registers/types/kind.hpp"
 
 namespace workbench {
 
 /// A value in a test.  Unlike JSON, it tells dates, times and decimals from strings.  Copies share
 /// their items and members.
 struct Value {
-    enum class Kind { plain, number, date, time, list, record };
+    using Kind = registers::Kind;
     /// Members are sorted by name.  Items have no names.
     using Parts = std::vector<std::pair<std::string, Value>>;
 
-    Kind kind = Kind::plain;
+    /// A whole number is a `decimal` without decimals, and a value in `plain` is `any`.
+    Kind kind = Kind::any;
     base::Json plain = {};  // null, a boolean or a string
     std::int64_t word = 0;  // days or seconds since 1970, or units of the last digit
     int decimals = 0;       // 0 for an integer
@@ -38,7 +40,7 @@ struct Value {
     /// Strings become dates, times and decimals where the type says so.
     static Value of_json(const base::Json& json, const lang::Type& type = {});
 
-    [[nodiscard]] bool is_integer() const { return kind == Kind::number && decimals == 0; }
+    [[nodiscard]] bool is_integer() const { return kind == Kind::decimal && decimals == 0; }
     [[nodiscard]] bool is_true() const { return plain == base::Json{true}; }
     /// Returns null if this is no record or lacks the member.
     [[nodiscard]] const Value* find(std::string_view name) const;

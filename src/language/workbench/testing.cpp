@@ -137,7 +137,7 @@ class Run {
                 !lang::find_field(type, name)->optional)
                 arguments.emplace_back(name, evaluator_.evaluate(part));
         }
-        const auto json = Value::of_parts(Value::Kind::record, std::move(arguments)).to_json(type);
+        const auto json = Value::of_parts(Value::Kind::object, std::move(arguments)).to_json(type);
         const auto made = session_.call(
             {action.name, json, step.caller, step.organisation, step.roles, step.is_key_held});
         if (!made.action.is_null()) result_.calls.push_back(made);

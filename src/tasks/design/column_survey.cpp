@@ -177,7 +177,7 @@ ColumnSurvey survey_column(std::string header, std::span<const sheets::Cell> cel
         auto clean = text::clean(tables::write_exact_text(cell));
         const bool is_error = cell.type == CellType::error || cell.type == CellType::formula ||
                               tables::is_spreadsheet_error(clean);
-        if (is_error || !clean.empty()) survey.misfit_bits[row] = 0xffff;
+        if (is_error || !clean.empty()) survey.misfit_bits[row] = UINT32_MAX;
         if (is_error)
             ++survey.errors;
         else if (!clean.empty())

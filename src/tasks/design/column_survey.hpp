@@ -13,6 +13,7 @@
 #include "contract/formats.hpp"
 #include "design/formula.hpp"
 #include "design/member.hpp"
+#include "registers/types/kind.hpp"
 #include "sheets/rows.hpp"
 #include "tables/local_dates.hpp"
 #include "tables/local_numbers.hpp"
@@ -23,8 +24,9 @@ inline constexpr std::size_t kLineCharactersMax = 300;  // a longer value is a `
 /// Money needs two decimals even if its cells have one.
 inline constexpr std::size_t kProposedDecimalsMin = 2;
 
-constexpr std::uint16_t to_misfit_bit(Kind kind) {
-    return static_cast<std::uint16_t>(1U << static_cast<unsigned>(kind));
+constexpr std::uint32_t to_misfit_bit(Kind kind) {
+    static_assert(registers::kKindCount <= 32);
+    return 1U << static_cast<unsigned>(kind);
 }
 
 /// The formula of the first row of data that has one.
@@ -40,9 +42,9 @@ struct ColumnSurvey {
     std::vector<std::string> examples = {};
     std::size_t filled = 0;
     std::size_t errors = 0;  // such as #N/A, which no type takes; they do not count as filled
-    std::array<std::size_t, kKindNames.size()> fitting = {};  // by kind
-    std::size_t longest = 0;                                  // in characters
-    std::size_t decimals = 0;                                 // that a cell has or shows
+    std::array<std::size_t, registers::kKindCount> fitting = {};  // by kind
+    std::size_t longest = 0;                                      // in characters
+    std::size_t decimals = 0;                                     // that a cell has or shows
     std::size_t decimals_min = 1;  // with which a `decimal` keeps all numbers
     std::size_t decimals_max = contract::kDeclaredDecimalsMax;
     bool has_only_digits = true;
@@ -53,7 +55,7 @@ struct ColumnSurvey {
     std::vector<std::size_t> hashes = {};
     /// For each row, a bit for each kind that its cell does not fit.  A blank cell has none, and
     /// any valid key fits `ref`.
-    std::vector<std::uint16_t> misfit_bits = {};
+    std::vector<std::uint32_t> misfit_bits = {};
     /// The answers to what the cells leave open, if they are read as dates or as numbers.
     std::vector<tables::Question::Choice> date_orders = {};
     std::vector<tables::Question::Choice> decimal_marks = {};

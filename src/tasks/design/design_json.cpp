@@ -9,6 +9,7 @@
 #include "design/conversion.hpp"
 #include "design/names.hpp"
 #include "lang/registers/parse_register.hpp"
+#include "registers/types/kind.hpp"
 #include "tables/preview_json.hpp"
 
 namespace design {
@@ -153,7 +154,8 @@ Comparison parse_comparison(const Json& json) {
 }
 
 Member parse_edited_member(const Json& json, const OptionalMembers& given) {
-    const auto kind = parse_kind(json.find("type") != nullptr ? given.text("type") : "string");
+    const auto kind =
+        registers::parse_kind(json.find("type") != nullptr ? given.text("type") : "string");
     if (!kind) throw client::RefusedError{"A type is unknown."};
     Member member{.name = given.text("member"),
                   .label = given.text("label"),

@@ -9,6 +9,7 @@
 #include "design/file_survey.hpp"
 #include "design/member_uses.hpp"
 #include "lang/parser.hpp"
+#include "registers/types/kind.hpp"
 #include "text/latin_name.hpp"
 #include "text/normal_form.hpp"
 
@@ -23,7 +24,8 @@ namespace {
 
 Kind find_declared_kind(const lang::TypeExpr& type) {
     if (!type.choices.empty()) return Kind::choice;
-    return type.name == "key" ? Kind::string : parse_kind(type.name).value_or(Kind::file);
+    return type.name == "key" ? Kind::string
+                              : registers::parse_kind(type.name).value_or(Kind::file);
 }
 
 }  // namespace

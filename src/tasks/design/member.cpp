@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <utility>
 
 #include "base/json.hpp"
 #include "contract/formats.hpp"
@@ -13,27 +12,14 @@
 namespace design {
 
 std::string write_member_type(const Member& member) {
-    switch (member.kind) {
-        case Kind::string: return fmt::format("string(1..{})", member.characters);
-        case Kind::decimal: return fmt::format("decimal({})", member.decimals);
-        case Kind::ref: return (member.is_for_owner ? "ref(owner) " : "ref ") + member.target;
-        case Kind::choice: {
-            auto choices = member.choices;
-            for (auto& choice : choices) choice = base::quote_json(choice);
-            return fmt::format("string({})", fmt::join(choices, ", "));
-        }
-        case Kind::text:
-        case Kind::integer:
-        case Kind::date:
-        case Kind::file:
-        case Kind::time:
-        case Kind::organisation:
-        case Kind::wallet:
-        case Kind::number:
-        case Kind::computed:
-        case Kind::boolean: return std::string{name_kind(member.kind)};
-    }
-    std::unreachable();
+    if (member.kind == Kind::string) return fmt::format("string(1..{})", member.characters);
+    if (member.kind == Kind::decimal) return fmt::format("decimal({})", member.decimals);
+    if (member.kind == Kind::ref)
+        return (member.is_for_owner ? "ref(owner) " : "ref ") + member.target;
+    if (member.kind != Kind::choice) return std::string{registers::name_kind(member.kind)};
+    auto choices = member.choices;
+    for (auto& choice : choices) choice = base::quote_json(choice);
+    return fmt::format("string({})", fmt::join(choices, ", "));
 }
 
 std::string write_literal(const Member& member, const std::string& value) {
@@ -59,12 +45,6 @@ std::string write_literal(const Member& member, const std::string& value) {
     expect(contract::parse_decimal(padded, static_cast<std::int64_t>(member.decimals)).has_value(),
            fmt::format("a number with at most {} decimals after a point", member.decimals));
     return padded;
-}
-
-std::optional<Kind> parse_kind(std::string_view name) {
-    const auto* found = std::ranges::find(kKindNames, name);
-    if (found == kKindNames.end()) return std::nullopt;
-    return static_cast<Kind>(found - kKindNames.begin());
 }
 
 std::string write_label(const std::string& name, const std::string& label) {

@@ -1,40 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // A member of a collection, and its text in a source.
 #pragma once
-#include <array>
 #include <cstddef>
-#include <cstdint>
-#include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
+
+#include "registers/types/kind.hpp"
 
 namespace design {
 
-/// `number` is a running number, and `computed` has a formula.
-enum class Kind : std::uint8_t {
-    string,
-    text,
-    integer,
-    decimal,
-    date,
-    boolean,
-    choice,
-    ref,
-    file,
-    time,
-    organisation,
-    wallet,
-    number,
-    computed
-};
-inline constexpr std::array<std::string_view, 14> kKindNames{
-    "string", "text", "int",  "decimal",      "date",   "bool",   "choice",
-    "ref",    "file", "time", "organisation", "wallet", "number", "computed"};
-std::optional<Kind> parse_kind(std::string_view name);
-inline std::string_view name_kind(Kind kind) {
-    return kKindNames.at(static_cast<std::size_t>(kind));
-}
+using registers::Kind;
 
 struct Member {
     std::string name = {};

@@ -13,6 +13,7 @@
 #include "design/member_uses.hpp"
 #include "lang/compiler.hpp"
 #include "lang/types.hpp"
+#include "registers/types/kind.hpp"
 
 namespace design {
 
@@ -35,13 +36,10 @@ void remove_from_view_columns(EditedCollection& edited, const std::string& name)
 
 /// Only the compiler knows the type of a computed member or of a running number.
 Member describe_operand(const lang::Type& record, const std::string& name) {
-    using TypeKind = lang::Type::Kind;
     const auto* field = lang::find_field(record, name);
     Member member{.name = name};
     if (field == nullptr) return member;
-    if (field->type.is(TypeKind::date)) member.kind = Kind::date;
-    if (field->type.is(TypeKind::integer)) member.kind = Kind::integer;
-    if (field->type.is(TypeKind::decimal)) member.kind = Kind::decimal;
+    member.kind = registers::kind_of(field->type);
     member.decimals = static_cast<std::size_t>(field->type.decimals);
     return member;
 }

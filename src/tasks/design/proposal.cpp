@@ -9,6 +9,7 @@
 #include "design/proposed_formulas.hpp"
 #include "design/proposed_source.hpp"
 #include "lang/registers/parse_register.hpp"
+#include "registers/types/kind.hpp"
 #include "text/latin_name.hpp"
 
 namespace design {
@@ -311,7 +312,8 @@ class Proposer {
 }  // namespace
 
 std::string PossibleType::name() const {
-    return kind == Kind::ref ? fmt::format("ref:{}", target + 1) : std::string{name_kind(kind)};
+    return kind == Kind::ref ? fmt::format("ref:{}", target + 1)
+                             : std::string{registers::name_kind(kind)};
 }
 
 bool ProposedSheet::has_private_members() const {

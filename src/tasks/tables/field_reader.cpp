@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "client/clock.hpp"
+#include "registers/types/value_type.hpp"
 #include "tables/registers/local_times.hpp"
 #include "tables/truth_values.hpp"
 #include "templates/catalog.hpp"
@@ -14,6 +15,7 @@
 namespace tables {
 
 using base::Json;
+using registers::Kind;
 using sheets::CellType;
 using FormatKind = contract::Format::Kind;
 
@@ -47,21 +49,16 @@ FieldReader::FieldReader(const client::ArgumentField& field, const Settings& set
       column_{settings.column},
       today_{settings.today},
       this_year_{std::stoi(today_)},
+      kind_{registers::read_kind(field.schema)},
       is_birth_{is_birth_name(field.steps.back())},
       dates_{{this_year_ + (is_birth_ ? 0 : kYearsAheadMax), settings.date_order,
               find_hinted_order(settings.header)}},
       zone_{settings.zone},
       proposed_zone_{settings.proposed_zone},
       numbers_{settings.decimal_mark},
-      has_exported_decimals_{settings.is_export && field.has_format(FormatKind::decimal)} {
-    const Json* found = field.schema.find("type");
-    const auto type = found != nullptr ? *found : Json{};
-    if (type == Json{"string"}) kind_ = field.is_date() ? Kind::date : Kind::text;
-    if (field.has_format(FormatKind::decimal)) kind_ = Kind::decimal;
-    if (field.has_format(FormatKind::instant)) kind_ = Kind::time;
-    if (client::find_party_kind(field.schema)) kind_ = Kind::verbatim;
-    if (type == Json{"integer"}) kind_ = Kind::number;
-    if (type == Json{"boolean"}) kind_ = Kind::truth_value;
+      has_exported_decimals_{settings.is_export && kind_ == Kind::decimal} {
+    // Without a format, the name or the description of a field can say that it is a date.
+    if (kind_ == Kind::string && field.is_date()) kind_ = Kind::date;
 
     const auto& name = field.steps.back();
     const Json* limit = field.schema.find("maxLength");
@@ -93,13 +90,13 @@ void FieldReader::survey(const sheets::Cell& cell) {
     if (has_date_value(cell) && day_of_date(cell.value) > "12") has_late_day_value_ = true;
     if (kind_ == Kind::date && cell.type != CellType::date) dates_.add(clean);
     if (kind_ == Kind::time) survey_time(cell, clean);
-    if (kind_ == Kind::number || kind_ == Kind::decimal) {
+    if (kind_ == Kind::integer || kind_ == Kind::decimal) {
         numbers_.add(cell, clean);
         // An export has all decimals, and no further ones.
         if (cell.type == CellType::text && field_.parse(clean).value_or(Json{}) != Json{clean})
             has_exported_decimals_ = false;
     }
-    if (kind_ != Kind::text) return;
+    if (!is_text()) return;
     date_lead_ += cell.type == CellType::date || cell.type == CellType::time ? 1 : -1;
     if (is_id_) ids_.add(clean);
     values_.add(clean);
@@ -162,22 +159,18 @@ std::expected<std::string, Remark> FieldReader::read(const sheets::Cell& cell,
             make_remark("error_value", "is an error value of a spreadsheet. Correct the cell.")};
     // A format can hide a value, but a date or a number still has it.
     if (clean.empty() && cell.type == CellType::text) return "";
-    if (kind_ == Kind::number || kind_ == Kind::decimal)
+    if (kind_ == Kind::integer || kind_ == Kind::decimal)
         // The type of the field says that a comma is no list.
         if (const auto doubt = numbers_.find_doubt(cell, clean); doubt && doubt != Doubt::list)
             warnings.push_back(describe_doubt(*doubt, field_.path, column_));
-    switch (kind_) {
-        case Kind::date: return read_date(cell, clean, warnings);
-        case Kind::number: return read_number(cell, clean);
-        case Kind::decimal: return read_decimal(cell, clean);
-        case Kind::time: return read_time(cell, clean, zone_, warnings);
-        case Kind::verbatim: return clean;
-        case Kind::truth_value: {
-            const auto value = read_truth_value(cell.type == CellType::text ? clean : cell.value);
-            return value ? (*value ? "true" : "false") : clean;
-        }
-        case Kind::text: break;
-    }
+    if (kind_ == Kind::date) return read_date(cell, clean, warnings);
+    if (kind_ == Kind::integer) return read_number(cell, clean);
+    if (kind_ == Kind::decimal) return read_decimal(cell, clean);
+    if (kind_ == Kind::time) return read_time(cell, clean, zone_, warnings);
+    if (kind_ == Kind::boolean)
+        if (const auto value = read_truth_value(cell.type == CellType::text ? clean : cell.value))
+            return *value ? "true" : "false";
+    if (!is_text()) return clean;
     auto exact = write_exact_text(cell);
     clean = text::clean(exact);
     if (is_id_ && has_exponent(clean))
@@ -191,10 +184,9 @@ std::expected<std::string, Remark> FieldReader::read(const sheets::Cell& cell,
 std::expected<std::string, Remark> FieldReader::identify_party(
     const std::string& text, client::PartyNames& parties, std::vector<Remark>& warnings) const {
     using enum client::PartyMatch::Quality;
-    const auto kind =
-        kind_ == Kind::verbatim ? client::find_party_kind(field_.schema) : std::nullopt;
-    if (!kind || text.empty()) return text;
-    const auto& match = parties.find(*kind, text);
+    if (text.empty() || (kind_ != Kind::organisation && kind_ != Kind::wallet)) return text;
+    const auto kind = registers::value_type_of(kind_).format.value();
+    const auto& match = parties.find(kind, text);
     const std::string noun = kind == FormatKind::wallet ? "wallet" : "organisation";
     const bool may_name = !field_.is_private && !match.name.empty();
     const auto describe = [&](const char* code, const std::string& rest) {
@@ -375,8 +367,8 @@ std::string write_today() {
 }
 
 std::string read_local_spelling(const client::ArgumentField& field, const std::string& text) {
-    if (!field.has_format(FormatKind::date) && !field.has_format(FormatKind::decimal) &&
-        !field.has_format(FormatKind::instant))
+    if (const auto kind = registers::read_kind(field.schema);
+        kind != Kind::date && kind != Kind::decimal && kind != Kind::time)
         return text;
     if (!base::is_utf8(text) || field.parse(text)) return text;
     FieldReader reader{

@@ -9,6 +9,7 @@
 
 #include "client/argument_fields.hpp"
 #include "client/organisations/party_names.hpp"
+#include "registers/types/kind.hpp"
 #include "sheets/rows.hpp"
 #include "tables/cell_checks.hpp"
 #include "tables/local_dates.hpp"
@@ -47,13 +48,11 @@ class FieldReader {
         const std::string& text, client::PartyNames& parties, std::vector<Remark>& warnings) const;
 
     [[nodiscard]] const client::ArgumentField& field() const { return field_; }
-    [[nodiscard]] bool is_text() const { return kind_ == Kind::text; }
+    [[nodiscard]] bool is_text() const { return kind_ == registers::Kind::string; }
     /// The message is the path of the field, followed by `rest`.
     [[nodiscard]] Remark make_remark(const char* code, const std::string& rest) const;
 
   private:
-    enum class Kind : std::uint8_t { text, date, time, number, decimal, truth_value, verbatim };
-
     [[nodiscard]] std::expected<std::string, Remark> read_date(const sheets::Cell& cell,
                                                                const std::string& clean,
                                                                std::vector<Remark>& warnings) const;
@@ -76,7 +75,7 @@ class FieldReader {
     std::size_t column_;
     std::string today_;
     int this_year_;
-    Kind kind_ = Kind::verbatim;  // a list, an organisation or a wallet
+    registers::Kind kind_;
     bool is_id_ = false;
     bool is_birth_;
     bool is_prose_ = false;

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/format.h>
-#include <algorithm>
-#include <array>
 #include <limits>
 
 #include "base/loose_json.hpp"
 #include "contract/file_schema.hpp"
+#include "registers/types/kind.hpp"
 #include "registers/types/value_type.hpp"
 
 namespace registers {
@@ -14,11 +13,6 @@ namespace loose = base::loose;
 using base::Json;
 
 namespace {
-
-/// A type with a format comes before the one that takes all other schemas of its JSON type.
-constexpr std::array kValueTypes{&kBooleanType, &kIntegerType,      &kDateType,   &kDecimalType,
-                                 &kInstantType, &kOrganisationType, &kWalletType, &kTextType,
-                                 &kListType,    &kObjectType};
 
 std::string describe_file_limits(const contract::FileLimits& limits) {
     auto text = " of at most " + contract::write_exact_size(limits.bytes_max);
@@ -38,13 +32,7 @@ std::string list_choices(const Json& choices) {
 
 MemberType read_member_type(const Json& schema) {
     const auto format = contract::Format::of_schema(schema);
-    const auto json_type = loose::text_or_empty(schema, "type");
-    const auto* const* found = std::ranges::find_if(kValueTypes, [&](const ValueType* type) {
-        return type->json_type == json_type &&
-               (!type->format || (format && format->kind == type->format));
-    });
-    if (found == kValueTypes.end()) return {};
-    MemberType type{*found};
+    MemberType type{&value_type_of(read_kind(schema))};
     if (type.is(kDecimalType)) type.decimals = format.value().decimals;
     if (type.is(kTextType)) type.choices = loose::list_texts(schema, "enum");
     if (type.is(kTextType) && format) type.target = format->collection;

@@ -6,6 +6,7 @@
 
 #include "contract/schema.hpp"
 #include "registers/schema.hpp"
+#include "registers/types/kind.hpp"
 
 namespace registers {
 
@@ -44,6 +45,24 @@ TEST(ValueType, reads_describes_and_compares_its_own_example) {
                                                                    : base::write_json(example)));
         EXPECT_FALSE(kind.is_comparable("many"));
     }
+}
+
+TEST(Kind, has_a_row_and_is_found_by_its_name) {
+    for (std::size_t index = 0; index < kKindCount; ++index) {
+        const auto kind = static_cast<Kind>(index);
+        const auto name = name_kind(kind);
+        EXPECT_EQ(parse_kind(name), name.empty() ? std::nullopt : std::optional{kind}) << index;
+    }
+    EXPECT_EQ(parse_kind("list"), std::nullopt);
+}
+
+TEST(Kind, of_a_schema_is_that_of_its_values) {
+    const auto read = [](const char* text) { return read_kind(base::parse_json(text).value()); };
+    EXPECT_EQ(read(R"({"type":"string","format":"ref:tools"})"), Kind::string);
+    EXPECT_EQ(read(R"({"type":"string","format":"instant"})"), Kind::time);
+    EXPECT_EQ(read(R"({"type":"object"})"), Kind::object);
+    EXPECT_EQ(read(R"({"type":"float"})"), Kind::any);
+    EXPECT_EQ(read("{}"), Kind::any);
 }
 
 TEST(ValueType, orders_decimals_among_whole_numbers) {
