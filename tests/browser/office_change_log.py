@@ -81,6 +81,12 @@ def test_german() -> None:
     page.see("Grund: Request 17")
     page.see_no("Sold to Yan")  # The reload has signed Anna out.
     page.check_accessibility("change_log_german")
+    rows = download_rows("Exportieren")
+    assert "Zeit (UTC+05:30)" in rows[0] and "Yan" not in str(rows), rows
+    cells = [tuple(row[name] for name in ("Eintrag", "Änderung", "Spalte", "Neuer Wert", "Aktion")) for row in rows]
+    assert ("Apex", "Geändert", "Maker", "Apex", "Instrument korrigieren") in cells, cells
+    assert ("Apex", "Geändert", "Customer", "(verborgen)", "Instrument korrigieren") in cells, cells
+    assert (ANNA.name, "Geändert", "Rollen") in [row[:3] for row in cells], cells
 
 
 run_tests()

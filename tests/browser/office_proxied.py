@@ -1,5 +1,5 @@
 """Behind a plain `proxy_pass` of nginx, a clerk signs in and saves, and sees only one state.  A sorted export has each
-student once and in order, although names are corrected meanwhile."""
+student once and in order."""
 import csv
 import itertools
 
@@ -12,35 +12,18 @@ from roll import KEYS, correct, register_all
 RECORD_STATES = """window.states = new Set();
 new MutationObserver(() => states.add(document.querySelector(".me .state").dataset.state))
   .observe(document.querySelector(".me"), {subtree: true, attributes: true}); 0"""
-HOLD_SECOND_PAGE = """{
-  const send = fetch, released = new Promise((resolve) => window.release = resolve);
-  window.fetch = async (url, options) => {
-    if (url.includes("after=")) await (window.held = released);
-    return send(url, options);
-  };
-}"""
-
-
-class ExportingPage(Page):
-    def click(self, label, within=None):
-        super().click(label, within)
-        if label == "Export":
-            self.wait("the request for the second page", "!!window.held")
-            correct(node, IVO, {500: "Z", 1_050: "A"})
-            self.run("release()")
-
 
 node, nginx = create_office("proxied", *IVO.registration(IVO.roles)), Nginx()
 node.start("--alone", "--api-rate", 0, "--api-origin", nginx.api)
 nginx.start(f"location / {{ proxy_pass {node.api}; }}")
 register_all(node, IVO)
+correct(node, IVO, {500: "Z", 1_050: "A"})
 
-page = ExportingPage(Browser(), nginx)
+page = Page(Browser(), nginx)
 page.sign_in(IVO)
 page.go("#students")
 page.click("Name")
 page.see("Name", "th[aria-sort=ascending]")
-page.run(HOLD_SECOND_PAGE + ";0")
 rows = list(csv.DictReader(page.download("Export").read_text("utf-8-sig").splitlines()))
 assert sorted(row["id"] for row in rows) == sorted(KEYS)
 names = [row["name"] for row in rows]

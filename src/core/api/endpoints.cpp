@@ -478,6 +478,8 @@ constexpr std::array kEndpoints{
              "application/octet-stream", kTakesTable},
     Endpoint{"POST", "/v1/workbook", ask_table_jobs<TableRequest::Kind::workbook>, signed_in,
              "Returns rows as an .xlsx file.", "application/json", kTakesTable},
+    Endpoint{"POST", "/v1/spreadsheets", ask_table_jobs<TableRequest::Kind::spreadsheet>, anyone,
+             "Exports a list or the change log as CSV or .xlsx.", "application/json", kTakesTable},
     Endpoint{"POST", "/v1/statements", ask_table_jobs<TableRequest::Kind::statement>, signed_in,
              "Makes a file that proves whole collections and their changes.", "application/json"},
     Endpoint{"POST", "/v1/design/proposal", ask_table_jobs<TableRequest::Kind::proposal>, signed_in,

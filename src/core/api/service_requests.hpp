@@ -32,7 +32,15 @@ enum class WorkerRequest : std::uint8_t {
 
 /// A request that runs a task of the client inside the node (node::TableJobs).
 struct TableRequest {
-    enum class Kind : std::uint8_t { check_import, workbook, statement, proposal, compile, cells };
+    enum class Kind : std::uint8_t {
+        check_import,
+        workbook,
+        spreadsheet,
+        statement,
+        proposal,
+        compile,
+        cells
+    };
     Kind kind = Kind::check_import;
     std::optional<std::string> action = {};  // of an import
 };

@@ -16,9 +16,6 @@ using base::Json;
 
 namespace {
 
-constexpr const char* kUndelivered = "not delivered by ";
-constexpr const char* kRestricted = "only for ";
-
 Json make_marker(const std::string& reason) { return Json::object({{"...", reason}}); }
 
 std::string explain_missing_value(const Json& item) {

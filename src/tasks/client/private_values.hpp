@@ -13,6 +13,10 @@
 
 namespace client {
 
+/// Two reasons for a missing value begin like this, and go on with names.
+inline constexpr const char* kUndelivered = "not delivered by ";
+inline constexpr const char* kRestricted = "only for ";
+
 /// Returns true if the value contains the digest of a private value.
 bool has_digests(const base::Json& value);
 

@@ -6,7 +6,6 @@
 #include <string>
 
 #include "api/json_response.hpp"
-#include "base/base64url.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
@@ -72,10 +71,8 @@ api::Response serve_statement(const tables::TableCall& call) try {
     LimitedMemory output;
     LimitedMemory draft;
     const auto made = make_statement(source, *order, output, draft);
-    for (std::uint64_t offset = 0; offset < output.size(); offset += kServedPieceBytes) {
-        const auto piece = output.read(offset, std::min(kServedPieceBytes, output.size() - offset));
-        call.stream(R"({"bytes":")" + base::base64url(piece) + "\"}\n");
-    }
+    for (std::uint64_t offset = 0; offset < output.size(); offset += kServedPieceBytes)
+        call.stream_file(output.read(offset, std::min(kServedPieceBytes, output.size() - offset)));
     return api::json_response(Json::object({{"done", made.summarise()}}));
 } catch (const client::TooLargeError& error) {
     return api::problem(413, "Payload Too Large",

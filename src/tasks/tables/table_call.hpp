@@ -20,6 +20,10 @@ struct TableCall {
     /// Sends a line of JSON with its line break.  The first call sends the status 200, and the body
     /// of the response that the service returns then becomes the last line.
     std::function<void(std::string_view)> stream;
+    bool has_login = true;  // only an export can be asked for without one
+
+    /// Sends the next bytes of a file, as lines with the member `bytes`.
+    void stream_file(std::string_view bytes) const;
 };
 
 }  // namespace tables

@@ -13,7 +13,7 @@
 #include "sheets/xlsx_writer.hpp"
 #include "tables/exports/export_labels.hpp"
 #include "tables/exports/export_table.hpp"
-#include "tables/exports/list_workbook.hpp"
+#include "tables/exports/list_report.hpp"
 #include "tables/import.hpp"
 #include "tables/preview_json.hpp"
 
@@ -101,14 +101,16 @@ api::Response send_workbook(std::string bytes) {
 }
 
 api::Response refuse_cells() {
-    return api::problem(413, "Payload Too Large",
-                        "The rows have more than 3,000,000 cells. Export fewer, or use CSV.");
+    return api::problem(
+        413, "Payload Too Large",
+        "The rows have more than 3,000,000 cells. Export fewer, or use `jotchain export`.");
 }
 
 api::Response export_list(const client::Node& node, const Json& request) {
     try {
-        auto bytes = write_list_workbook(request, node, kWorkbookValuesMax);
-        return bytes ? send_workbook(std::move(*bytes)) : refuse_cells();
+        return send_workbook(read_list_report(node, request, {kWorkbookValuesMax}).write_xlsx());
+    } catch (const ExportLimit::Exceeded&) {
+        return refuse_cells();
     } catch (const client::UsageError& error) {
         return api::problem(400, "Bad Request", error.what());
     } catch (const client::RefusedError& error) {

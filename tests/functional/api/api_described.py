@@ -67,6 +67,8 @@ assert fetch(node.api + "/v1/workbook", b'{"name":"a","rows":[["id"]]}',
              {"Authorization": f"Bearer {node.api_key()}", "Content-Type": "application/json"})[0] == 200
 assert b'{"done":' in fetch(node.api + "/v1/statements", b'{"collections":["courses"]}',
                             {"Authorization": f"Bearer {node.api_key()}", "Content-Type": "application/json"})[1]
+assert b'{"done":' in fetch(node.api + "/v1/spreadsheets", b'{"format":"csv","list":{"collection":"courses"}}',
+                            {"Content-Type": "application/json"})[1]
 backup = fetch(node.api + "/v1/backup", b"{}",
                {"Authorization": f"Bearer {node.api_key()}", "Content-Type": "application/json"})[1]
 post("/v1/backup/receipt", {"bytes": len(backup), "end": to_base64url(backup[-16:])}, node.api_key())

@@ -86,4 +86,12 @@ def test_trail_leads_to_its_head() -> None:
     assert "hidden index" in fetch(node.api + "/v1/trails/shop_index")[1].decode()
 
 
+def test_visitor_exports_only_csv_and_only_with_a_small_request() -> None:
+    def export(file_format: str, keys: list[str]) -> int:
+        body = json.dumps({"format": file_format, "list": {"collection": "instruments", "key": keys}})
+        return fetch(node.api + "/v1/spreadsheets", body.encode(), {"Content-Type": "application/json"})[0]
+
+    assert [export("csv", ["A1"]), export("xlsx", ["A1"]), export("csv", ["A1"] * 22_000)] == [200, 401, 413]
+
+
 run_tests()

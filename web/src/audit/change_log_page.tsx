@@ -6,6 +6,7 @@ import {useLayoutEffect, useState} from "preact/hooks";
 import {Reasons, nameActions} from "../records/authorship";
 import {nameZone} from "../records/days";
 import {DifferenceInWords} from "../records/differences";
+import {type ExportFormat, downloadExport} from "../records/export";
 import {PRINTED_ROWS_MAX, Printout} from "../records/printout";
 import {ExportButtons, PrintButton} from "../records/record_table";
 import {type Titles, showKeyBeside} from "../registers/titles";
@@ -21,6 +22,7 @@ import {SignedByNode} from "../widgets/held_keys";
 import {Loaded} from "../widgets/loaded";
 import {Affiliation, HeightBadge} from "../widgets/values";
 import {useLogConditions} from "./log_conditions";
+import {collectLogWording} from "./log_wording";
 import {
   CONTRACTS,
   type Log,
@@ -131,6 +133,9 @@ async function readShown(options: ChangeLogOptions, count: number): Promise<Show
   return {...log, titles: await readLogTitles(log.changes, options.signal)};
 }
 
+const exportLog = (options: ChangeLogOptions, format: ExportFormat): Promise<void> =>
+  downloadExport("change-log", {format, changes: {...options, wording: collectLogWording()}});
+
 type ListProps = {options: ChangeLogOptions; log: Shown; showMore: () => void};
 
 function Changes({options, log, showMore}: ListProps): VNode {
@@ -158,9 +163,7 @@ function Changes({options, log, showMore}: ListProps): VNode {
       <div class="tools counted">
         <p role="status">{(log.hasMore ? t.audit.newest : t.audit.changes)(log.changes.length)}</p>
         <div class="exports">
-          <ExportButtons
-            run={async (format) => (await import("./log_export")).exportLog(options, format)}
-          />
+          <ExportButtons run={(format) => exportLog(options, format)} />
           <PrintButton run={printAll} />
         </div>
       </div>

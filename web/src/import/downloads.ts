@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {LedgerFunction} from "jotchain/types";
-import {downloadCsv} from "../records/export";
+import {downloadCsv} from "../ui/download";
 import {listFields} from "./field";
 import type {Job} from "./job";
 import {type Row, asText, isUnsaved} from "./row";

@@ -14,16 +14,16 @@ type Authorship = Pick<Version<unknown>, "actions" | "proposer" | "approvals">;
 export const nameActions = ({actions = []}: Authorship): string =>
   formatList([...new Set(actions.map(({name}) => labelOf(name)))]);
 
-export const listReasons = ({actions = []}: Authorship): unknown[] =>
+const listReasons = ({actions = []}: Authorship): unknown[] =>
   actions
     .map(({reason}) => reason)
     .filter(
       (reason, index, all) => !!reason && all.findIndex((other) => isSame(other, reason)) === index,
     );
 
-export const nameAuthor = ({name, held}: Author): string => markSigner(name, held);
+const nameAuthor = ({name, held}: Author): string => markSigner(name, held);
 
-export const describeApprovals = ({proposer, approvals = []}: Authorship): string =>
+const describeApprovals = ({proposer, approvals = []}: Authorship): string =>
   !proposer
     ? ""
     : showDirections(t.audit.approved(nameAuthor(proposer), formatList(approvals.map(nameAuthor))));

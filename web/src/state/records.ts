@@ -49,7 +49,7 @@ export function listVersions<V>(
 export const listChangeLog = (options: ChangeLogOptions): Promise<ChangeLogPage> =>
   client.changeLog({private: !!readableCollections.value, ...options}).then(noteMissing);
 
-/** Reads all pages.  Use it only where a filter limits their number, or for an export. */
+/** Reads all pages.  Use it only where a filter limits their number. */
 export async function listAllRecords<V>(collection: string, options: ListOptions = {}) {
   const rows: Row<V>[] = [];
   const readPage = (page: ListOptions) => listRecords<V>(collection, {...page, limit: 1000});

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
+import {fromBase64url} from "jotchain/encoding";
 import {ApiError, NetworkError, hasStatus} from "jotchain/errors";
 import {backoffSeconds, sleep} from "jotchain/time";
-import {client, nodeAddress} from "./session";
+import type {Problem} from "jotchain/types";
+import {client, nodeAddress, walletId} from "./session";
 
 const RETRY_MS_MAX = 120_000;
 
@@ -11,9 +13,14 @@ export function rethrow(cause: unknown, signal?: AbortSignal): never {
   throw new NetworkError("The node does not answer.", {cause});
 }
 
-async function send(path: string, body: Blob, signal?: AbortSignal) {
+async function authorise(signal?: AbortSignal): Promise<HeadersInit> {
+  if (!walletId.value && !client.login) return {};
   await client.request("/v1/sessions", {signal}); // This renews the token, or ends the session.
-  const headers = {Authorization: `Bearer ${client.login?.access_token}`};
+  return {Authorization: `Bearer ${client.login?.access_token}`};
+}
+
+async function send(path: string, body: Blob, signal?: AbortSignal) {
+  const headers = await authorise(signal);
   const response = await fetch(nodeAddress + path, {
     method: "POST",
     body,
@@ -26,7 +33,7 @@ async function send(path: string, body: Blob, signal?: AbortSignal) {
   throw new ApiError({...problem, status: response.status}, 0);
 }
 
-/** Sends a large body with the type of the Blob, signed in.  Waits while the node is busy. */
+/** Sends a large body with the type of the Blob, as the user.  Waits while the node is busy. */
 export async function upload(path: string, body: Blob, signal?: AbortSignal): Promise<Response> {
   const end = Date.now() + RETRY_MS_MAX;
   const attempt = (failures: number): Promise<Response> =>
@@ -47,7 +54,7 @@ const yieldToBrowser = () =>
     port2.postMessage(null);
   });
 
-export async function* readLines<T>(response: Response, signal: AbortSignal): AsyncGenerator<T> {
+export async function* readLines<T>(response: Response, signal?: AbortSignal): AsyncGenerator<T> {
   const reader = response.body!.pipeThrough(new TextDecoderStream()).getReader();
   const read = () => reader.read().catch((cause: unknown) => rethrow(cause, signal));
   let rest = "";
@@ -58,4 +65,21 @@ export async function* readLines<T>(response: Response, signal: AbortSignal): As
     for (const line of lines) yield JSON.parse(line);
     if (lines.length > 0) await yieldToBrowser();
   }
+}
+
+/** Asks for a file that the node sends in lines of JSON.  The last line has its summary. */
+export async function requestFile<Summary>(
+  path: string,
+  request: object,
+  signal?: AbortSignal,
+): Promise<{file: Blob; summary: Summary}> {
+  type Line = Partial<Problem> & {bytes?: string; done?: Summary};
+  const body = new Blob([JSON.stringify(request)], {type: "application/json"});
+  const pieces: BlobPart[] = [];
+  let last: Line = {};
+  for await (last of readLines<Line>(await upload(path, body, signal), signal))
+    if (last.bytes) pieces.push(fromBase64url(last.bytes));
+  if (last.status) throw new ApiError(last as Problem, 0);
+  const summary = last.done ?? rethrow("The answer is incomplete.", signal);
+  return {file: new Blob(pieces), summary};
 }

@@ -28,18 +28,21 @@ const TICKED_WITH_TOTALS_MAX = 200;
 
 async function exportList(list: ShownList, format: ExportFormat): Promise<void> {
   const {collection, options, members, group, totals} = list;
-  const {downloadWorkbook, exportRecords} = await import("../records/export");
+  const {downloadExport, exportRecords} = await import("../records/export");
   const columns = list.columns.flatMap(({member}) => member?.name ?? []);
   if (format === "xlsx" && isDeclared(collection))
-    return downloadWorkbook(collection, {
-      ...options,
-      collection,
-      columns,
-      labels: language.value,
-      group: group || undefined,
-      of: [...totals.keys()],
-      today: options.view && writeToday(),
-      utc_offset: -new Date().getTimezoneOffset() || 0,
+    return downloadExport(collection, {
+      format,
+      list: {
+        ...options,
+        collection,
+        columns,
+        labels: language.value,
+        group: group || undefined,
+        of: [...totals.keys()],
+        today: options.view && writeToday(),
+        utc_offset: -new Date().getTimezoneOffset() || 0,
+      },
     });
   // An import needs the key and the revision.
   const {key} = describeCollection(collection);

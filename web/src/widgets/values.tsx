@@ -31,7 +31,7 @@ export function RecordBadge(props: {collection: string; id: string; height?: num
 export const Affiliation = ({id}: {id?: string}) => !id ? null
   : <> <bdi class="pill affiliation" title={id}>{showDirections(nameOrganisation(id))}</bdi></>;
 
-export function describeSealed(digest: string) {
+function describeSealed(digest: string) {
   const item = me.value && missingValues.get(digest);
   if (!item) return t.private.hidden;
   if (item.missing === "not_for_you") return !item.organisations ? t.private.hidden

@@ -7,7 +7,6 @@
 #include <cstdint>
 #include <filesystem>
 #include <string>
-#include <utility>
 
 #include "cli/common_options.hpp"
 #include "client/client.hpp"
@@ -18,7 +17,7 @@
 #include "programs/jotchain/cli/time_options.hpp"
 #include "programs/jotchain/commands/records/record_changes.hpp"
 #include "registers/period.hpp"
-#include "tables/exports/export_table.hpp"
+#include "tables/exports/log_sheet.hpp"
 #include "tables/private_file.hpp"
 
 namespace programs {
@@ -67,40 +66,39 @@ ChangeLogSelection complete_log_selection(const ChangeLogOptions& options) {
     return selection;
 }
 
-void write_change_log(const std::string& path, tables::ExportSheet sheet) {
-    for (auto& row : sheet.rows)
-        for (auto& cell : *row.array())
-            if (auto names = tables::find_files_cell(cell)) cell = std::move(*names);
+void print_log_notes(const ChangeLogSummary& summary, std::int64_t changes) {
+    for (const auto& note : summary.notes) print_error("note: " + note);
+    if (changes == 0)
+        print_error("note: No change meets the conditions. Dates are in " +
+                    registers::name_time_zone(summary.zone) + '.');
+}
+
+void write_change_log(const client::Node& node, const ChangeLogSelection& selection,
+                      const std::string& path) {
+    tables::LogWording wording;
+    const auto [sheet, count, summary] = tables::read_log_sheet(node, selection, wording);
+    print_log_notes(summary, count);
     if (::strcasecmp(std::filesystem::path{path}.extension().c_str(), ".xlsx") == 0)
-        return tables::write_private_file(path, sheet.write_xlsx());
-    tables::write_private_file(path, std::string{csv::kByteOrderMark} +
-                                         sheet.write_csv(',', csv::Formulas::escaped));
+        tables::write_private_file(path, sheet.write_xlsx());
+    else
+        tables::write_private_file(path, std::string{csv::kByteOrderMark} +
+                                             sheet.write_csv(',', csv::Formulas::escaped));
+    print_error(fmt::format("{} has {} {}.", path, count, count == 1 ? "change" : "changes"));
 }
 
 void show_change_log(const ChangeLogOptions& options) {
-    tables::ExportSheet sheet{"changes", Json::Array(1)};
-    std::int64_t count = 0;
     const auto selection = complete_log_selection(options);
+    if (!options.out.empty())
+        return write_change_log(options.common.node(), selection, options.out);
+    std::int64_t count = 0;
     PartyNames people{options.common.node()};
-    const auto summary = read_change_log(options.common.node(), selection,
-                                         [&](const Json& change, lang::UtcOffset zone) {
-                                             ++count;
-                                             if (!options.out.empty())
-                                                 add_change_log_rows(change, zone, sheet.rows);
-                                             else if (options.common.json)
-                                                 print_json(change);
-                                             else
-                                                 print_logged_change(change, zone, people);
-                                         });
-    for (const auto& note : summary.notes) print_error("note: " + note);
-    if (count == 0)
-        print_error("note: No change meets the conditions. Dates are in " +
-                    registers::name_time_zone(summary.zone) + '.');
-    if (options.out.empty()) return;
-    sheet.rows.front() = make_change_log_header(summary.zone);
-    write_change_log(options.out, std::move(sheet));
-    print_error(
-        fmt::format("{} has {} {}.", options.out, count, count == 1 ? "change" : "changes"));
+    const auto show = [&](const Json& change, lang::UtcOffset zone) {
+        ++count;
+        if (options.common.json) return print_json(change);
+        print_logged_change(change, zone, people);
+    };
+    const auto summary = read_change_log(options.common.node(), selection, show);
+    print_log_notes(summary, count);
 }
 
 }  // namespace

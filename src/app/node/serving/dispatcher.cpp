@@ -194,7 +194,7 @@ struct Dispatcher::Impl {
             return std::unexpected{
                 api::problem(413, "Payload Too Large", std::string{policy.body.refusal})};
         if (const auto* what = std::get_if<api::TableRequest>(&outcome))
-            return tables.accept(request, *what);
+            return tables.accept(request, *what, bytes);
         if (std::holds_alternative<api::AttachmentRequest>(outcome))
             return files.accept(request, bytes);
         return http::Upload{[this, request = std::move(request)](
@@ -290,7 +290,7 @@ struct Dispatcher::Impl {
                 [&](api::FunctionRequest& what) { respond(services.describe(what)); },
                 [&](api::WorkerRequest what) { ask_worker(what, request, respond); },
                 [&](api::TableRequest& what) {
-                    auto upload = tables.accept(request, what);
+                    auto upload = tables.accept(request, what, request.body.size());
                     if (!upload) return respond(std::move(upload.error()));
                     upload->receive(request.body, respond);
                 },

@@ -18,12 +18,18 @@
 #include "node/tick.hpp"
 #include "os/random.hpp"
 #include "statement_files/service.hpp"
+#include "tables/exports/export_service.hpp"
 #include "tables/table_call.hpp"
 #include "tables/table_service.hpp"
 
 namespace node {
 
 namespace {
+
+/// All callers without a login share one slot, which is not among those of the members.
+constexpr const char* kSlotOfStrangers = "strangers";
+
+bool has_login(const api::Caller& caller) { return caller.wallet || caller.has_api_key; }
 
 api::Response ask_uploader_to_wait(int status, const std::string& why) {
     auto response = api::problem(
@@ -70,7 +76,8 @@ class TableJobs::Job final : public client::Transport {
                 what.action,
                 std::move(wallet),
                 std::move(body),
-                {}},
+                {},
+                has_login(request_.caller)},
           stream_{std::move(respond), jobs.stop_.get_token()},
           slot_{std::move(slot)} {}
 
@@ -93,6 +100,7 @@ class TableJobs::Job final : public client::Transport {
         switch (kind_) {
             case Kind::check_import:
             case Kind::workbook: return tables::serve_table(call_);
+            case Kind::spreadsheet: return tables::serve_export(call_);
             case Kind::statement: return statement_files::serve_statement(call_);
             case Kind::proposal: return design::serve_proposal(call_);
             case Kind::compile: return design::serve_compiler(call_);
@@ -171,7 +179,8 @@ class TableJobs::Job final : public client::Transport {
         auto reply = future.get();
         reply.finish();
         // The service would take a refusal for a missing role, and go on without private values.
-        if ((is_signed_out_ = reply->status == 401)) throw http::ConnectionError{"Signed out."};
+        is_signed_out_ = call_.has_login && reply->status == 401;
+        if (is_signed_out_) throw http::ConnectionError{"Signed out."};
         return reply;
     }
 
@@ -189,32 +198,41 @@ TableJobs::TableJobs(const base::Latest<engine::View>& view, http::Handler dispa
                      SharedResponses& responses, const logging::Logger& log)
     : view_{view}, dispatch_{std::move(dispatch)}, responses_{responses}, log_{log} {}
 
-http::UploadDecision TableJobs::accept(api::Request request, const api::TableRequest& what) {
+http::UploadDecision TableJobs::accept(api::Request request, const api::TableRequest& what,
+                                       std::uint64_t bytes) {
     if (what.action)
         if (auto refusal = refuse_action(request.caller, *what.action))
             return std::unexpected{std::move(*refusal)};
-    const auto caller = request.caller.wallet ? base::text(*request.caller.wallet) : "";
-    {
-        const std::scoped_lock lock{callers_mutex_};
-        if (callers_.contains(caller))
-            return std::unexpected{
-                ask_uploader_to_wait(429, "The node still works on another file of yours.")};
-        if (callers_.size() == kSlots)
-            return std::unexpected{
-                ask_uploader_to_wait(503, "The node works on the files of other members.")};
-        callers_.insert(caller);
-    }
+    if (!has_login(request.caller) && bytes > api::kHttpBodyBytesMax)
+        return std::unexpected{api::problem(413, "Payload Too Large",
+                                            "Without a login, a request has at most 128 KiB.")};
+    const auto wallet = request.caller.wallet ? base::text(*request.caller.wallet) : "";
+    const auto caller = has_login(request.caller) ? wallet : kSlotOfStrangers;
+    if (auto refusal = take_slot(caller)) return std::unexpected{std::move(*refusal)};
     request.body.clear();
     auto receive = [this, slot = std::make_shared<Slot>(*this, caller),
                     request = std::move(request), what,
-                    caller](std::string body, http::Respond respond) mutable {
+                    wallet](std::string body, http::Respond respond) mutable {
         const std::scoped_lock lock{threads_mutex_};
         if (stop_.stop_requested())
             return respond(ask_uploader_to_wait(503, "The node is stopping or reopening."));
-        start(std::make_unique<Job>(*this, std::move(slot), std::move(request), what, caller,
+        start(std::make_unique<Job>(*this, std::move(slot), std::move(request), what, wallet,
                                     std::move(body), std::move(respond)));
     };
     return http::Upload{std::move(receive)};
+}
+
+std::optional<api::Response> TableJobs::take_slot(const std::string& caller) {
+    const std::scoped_lock lock{callers_mutex_};
+    const bool is_stranger = caller == kSlotOfStrangers;
+    if (callers_.contains(caller))
+        return is_stranger
+                   ? ask_uploader_to_wait(503, "The node works on the export of a visitor.")
+                   : ask_uploader_to_wait(429, "The node still works on another file of yours.");
+    if (!is_stranger && callers_.size() - callers_.count(kSlotOfStrangers) == kSlots)
+        return ask_uploader_to_wait(503, "The node works on the files of other members.");
+    callers_.insert(caller);
+    return std::nullopt;
 }
 
 std::optional<api::Response> TableJobs::refuse_action(const api::Caller& caller,

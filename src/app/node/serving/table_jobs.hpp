@@ -9,6 +9,7 @@
 // would name another origin.  The slots limit these requests, and rates do not.  Dry runs use the
 // thread of the job, so those of other clients do not wait for them.
 #pragma once
+#include <cstdint>
 #include <functional>
 #include <future>
 #include <list>
@@ -42,7 +43,8 @@ class TableJobs {
 
     /// Reserves a slot, which the receiver holds and passes on to its job.  The receiver must not
     /// outlive this object.  Requires: the table of endpoints allows the request.
-    http::UploadDecision accept(api::Request request, const api::TableRequest& what);
+    http::UploadDecision accept(api::Request request, const api::TableRequest& what,
+                                std::uint64_t bytes);
     /// Ends all jobs, and waits for their threads.  No job begins afterwards.
     void stop();
 
@@ -51,6 +53,8 @@ class TableJobs {
     class Job;
 
     std::optional<api::Response> refuse_action(const api::Caller& caller, const std::string& name);
+    /// Returns the refusal if the caller can have no slot now.
+    std::optional<api::Response> take_slot(const std::string& caller);
     void start(std::unique_ptr<Job> job);
 
     const base::Latest<engine::View>& view_;

@@ -13,7 +13,6 @@
 #include "client/contract_source.hpp"
 #include "client/private_values.hpp"
 #include "client/records.hpp"
-#include "registers/period.hpp"
 
 namespace client {
 
@@ -100,21 +99,6 @@ class ChangeLogPages {
     PrivateValues values_;
 };
 
-/// A value that cannot be shown becomes its reason in parentheses.
-Json make_log_cell(const Json* value) {
-    if (value == nullptr) return {};
-    const auto* missing = value->find("...");
-    return missing != nullptr && missing->string() != nullptr ? Json{'(' + *missing->string() + ')'}
-                                                              : *value;
-}
-
-/// A record that is no object has the member `value`, as in lists.
-const Json* find_logged_member(const Json* record, const std::string& name) {
-    if (record == nullptr) return nullptr;
-    return record->members() != nullptr && record->find("...") == nullptr ? record->find(name)
-                                                                          : record;
-}
-
 }  // namespace
 
 ChangeLogSummary read_change_log(
@@ -172,44 +156,6 @@ std::string describe_approvals(const Json& change) {
     for (const auto& admin : list_of(change, "approvals")) names.push_back(describe_author(admin));
     return "proposed by " + describe_author(member_of(change, "proposer")) + ", approved by " +
            join(names);
-}
-
-Json make_change_log_header(lang::UtcOffset zone) {
-    return Json::Array{"time (" + registers::name_time_zone(zone) + ')',
-                       "collection",
-                       "key",
-                       "change",
-                       "member",
-                       "old",
-                       "new",
-                       "person",
-                       "organisation",
-                       "action",
-                       "reason",
-                       "approvals",
-                       "block",
-                       "transaction"};
-}
-
-void add_change_log_rows(const Json& change, lang::UtcOffset zone, Json::Array& rows) {
-    const auto* before = change.find("before");
-    const auto* after = change.find("after");
-    auto members = texts_of(change, change.find("erased") != nullptr ? "erased" : "changed");
-    if (members.empty()) members.emplace_back();
-    std::vector<std::string> reasons;
-    for (const auto& reason : list_reasons(change)) {
-        const auto cell = make_log_cell(&reason);
-        reasons.push_back(cell.string() != nullptr ? *cell.string() : base::write_json(cell));
-    }
-    for (const auto& member : members)
-        rows.emplace_back(Json::Array{
-            registers::write_local_time({number_of(change, "iat")}, zone),
-            text_of(change, "collection"), text_of(change, "key"), name_kind_of_change(change),
-            member, make_log_cell(find_logged_member(before, member)),
-            make_log_cell(find_logged_member(after, member)), describe_author(change),
-            make_log_cell(change.find("organisation")), join(list_action_names(change)),
-            join(reasons, "; "), describe_approvals(change), number_of(change, "height"),
-            text_of(change, "transaction")});
 }
 
 }  // namespace client

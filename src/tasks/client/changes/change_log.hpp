@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Reads the changes of a period from a node, and makes a table of them.
+// Reads the changes of a period from a node.
 #pragma once
 #include <cstdint>
 #include <functional>
@@ -48,9 +48,5 @@ std::vector<std::string> list_action_names(const base::Json& change);
 base::Json::Array list_reasons(const base::Json& change);
 /// Returns who has proposed and approved the change, or an empty text.
 std::string describe_approvals(const base::Json& change);
-
-base::Json make_change_log_header(lang::UtcOffset zone);
-/// Appends a row for each member that has changed, and at least one.
-void add_change_log_rows(const base::Json& change, lang::UtcOffset zone, base::Json::Array& rows);
 
 }  // namespace client

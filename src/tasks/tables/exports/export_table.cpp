@@ -20,13 +20,6 @@ using base::Json;
 
 namespace {
 
-/// Puts the columns first that identify a record, and those with ids of wallets last.
-int rank_export_column(const std::string& name) {
-    if (name == "key" || name == "id") return 0;
-    if (name == "name") return 1;
-    return name == "by" || name.ends_with("_by") ? 3 : 2;
-}
-
 /// Returns the name of a file, or the marker of its secret, or null if it was erased.
 Json find_file_cell(const Json& file) {
     const Json* details = contract::find_file_details(file);
@@ -42,6 +35,16 @@ std::vector<std::string> write_export_cells(const Json& row) {
 }
 
 }  // namespace
+
+std::ptrdiff_t rank_column(const registers::CollectionDescription& description,
+                           const std::string& name) {
+    if (name == "key") return 0;
+    if (const auto& members = description.members; description.is_declared)
+        return 1 + (std::ranges::find(members, name.substr(0, name.find('.'))) - members.begin());
+    if (name == "id") return 0;
+    if (name == "name") return 1;
+    return name == "by" || name.ends_with("_by") ? 3 : 2;
+}
 
 std::optional<Json> find_files_cell(const Json& value) {
     const auto is_file = [](const Json& one) {
@@ -203,12 +206,7 @@ std::vector<std::string> ExportTable::choose_columns(std::vector<std::string> wa
         for (const auto& member : collection_.members) wanted.push_back(member.name);
     if (wanted.empty()) wanted.emplace_back("key");
     std::ranges::sort(wanted, {}, [this](const std::string& name) {
-        const auto& members = description_.members;
-        const auto declared = std::ranges::find(members, name.substr(0, name.find('.')));
-        return std::pair{description_.is_declared && name != "key"
-                             ? 1 + (declared - members.begin())
-                             : rank_export_column(name),
-                         name};
+        return std::pair{rank_column(description_, name), name};
     });
     return wanted;
 }

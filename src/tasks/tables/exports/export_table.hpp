@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <cstddef>
 #include <optional>
 #include <set>
 #include <string>
@@ -16,6 +17,11 @@ namespace tables {
 
 /// Dates and decimals become cells of these types where a spreadsheet program has them exactly.
 sheets::NumberColumn make_number_column(const registers::MemberType& type);
+
+/// Columns have the order of the source.  Without a declaration, those that identify a record come
+/// first, and those with ids of wallets last.
+std::ptrdiff_t rank_column(const registers::CollectionDescription& description,
+                           const std::string& name);
 
 /// Returns the cell of a file or of a list of files, which has only names.  Returns nullopt for
 /// other values.

@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <cstddef>
+#include <cstdint>
+#include <exception>
+
+namespace tables {
+
+/// A node holds a whole export in its memory, so it stops reading when the export grows too large.
+struct ExportLimit {
+    struct Exceeded : std::exception {};
+
+    std::size_t cells_max = SIZE_MAX;
+    std::size_t bytes_max = SIZE_MAX;  // of the rows as JSON
+
+    void check(std::size_t cells, std::size_t bytes) const {
+        if (cells > cells_max || bytes > bytes_max) throw Exceeded{};
+    }
+};
+
+}  // namespace tables

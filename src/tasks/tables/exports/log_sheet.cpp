@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tables/exports/log_sheet.hpp"
+
+#include <fmt/format.h>
+
+#include <cstddef>
+#include <utility>
+
+#include "base/loose_json.hpp"
+#include "client/client.hpp"
+#include "registers/period.hpp"
+#include "tables/record_comparison.hpp"
+
+namespace tables {
+
+namespace loose = base::loose;
+using base::Json;
+
+namespace {
+
+constexpr std::size_t kChangesPreparedTogether = 1'000;
+
+/// A value that cannot be shown becomes its reason in parentheses.
+Json make_log_cell(const Json& value) {
+    if (const auto* reason = loose::member_or_null(value, "...").string())
+        return '(' + *reason + ')';
+    return find_files_cell(value).value_or(value);
+}
+
+/// A record that is no object has the member `value`, as in lists.
+Json make_log_cell(const Json& record, const std::string& member) {
+    return make_log_cell(has_own_members(record) ? loose::member_or_null(record, member) : record);
+}
+
+/// Takes the cells of all columns.
+Json make_log_row(Json::Array cells, const LogWording& wording) {
+    constexpr std::ptrdiff_t kTitleColumn = 2;
+    if (!wording.has_titles()) cells.erase(cells.begin() + kTitleColumn);
+    return cells;
+}
+
+Json make_log_header(lang::UtcOffset zone, const LogWording& wording) {
+    Json::Array cells;
+    cells.emplace_back(wording.name_column("time") + " (" + registers::name_time_zone(zone) + ')');
+    for (const char* name :
+         {"collection", "record", "key", "change", "member", "old", "new", "person", "organisation",
+          "action", "reason", "approvals", "block", "transaction"})
+        cells.emplace_back(wording.name_column(name));
+    return make_log_row(std::move(cells), wording);
+}
+
+/// Returns at least one row.
+Json::Array make_log_rows(const Json& change, lang::UtcOffset zone, LogWording& wording) {
+    auto entry = wording.describe(change);
+    if (entry.members.empty()) entry.members.emplace_back();
+    const auto time = registers::write_local_time({client::number_of(change, "iat")}, zone);
+    const auto reasons = fmt::format("{}", fmt::join(entry.reasons, "; "));
+    Json::Array rows;
+    rows.reserve(entry.members.size());
+    for (const auto& [name, before, after] : entry.members)
+        rows.push_back(make_log_row({time, entry.collection, entry.title,
+                                     client::text_of(change, "key"), entry.kind, name, before,
+                                     after, entry.person, entry.organisation, entry.actions,
+                                     reasons, entry.approvals, client::number_of(change, "height"),
+                                     client::text_of(change, "transaction")},
+                                    wording));
+    return rows;
+}
+
+}  // namespace
+
+bool has_own_members(const Json& value) {
+    return value.members() != nullptr && value.find("...") == nullptr;
+}
+
+LogEntry LogWording::describe(const Json& change) {
+    LogEntry entry{.collection = client::text_of(change, "collection"),
+                   .kind = client::name_kind_of_change(change),
+                   .person = client::describe_author(change),
+                   .organisation = loose::member_or_null(change, "organisation"),
+                   .actions = fmt::format("{}", fmt::join(client::list_action_names(change), ", ")),
+                   .approvals = client::describe_approvals(change)};
+    auto names = client::texts_of(change, change.find("erased") != nullptr ? "erased" : "changed");
+    if (names.empty()) names.emplace_back();  // a record that is no object still shows its value
+    for (const auto& name : names)
+        entry.members.push_back({name, make_log_cell(loose::member_or_null(change, "before"), name),
+                                 make_log_cell(loose::member_or_null(change, "after"), name)});
+    for (const auto& reason : client::list_reasons(change))
+        entry.reasons.push_back(write_cell(make_log_cell(reason)));
+    return entry;
+}
+
+LogSheet read_log_sheet(const client::Node& node, const client::ChangeLogSelection& selection,
+                        LogWording& wording, const ExportLimit& limit) {
+    LogSheet log{{"changes", Json::Array(1)}};
+    auto& rows = log.sheet.rows;
+    Json::Array waiting;
+    std::size_t bytes = 0;
+    const auto add_waiting = [&](lang::UtcOffset zone) {
+        wording.prepare(waiting);
+        for (const auto& change : std::exchange(waiting, {}))
+            for (auto& row : make_log_rows(change, zone, wording)) {
+                bytes += base::write_json(row).size();
+                limit.check(rows.size() * row.array()->size(), bytes);
+                rows.push_back(std::move(row));
+            }
+    };
+    log.summary =
+        client::read_change_log(node, selection, [&](const Json& change, lang::UtcOffset zone) {
+            ++log.changes;
+            waiting.push_back(change);
+            if (waiting.size() == kChangesPreparedTogether) add_waiting(zone);
+        });
+    add_waiting(log.summary.zone);
+    rows.front() = make_log_header(log.summary.zone, wording);
+    return log;
+}
+
+}  // namespace tables
