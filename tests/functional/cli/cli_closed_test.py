@@ -48,7 +48,8 @@ def test_a_statement_can_be_compared_with_the_node(node, member) -> None:
 
 
 def test_an_outsider_learns_what_is_missing(node) -> None:
-    assert "needs the wallet of a member" in Node("outsider").cli("verify", PROOF, *ask(node), code=1)
+    refusal = Node("outsider").cli("verify", PROOF, *ask(node), code=1)
+    assert "needs the wallet of a member" in refusal and "leave out --node" in refusal
 
 
 def test_a_member_can_send_the_longest_list_within_the_rate_limits(node, member) -> None:

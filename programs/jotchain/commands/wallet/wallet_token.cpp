@@ -6,6 +6,7 @@
 #include "client/links/pasted_link.hpp"
 #include "client/node.hpp"
 #include "client/organisations/staff.hpp"
+#include "client/wallets/key_files.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/post_option.hpp"

@@ -26,12 +26,14 @@ std::string visible(const std::string& name) {
 }
 
 /// Throws RefusedError if the node cannot know whether a record has changed after block `height`.
-void check_node(const Node& node, const base::NetworkId& network, std::int64_t height) {
+void check_node(const Node& node, const base::NetworkId& network, std::int64_t height) try {
     if (text_of(node.get("/v1/network"), "id") != network.hex())
         throw RefusedError{"The node " + node.address() + " belongs to another network."};
     if (const auto head = number_of(node.get("/v1/status"), "height"); head < height)
         throw RefusedError{fmt::format("The node {} has only blocks up to {}. Try again later.",
                                        node.address(), head)};
+} catch (const RefusedError& error) {
+    throw RefusedError{std::string{error.what()} + " To verify without a node, leave out --node."};
 }
 
 /// Returns the value of the record after block `height` as the node knows it, or null.
