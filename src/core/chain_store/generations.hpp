@@ -44,7 +44,7 @@ class SavedStates {
 };
 
 /// The states of the final blocks on the disk.  A generation is a base file and the log of the
-/// blocks after it (ARCHITECTURE.md).  The class owns the files `current*`, `base-*` and `log-*` in
+/// blocks after it (core/DESIGN.md).  The class owns the files `current*`, `base-*` and `log-*` in
 /// an existing folder.  Only one thread at a time may call it.
 ///
 /// The caller decides what is committed: after `sync` it stores the height in a file of its own,

@@ -73,7 +73,7 @@ void User::register_source(const std::string& text) const {
     const client::Source source{kFile, text, std::move(*compiled)};
     const client::ComparedContract compared{node, source};
     if (const auto& obstacles = compared.difference.obstacles; !obstacles.empty())
-        throw client::RefusedError{obstacles.front()};
+        throw client::RefusedError{obstacles.front().text};
     auto actions = client::upload_contract(node, key, source, compared);
     actions.push_back(
         client::give_roles_action(wallet(), client::find_reader_roles(source.contract.file)));
