@@ -119,10 +119,10 @@ void describe_audit_changes(const Json& before, const Json& after, ContractDiffe
         if (!can_erase_earlier_values(before, name) || can_erase_earlier_values(after, name))
             continue;
         if (entry.find("history") == nullptr) {
-            result.say(
-                {"history.erase_first", "If an earlier version has kept private values of {}, no "
-                                        "action can erase them any more. Erase them first."},
-                name);
+            result.say({"history.erase_first",
+                        "If an earlier version has kept private values of {}, no "
+                        "action can erase them any more. Erase them first."},
+                       name);
             continue;
         }
         result.add_hazard(make_sentence(

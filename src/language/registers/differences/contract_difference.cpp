@@ -84,10 +84,10 @@ class ContractComparison {
         }
         for (const auto& collection : loose::members_or_none(described))
             if (!collections.find(collection.name) && !is_index(collection.name))
-                result_.say(
-                    {"collection.removed", "The collection {} is no longer used. Its records stay, "
-                                           "but no later version can use them."},
-                    collection.name);
+                result_.say({"collection.removed",
+                             "The collection {} is no longer used. Its records stay, "
+                             "but no later version can use them."},
+                            collection.name);
         describe_audit_changes(earlier_, payload_, result_);
         describe_certificate_changes(described, collections, result_);
         describe_views_and_labels(member_or_null(earlier_, "description"),
