@@ -139,10 +139,10 @@ def check_person_whose_key_is_a_wallet():
 
 def check_erasures_are_found_by_their_effect():
     page.go("#data/gardeners/G2")
-    page.click("Delete…")
+    page.click("Erase…")
     page.see("Vacate P1", "dialog")
     assert "Erase gardener" not in page.text("dialog")
-    page.click("Delete the data")
+    page.click("Erase the data")
     page.see("Records found: 1")
     page.go("#records/plots/P1")
     page.see("Ivo Petrov deleted this record")
@@ -182,10 +182,10 @@ def check_data_of_one_person():
     records = json.loads(page.download("Export").read_text())["records"]
     assert [one["key"] for one in records] == ["17", certificate, "17/17", "LAW/17", "17/17", "LAW/17"], records
     assert (records[0]["value"]["name"], records[-1]["value"]["grade"]) == ("Léa Fontaine", "B+")
-    page.click("Delete…")
+    page.click("Erase…")
     page.click("Erase grade: Torts LAW/17")
     page.check_accessibility("erase")
-    page.click("Delete the data")
+    page.click("Erase the data")
     page.see("Name deleted Department Law Deleted, but in the history until")
     page.see("Name and grades deleted")
     page.check_accessibility("erased")
@@ -198,7 +198,7 @@ def check_missing_roles():
     page.sign_in(INES)
     page.go("#data/students/17-B")
     page.see("Your roles do not allow it")
-    assert "Delete…" not in page.text()
+    assert "Erase…" not in page.text()
     page.go("#functions/add_gardener")
     page.see("An admin can give you one: Anna Lindqvist.")
     page.go("#records/gardeners")

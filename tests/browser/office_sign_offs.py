@@ -209,9 +209,9 @@ def delete_and_erase() -> None:
 
     officer.go("#data/samples/S2")
     officer.see("Only donor")
-    officer.click("Delete…")
+    officer.click("Erase…")
     officer.fill("Reason", "Request 19")
-    confirm(officer, "Delete the data")
+    confirm(officer, "Erase the data")
     officer.see("Deleted, but in the history until")
     expect_reason("Request 19", "S2")
 

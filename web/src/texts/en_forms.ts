@@ -116,16 +116,16 @@ const texts = {
       "private values stay. Find them under “Change log”, and erase each on its page.",
     copies: "Copies that others saved",
     copiesStay: "The network cannot delete exports, backups or printouts. Delete any you have.",
-    erase: "Delete…",
-    eraseTitle: (name: string) => `Delete the data of ${name}?`,
+    erase: "Erase…",
+    eraseTitle: (name: string) => `Erase the data of ${name}?`,
     eraseEffect: (day: string) =>
       `All offices remove the private values from their computers on ${day}. Until then the ` +
       `history shows them, so you can enter them again after a mistake.`,
     untick: "Untick what you must keep",
-    eraseTicked: "Delete the data",
+    eraseTicked: "Erase the data",
     nothingTicked: "Nothing is ticked.",
-    erased: (key: string) => `Deleted data of ${key}`,
-    partlyErased: "Only a part was deleted",
+    erased: (key: string) => `Erased data of ${key}`,
+    partlyErased: "Only a part was erased",
   },
 };
 Object.assign(en, texts);
