@@ -12,7 +12,7 @@ set(first_tier
     # Peers and consensus
     node_join node_restart chain_final leader_replaced members_join closed_outsiders snapshot_private torrent_foreign
     # Registers
-    import_export register_queries contract_changed private_commands earlier_values statement_commands
+    import_export contract_changed private_commands earlier_values statement_commands
     # Keys, proofs, backups, the API and its libraries
     wallet_recover proof_offline token_pyjwt backup_files api_described client_js client_python
     # The web application

@@ -47,8 +47,9 @@ wait_for("the code in the status", lambda: code in beta.cli("status", code=1))
 
 # The second admin sees the same code, and no other.
 let_in(admin, code, "clerk", button="Propose")
+proposals = wait_for("the proposal", lambda: office.get("/v1/attention")["changes"])  # signing out could cancel it
 admin.sign_in(IVO)
-admin.go(f"#approvals/{wait_for('the change', lambda: office.get('/v1/attention')['changes'])[0]['id']}")
+admin.go(f"#approvals/{proposals[0]['id']}")
 admin.see("Beta Labs node")
 assert set(re.findall(CODE, admin.text())) == {code}
 admin.click("Approve")

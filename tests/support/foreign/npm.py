@@ -1,6 +1,5 @@
 """Installs the npm packages of package-lock.json, once for each build directory, and runs scripts with them."""
 import fcntl
-import hashlib
 import json
 import os
 import pathlib
@@ -8,7 +7,7 @@ import shutil
 import subprocess
 import tempfile
 
-from harness import ENV, JOTCHAIN
+from harness import ENV, JOTCHAIN, TESTS
 
 HERE = pathlib.Path(__file__).parent
 TREE = pathlib.Path(JOTCHAIN).resolve().parent / "foreign"
@@ -16,19 +15,13 @@ TREE = pathlib.Path(JOTCHAIN).resolve().parent / "foreign"
 
 def install():
     TREE.mkdir(exist_ok=True)
-    lock = (HERE / "package-lock.json").read_bytes()
     with open(TREE / "lock", "w") as one_at_a_time:
         fcntl.flock(one_at_a_time, fcntl.LOCK_EX)
-        stamp = TREE / "installed"
-        wanted = hashlib.sha256(lock).hexdigest()
-        if stamp.exists() and stamp.read_text() == wanted:
-            return
         for name in ("package.json", "package-lock.json", ".npmrc"):
             shutil.copy(HERE / name, TREE)
-        result = subprocess.run(["npm", "ci"], cwd=TREE, env=os.environ, timeout=200,
+        result = subprocess.run([TESTS.parent / "web/install", TREE], env=os.environ, timeout=600,
                                 capture_output=True, text=True)
         assert result.returncode == 0, result.stdout + result.stderr
-        stamp.write_text(wanted)
 
 
 def node(script, **arguments):
