@@ -23,6 +23,8 @@ constexpr int kValueDepthMax = 24;
 constexpr std::int64_t kCatchUpSeconds = 30;
 /// A node usually needs less time to connect to another member.
 constexpr std::int64_t kConnectTicks = 6;
+/// By then, a connected member counts, and has named its last block again.
+constexpr std::int64_t kConfirmTicks = 2 * kCatchUpSeconds + kConnectTicks;
 
 /// Collects the items of one message.
 class ItemList {
@@ -520,12 +522,14 @@ Output Exchange::finish(const Situation& situation) {
             peer != peers_.end() && peer->second.refusals.is_full())
             full_keepers.push_back(member.wallet->id);
     const auto& totals = store_.totals();
+    const bool has_just_started =
+        ticks_ <= (situation.members.empty() ? kConnectTicks : kConfirmTicks);
     snapshot_ = std::make_shared<const Snapshot>(
         Snapshot{key_, store_.items(), totals.values, values_.cleared(), missing_.count(),
                  totals.need_copy, totals.deposits, is_current_, values_.deleted_up_to(),
                  deleted_by_members_, shortfall_seconds_ > kHandOverSeconds && totals.need_copy > 0,
                  circumstances_, values_.restricted(), store_.need_copy_since(),
-                 deposits_.describe_use(), std::move(full_keepers), ticks_ <= kConnectTicks});
+                 deposits_.describe_use(), std::move(full_keepers), has_just_started});
     output_.writes_store = store_.needs_write();
     output_.writes_lines = store_.has_new_lines();
     return std::exchange(output_, {});

@@ -388,8 +388,11 @@ TEST_F(PrivateData, a_member_that_may_read_less_is_not_believed_directly_after_a
     disconnect(alice);
     start(alice);
     EXPECT_TRUE(alice->has_just_started);
-    connect(alice, bob);
+    run(10);
     EXPECT_FALSE(alice->is_current || alice->has_just_started);
+    connect(alice, bob);
+    EXPECT_FALSE(alice->is_current);
+    EXPECT_TRUE(alice->has_just_started) << "clients wait while a member can still confirm";
     run(30);
     EXPECT_TRUE(alice->is_current);
 }
