@@ -7,16 +7,16 @@ from collections.abc import Callable, Mapping
 def run_cases(cases: Mapping[str, Callable[[], object]]) -> None:
     """Runs each case in order, and prints its result.  If any has failed, the script then ends with the status 1."""
     assert cases, "the script has no cases"
-    failed = []
+    failed = {}
     for name, case in cases.items():
         try:
             case()
             print(f"passed: {name}", flush=True)
         except Exception:
-            print(f"FAILED: {name}\n{traceback.format_exc()}", flush=True)
-            failed.append(name)
-    # After an exception, the harness also prints the logs of the nodes.
-    assert not failed, f"{len(failed)} of {len(cases)} cases failed: {', '.join(failed)}"
+            failed[name] = traceback.format_exc()
+            print(f"FAILED: {name}\n{failed[name]}", flush=True)
+    # The harness then prints the logs of the nodes.  A summary shows only the last lines, so they have the first cause.
+    assert not failed, f"{len(failed)} of {len(cases)} cases failed: {', '.join(failed)}\n{next(iter(failed.values()))}"
 
 
 def run_tests() -> None:

@@ -2,7 +2,7 @@
 import json
 
 from browser.cells import GridPage
-from browser.office import BUTTONS, FIELDS, FIND_MENU, find
+from browser.office import BUTTONS, END_GUARD, FIELDS, FIND_MENU, GUARD, find
 
 
 class KeyboardPage(GridPage):
@@ -24,11 +24,17 @@ class KeyboardPage(GridPage):
 
     def click(self, label: str, within: str | None = None) -> None:
         target, menu = find(BUTTONS, label, within), f"{FIND_MENU}({json.dumps(label)})"
-        self.tab_to(label, f"{target} ?? {menu}")
-        if self.run(f"wanted === {menu} && !{target}"):
-            self.press("Enter")
-            self.tab_to(label, target)
-        self.press(" " if self.run("wanted.matches('input')") else "Enter")
+
+        def activate() -> bool:
+            self.press(" " if self.run(f"{GUARD}(wanted), wanted.matches('input')") else "Enter")
+            return self.run(END_GUARD)
+
+        def try_click() -> bool:
+            self.tab_to(label, f"{target} ?? {menu}")
+            is_menu = self.run(f"wanted === {menu} && !{target}")
+            # `poll` returns None if the key has left the document.  It must not be repeated then.
+            return self.poll(activate) is not False and not is_menu
+        self.wait_until(f"a key to activate {label!r}", try_click)
         self.clicks += 1
 
     def fill(self, label: str, text: object, within: str | None = None) -> None:

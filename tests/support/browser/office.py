@@ -63,11 +63,8 @@ FIND_MENU = """((label) => {
   return item?.closest(":popover-open") ? undefined : item?.parentElement.previousElementSibling;
 })"""
 # Returns the centre of an element that nothing covers.  If the page moves before the click, the click has no effect.
-AIM = """((element) => {
-  if (!element) return;
-  element.scrollIntoView({block: "center", inline: "center", behavior: "instant"});
-  const box = element.getClientRects()[0], x = box.x + box.width / 2, y = box.y + box.height / 2;
-  if (!element.contains(document.elementFromPoint(x, y))) return;
+# The page can change between aiming and clicking.  The click then does nothing, and END_GUARD says so.
+GUARD = """((element) => {
   window.hasMissed = true;
   window.guardClick = (event) => {
     window.hasMissed &&= !element.contains(event.target);
@@ -76,6 +73,14 @@ AIM = """((element) => {
     event.stopPropagation();
   };
   addEventListener("click", guardClick, true);
+})"""
+END_GUARD = "removeEventListener('click', window.guardClick, true), !window.hasMissed"
+AIM = """((element) => {
+  if (!element) return;
+  element.scrollIntoView({block: "center", inline: "center", behavior: "instant"});
+  const box = element.getClientRects()[0], x = box.x + box.width / 2, y = box.y + box.height / 2;
+  if (!element.contains(document.elementFromPoint(x, y))) return;
+  """ + GUARD + """(element);
   return {x, y};
 })"""
 SET_VALUE = """((field, text) => {
@@ -212,7 +217,7 @@ class Page(Tab):
         def press(point):
             for kind in "mousePressed", "mouseReleased":
                 self.call("Input.dispatchMouseEvent", type=kind, button="left", clickCount=1, **point)
-            return self.run("removeEventListener('click', window.guardClick, true), !window.hasMissed")
+            return self.run(END_GUARD)
 
         def try_click():
             target = find(BUTTONS, label, within)

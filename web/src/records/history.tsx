@@ -129,7 +129,8 @@ export function History({collection, id, offer}: HistoryProps) {
     {history && hasPrivate && <p class="under">{t.register.valuesStay(history.years)}</p>}
     <Loaded query={query}>{({versions, titles}) => <>
       <ol class="history">{versions.slice(0, count).map((version, index) =>
-        <Entry {...{collection, version, privateNames, titles}}
+        <Entry key={`${version.height} ${version.transaction}`}
+          {...{collection, version, privateNames, titles}}
           older={versions[index + 1]?.value}>{index > 0 && offer?.(version)}</Entry>)}
       </ol>
       {versions.length > count &&
