@@ -7,7 +7,7 @@
 
 #include "base/json.hpp"
 #include "statements/contents.hpp"
-#include "statements/fates.hpp"
+#include "statements/format_1_fates.hpp"
 #include "statements/people.hpp"
 #include "statements/record.hpp"
 #include "statements/scope.hpp"
@@ -22,7 +22,7 @@ struct CellWriter {
     const Wording& words;
     const std::string& trail;
     const Scope& scope;
-    Fates& fates;
+    Format1Fates& fates;
 
     /// A member without a label has its name in words.
     [[nodiscard]] std::string label_member(const std::string& path) const;

@@ -100,7 +100,7 @@ class Checker {
         CollectionFindings found{.name = trail.name,
                                  .entries = trail.head.count,
                                  .is_for_owner = scope.owner.has_value()};
-        Fates fates{trail, scope, proven_.time};
+        Format1Fates fates{trail, scope, proven_.time};
         const CellWriter cells{contents_, people_, words_, trail.name, scope, fates};
         Replay replay{scope};
         if (workbook_) workbook_->begin_changes(cells);
@@ -135,7 +135,8 @@ class Checker {
         return found;
     }
 
-    static std::function<void(const Secret&)> count_secrets(Fates& fates, const std::string& key,
+    static std::function<void(const Secret&)> count_secrets(Format1Fates& fates,
+                                                            const std::string& key,
                                                             CollectionFindings& found) {
         return [&](const Secret& secret) {
             ++(secret.value ? found.disclosed : found.lacking[fates.explain(key, secret).kind]);
@@ -188,7 +189,7 @@ class Checker {
 
     void list_changes(const Trail& trail, std::function<Json(Json)> shorten) {
         const Scope scope{contents_.subject.from, contents_.subject.at};
-        Fates fates{trail, scope, proven_.time};
+        Format1Fates fates{trail, scope, proven_.time};
         const CellWriter cells{contents_, people_, words_, trail.name, scope, fates};
         Replay replay{scope, std::move(shorten)};
         workbook_->begin_changes(cells);

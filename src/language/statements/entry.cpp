@@ -101,6 +101,21 @@ Entry Entry::parse(std::int64_t number, const Line& line) {
     return entry;
 }
 
+Entry Entry::from_body(std::int64_t number, Label label, Json body) {
+    Entry entry{number, std::move(label), std::move(body)};
+    entry.key = loose::text_or_empty(entry.body, "key");
+    entry.digests = list_digests(entry.body);
+    entry.may_name_files = true;
+    return entry;
+}
+
+std::vector<std::string> Entry::list_action_names() const {
+    std::vector<std::string> names;
+    for (const Json& action : loose::items_or_none(loose::member_or_null(body, "actions")))
+        names.push_back(loose::text_or_empty(action, "name"));
+    return names;
+}
+
 std::vector<std::string> Entry::list_authors() const {
     auto ids = loose::list_texts(body, "approvals");
     for (const char* member : {"wallet", "proposer"})

@@ -55,10 +55,13 @@ struct Entry {
     bool may_name_files = false;
 
     static Entry parse(std::int64_t number, const Line& line);
+    /// For an entry that is no line of a statement.  `body` has the members of SPEC 4, Trails.
+    static Entry from_body(std::int64_t number, Label label, base::Json body);
     [[nodiscard]] bool is_withheld() const { return body.is_null(); }
     [[nodiscard]] bool is_seed() const { return body.find("transaction") == nullptr; }
     /// Returns the ids of the sender, the proposer and those who have approved.
     [[nodiscard]] std::vector<std::string> list_authors() const;
+    [[nodiscard]] std::vector<std::string> list_action_names() const;
 };
 
 /// Visits each S of `[{"...":S}]`.

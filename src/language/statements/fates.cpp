@@ -2,69 +2,126 @@
 #include "statements/fates.hpp"
 
 #include <algorithm>
-#include <utility>
+#include <cstddef>
+#include <iterator>
 
 #include "base/loose_json.hpp"
+#include "contract/contract.hpp"
 
 namespace statements {
 
-namespace {
+namespace loose = base::loose;
 
-constexpr std::int64_t kReasonSecondsMin = std::int64_t{7} * 86'400;
-constexpr std::size_t kErasedNameBytesMax = 64;
-
-}  // namespace
-
-Fate Fates::explain(const std::string& key, const Secret& secret) {
-    if (!std::exchange(has_read_, true)) read_trail();
-    const auto& [digest, member, is_reason] = secret.place;
-    if (const auto found = erasures_.find(key); found != erasures_.end()) {
-        const auto& all = found->second;
-        for (auto one = std::ranges::upper_bound(all, secret.number, {}, &Erasure::number);
-             one != all.end(); ++one)
-            if (is_reason ||
-                (std::ranges::count(one->members, member.substr(0, kErasedNameBytesMax)) > 0 &&
-                 !one->spared.contains(digest)))
-                return {Fate::Kind::erased, one->number};
+const char* name_fate(Fate::Kind kind) {
+    switch (kind) {
+        case Fate::Kind::erased: return "erased";
+        case Fate::Kind::expired: return "expired";
+        case Fate::Kind::withheld: break;
     }
-    const auto kept = unexpired_.find(key);
-    const bool has_expired =
-        is_reason ? is_older(secret.time, std::max(scope_.keep_seconds, kReasonSecondsMin))
-                  : is_older(secret.time, scope_.keep_seconds) &&
-                        (kept == unexpired_.end() || !kept->second.contains(digest));
-    return {has_expired ? Fate::Kind::expired : Fate::Kind::withheld};
+    return "withheld";
 }
 
-bool Fates::is_older(base::Time time, std::int64_t seconds) const {
-    return now_.seconds - time.seconds > seconds;
+Retention Retention::read(std::int64_t height, const base::Json& declaration) {
+    constexpr std::int64_t kYearSeconds = 31'557'600;
+    const auto& history = loose::member_or_null(declaration, "history");
+    if (history.members() == nullptr) return {height, 0};
+    const auto years = loose::number_or(history, "years", 0);
+    return {height, years >= 1 && years <= 100 ? years * kYearSeconds : base::kJsonIntegerMax};
 }
 
-void Fates::read_trail() {
-    std::map<std::string, Digests> current;  // by key
-    std::map<std::string, Digests> handed_over;
-    trail_.read_entries([&](const Entry& entry) {
-        if (entry.is_withheld()) return;
-        if (entry.label.is_erasure) {
-            const auto held = current.find(entry.key);
-            const bool is_known = held != current.end() && scope_.is_covered(entry.label);
-            erasures_[entry.key].push_back({entry.number,
-                                            base::loose::list_texts(entry.body, "erased"),
-                                            is_known ? held->second : Digests{}});
-            return;
+void Fates::add(const Entry& entry, bool follows_gap) {
+    constexpr std::int64_t kWeekSeconds = 604'800;
+    if (entry.digests.empty() && !histories_.contains(entry.key)) return;
+    auto& history = histories_[entry.key];
+    const auto transaction = loose::text_or_empty(entry.body, "transaction");
+    const auto height = loose::number_or(entry.body, "height", 0);
+    for (const auto& place : entry.digests) {
+        if (!place.is_reason) continue;
+        auto& reason = reasons_[transaction + place.digest];
+        reason.expiry = base::Time{entry.label.time.seconds +
+                                   std::max(find_period(height, height), kWeekSeconds)};
+        history.reasons.push_back(&reason);
+        transactions_[entry.number] = transaction;
+    }
+    if (entry.label.is_erasure)
+        return add_erasure(entry, follows_gap && transaction != history.last_transaction, history);
+    history.last_transaction = transaction;
+    add_write(entry, follows_gap, history);
+}
+
+void Fates::add_write(const Entry& entry, bool follows_gap, History& history) {
+    const auto height = loose::number_or(entry.body, "height", 0);
+    auto lost = std::exchange(history.held, {});
+    for (const auto& [digest, member, is_reason] : entry.digests) {
+        if (is_reason || history.held.contains(digest)) continue;
+        const auto old = lost.extract(digest);
+        Value* value = old ? old.mapped() : &history.values[{digest, entry.number}];
+        if (!old) {
+            value->since = follows_gap ? 0 : height;
+            gained_.emplace(history.last_transaction + digest, value);
         }
-        Digests digests;
-        for (const auto& place : entry.digests)
-            if (!place.is_reason) digests.insert(place.digest);
-        if (is_older(entry.label.time, scope_.keep_seconds)) {
-            unexpired_.erase(entry.key);
-            if (!digests.empty()) unexpired_[entry.key] = digests;
-            if (scope_.is_hand_over(entry.label))
-                handed_over[entry.key].insert(digests.begin(), digests.end());
-        }
-        current.erase(entry.key);
-        if (!digests.empty()) current[entry.key] = std::move(digests);
-    });
-    for (auto& [key, digests] : handed_over) unexpired_[key].merge(digests);
+        value->member = member.substr(0, contract::kErasedMemberBytesMax);
+        history.held[digest] = value;
+    }
+    for (const auto& [digest, value] : lost) {
+        value->lost_in = history.last_transaction;
+        value->expiry = base::Time{entry.label.time.seconds + find_period(value->since, height)};
+        history.kept.emplace(value->member, value);
+    }
+}
+
+void Fates::add_erasure(const Entry& entry, bool follows_gap, History& history) {
+    for (const auto& member : loose::list_texts(entry.body, "erased")) {
+        // The entry that has cleared the member is among those that are left out.
+        if (follows_gap)
+            std::erase_if(history.held, [&](const auto& one) {
+                if (one.second->member == member) one.second->erasure = entry.number;
+                return one.second->erasure != 0;
+            });
+        while (const auto kept = history.kept.extract(member))
+            kept.mapped()->erasure = entry.number;
+        for (Value* reason : std::exchange(history.reasons, {}))
+            if (reason->erasure == 0) reason->erasure = entry.number;
+    }
+}
+
+std::int64_t Fates::find_period(std::int64_t first, std::int64_t last) const {
+    std::int64_t longest = 0;
+    for (std::size_t i = 0; i < retentions_.size() && retentions_[i].height <= last; ++i)
+        if (i + 1 == retentions_.size() || retentions_[i + 1].height >= first)
+            longest = std::max(longest, retentions_[i].seconds);
+    return longest;
+}
+
+const Fates::Value* Fates::find_value(const std::string& key, std::int64_t number,
+                                      const std::string& digest) const {
+    const auto history = histories_.find(key);
+    if (history == histories_.end()) return nullptr;
+    const auto& values = history->second.values;
+    const auto next = values.upper_bound({digest, number});
+    if (next == values.begin() || std::prev(next)->first.first != digest) return nullptr;
+    const Value* value = &std::prev(next)->second;
+    // Only invented entries can move a value in a circle.
+    for (auto left = gained_.size(); left > 0 && !value->lost_in.empty(); --left) {
+        const auto moved = gained_.find(value->lost_in + digest);
+        if (moved == gained_.end()) break;
+        value = moved->second;
+    }
+    return value;
+}
+
+Fate Fates::explain(const std::string& key, std::int64_t number, const DigestPlace& place,
+                    base::Time now) const {
+    const Value* value = nullptr;
+    if (!place.is_reason) {
+        value = find_value(key, number, place.digest);
+    } else if (const auto id = transactions_.find(number); id != transactions_.end()) {
+        if (const auto found = reasons_.find(id->second + place.digest); found != reasons_.end())
+            value = &found->second;
+    }
+    if (value == nullptr) return {};
+    if (value->erasure != 0) return {Fate::Kind::erased, value->erasure};
+    return {value->expiry && *value->expiry <= now ? Fate::Kind::expired : Fate::Kind::withheld};
 }
 
 }  // namespace statements

@@ -1,55 +1,88 @@
 // SPDX-License-Identifier: Apache-2.0
-// Why a statement lacks a private value (SPEC 15, What a statement shows).
+// What has become of each private value (SPEC 15, Missing values).
 //
-// The answer depends on later entries, so it takes a pass over the trail.  A statement that has all
-// its values never needs it.  The maker gains by calling a withheld value erased or expired, so
-// each doubt gives `withheld`.
+// It derives from the entries of a trail what ledger::DigestIndex derives from the calls.  The
+// entries of one record are enough, unless a value has moved to another record, or a reason belongs
+// to several.
 #pragma once
 #include <cstdint>
 #include <map>
-#include <set>
+#include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "base/id.hpp"
-#include "statements/record.hpp"
-#include "statements/scope.hpp"
-#include "statements/trail.hpp"
+#include "base/json.hpp"
+#include "statements/entry.hpp"
 
 namespace statements {
 
 struct Fate {
+    /// `withheld` means that nodes still have the value, so only a reader can lack it.
     enum class Kind : std::uint8_t { withheld, erased, expired };
     Kind kind = Kind::withheld;
     std::int64_t erasure = 0;  // the number of its entry
 };
+const char* name_fate(Fate::Kind kind);
+
+/// For how long one version of a contract keeps the earlier values of a collection.
+struct Retention {
+    std::int64_t height = 0;  // of its registration
+    std::int64_t seconds = 0;
+
+    /// `declaration` is the description of the collection.
+    static Retention read(std::int64_t height, const base::Json& declaration);
+};
 
 class Fates {
   public:
-    /// The first two arguments must outlive it.  `now` is the time of the proof's block.
-    Fates(const Trail& trail, const Scope& scope, base::Time now)
-        : trail_{trail}, scope_{scope}, now_{now} {}
+    /// `retentions` has the oldest first.
+    explicit Fates(std::vector<Retention> retentions) : retentions_{std::move(retentions)} {}
+    Fates(const Fates&) = delete;
+    Fates(Fates&&) = default;
+    Fates& operator=(const Fates&) = delete;
+    Fates& operator=(Fates&&) = default;
+    ~Fates() = default;
 
-    Fate explain(const std::string& key, const Secret& secret);
+    /// Takes writes, deletions and erasures with rising numbers.  `follows_gap` says that entries
+    /// of this record directly before it may have been left out.
+    void add(const Entry& entry, bool follows_gap = false);
+    /// Returns the fate of a digest in the entry with this key and number.  `now` is a block's
+    /// time.
+    [[nodiscard]] Fate explain(const std::string& key, std::int64_t number,
+                               const DigestPlace& place, base::Time now) const;
 
   private:
-    using Digests = std::set<std::string>;
-    struct Erasure {
-        std::int64_t number = 0;
-        std::vector<std::string> members;
-        Digests spared;  // the record still had them
+    /// A reason, or a value for as long as one record has it without a break.
+    struct Value {
+        std::string member = {};   // that had it last
+        std::int64_t since = 0;    // a height
+        std::string lost_in = {};  // the id of a transaction
+        std::optional<base::Time> expiry = {};
+        std::int64_t erasure = 0;
+    };
+    struct History {
+        /// By digest, and by the number of the entry that has brought it.
+        std::map<std::pair<std::string, std::int64_t>, Value> values;
+        std::map<std::string, Value*> held;       // by digest
+        std::multimap<std::string, Value*> kept;  // by member
+        std::vector<Value*> reasons;              // since the last erasure
+        std::string last_transaction;
     };
 
-    void read_trail();
-    [[nodiscard]] bool is_older(base::Time time, std::int64_t seconds) const;
+    void add_write(const Entry& entry, bool follows_gap, History& history);
+    static void add_erasure(const Entry& entry, bool follows_gap, History& history);
+    [[nodiscard]] std::int64_t find_period(std::int64_t first, std::int64_t last) const;
+    [[nodiscard]] const Value* find_value(const std::string& key, std::int64_t number,
+                                          const std::string& digest) const;
 
-    const Trail& trail_;
-    const Scope& scope_;
-    base::Time now_;
-    bool has_read_ = false;
-    std::map<std::string, std::vector<Erasure>> erasures_;  // by key
-    /// By key: what each record had, or had handed over, one period before `now_`.
-    std::map<std::string, Digests> unexpired_;
+    std::vector<Retention> retentions_;
+    std::map<std::string, History> histories_;  // by key
+    // These two are by the id of a transaction, followed by a digest.
+    std::map<std::string, const Value*> gained_;
+    std::map<std::string, Value> reasons_;
+    std::map<std::int64_t, std::string> transactions_;  // by the numbers of entries with reasons
 };
 
 }  // namespace statements

@@ -12,6 +12,7 @@
 #include "base/id.hpp"
 #include "base/json.hpp"
 #include "statements/entry.hpp"
+#include "statements/sign_offs.hpp"
 
 namespace statements {
 
@@ -27,12 +28,6 @@ struct Secret {
     bool was_visited = false;  // by `visit_new_secrets`
 };
 using Secrets = std::map<std::string, std::shared_ptr<Secret>>;  // by digest
-
-struct SignOff {
-    std::string wallet;
-    base::Time time;
-    std::int64_t height = 0;
-};
 
 /// A record that is no object has this one member.
 inline constexpr const char* kWholeValue = "value";

@@ -31,16 +31,6 @@ Secrets collect_secrets(const Entry& entry, bool of_reasons, const Secrets& earl
     return secrets;
 }
 
-std::vector<std::string> list_differences(const Json& before, const Json& after, bool lists_all) {
-    std::vector<std::string> names;
-    for (const auto& [name, value] : loose::members_or_none(after))
-        if (const Json* old = before.find(name); lists_all || old == nullptr || *old != value)
-            names.push_back(name);
-    for (const auto& member : loose::members_or_none(before))
-        if (after.find(member.name) == nullptr) names.push_back(member.name);
-    return names;
-}
-
 }  // namespace
 
 void Change::visit_new_secrets(const std::function<void(const Secret&)>& visit) const {

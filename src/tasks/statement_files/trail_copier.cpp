@@ -49,7 +49,7 @@ void check_chosen_members(const DisclosureChoice& choice,
 }
 
 /// A node can still have an erased value for some days, but no new file should.
-bool is_erased(statements::Fates* fates, const Entry& entry, std::size_t index) {
+bool is_erased(statements::Format1Fates* fates, const Entry& entry, std::size_t index) {
     return fates != nullptr && fates->explain(entry.key, {entry.number, index, entry.label.time,
                                                           entry.digests.at(index)})
                                        .kind == statements::Fate::Kind::erased;
@@ -126,12 +126,12 @@ archive::Part TrailCopier::copy_collection(const std::string& name, const Scope&
     if (!discloses) return trail.part;
     for (const auto& [key, record] : std::move(replay).finish())
         record.visit_new_secrets(record.members, want);
-    statements::Fates fates{trail, scope, proven_.time};
+    statements::Format1Fates fates{trail, scope, proven_.time};
     return add_disclosures(trail, std::move(wanted), has_erasures ? &fates : nullptr);
 }
 
 archive::Part TrailCopier::add_disclosures(const statements::Trail& draft, Wanted wanted,
-                                           statements::Fates* fates) {
+                                           statements::Format1Fates* fates) {
     std::ranges::sort(wanted);
     auto next = wanted.begin();
     std::vector<std::pair<std::string, std::size_t>> lines;  // with their numbers of `values`

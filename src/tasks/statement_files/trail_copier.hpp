@@ -16,8 +16,8 @@
 
 #include "archive/zip.hpp"
 #include "statement_files/node_source.hpp"
-#include "statements/fates.hpp"
 #include "statements/findings.hpp"
+#include "statements/format_1_fates.hpp"
 #include "statements/scope.hpp"
 #include "statements/trail.hpp"
 
@@ -57,7 +57,7 @@ class TrailCopier {
                                   const DisclosureChoice& choice);
     /// `fates` is null if the trail has no erasure.
     archive::Part add_disclosures(const statements::Trail& draft, Wanted wanted,
-                                  statements::Fates* fates);
+                                  statements::Format1Fates* fates);
     void note_authors(const statements::Entry& entry);
 
     NodeSource& node_;
