@@ -86,7 +86,7 @@ test("a range counts records that are not loaded, but no headings of groups or n
   assert.deepEqual(cursor.measure(lines), {column: 1, columnCount: 4, rowCount: 6});
 });
 
-test("a tick box stands for the first column", () => {
+test("a tick box counts as the first column", () => {
   const size = makeCursor(at(0, TICKS)).measure(makeLines(["A"]));
   assert.deepEqual(size, {column: 0, columnCount: 1, rowCount: 1});
 });

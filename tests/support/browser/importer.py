@@ -43,7 +43,7 @@ class ImportPage(Page):
         self.see("1 row is saved." if count == 1 else f"{count:,} rows are saved.")
 
     def results(self):
-        return parse(self.download("Save the receipt").read_text(), ";")
+        return parse(self.download("Save the result file").read_text(), ";")
 
     def close(self):
         self.browser.call("Target.closeTarget", targetId=self.target)

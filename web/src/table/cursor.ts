@@ -76,7 +76,7 @@ export class Cursor {
     this.corner.value = {line: clamp(line, 0, last.line), column: clamp(column, 0, last.column)};
   }
 
-  /** Counts the selected columns and records.  A tick box stands for the first column. */
+  /** Counts the selected columns and records.  A tick box counts as the first column. */
   measure(lines: Lines): {column: number; columnCount: number; rowCount: number} {
     const {top, bottom, left, right} = this.area;
     const column = Math.max(0, left);

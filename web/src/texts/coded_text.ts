@@ -2,7 +2,7 @@
 // Translates the sentences that a node sends as codes with values (registers/sentence.hpp).
 import type {CodedText} from "jotchain/types";
 
-/** Translations by code.  `$1` stands for the first value. */
+/** Translations by code.  `$1` is replaced by the first value. */
 export type NodeSentences = Record<string, string>;
 
 type Piece = string | {english: string};

@@ -232,7 +232,7 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
       stops_network: "Das Netzwerk bliebe stehen.",
       contract_faults: "Dieser Vertrag hat bekannte Fehler.",
       contract_roles: "Eine Rolle öffnet die Einträge aller Organisationen.",
-      contract_readers: "Mehr Personen werden private Werte lesen.",
+      contract_readers: "Bisher private Angaben können mehr Leser bekommen.",
       appointment: "Das setzt eine Leitung von außen ein.",
     },
   },

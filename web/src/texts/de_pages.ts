@@ -66,7 +66,7 @@ const texts: PageTexts = {
     private: "Privat",
     public: "Öffentlich",
     publicAdvice:
-      "Öffentliche Werte können alle mit Zugang zum Register lesen. Niemand kann sie löschen.",
+      "Öffentliche Werte können alle mit Zugang zum Netzwerk lesen. Niemand kann sie löschen.",
     encoding: (name: string) => `Die Datei ist in ${name} kodiert.`,
     leaveOut: "Weglassen",
     include: "Aufnehmen",
@@ -233,9 +233,9 @@ const texts: PageTexts = {
     wereLeftOut: (count: string) =>
       count === "1" ? "1 Zeile wurde weggelassen" : `${count} Zeilen wurden weggelassen`,
     showRecords: "Einträge anzeigen",
-    receipt: "Beleg speichern",
+    receipt: "Ergebnisdatei speichern",
     receiptAdvice:
-      "Der Beleg enthält alle Werte Ihrer Datei. Löschen Sie ihn, wenn Sie ihn nicht mehr brauchen.",
+      "Die Ergebnisdatei enthält alle Ihre Werte. Löschen Sie sie, wenn Sie sie nicht mehr brauchen.",
     another: "Weitere Datei importieren",
     notDecided:
       "Es steht noch nicht fest, ob ein früherer Import Zeilen gespeichert hat. " +

@@ -92,7 +92,7 @@ const texts = {
       locks: "A signed record cannot be changed until the sign-off is withdrawn",
     },
     access: "Who may write and read",
-    everyoneReads: "Everyone with access to the ledger can read the public columns.",
+    everyoneReads: "All participants can read the public columns.",
     role: "Role of those who write",
     who: "Who",
     rights: {write: "Writes", sign: "Signs", erase: "Erases", read: "Reads private columns"},

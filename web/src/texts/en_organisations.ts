@@ -176,7 +176,7 @@ const texts = {
       stops_network: "The network would stop.",
       contract_faults: "This contract has known faults.",
       contract_roles: "A role opens the records of all organisations.",
-      contract_readers: "More people will read private values.",
+      contract_readers: "What was private so far may get more readers.",
       appointment: "This appoints a manager from outside the organisation.",
     },
   },

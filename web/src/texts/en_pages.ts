@@ -50,8 +50,7 @@ const texts = {
     columnBecomes: (name: string) => `${name} becomes`,
     private: "Private",
     public: "Public",
-    publicAdvice:
-      "Anyone with access to the ledger can read public values, and nobody can erase them.",
+    publicAdvice: "All participants can read public values, and nobody can erase them.",
     encoding: (name: string) => `The file is in ${name}.`,
     leaveOut: "Leave out",
     include: "Include",
@@ -202,8 +201,9 @@ const texts = {
     wereLeftOut: (count: string) =>
       count === "1" ? "1 row was left out" : `${count} rows were left out`,
     showRecords: "Show the records",
-    receipt: "Save the receipt",
-    receiptAdvice: "The receipt has all values of your file. Delete it when you no longer need it.",
+    receipt: "Save the result file",
+    receiptAdvice:
+      "The result file has all values of your file. Delete it when you no longer need it.",
     another: "Import another file",
     notDecided: "It is not certain yet whether an earlier import has saved some rows. Try later.",
     registerChanged: "The register has changed during the import. Choose the file again.",

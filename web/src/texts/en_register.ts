@@ -97,7 +97,7 @@ const texts = {
       `The file has apostrophes before =, +, - or @ in texts of ${columns}.`,
     whyApostrophes:
       "They keep a spreadsheet program from running a text as a formula. The " +
-      "import removes them.",
+      "import of a table removes them.",
     exactAdvice:
       "A workbook for Excel has the exact texts. Use the exact CSV file only for " +
       "other programs, and do not open it in a spreadsheet program.",
