@@ -9,7 +9,9 @@ jot_module(tables
 jot_module(statement_files
     USES base jose archive sheets contract ledger chain lang registers statements api wallet client tables
     TESTS_USE test_node http)
-jot_module(design USES base text sheets contract lang api client tables registers TESTS_USE workbench)
+jot_module(design
+    USES base text sheets contract lang api client tables registers templates
+    TESTS_USE workbench test_node)
 jot_module(certificates
     USES base jose text archive contract registers lang ledger api store log client os
     TESTS_USE chain testnet)

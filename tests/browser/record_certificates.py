@@ -158,7 +158,7 @@ anna.submit_and_follow(
     {"action": "update_instrument", "revision": 1, "record": {
         "id": "A1", "manufacturer": "Acme Scales", "serial": "AS-A1", "customer": CUSTOMER, "location": "Hall 2"}})
 source = (TESTS.parent / "contracts/calibration/calibration.jot").read_text().partition("\ntest ")[0]
-register_contract(node, source.replace("version 3", "version 4").replace("manufacturer", "maker").replace(
+register_contract(node, source.replace("version 4", "version 5").replace("manufacturer", "maker").replace(
     "maker: string(1..60);", "maker: string(1..60) was manufacturer;") + PASSES)
 wait_until_final()
 assert publish("--wallet", IVO.file.stem) | {"written": 0} == {

@@ -5,7 +5,7 @@
 // a signer can state nothing else.  Issued credentials must verify permanently: do not change what
 // `writeClaims` writes.  src/tasks/certificates/record_credential.cpp writes the same text.
 /** @import * as T from "./types.js" */
-import {readCertificateKind, textsIn} from "./certificate_kinds.js";
+import {partOf, readCertificateKind, textsIn} from "./certificate_kinds.js";
 import {isText, verifyFromPins} from "./credential.js";
 import {findDigests} from "./disclosures.js";
 import {decodeJson, isObject} from "./encoding.js";
@@ -123,6 +123,11 @@ export async function verifyRecordCredential(credential, trust) {
     findDigests(values).length === 0 && (await hashShownValues(values)) === issued.shows,
     "The values are not those that were certified.",
   );
+  for (const {path, hash} of partOf(issued, "signed") ?? [])
+    verify(
+      (await hashShownValues(partOf(values, path) ?? [])) === hash,
+      "The values are not those that were signed.",
+    );
   const {url, name} = records.get(kind.sites, kind.isOwned ? String(issued.owner) : "site");
   const issuer = records.get("wallets", issued.issued_by);
   const facts = {

@@ -286,7 +286,7 @@ class Checker {
                           "write `delete students[id];`");
         const Expr& base = target.parts[0];
         const Field* field = base.type.is(record) ? find_field(base.type, target.text) : nullptr;
-        if (field != nullptr && !field->optional)
+        if (field != nullptr && !field->optional && function_->generated_for.empty())
             return report(target.position, "only an optional member can be deleted");
         if (is_file(base.type))
             return report(target.position, "the members of a file cannot be changed",

@@ -20,6 +20,7 @@
 #include "lang/registers/faults.hpp"
 #include "lang/registers/readers.hpp"
 #include "lang/registers/reasons.hpp"
+#include "lang/registers/signed_writes.hpp"
 
 namespace lang {
 
@@ -175,8 +176,17 @@ void compile_actions(Contract& contract, const TypeTable& types, std::string_vie
     }
 }
 
+void inherit_lineage(File& file, const Lineage& lineage) {
+    for (auto& collection : file.collections) {
+        if (!collection.declared || collection.is_foreign) continue;
+        auto& declared = *collection.declared;
+        if (lineage.contains(collection.name)) declared.lineage = lineage.at(collection.name);
+        declared.lineage.add_version(describe_names(declared));
+    }
+}
+
 std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source, int generation,
-                                                         OperandOrder order,
+                                                         OperandOrder order, const Lineage& lineage,
                                                          std::string_view only) {
     std::vector<Diagnostic> diagnostics;
     if (const int line = find_invalid_line(source))
@@ -188,11 +198,13 @@ std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source
     if (!diagnostics.empty()) return std::unexpected{sorted(std::move(diagnostics))};
     contract.file.generation = generation;
     contract.file.operand_order = order;
+    if (generation >= 4) inherit_lineage(contract.file, lineage);
     check_generation(contract.file, diagnostics);
     TypeTable types{contract.file, diagnostics};
     resolve_collections(contract.file, types);
     std::vector<RightsFault> faults;
     if (generation >= 2 && diagnostics.empty()) faults = find_rights_faults(contract.file);
+    std::erase_if(faults, [](const auto& one) { return one.kind == RightsFault::Kind::old_code; });
     contract.expansion = expand(contract.file, types, diagnostics);
     // The checker would miss the generated actions.
     if (!contract.file.name.empty() && !diagnostics.empty())
@@ -225,12 +237,25 @@ int line_at(const std::vector<int>& lines, std::int64_t pc) {
 }
 
 std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source, int generation,
-                                                         OperandOrder order) {
-    auto contract = compile(source, generation, order, {});
+                                                         OperandOrder order,
+                                                         const Lineage& lineage) {
+    auto contract = compile(source, generation, order, lineage, {});
+    if (!contract && generation == 4)
+        if (auto older = compile(source, 3, order, {}, {})) {
+            auto warning = contract.error().front();
+            warning.message = "this contract gets the code of release 0.4.0 with its known faults, "
+                              "because otherwise " +
+                              warning.message;
+            warning.is_warning = true;
+            older->warnings.push_back(std::move(warning));
+            contract = std::move(older);
+        }
     if (!contract) return contract;
     auto& warnings = contract->warnings;
     std::ranges::move(find_uncleared_members(contract->file), std::back_inserter(warnings));
     std::ranges::move(find_lost_reasons(contract->file), std::back_inserter(warnings));
+    std::ranges::move(find_expiring_reasons(contract->file), std::back_inserter(warnings));
+    std::ranges::move(find_sign_off_gaps(contract->file), std::back_inserter(warnings));
     warnings = sorted(std::move(warnings));
     return contract;
 }
@@ -283,7 +308,7 @@ Json contract_payload(const Contract& contract, std::string_view source,
     return token;
 }
 
-std::vector<int> source_lines(const Json& function_payload) {
+std::vector<int> source_lines(const Json& function_payload, const Lineage& lineage) {
     const Json* source = function_payload.find("source");
     const Json* name = function_payload.find("name");
     const Json* image = function_payload.find("image");
@@ -291,7 +316,7 @@ std::vector<int> source_lines(const Json& function_payload) {
     // Only the record of the newest version of a contract says which generation has compiled it.
     for (const auto order : kOperandOrders)
         for (int generation = kGeneration; generation >= 1; --generation) {
-            auto contract = compile(*source->string(), generation, order, *name->string());
+            auto contract = compile(*source->string(), generation, order, lineage, *name->string());
             if (contract &&
                 base::base64url(oisc::encode(contract->actions.front().image)) == *image->string())
                 return std::move(contract->actions.front().lines);

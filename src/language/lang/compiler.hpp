@@ -46,9 +46,10 @@ struct Contract {
 };
 
 /// Compiles a source (docs/CONTRACTS.md).  Returns the errors if it has any, sorted by position.
+/// A source that fits the limits only in generation 3 gets that generation, and a warning.
 std::expected<Contract, std::vector<Diagnostic>> compile(
     std::string_view source, int generation = kGeneration,
-    OperandOrder order = OperandOrder::right_first);
+    OperandOrder order = OperandOrder::right_first, const Lineage& lineage = {});
 
 /// Returns the generation of the compiler that has made a contract, from its token or its record.
 /// It is above kGeneration if a newer program has made it.
@@ -67,6 +68,6 @@ base::Json contract_payload(const Contract& contract, std::string_view source,
 
 /// Returns the source lines of a registered function, for line_at.  Compiles the source in its
 /// token for this.  The list is empty if there is no source, or if it compiles to another image.
-std::vector<int> source_lines(const base::Json& function_payload);
+std::vector<int> source_lines(const base::Json& function_payload, const Lineage& lineage = {});
 
 }  // namespace lang

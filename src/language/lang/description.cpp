@@ -28,6 +28,15 @@ constexpr std::size_t kDescriptionBytesMax = 28 * 1024;
 constexpr std::size_t kDescribedCollectionsMax = 64;
 constexpr int kDescribedDepthMax = 24;
 
+/// Generation 4 describes more than the source says, and the transaction has room for that.
+std::size_t find_description_limit(const File& file) {
+    return kDescriptionBytesMax + (file.generation >= 4 ? 1024U : 0U);
+}
+
+void set_unless_empty(Json& entry, const char* name, Json object) {
+    if (!object.members()->empty()) entry.set(name, std::move(object));
+}
+
 Json describe_sign_off(const SignOff& sign_off) {
     auto entry =
         Json::object({{"meaning", sign_off.meaning},
@@ -53,10 +62,7 @@ void describe_rules(const Collection& collection, const File& file, std::string_
         if (member.is_key) lists["key"].emplace_back(member.name);
         if (member.is_unique) lists["unique"].emplace_back(member.name);
         if (member.is_initial) lists["initial"].emplace_back(member.name);
-        if (const auto& names = member.former_names; !names.empty())
-            add("was", member, Json::Array(names.begin(), names.end()));
         if (member.formula) add("computed", member, spell(member.formula->tokens));
-        if (!member.successor.empty()) add("replaced", member, member.successor);
         if (const auto& pattern = member.number_pattern)
             entry.set("number",
                       pattern->empty() ? Json::object() : Json::object({{"pattern", *pattern}}));
@@ -71,7 +77,10 @@ void describe_rules(const Collection& collection, const File& file, std::string_
         if (auto hint = begins_line ? comment_above(source, line) : ""; !hint.empty())
             add("hints", member, std::move(hint));
     }
-    for (const auto& name : declared.removed) lists["removed"].emplace_back(name.text);
+    const auto names = describe_names(declared);
+    for (const auto& [part, value] : *names.members())
+        if (part != "members") entry.set(part, value);
+    set_unless_empty(entry, "predecessors", declared.lineage.describe_predecessors());
     for (const auto& check : declared.checks) lists["checks"].emplace_back(spell(check.tokens));
     for (const auto& one : declared.sign_offs) lists["signs"].push_back(describe_sign_off(one));
     if (const auto& history = declared.history)
@@ -82,7 +91,12 @@ void describe_rules(const Collection& collection, const File& file, std::string_
     if (!readers.empty()) entry.set("readers", Json::Array(readers.begin(), readers.end()));
     if (!declared.title.empty()) entry.set("title", declared.title);
     entry.set("singular", declared.singular);
-    entry.set("defaults", list_defaults(collection, file));
+    const auto stored = list_defaults(collection, file);
+    auto changed = list_source_defaults(collection, file);
+    for (const auto& [name, value] : *stored.members())
+        if (*changed.find(name) == value) changed.erase(name);
+    entry.set("defaults", stored);
+    set_unless_empty(entry, "create_defaults", std::move(changed));
 }
 
 std::optional<Json> describe_collection(const Collection& collection, const File& file,
@@ -129,7 +143,7 @@ Json describe_collections(const File& file, std::string_view source, const TypeT
         if (collection.is_foreign) continue;
         auto entry = describe_collection(collection, file, source, types);
         if (entry) all.set(collection.name, *entry);
-        if (entry && base::write_json(all).size() <= kDescriptionBytesMax &&
+        if (entry && base::write_json(all).size() <= find_description_limit(file) &&
             all.members()->size() <= kDescribedCollectionsMax &&
             contract::depth_of(all) <= kDescribedDepthMax)
             continue;
@@ -149,11 +163,31 @@ Json describe_contract(const File& file, const Json& collections, const TypeTabl
     if (file.utc_offset) description.set("utc_offset", file.utc_offset->minutes);
     if (diagnostics.empty() &&
         base::write_json(collections).size() + base::write_json(description).size() >
-            kDescriptionBytesMax)
+            find_description_limit(file))
         diagnostics.push_back({{},
                                "the description of this contract is too large",
                                "its collections, parameters, views and labels can have 28 KiB"});
     return description;
+}
+
+Json describe_names(const Declaration& declared) {
+    Json::Array members;
+    Json::Array removed;
+    auto was = Json::object();
+    auto replaced = Json::object();
+    for (const auto& member : declared.members) {
+        members.emplace_back(member.name);
+        if (const auto& names = member.former_names; !names.empty())
+            was.set(member.name, Json::Array(names.begin(), names.end()));
+        if (!member.successor.empty()) replaced.set(member.name, member.successor);
+    }
+    removed.reserve(declared.removed.size());
+    for (const auto& name : declared.removed) removed.emplace_back(name.text);
+    auto entry = Json::object({{"members", std::move(members)}});
+    if (!removed.empty()) entry.set("removed", std::move(removed));
+    set_unless_empty(entry, "was", std::move(was));
+    set_unless_empty(entry, "replaced", std::move(replaced));
+    return entry;
 }
 
 }  // namespace lang

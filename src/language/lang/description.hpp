@@ -18,4 +18,7 @@ base::Json describe_collections(const File& file, std::string_view source, const
 base::Json describe_contract(const File& file, const base::Json& collections,
                              const TypeTable& types, std::vector<Diagnostic>& diagnostics);
 
+/// Returns `members`, `was`, `replaced` and `removed`, as far as they are not empty.
+base::Json describe_names(const Declaration& declared);
+
 }  // namespace lang

@@ -38,6 +38,8 @@ constexpr PortFunction kPortFunctions[] = {
     {"__erase", contract::Port::ERASE, 3, none},
     {"__instant", contract::Port::MKINSTANT, 1, text},
     {"__is_organisation", contract::Port::HASORG, 1, boolean},
+    {"__get", contract::Port::GET, 2, value},
+    {"__json", contract::Port::TEXT, 1, text},
     {"__same", contract::Port::SAME, 2, boolean}};
 
 /// Turns a name into an optional member of the arguments, so that `exists` can test it.

@@ -13,6 +13,7 @@
 
 #include "lang/diagnostic.hpp"
 #include "lang/lexer.hpp"
+#include "lang/lineage.hpp"
 #include "lang/utc_offset.hpp"
 
 namespace lang {
@@ -24,7 +25,8 @@ struct Field;
 ///
 /// 1: jotchain 0.3.0 and earlier.  2: corrects what registers/faults.hpp lists, and prefers the
 /// newest of two former names.  3: all that only protocol version 3 has, such as sign-offs.
-inline constexpr int kGeneration = 3;
+/// 4: inherits a lineage, and corrects sign-offs, erasures and reasons.
+inline constexpr int kGeneration = 4;
 
 /// Which of two operands of a port gets the addresses of its constants first.  Both orders give the
 /// same behaviour.  New code has `right_first`.  The other one reproduces the code of releases up
@@ -270,6 +272,7 @@ struct Right {
     bool needs_reason = false;
     std::string sign_off = {};  // its name, for `sign` and `unsign`
     bool needs_own_key = false;
+    bool is_inherited = false;  // an `erase` that the source does not declare
 };
 
 /// `sign NAME "MEANING" by ROLE, not author, locks;`.  It also declares two rights and a member.
@@ -298,6 +301,7 @@ struct Declaration {
     std::vector<Right> rights;
     std::vector<SignOff> sign_offs;
     std::optional<History> history;
+    CollectionLineage lineage = {};  // includes this version; empty before generation 4
 };
 
 struct Collection {

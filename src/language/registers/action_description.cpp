@@ -82,7 +82,9 @@ FieldDescription ActionDescription::describe_field(const std::string& path) cons
         loose::part_or_null(described, {described.find("order") != nullptr ? "order" : "members"}),
         member);
     field.hint = loose::text_or_empty(loose::member_or_null(described, "hints"), member);
-    field.default_value = loose::part_or_null(described, {"defaults", member});
+    field.default_value = loose::part_or_null(described, {"create_defaults", member});
+    if (field.default_value.is_null())
+        field.default_value = loose::part_or_null(described, {"defaults", member});
     field.former_names = loose::list_texts(loose::part_or_null(described, {"was", member}));
     add_labels(collection_ + '.' + member, field);
     return field;

@@ -88,6 +88,27 @@ test "erase" {
                 ElementsAre("lots/1 of alpha: buyer fax client patron", "lots/1 of alpha: note"));
 }
 
+TEST(History, an_erasure_reaches_the_predecessors_of_a_column) {
+    const auto earlier = base::parse_json(R"({"collections":{"lots":{
+        "members":["mobile"],"was":{"mobile":["phone"]}}}})");
+    const auto contract =
+        lang::compile(R"(contract c version 2;
+collection lots keep history {
+    key id: int; hall?: private int; room?: private int was place replaced by hall;
+    removed mobile, phone; erase by clerk;
+}
+test "erase" {
+    given lots["1"] = { id: 1, room: 7 };
+    erase_lot(1, ["hall", "mobile"]) by "ann" as clerk;
+    expect lots["1"].room == none;
+})",
+                      4, lang::OperandOrder::right_first, lang::read_lineage(*earlier));
+    const auto tests = run_tests(contract.value());
+    EXPECT_FALSE(tests.at(0).failure);
+    EXPECT_THAT(tests.at(0).calls.at(0).report.result.erasures.at(0).members,
+                ElementsAre("hall", "mobile", "room", "place", "phone"));
+}
+
 TEST(History, an_erasure_for_any_owner_names_the_owner_and_keeps_its_condition) {
     EXPECT_THAT(run_audited(R"(
 collection lots owned, keep history {
@@ -228,7 +249,7 @@ TEST(SignOffs, lock_a_record_against_all_but_an_erasure) {
     expect !exists(lots["1"].checked) && !exists(lots["1"].released);)"));
 }
 
-TEST(SignOffs, refuse_the_authors_since_the_last_one) {
+TEST(SignOffs, refuse_the_authors_also_after_an_earlier_one_and_a_deletion) {
     run_audited(test_signed_lot(R"(
     grow("1") by "amy" of "alpha";
     sign_lot_checked(1, 2) by "ann" of "alpha" as reviewer
@@ -240,20 +261,27 @@ TEST(SignOffs, refuse_the_authors_since_the_last_one) {
     grow("1") by "rita" of "alpha";
     sign_lot_checked(1, 5) by "rita" of "alpha" as reviewer
         fails "an author of this lot cannot sign it";
-    sign_lot_checked(1, 5) by "ann" of "alpha" as reviewer;
+    sign_lot_checked(1, 5) by "ann" of "alpha" as reviewer
+        fails "an author of this lot cannot sign it";
+    sign_lot_checked(1, 5) by "rob" of "alpha" as reviewer;
     erase_lot(1, ["note"]) by "oli" of "alpha" as clerk;
-    sign_lot_checked(1, 7) by "ann" of "alpha" as reviewer;
+    sign_lot_checked(1, 7) by "oli" of "alpha" as reviewer;
     erase_lot(1, ["note"]) by "oli" of "alpha" as clerk;
-    expect exists(lots["1"].checked);)"));
+    expect exists(lots["1"].checked);
+    delete_lot(1) by "bob" of "alpha" as clerk;
+    create_lot({ id: 1, size: 1 }) by "bob" of "alpha" as clerk;
+    sign_lot_checked(1, 10) by "ann" of "alpha" as reviewer
+        fails "an author of this lot cannot sign it";)"));
 }
 
-TEST(SignOffs, remember_the_last_16_authors) {
+TEST(SignOffs, remember_more_than_16_authors) {
     std::string steps;
     for (int i = 1; i <= 16; ++i) steps += fmt::format(R"(grow("1") by "w{}" of "alpha";)", i);
     run_audited(test_signed_lot(steps + R"(
     sign_lot_checked(1, 17) by "w1" of "alpha" as reviewer
         fails "an author of this lot cannot sign it";
-    sign_lot_checked(1, 17) by "ann" of "alpha" as reviewer;)"));
+    sign_lot_checked(1, 17) by "ann" of "alpha" as reviewer
+        fails "an author of this lot cannot sign it";)"));
 }
 
 TEST(SignOffs, are_described) {

@@ -52,6 +52,16 @@ void add_disclosed_digests(const Json& stored, std::set<std::string>& digests) {
 
 std::string ShownContent::hash() const { return base::hex(base::sha256(base::write_json(values))); }
 
+bool ShownContent::is_as_signed(const Json& issued) const {
+    const auto is_same = [this](const Json& one) {
+        const Json* value = values.find(loose::text_or_empty(one, "path"));
+        return base::hex(base::sha256(value != nullptr ? base::write_json(*value) : "[]")) ==
+               loose::text_or_empty(one, "hash");
+    };
+    return std::ranges::all_of(loose::items_or_none(loose::member_or_null(issued, "signed")),
+                               is_same);
+}
+
 bool has_file_key(const Json& stored) {
     // The schema of a file has the same members, but they are no texts.
     const bool has_key = loose::member_or_null(stored, "key").string() != nullptr;

@@ -28,6 +28,8 @@ struct ShownContent {
 
     /// The member `shows` of the certificate's record.
     [[nodiscard]] std::string hash() const;
+    /// Returns false if a value differs from its hash in `signed` of the certificate's record.
+    [[nodiscard]] bool is_as_signed(const base::Json& issued) const;
 };
 
 /// Returns whether a stored record contains the key of a file, as it can in a closed network.

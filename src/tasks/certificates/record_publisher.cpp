@@ -163,7 +163,8 @@ void RecordPublisher::add_issued(const ListedRecord& issued, const std::set<std:
                                  ? publication_.was_outdated(issued.key)
                                  : member_of(issued.value, "shows") != Json{content.hash()};
     if (is_undelivered) publication_.summary().undelivered.push_back(issued.key);
-    if (has_changed || !certifiable_.contains(text_of(issued.stored, "record")))
+    if (has_changed || !content.is_as_signed(issued.stored) ||
+        !certifiable_.contains(text_of(issued.stored, "record")))
         publication_.add_outdated(issued.key);
     else if (!is_undelivered && !write_credential(issued, content, signers))
         return;

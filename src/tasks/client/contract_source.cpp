@@ -31,10 +31,11 @@ std::string describe_failure(const Source& source, const workbench::TestResult& 
     return text + '\n';
 }
 
-std::string find_mismatch_in(int generation, lang::OperandOrder order, const Json& function) {
+std::string find_mismatch_in(int generation, lang::OperandOrder order, const Json& function,
+                             const lang::Lineage& lineage) {
     const Json* source = function.find("source");
     if (source == nullptr || source->string() == nullptr) return "its token contains no source";
-    const auto contract = lang::compile(*source->string(), generation, order);
+    const auto contract = lang::compile(*source->string(), generation, order, lineage);
     if (!contract) return "the source does not compile";
     const auto name = text_of(function, "name");
     const auto action = std::ranges::find(contract->actions, name, &lang::CompiledAction::name);
@@ -126,12 +127,12 @@ TestReport run_tests(const Source& source) {
     return report;
 }
 
-std::string find_source_mismatch(const Json& function) {
+std::string find_source_mismatch(const Json& function, const lang::Lineage& lineage) {
     // The token of a function does not say which generation has compiled it.
     std::string newest;
     for (const auto order : lang::kOperandOrders)
         for (int generation = lang::kGeneration; generation >= 1; --generation) {
-            auto mismatch = find_mismatch_in(generation, order, function);
+            auto mismatch = find_mismatch_in(generation, order, function, lineage);
             if (mismatch.empty()) return {};
             if (newest.empty()) newest = std::move(mismatch);
         }

@@ -43,7 +43,7 @@ std::vector<std::string> trace_call(const Source& source, const workbench::MadeC
 
 /// Compiles the source in the payload of a function token.  Returns why the program of the function
 /// differs from it, or an empty text if it does not.
-std::string find_source_mismatch(const base::Json& function);
+std::string find_source_mismatch(const base::Json& function, const lang::Lineage& lineage = {});
 
 /// `a, b, c`
 std::string join(const std::vector<std::string>& words, const char* separator = ", ");

@@ -11,6 +11,7 @@
 #include "lang/builtins.hpp"
 #include "lang/registers/faults.hpp"
 #include "registers/differences/contract_difference.hpp"
+#include "templates/adaptations.hpp"
 
 namespace design {
 
@@ -78,6 +79,12 @@ Sentence rename_ambiguous(std::string& source, const lang::RightsFault& fault) {
 
 CorrectedSource correct_source(std::string source) {
     CorrectedSource result{std::move(source), {}};
+    if (auto corrected = templates::protect_prices(result.source)) {
+        result.source = std::move(*corrected);
+        result.sentences.push_back(make_sentence(
+            {"correction.prices",
+             "Erasing a price needs a reason, and after a sale the consent of the buyer."}));
+    }
     while (result.sentences.size() < kEditsMax) {
         const auto faults = lang::find_rights_faults(result.source, lang::kGeneration);
         const auto fault = std::ranges::find(

@@ -11,6 +11,8 @@
 #include "design/corrections.hpp"
 #include "design/design_json.hpp"
 #include "lang/parser.hpp"
+#include "lang/registers/reasons.hpp"
+#include "lang/registers/signed_writes.hpp"
 #include "registers/sentence.hpp"
 #include "tables/preview_json.hpp"
 
@@ -76,6 +78,21 @@ Json describe_diagnostics(const std::vector<lang::Diagnostic>& diagnostics,
     return list;
 }
 
+std::vector<registers::Sentence> list_draft_warnings(const lang::File& file) {
+    std::vector<registers::Sentence> warnings;
+    for (const auto& collection : file.collections)
+        if (lang::has_expiring_reasons(collection))
+            warnings.push_back(registers::make_sentence(
+                {"reasons.expire", "The required reasons of {} are deleted after a week, because "
+                                   "it keeps no history."},
+                collection.name));
+    for (const auto& gap : lang::find_sign_off_gaps(file))
+        warnings.push_back(registers::make_sentence(
+            {"source.warning", "In line {} of the source, {}."}, gap.position.line,
+            registers::make_english_sentence(gap.message)));
+    return warnings;
+}
+
 /// Does what `jotchain contract register` does before it signs, except that it runs no tests.
 Json compile_draft(const client::Node& node, const std::string& source,
                    const std::function<void()>& tick) {
@@ -88,6 +105,7 @@ Json compile_draft(const client::Node& node, const std::string& source,
     }
     if (compiled->file.name.empty())
         refuse("no_contract", "The source must begin with `contract NAME`.");
+    registers::set_sentences(answer, "warnings", list_draft_warnings(compiled->file));
     const client::ComparedContract contract{node, {"", source, std::move(*compiled)}};
     const auto& difference = contract.difference;
     auto draft = Json::object({{"contract", contract.draft.payload},

@@ -98,7 +98,7 @@ assert "was erased" in instruments.write(header, "I102,Acme Scales,AS-20988,Exam
 
 # After a change of the contract, rows are compared with the current form of the old records.
 source = (TESTS.parent / "contracts/calibration/calibration.jot").read_text().partition("\ntest ")[0]
-source = source.replace("version 3", "version 4").replace("{manufacturer}", "{maker}")
+source = source.replace("version 4", "version 5").replace("{manufacturer}", "{maker}")
 (FOLDER / "second.jot").write_text(source.replace(
     "manufacturer: string(1..60);", "maker: string(1..60) was manufacturer; weight: decimal(1) default 0.0;").replace(
     ".manufacturer", ".maker"))

@@ -32,7 +32,7 @@ import {type Compiled, type Edit, compile, useAnswer} from "./requests";
 import {SourceButton, Submit, findObstacle, titleChange} from "./submit";
 
 type Sent = {change: string; sourceId: string; roles: Roles};
-type Props = {contract: Contract; source: string; onSent: (sent: Sent) => void};
+type Props = {contract: Contract; source: string; hasFaults: boolean; onSent: (sent: Sent) => void};
 
 /** The other edits name columns as they are called now. */
 const rankEdit = ({verb}: Edit): number => Number(verb === "rename" || verb === "remove");
@@ -78,13 +78,13 @@ function Differences({compiled}: {compiled?: Compiled}): JSX.Element {
   );
 }
 
-function Form({contract, source, onSent}: Props): JSX.Element {
+function Form({contract, source, hasFaults, onSent}: Props): JSX.Element {
   const [entered, setEntered] = useState<Edits>(new Map());
   const [ticks, setTicks] = useState<Ticks>({});
   const edits = [...entered.values()].toSorted((a, b) => rankEdit(a) - rankEdit(b));
   useLeaveWarning(edits.length > 0 && t.designer.leave);
   // The first generation of the compiler is not named.  A new version corrects its faults.
-  const isOld = !namesCompiler(contract);
+  const isOld = hasFaults || !namesCompiler(contract);
   const sent = edits.length === 0 && isOld ? [{verb: "correct" as const}] : edits;
   const isComplete = sent.length > 0 && edits.every(isCompleteEdit);
   const answer = useAnswer(edits, async (signal) => ({
@@ -137,7 +137,8 @@ function ChangeRegister({contract}: {contract: Contract}): JSX.Element {
   const status = useRef<HTMLDivElement>(null);
   const query = useQuery(
     [],
-    (): Promise<Contract & {source: string}> => client.request(apiPath("contracts", contract.name)),
+    (): Promise<Contract & {source: string; needs_correction?: boolean}> =>
+      client.request(apiPath("contracts", contract.name)),
     [contract.source_id],
   );
   const isApplied = sent?.sourceId === contract.source_id;
@@ -169,8 +170,14 @@ function ChangeRegister({contract}: {contract: Contract}): JSX.Element {
       </div>
       {!waiting && (
         <Loaded query={query}>
-          {({source, source_id: id}) => (
-            <Form key={id} contract={contract} source={source} onSent={setSent} />
+          {({source, source_id: id, needs_correction: hasFaults = false}) => (
+            <Form
+              key={id}
+              contract={contract}
+              source={source}
+              hasFaults={hasFaults}
+              onSent={setSent}
+            />
           )}
         </Loaded>
       )}

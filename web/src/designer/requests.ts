@@ -138,6 +138,7 @@ export type Draft = {
 export type Compiled = {
   source: string;
   draft?: Draft;
+  coded_warnings?: CodedText[];
   coded_corrections?: CodedText[];
   errors?: {line: number; text: string; message: string; hint: string}[];
 };

@@ -121,6 +121,9 @@ export function Submit(props: Props): JSX.Element {
   return (
     <section>
       {[error, refusal].map((one) => !!one && <Refusal error={one} />)}
+      {compiled?.coded_warnings?.map((one) => (
+        <Note key={one.text} kind="warn" title={<NodeText text={one} />} />
+      ))}
       {obstacles.length > 0 && (
         <Note kind="bad" title={props.advice}>
           <NodeText text={joinTexts(obstacles)} />

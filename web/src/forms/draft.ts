@@ -115,7 +115,7 @@ export class Draft {
 
   get #default() {
     if (this.scope.verb !== "create" || !this.isOptional) return undefined;
-    return describeCollection(this.scope.name).defaults.get(this.place);
+    return describeCollection(this.scope.name).createDefaults.get(this.place);
   }
 
   get isText() {

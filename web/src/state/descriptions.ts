@@ -40,6 +40,8 @@ export type Description = {
   removed: string[];
   hints: Map<string, unknown>;
   defaults: Map<string, unknown>;
+  /** What a new record gets.  A stored one that lacks the member shows `defaults`. */
+  createDefaults: Map<string, unknown>;
   /** The members that get the present day if they are left out, at this offset in minutes. */
   today: string[];
   utcOffset: number;
@@ -116,6 +118,10 @@ function readDescription(contract: Contract | undefined, name: string): Descript
     removed: textsOf(part("removed")),
     hints: new Map(entriesOf(part("hints"))),
     defaults: new Map(entriesOf(part("defaults"))),
+    createDefaults: new Map([
+      ...entriesOf(part("defaults")),
+      ...entriesOf(part("create_defaults")),
+    ]),
     today: textsOf(part("today")),
     utcOffset: Number(partOf(contract, "utc_offset")) % 1440 || 0,
     was: new Map(entriesOf(part("was")).map(([member, names]) => [member, textsOf(names)])),

@@ -81,6 +81,11 @@ const texts: NodeSentences = {
     "In Zeile $1 darf die Rolle $2 statt $3 die Einträge aller Organisationen ändern. Die Admins " +
     "müssen zustimmen, wer diese Rolle erhält.",
   "correction.erase": "Nur Admins dürfen die privaten Werte von $1 löschen.",
+  "correction.prices":
+    "Das Löschen eines Preises braucht einen Grund, nach einem Verkauf auch das Ja des Käufers.",
+  "reasons.expire":
+    "Die verlangten Gründe von $1 werden nach einer Woche gelöscht, weil kein Verlauf bleibt.",
+  "source.warning": "Zeile $1 des Quelltexts: $2.",
   "correction.renamed":
     "Die Spalte $1 von $2 wird umbenannt, weil Bedingungen sie mit dem eingebauten Wert " +
     "verwechseln.",
@@ -128,6 +133,8 @@ const texts: NodeSentences = {
   "member.default_new": "$1 hat die Vorgabe $2, auch in gespeicherten Einträgen ohne Wert.",
   "member.default_changed":
     "$1 hat die Vorgabe $2 statt $3, auch in gespeicherten Einträgen ohne Wert.",
+  "member.default_for_new":
+    "$1 hat in neuen Einträgen die Vorgabe $2. Gespeicherte Einträge bleiben, wie sie sind.",
   "member.restored": "$1 kann wieder neue Werte erhalten.",
   "member.replaced": "$1 wird durch $2 ersetzt und erhält keine neuen Werte.",
   "member.unique": "$1 ist eindeutig.",

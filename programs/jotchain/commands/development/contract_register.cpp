@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <algorithm>
 #include <filesystem>
+#include <optional>
 
 #include "api/contracts/contract_rights.hpp"
+#include "base/loose_json.hpp"
 #include "cli/command_line.hpp"
 #include "cli/common_options.hpp"
 #include "client/client.hpp"
@@ -20,6 +22,7 @@
 #include "programs/jotchain/cli/submit_actions.hpp"
 #include "programs/jotchain/commands/development/register_functions.hpp"
 #include "registers/collection_description.hpp"
+#include "templates/adaptations.hpp"
 #include "templates/catalog.hpp"
 
 namespace programs {
@@ -143,11 +146,16 @@ Source compile_file_or_template(const std::string& name, const cli::CommonOption
         return compile_file(name, generation);
     const auto& [path, text] = built_in->choose_sources(generation).front();
     // A higher version keeps the day of the registered one.
-    const auto registered =
-        common.node().find("/v1/contracts/" + lang::compile(text).value().file.name);
-    return compile_template(path, text,
-                            registered ? lang::read_utc_offset(*registered) : find_utc_offset(),
-                            generation);
+    const auto contract = lang::compile(text).value().file.name;
+    const auto registered = common.node().find("/v1/contracts/" + contract);
+    const auto find_owner = [&](const std::string& action) -> std::optional<std::string> {
+        const auto function = common.node().find("/v1/state/functions/" + action);
+        if (!function) return std::nullopt;
+        return base::loose::text_or_empty(*function, "contract");
+    };
+    return compile_template(
+        path, templates::avoid_taken_names(contract, std::string{text}, find_owner),
+        registered ? lang::read_utc_offset(*registered) : find_utc_offset(), generation);
 }
 
 void register_contract(const ContractRegisterOptions& options) {

@@ -48,7 +48,11 @@ void verify_function(const ContractVerifyOptions& options) {
     if (!function.find("token") && !function.find("source"))
         throw RefusedError{"The node has started from a snapshot and does not have the source of " +
                            name + " yet. Try again later, or ask another node."};
-    if (const auto mismatch = find_source_mismatch(function); !mismatch.empty())
+    lang::Lineage lineage;
+    if (const auto* owner = function.find("contract"))
+        lineage = lang::read_lineage(options.common.node().get(
+            "/v1/contracts/" + base::percent_encode(text_of(*owner, "name"))));
+    if (const auto mismatch = find_source_mismatch(function, lineage); !mismatch.empty())
         throw RefusedError{
             fmt::format("{} version {} does not match its source: {}", name, version, mismatch)};
     if (options.common.json) return print_json(function);

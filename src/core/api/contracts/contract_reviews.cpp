@@ -60,7 +60,8 @@ static std::string find_mismatch_in(lang::OperandOrder order, const registers::C
                                     const std::string& source) {
     const int generation = lang::read_generation(draft.payload);
     if (generation > lang::kGeneration) return "a newer version of jotchain has compiled it";
-    const auto compiled = lang::compile(source, generation, order);
+    const auto compiled =
+        lang::compile(source, generation, order, lang::read_lineage(draft.payload));
     if (!compiled) return "it does not compile";
     if (compiled->file.name.empty()) return "it declares no contract";
     const auto expected = lang::contract_payload(*compiled, source, {});

@@ -18,8 +18,10 @@
 #include "ledger/organisations/organisation.hpp"
 #include "ledger/organisations/record_lists.hpp"
 #include "registers/collection_description.hpp"
+#include "registers/lineage.hpp"
 #include "registers/role_guards.hpp"
 #include "registers/sentence.hpp"
+#include "templates/adaptations.hpp"
 
 namespace api {
 
@@ -94,7 +96,8 @@ Json::Array warn_of_role_holders(std::set<std::string> roles, const Json::Array&
     return warnings;
 }
 
-std::string describe_rights_faults(const Json& contract, const std::string& source) {
+std::string describe_rights_faults(const Json& contract, const std::string& source,
+                                   const lang::Lineage& lineage) {
     std::string text;
     auto faults = lang::find_rights_faults(source, lang::read_generation(contract));
     if (faults.size() > kNamedFaultsMax)
@@ -104,19 +107,36 @@ std::string describe_rights_faults(const Json& contract, const std::string& sour
         text += fmt::format(" Line {}: {}{}{}.", position.line, message, hint.empty() ? "" : "; ",
                             hint);
     }
+    if (lang::read_generation(contract) == 3) {
+        for (const auto& [name, action] :
+             loose::members_or_none(loose::part_or_null(contract, {"description", "actions"})))
+            if (const auto found = lineage.find(loose::text_or_empty(action, "collection"));
+                loose::text_or_empty(action, "verb") == "erase" && found != lineage.end() &&
+                found->second.describe_predecessors() != Json::object())
+                text += fmt::format(" {} misses the values under earlier names of a column.", name);
+        if (templates::protect_prices(source))
+            text += " The seller alone can erase the price of a sale.";
+    }
     if (text.empty()) return {};
     return fmt::format("Version {} of the contract {} has known faults.{}",
                        registers::read_version(contract), loose::text_or_empty(contract, "name"),
                        text);
 }
 
+std::string describe_registered_faults(const Json& contract, const ledger::State& state) {
+    const auto source =
+        ledger::find_contract_source(state, loose::text_or_empty(contract, "source"));
+    return describe_rights_faults(contract, source.value(),
+                                  lang::read_generation(contract) == 3
+                                      ? registers::find_lineage(contract, state)
+                                      : lang::Lineage{});
+}
+
 std::vector<std::string> list_rights_notices(const ledger::State& state) {
     std::vector<std::string> notices;
     for (const Json& contract : registers::read_contract_records(state)) {
         if (contract.find("retired")) continue;
-        const auto source =
-            ledger::find_contract_source(state, loose::text_or_empty(contract, "source"));
-        if (const auto faults = describe_rights_faults(contract, source.value()); !faults.empty())
+        if (const auto faults = describe_registered_faults(contract, state); !faults.empty())
             notices.push_back(faults + " An admin corrects them with a higher version: see "
                                        "\"Correcting rights\" in UPGRADING.md.");
     }

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "lang/lineage.hpp"
 #include "ledger/state.hpp"
 
 namespace api {
@@ -15,8 +16,11 @@ base::Json::Array warn_of_role_holders(std::set<std::string> roles,
                                        const ledger::State& state);
 
 /// Says what lang/registers/faults.hpp finds in a contract, or returns an empty text.  `contract`
-/// is its token or its record.
-std::string describe_rights_faults(const base::Json& contract, const std::string& source);
+/// is its token or its record.  `lineage` can show names that its erasures miss.
+std::string describe_rights_faults(const base::Json& contract, const std::string& source,
+                                   const lang::Lineage& lineage = {});
+/// Does the same for the record of a contract in this state.
+std::string describe_registered_faults(const base::Json& contract, const ledger::State& state);
 
 /// Returns a text for each registered contract with such faults, and one for unguarded roles.
 std::vector<std::string> list_rights_notices(const ledger::State& state);

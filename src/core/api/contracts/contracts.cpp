@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/contracts/contracts.hpp"
 
+#include "api/contracts/contract_rights.hpp"
 #include "api/handler_checks.hpp"
 #include "api/json_response.hpp"
+#include "lang/compiler.hpp"
 #include "ledger/contracts/registration.hpp"
 #include "registers/collection_description.hpp"
 
@@ -34,6 +36,8 @@ Response get_contract(const ChainRequest& request) {
     auto document = summarise_contract(*record);
     document.set("source",
                  ledger::find_contract_source(state, *record->find("source")->string()).value());
+    if (lang::read_generation(*record) == 3 && !describe_registered_faults(*record, state).empty())
+        document.set("needs_correction", true);
     return json_response(document);
 }
 

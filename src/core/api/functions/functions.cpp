@@ -7,6 +7,7 @@
 
 #include "api/records/documents.hpp"
 #include "api/records/old_blocks.hpp"
+#include "base/loose_json.hpp"
 #include "lang/compiler.hpp"
 #include "lang/registers/refusals.hpp"
 #include "ledger/contracts/registration.hpp"
@@ -156,7 +157,11 @@ Json describe_failed_call(const chain::ValidBlock& tip, const std::string& name,
         function_document(tip, name, height ? find_version_before(tip.state, name, *height) : 0);
     if (!function) return failure;
     failure.set("version", *function->find("version"));
-    const int line = lang::line_at(lang::source_lines(*function), receipt.pc);
+    const auto owner =
+        base::loose::text_or_empty(base::loose::member_or_null(*function, "contract"), "name");
+    const auto lineage =
+        lang::read_lineage(ledger::find_contract(tip.state, owner).value_or(Json{}));
+    const int line = lang::line_at(lang::source_lines(*function, lineage), receipt.pc);
     if (line == 0) return failure;
     const auto text = lang::line_of(*function->find("source")->string(), line);
     failure.set("line", line);

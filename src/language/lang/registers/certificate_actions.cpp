@@ -13,6 +13,7 @@
 #include "lang/parser.hpp"
 #include "lang/registers/certificates.hpp"
 #include "lang/registers/refusals.hpp"
+#include "lang/registers/signed_certificates.hpp"
 
 namespace lang {
 
@@ -24,7 +25,7 @@ namespace {
 
 constexpr std::string_view kCertificateCollections = R"(collection $ISSUED$OWNED: {
     record: string; members: [string]; expires?: date; index: int;
-    link: $PRIVATE string; shows: $PRIVATE string;
+    link: $PRIVATE string; shows: $PRIVATE string;$SIGNED
     state: string; issued_at: int; issued_by: string; withdrawn_at?: int; withdrawn_by?: string;
 };
 collection $SITES$OWNED: {
@@ -54,6 +55,7 @@ $SITE.count = _index + 1;
 $ISSUED[id] = { record, members: $MEMBERS, index: _index, link, shows,
     state: "issued", issued_at: time, issued_by: caller };
 $SET_EXPIRY
+$CHECK_SIGNED
 emit("Certified $NOUN", { id, key: record });)"},
 
     {"withdraw_$ONE_certificate(id: key(45..45)) by $ISSUERS",
@@ -134,6 +136,8 @@ class CertificateWriter {
           certified_{*std::ranges::find(file.collections, certificate.collection.text,
                                         &Collection::name)} {
         add_names();
+        words_["SIGNED"] = file.generation >= 4 ? " signed?: value;" : "";
+        words_["CHECK_SIGNED"] = write_signed_values_check(certified_, file);
         add_checks(describe_certificate(certificate, file).value());
     }
 
@@ -156,7 +160,7 @@ class CertificateWriter {
             out.open_function("action " + fill(head) + " gas 650_000", certified_.name);
             for (const auto line : std::views::split(body, '\n'))
                 if (const auto text = fill({line.begin(), line.end()}); !text.empty())
-                    out.add(text);
+                    out.add_lines(text);
             out.close();
         }
     }

@@ -236,7 +236,7 @@ void check_declaration(const Collection& collection, const File& file,
     DeclarationChecker{collection, file, diagnostics}.run();
 }
 
-base::Json list_defaults(const Collection& collection, const File& file) {
+base::Json list_source_defaults(const Collection& collection, const File& file) {
     auto defaults = base::Json::object({{kRevisionMember, 0}});
     for (const auto& member : collection.declared->members) {
         if (!member.value) continue;
@@ -244,6 +244,15 @@ base::Json list_defaults(const Collection& collection, const File& file) {
                                             find_field(collection.type, member.name)->type, file))
             defaults.set(member.name, std::move(*value));
     }
+    return defaults;
+}
+
+base::Json list_defaults(const Collection& collection, const File& file) {
+    auto defaults = list_source_defaults(collection, file);
+    for (const auto& member : collection.declared->members)
+        if (const auto* inherited = collection.declared->lineage.find_default(member.name);
+            inherited != nullptr && defaults.find(member.name) != nullptr)
+            defaults.set(member.name, *inherited);
     return defaults;
 }
 

@@ -23,6 +23,8 @@ void check_generation(const File& file, std::vector<Diagnostic>& diagnostics);
 
 void check_declaration(const Collection& collection, const File& file,
                        std::vector<Diagnostic>& diagnostics);
+/// Returns the literal values after `default` and `initial`.
+base::Json list_source_defaults(const Collection& collection, const File& file);
 /// Returns the values of the members that a record of an earlier version can lack.
 base::Json list_defaults(const Collection& collection, const File& file);
 /// Returns a type that the records of all versions have, for `given`.

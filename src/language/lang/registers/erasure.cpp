@@ -6,7 +6,9 @@
 #include <algorithm>
 #include <span>
 
+#include "base/loose_json.hpp"
 #include "lang/builtins.hpp"
+#include "lang/registers/declarations.hpp"
 #include "lang/registers/file_types.hpp"
 #include "lang/types.hpp"
 
@@ -80,6 +82,20 @@ std::vector<std::string> list_erasable_names(const Collection& collection, const
     return names;
 }
 
+ErasedNames list_names_erased_along(const Collection& collection, const File& file) {
+    const auto predecessors = collection.declared->lineage.describe_predecessors();
+    ErasedNames pairs;
+    for (const auto& name : list_erasable_names(collection, file)) {
+        if (const auto* rules = find_rules(collection, name))
+            for (const auto& former : rules->former_names) pairs.emplace_back(name, former);
+        for (const auto& earlier : base::loose::list_texts(predecessors, name))
+            if (const Field* field = find_field(collection.type, earlier);
+                field == nullptr || field->type.has_private)
+                pairs.emplace_back(name, earlier);
+    }
+    return pairs;
+}
+
 const Right* find_erase_model(const Collection& collection, const File& file) {
     for (const char* verb : {"delete", "update", "create"})
         for (const auto& right : collection.declared->rights)
@@ -111,8 +127,10 @@ std::optional<Right> derive_erase_right(const Collection& collection, const File
         declares_function(file, "erase_" + collection.declared->singular))
         return std::nullopt;
     const Right* model = find_erase_model(collection, file);
-    if (model == nullptr) return Right{rights.front().position, "erase"};
+    if (model == nullptr)
+        return Right{.position = rights.front().position, .verb = "erase", .is_inherited = true};
     Right erase{model->position, "erase", model->roles, model->for_any_owner};
+    erase.is_inherited = true;
     erase.needs_reason = model->needs_reason;
     erase.needs_own_key = model->needs_own_key;
     if (file.generation >= 2 && model->condition)

@@ -4,6 +4,7 @@
 #pragma once
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "lang/registers/source_writer.hpp"
@@ -15,6 +16,10 @@ std::vector<std::string> list_erasable_members(const Collection& collection, con
 
 /// Returns the names that `erase` takes: these members, and from generation 3 on the removed ones.
 std::vector<std::string> list_erasable_names(const Collection& collection, const File& file);
+
+using ErasedNames = std::vector<std::pair<std::string, std::string>>;
+/// Pairs each of these names with each earlier name of its column.
+ErasedNames list_names_erased_along(const Collection& collection, const File& file);
 
 /// Returns the right from which an undeclared `erase` follows: `delete`, or else `update` or
 /// `create`.  A right for any owner is not that of the owner, so it does not count.

@@ -16,6 +16,7 @@
 #include "lang/registers/formulas.hpp"
 #include "lang/registers/generated_actions.hpp"
 #include "lang/registers/readers.hpp"
+#include "lang/registers/reasons.hpp"
 #include "lang/registers/refusals.hpp"
 #include "lang/registers/storage_functions.hpp"
 #include "lang/registers/times.hpp"
@@ -31,6 +32,7 @@ void require_valid_arguments(Function& action, const File& file, TypeTable& type
     SourceWriter out;
     out.set_origin(action.position);
     out.open_function("function arguments()", "");
+    if (file.generation >= 4 && needs_public_reason(action)) write_blank_reason_check(out);
     for (const auto& parameter : action.parameters) {
         out.set_origin(parameter.position);
         const Field field{parameter.name, types.resolve(parameter.type_expr), parameter.optional};

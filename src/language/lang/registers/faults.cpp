@@ -10,8 +10,11 @@
 #include "lang/handovers.hpp"
 #include "lang/ownership.hpp"
 #include "lang/parser.hpp"
+#include "lang/registers/declarations.hpp"
 #include "lang/registers/erasure.hpp"
 #include "lang/registers/expansion.hpp"
+#include "lang/registers/formulas.hpp"
+#include "lang/registers/reasons.hpp"
 #include "lang/types.hpp"
 
 namespace lang {
@@ -36,6 +39,9 @@ class FaultSearch {
             for (const auto* write : find_handovers(file_))
                 add(Kind::old_code, write->position,
                     "this write ignores the `owner` that the source sets");
+        for (const auto& action : file_.functions)
+            if (file_.generation == 3 && needs_public_reason(action))
+                add(Kind::old_code, action.position, "a space passes as a reason");
         return std::move(faults_);
     }
 
@@ -68,6 +74,7 @@ class FaultSearch {
         }
         check_erase(collection);
         if (file_.generation < 2) check_old_code(collection);
+        if (file_.generation == 3 && !collection.is_foreign) check_third_generation(collection);
     }
 
     void check_any_owner(Position position, const std::vector<std::string>& roles) {
@@ -143,6 +150,34 @@ class FaultSearch {
             add_old("the owner of a {} cannot erase its private values");
         if (erase->condition)
             add_old("erasing the private values of a {} ignores the condition about the caller");
+    }
+
+    void check_third_generation(const Collection& collection) {
+        const auto& declared = *collection.declared;
+        auto rights = declared.rights;
+        const auto erase = derive_erase_right(collection, file_);
+        if (erase) rights.push_back(*erase);
+        for (const auto& right : rights)
+            if (right.needs_reason && !has_private_reason(right, collection))
+                add(Kind::old_code, right.position, "a space passes as a reason");
+        for (const auto& sign_off : declared.sign_offs) {
+            const auto at = sign_off.position;
+            if (sign_off.excludes_authors) add(Kind::old_code, at, "an earlier author can sign");
+            if (sign_off.locks && erase)
+                add(Kind::old_code, at,
+                    "an `erase` that the source does not declare lifts the lock");
+            if (!declared.checks.empty() || (sign_off.locks && has_formulas(collection)))
+                add(Kind::old_code, at, "a check or a formula can prevent a withdrawal");
+        }
+        const auto can_be_unsigned = [&](const std::vector<Token>& path) {
+            const auto* rules = find_rules(collection, path.front().text);
+            return path.size() > 1 || (rules != nullptr && rules->value && !rules->is_initial);
+        };
+        for (const auto& certificate : file_.certificates)
+            if (certificate.collection.text == collection.name && !declared.sign_offs.empty() &&
+                std::ranges::any_of(certificate.shown, can_be_unsigned))
+                add(Kind::old_code, certificate.position,
+                    "a certificate can show values that were not signed");
     }
 
     File& file_;

@@ -3,6 +3,7 @@
 //
 // The first generation of the compiler has accepted all of them, so registered contracts can have
 // each one.  The second refuses those that only the author can resolve, and corrects the others.
+// The fourth corrects the sign-offs and the reasons of the third.
 #pragma once
 #include <cstdint>
 #include <string>

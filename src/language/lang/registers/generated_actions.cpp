@@ -15,6 +15,8 @@
 #include "lang/registers/reasons.hpp"
 #include "lang/registers/refusals.hpp"
 #include "lang/registers/sign_offs.hpp"
+#include "lang/registers/signed_certificates.hpp"
+#include "lang/registers/signed_writes.hpp"
 #include "lang/registers/storage_functions.hpp"
 
 namespace lang {
@@ -96,6 +98,8 @@ class ActionWriter {
         out_.add(fmt::format("let _key = {};", write_key(collection_, key_prefix)));
         if (right.needs_reason && has_private_reason(right, collection_))
             out_.add(R"(require(reason != none, "a reason is required");)");
+        else if (right.needs_reason && file_.generation >= 4)
+            write_blank_reason_check(out_);
     }
 
     /// The members that `create` and `update` take.
@@ -290,12 +294,11 @@ class ActionWriter {
         }
         out_.add("let _members = erased;");
         std::vector<std::string> renames;
-        for (const auto& name : list_erasable_members(collection_, file_))
-            for (const auto& former : find_rules(collection_, name)->former_names)
-                // Without `string`, the literal would have to be one of the allowed values.
-                renames.push_back(fmt::format(
-                    R"(if (_name == "{}") {{ _members = push(_members, string("{}")); }})", name,
-                    former));
+        for (const auto& [name, earlier] : list_names_erased_along(collection_, file_))
+            // Without `string`, the literal would have to be one of the allowed values.
+            renames.push_back(
+                fmt::format(R"(if (_name == "{}") {{ _members = push(_members, string({})); }})",
+                            name, quote_json(earlier)));
         if (!renames.empty()) {
             out_.open("for (_name in erased)");
             for (const auto& line : renames) out_.add(line);
@@ -313,24 +316,33 @@ class ActionWriter {
 
     void clear_members(const Right& right) {
         read_stored(right);
+        const auto erased_along = list_names_erased_along(collection_, file_);
         out_.open("for (_name in erased)");
         for (const auto& name : list_erasable_members(collection_, file_)) {
+            auto is_named = "_name == " + quote_json(name);
+            for (const auto& [successor, earlier] : erased_along)
+                if (earlier == name)
+                    is_named = fmt::format(R"(({} || _name == "{}"))", is_named, successor);
             const Field& field = *find_field(collection_.type, name);
-            out_.open(fmt::format(R"(if (_name == "{}"{}))", name,
+            out_.open(fmt::format("if ({}{})", is_named,
                                   field.optional ? " && exists(_stored." + name + ')' : ""));
             write_clearing("_stored." + name, field.type, out_);
             out_.close();
         }
         out_.close();
         for (const auto& sign_off : collection_.declared->sign_offs)
-            out_.add(fmt::format(
-                "if (exists(_stored.{0}) && {1}({2}[_key], _stored)) {{ delete _stored.{0}; }}",
-                sign_off.name, name_generated("__changes_", collection_, file_), collection_.name));
+            out_.add(fmt::format("if (exists(_stored.{0}) && {1}({2}[_key], _stored)) {{ {3}; }}",
+                                 sign_off.name, name_generated("__changes_", collection_, file_),
+                                 collection_.name,
+                                 file_.generation >= 4 && right.is_inherited && sign_off.locks
+                                     ? "fail(" + write_lock_refusal(collection_, sign_off) + ')'
+                                     : "delete _stored." + sign_off.name));
         out_.add("_stored.revision = _stored.revision + 1;");
-        out_.add(collection_.name + "[_key] = _stored;");
+        out_.add(fmt::format("{}[_key] = {};", collection_.name,
+                             write_stored_form(collection_, file_, "_key", "_stored")));
     }
 
-    /// Writes `sign` or `unsign`.  The checks of the collection apply to both.
+    /// Writes `sign` or `unsign`.
     void write_signing(const Right& right) {
         const auto& name = right.sign_off;
         const bool signs = right.verb == "sign";
@@ -338,6 +350,7 @@ class ActionWriter {
         read_stored(right);
         require_owner(right, "_stored");
         require_revision();
+        if (file_.generation >= 4) out_.add("let _old = _stored;");
         if (signs) {
             add_sign_off(*find_sign_off(collection_, name));
         } else {
@@ -345,7 +358,9 @@ class ActionWriter {
                                  name, noun_));
             out_.add(fmt::format("delete _stored.{};", name));
         }
-        out_.add(name_generated("__store_", collection_, file_) + "(_key, _stored);");
+        out_.add(name_generated("__store_", collection_, file_) +
+                 (file_.generation >= 4 ? fmt::format("(_key, _stored, true, _old, {});", !signs)
+                                        : "(_key, _stored);"));
         emit(signs ? "Signed" : "Withdrew a sign-off of");
     }
 
@@ -359,9 +374,13 @@ class ActionWriter {
             R"(require(!exists(_stored.{0}), "this {1} has the sign-off {0} already");)",
             sign_off.name, noun_));
         if (sign_off.excludes_authors)
-            out_.add(fmt::format("require(__accept_signer({}), {});",
-                                 write_authors_key(collection_, sign_off, "_key"),
-                                 write_refusal(kSignerIsAuthor, {{noun_}})));
+            out_.add(fmt::format(
+                "require({}, {});",
+                file_.generation >= 4
+                    ? '!' + name_generated("__wrote_", collection_, file_) + "(_key)"
+                    : "__accept_signer(" + write_authors_key(collection_, sign_off, "_key") + ')',
+                write_refusal(kSignerIsAuthor, {{noun_}})));
+        write_signed_values_note(collection_, sign_off, file_, out_);
         out_.add(fmt::format("_stored.{} = {{ at: __instant(__time), by: __caller, meaning: {} }};",
                              sign_off.name, quote_json(sign_off.meaning)));
     }

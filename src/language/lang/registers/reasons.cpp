@@ -13,6 +13,15 @@ namespace {
 
 constexpr std::int64_t kReasonLengthMax = 1'000;  // in characters; the trail takes no more
 
+constexpr const char* kBlankReasonCheck = R"(let _blanks = 0;
+while (_blanks < len(reason)) {
+    let _letter = slice(reason, _blanks, 1);
+    if (_letter != " " && _letter != "\t" && _letter != "\n" && _letter != "\r" &&
+        _letter != "\u00a0" && _letter != "\u200b" && _letter != "\u3000") { break; }
+    _blanks = _blanks + 1;
+}
+require(_blanks < len(reason), "a reason is required");)";
+
 bool fits_into_trail(const Type& type) {
     if (type.is(Type::Kind::sealed)) return true;
     if (!type.is(Type::Kind::text) || !type.limits) return false;
@@ -58,6 +67,47 @@ std::vector<Diagnostic> find_lost_reasons(const File& file) {
                 {reason->position, "the trail has only a reason that is short text, or private",
                  fmt::format("write `reason: string(1..{})`", kReasonLengthMax), true});
     }
+    return warnings;
+}
+
+bool needs_public_reason(const Function& action) {
+    const auto* reason = find_reason(action);
+    if (!action.is_action || reason == nullptr || reason->optional) return false;
+    const auto& type = reason->type_expr;
+    return (type.name == "string" || type.name == "text") && type.min.value_or(0) > 0;
+}
+
+void write_blank_reason_check(SourceWriter& out) { out.add_lines(kBlankReasonCheck); }
+
+bool has_expiring_reasons(const Collection& collection) {
+    return collection.declared && !collection.declared->history &&
+           std::ranges::any_of(collection.declared->rights, [&](const Right& right) {
+               return right.needs_reason && has_private_reason(right, collection);
+           });
+}
+
+std::vector<Diagnostic> find_expiring_reasons(const File& file) {
+    std::vector<Diagnostic> warnings;
+    if (file.generation < 3) return warnings;
+    const auto warn = [&](Position position, const std::string& name) {
+        warnings.push_back(
+            {position, "the required reasons of " + quoted(name) + " are deleted after a week",
+             "they are private, so only a collection with `keep history` keeps them", true});
+    };
+    bool is_register = false;
+    bool has_history = false;
+    for (const auto& collection : file.collections) {
+        if (!collection.declared) continue;
+        is_register = true;
+        has_history = has_history || collection.declared->history.has_value();
+        if (has_expiring_reasons(collection)) warn(collection.position, collection.name);
+    }
+    if (!is_register || has_history) return warnings;
+    for (const auto& action : file.functions)
+        if (const auto* reason = find_reason(action);
+            action.is_action && action.generated_for.empty() && reason != nullptr &&
+            !reason->optional && reason->type_expr.name == "private")
+            warn(reason->position, action.name);
     return warnings;
 }
 

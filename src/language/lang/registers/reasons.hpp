@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "lang/syntax.hpp"
+#include "lang/registers/source_writer.hpp"
 
 namespace lang {
 
@@ -21,5 +21,15 @@ std::string write_reason_parameter(const Right& right, const Collection& collect
 
 /// Warns of the actions whose reason the trail could lack.  Requires a checked file.
 std::vector<Diagnostic> find_lost_reasons(const File& file);
+
+/// Returns true if a written action demands a public text as its reason.
+bool needs_public_reason(const Function& action);
+/// Writes the statements that refuse a public `reason` of only white space.
+void write_blank_reason_check(SourceWriter& out);
+
+/// Returns true if a right demands a private reason, which no history keeps.
+bool has_expiring_reasons(const Collection& collection);
+/// Warns of these collections, and of written actions with such a reason.
+std::vector<Diagnostic> find_expiring_reasons(const File& file);
 
 }  // namespace lang

@@ -17,10 +17,6 @@ namespace {
 /// Bounds the gas of a write.  An earlier author is forgotten, so that no write is refused.
 constexpr int kAuthorsMax = 16;
 
-std::string write_lock_refusal(const Collection& collection, const SignOff& sign_off) {
-    return write_refusal(kRecordLocked, {{name_record(collection)}, {sign_off.name}});
-}
-
 void write_comparison(const Collection& collection, const File& file, SourceWriter& out) {
     out.open_function(fmt::format("function {0}(old: {1}, record: {1}): bool",
                                   name_generated("__changes_", collection, file),
@@ -41,6 +37,10 @@ const SignOff* find_sign_off(const Collection& collection, const std::string& na
     const auto& all = collection.declared->sign_offs;
     const auto found = std::ranges::find(all, name, &SignOff::name);
     return found == all.end() ? nullptr : &*found;
+}
+
+std::string write_lock_refusal(const Collection& collection, const SignOff& sign_off) {
+    return write_refusal(kRecordLocked, {{name_record(collection)}, {sign_off.name}});
 }
 
 std::string write_authors_key(const Collection& collection, const SignOff& sign_off,
@@ -81,14 +81,14 @@ void write_sign_off_deletion(const Collection& collection, const File& file, Sou
         if (sign_off.locks)
             out.add(fmt::format("require(!exists(old.{}), {});", sign_off.name,
                                 write_lock_refusal(collection, sign_off)));
-        if (sign_off.excludes_authors)
+        if (sign_off.excludes_authors && file.generation < 4)
             out.add(fmt::format("delete {}[{}];", name_index(file),
                                 write_authors_key(collection, sign_off, "key")));
     }
 }
 
 void write_author_functions(const File& file, SourceWriter& out) {
-    if (std::ranges::none_of(file.collections, [](const Collection& one) {
+    if (file.generation >= 4 || std::ranges::none_of(file.collections, [](const Collection& one) {
             return one.declared &&
                    std::ranges::any_of(one.declared->sign_offs, &SignOff::excludes_authors);
         }))

@@ -7,6 +7,7 @@
 // For `not author`, the index has `{authors}` under the SHA-256 of COLLECTION.SIGN_OFF!KEY: the
 // wallets that have changed a signed member, the latest first.  Signing adds `signed`, and the next
 // change then begins a new list.  So an author cannot sign a record whose sign-off was withdrawn.
+// This describes generation 3.  signed_writes.hpp has the guard and the authors of later ones.
 #pragma once
 #include <string>
 
@@ -16,6 +17,8 @@ namespace lang {
 
 /// Returns null if the collection has no sign-off with this name.
 const SignOff* find_sign_off(const Collection& collection, const std::string& name);
+
+std::string write_lock_refusal(const Collection& collection, const SignOff& sign_off);
 
 /// Returns the expression for the key of a list of authors.  `key` is that for the record's.
 std::string write_authors_key(const Collection& collection, const SignOff& sign_off,

@@ -45,6 +45,15 @@ void SourceWriter::add_lines(std::string_view text) {
     for (const auto line : std::views::split(text, '\n')) add({line.begin(), line.end()});
 }
 
+void SourceWriter::add_function(std::string_view text, const std::string& collection) {
+    functions_.emplace_back(collection, true);
+    for (const auto part : std::views::split(text, '\n'))
+        if (const std::string line{part.begin(), part.end()};
+            line.find_first_not_of(' ') != std::string::npos)
+            add(line);
+    add("");
+}
+
 void SourceWriter::open(const std::string& head) {
     add(head + " {");
     ++depth_;

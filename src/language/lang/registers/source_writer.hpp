@@ -25,6 +25,8 @@ class SourceWriter {
     void add(const std::string& line);
     /// Adds each line of a text.
     void add_lines(std::string_view text);
+    /// Adds a whole function that writes directly to the collection.  Leaves out blank lines.
+    void add_function(std::string_view text, const std::string& collection);
     /// Adds `HEAD {`.
     void open(const std::string& head);
     void add_else();

@@ -19,6 +19,7 @@
 #include "lang/registers/readers.hpp"
 #include "lang/registers/refusals.hpp"
 #include "lang/registers/sign_offs.hpp"
+#include "lang/registers/signed_writes.hpp"
 
 namespace lang {
 
@@ -129,8 +130,11 @@ class StorageWriter {
         if (!needs_old && !has_part(collection_.type, has_limits)) return;
         write_number_functions(collection_, file_, out_);
         const bool is_signed = collection_.declared && !collection_.declared->sign_offs.empty();
+        const bool is_guarded = has_signed_writes(collection_, file_);
+        const auto from_guard = ", existed: bool, old: __" + suffix_ + ", _is_transition: bool";
         collection_.writer =
-            open(is_signed ? "__store_" : "__write_", "(key: string, record: __" + suffix_ + ')');
+            open(is_signed ? "__store_" : "__write_",
+                 "(key: string, record: __" + suffix_ + (is_guarded ? from_guard : "") + ')');
         for (const auto& member : members_) {
             out_.set_origin(member.position);
             walk("record", member, has_limits, [&](auto& value, auto& path, const Type& type) {
@@ -149,12 +153,14 @@ class StorageWriter {
             write_readers_check(collection_, member.field, out_);
         }
         out_.set_origin(collection_.position);
-        out_.add(name_ + "[key] = record;");  // first, so that a record can refer to itself
+        // This comes first, so that a record can refer to itself.
+        out_.add(name_ + "[key] = " + write_stored_form(collection_, file_, "key", "record") + ';');
         for (const auto& member : members_)
             if (member.is_counted()) move_counts(member, referrers);
         if (collection_.declared)
             for (const auto& check : collection_.declared->checks) write_check(check);
         out_.close();
+        if (is_guarded) return write_guard();
         if (is_signed) write_sign_off_guard(collection_, file_, out_);
         if (has_formulas(collection_)) write_computing_writer();
     }
@@ -231,7 +237,7 @@ class StorageWriter {
     }
 
     void read_old_record() {
-        write_old_record(collection_, out_);
+        if (!has_signed_writes(collection_, file_)) write_old_record(collection_, out_);
         if (collection_.declared) {
             if (const auto key = write_key(collection_, "record."); !key.empty())
                 require_valid("key == " + key, "", "would have another key in its members");
@@ -281,6 +287,19 @@ class StorageWriter {
         out_.add(
             fmt::format("{}(key, {}(key, record));", inner, name_computer(collection_, file_)));
         out_.close();
+    }
+
+    void write_guard() {
+        if (has_formulas(collection_)) {
+            write_computer(collection_, file_, out_);
+            open("__precheck_",
+                 fmt::format("(key: string, record: __{0}, old: __{0}, _is_transition: bool)",
+                             suffix_));
+            for (const auto& check : collection_.declared->checks)
+                if (can_precede_formulas(check, collection_, file_)) write_check(check);
+            out_.close();
+        }
+        collection_.writer = write_signed_writer(collection_, file_, out_);
     }
 
     void read_owner(const std::string& record) {
@@ -341,8 +360,8 @@ class StorageWriter {
     }
 
     /// As in SQL, a check holds if it needs a member that is absent.
-    void write_check(const Condition& check) {
-        out_.set_origin(check.tokens.front().position);
+    [[nodiscard]] std::string write_check_test(const Condition& check,
+                                               const std::string& record) const {
         std::set<std::string> optional;
         std::set<std::string> tested;
         for (std::size_t i = 0; i < check.tokens.size(); ++i) {
@@ -356,9 +375,16 @@ class StorageWriter {
         }
         std::string test;
         for (const auto& name : optional)
-            if (!tested.contains(name)) test += "!exists(record." + name + ") || ";
-        const auto condition = write_condition(check, collection_, "record");
-        test += test.empty() ? condition : '(' + condition + ')';
+            if (!tested.contains(name)) test += fmt::format("!exists({}.{}) || ", record, name);
+        const auto condition = write_condition(check, collection_, record);
+        return test + (test.empty() ? condition : '(' + condition + ')');
+    }
+
+    void write_check(const Condition& check) {
+        out_.set_origin(check.tokens.front().position);
+        auto test = write_check_test(check, "record");
+        if (has_signed_writes(collection_, file_))
+            test = exempt_transitions(check, collection_, test, write_check_test(check, "old"));
         if (check.message.empty())
             return require_valid(test, "", "must satisfy " + quoted(spell(check.tokens)));
         require(test, quote_json(check.message));

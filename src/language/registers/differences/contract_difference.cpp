@@ -8,6 +8,7 @@
 #include <optional>
 
 #include "base/loose_json.hpp"
+#include "lang/compiler.hpp"
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/contracts/registration.hpp"
 #include "ledger/organisations/record_lists.hpp"
@@ -70,6 +71,7 @@ class ContractComparison {
 
     ContractDifference run() && {
         check_version(make_sentence({"object.contract", "the contract {}"}, name_), earlier_);
+        check_generation();
         for (const auto& [name, action] : actions_) compare_action(name, *action);
         for (const auto& [name, function] : registered_)
             if (function.contract == name_ && !function.is_retired && !actions_.contains(name))
@@ -107,6 +109,17 @@ class ContractComparison {
                 make_sentence({"contract.version_too_low",
                                "The network has version {} of {}, so this one must be higher."},
                               read_version(record), what));
+    }
+
+    /// Older code does not know the authors that generation 4 has noted.
+    void check_generation() {
+        const auto is_signed = [](const auto& one) { return one.value.find("signs") != nullptr; };
+        if (lang::read_generation(earlier_) >= 4 && lang::read_generation(payload_) < 4 &&
+            std::ranges::any_of(loose::members_or_none(earlier_, "collections"), is_signed))
+            result_.add_hazard(make_english_sentence("This version has the code of an earlier "
+                                                     "release, which would weaken its sign-offs. "
+                                                     "Propose it with a newer jotchain, or make it "
+                                                     "smaller if the compiler warns of its size."));
     }
 
     /// `what` belongs to another contract.

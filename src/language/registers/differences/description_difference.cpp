@@ -144,7 +144,7 @@ Json describe_renames(const std::string& collection, Json before, const Json& af
             move_member(schema, "properties", old, name);
             rename_item(schema, "required", old, name);
             before.set("schema", std::move(schema));
-            for (const char* part : {"computed", "defaults", "replaced"})
+            for (const char* part : {"computed", "create_defaults", "defaults", "replaced"})
                 move_member(before, part, old, name);
             for (const char* list : {"initial", "readers", "unique"})
                 rename_item(before, list, old, name);
@@ -176,6 +176,11 @@ void describe_member_rules(const std::string& collection, const Json& before, co
         const auto& old = member_or_null(member_or_null(before, "defaults"), name);
         const auto& value = member_or_null(member_or_null(after, "defaults"), name);
         if (old != value) describe_default(subject, old, value, result);
+        if (const auto& next = loose::part_or_null(after, {"create_defaults", name});
+            !value.is_null() && next != loose::part_or_null(before, {"create_defaults", name}))
+            result.say({"member.default_for_new",
+                        "{} has the default {} in new records. Stored records stay as they are."},
+                       subject, base::write_json(next.is_null() ? value : next));
         const auto compare_list = [&](const char* list, Wording if_in, Wording if_out) {
             const auto has = [&](const Json& entry) {
                 return std::ranges::count(loose::list_texts(entry, list), name) > 0;

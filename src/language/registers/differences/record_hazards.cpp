@@ -140,6 +140,12 @@ class HazardSearch {
                          "organisations cannot read it. Keep that, or use a new collection.");
         if (old != nullptr && member.is_unique && !old->is_unique)
             report_missing_index(name, "unique");
+        if (member.fallback &&
+            !loose::part_or_null(later_.entry, {"create_defaults", name}).is_null() &&
+            (old == nullptr || !old->fallback || *old->fallback != *member.fallback))
+            report(
+                name,
+                "inherits a default that it does not have in {origin}. Propose the version again.");
         const bool is_always_stored = old != nullptr && old->is_required && !old->fallback;
         if (is_always_stored || (is_key && old_.is_declared)) return;  // see check_key
         if (is_key)

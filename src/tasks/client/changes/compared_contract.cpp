@@ -4,13 +4,18 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <set>
 
+#include "base/loose_json.hpp"
 #include "base/percent.hpp"
 #include "client/changes/node_records.hpp"
+#include "client/errors.hpp"
 #include "ledger/contracts/registration.hpp"
+#include "registers/collection_description.hpp"
 #include "registers/differences/collection_history.hpp"
 #include "registers/differences/offline_registry.hpp"
 #include "registers/differences/schema_members.hpp"
+#include "registers/lineage.hpp"
 
 namespace client {
 
@@ -23,8 +28,7 @@ bool uses_formats(const base::Json* schema) {
     });
 }
 
-std::vector<std::string> load_function_names(NodeRecords& records) {
-    auto names = records.load("functions");
+std::vector<std::string> keep_function_names(std::vector<std::string> names) {
     std::erase_if(names, [](const std::string& key) { return key.contains('@'); });
     return names;
 }
@@ -35,6 +39,34 @@ registers::FunctionSources request_function_sources(const Node& node) {
             node.find("/v1/functions/" + base::percent_encode(fmt::format("{}@{}", name, version)));
         return function && function->find("source") ? text_of(*function, "source") : "";
     };
+}
+
+/// The record of each version of a function names its source.
+lang::Lineage request_lineage(const std::string& name, const NodeRecords& records,
+                              const std::vector<std::string>& function_keys) {
+    const auto registered = ledger::find_contract(records, name).value_or(base::Json{});
+    if (!registers::needs_earlier_sources(registered)) return lang::read_lineage(registered);
+    std::set<std::string> ids;
+    std::vector<std::string> sources;
+    for (const auto& key : function_keys) {
+        const auto function = registers::read_record(records, {"functions", key});
+        const auto& owner = base::loose::member_or_null(function, "contract");
+        if (base::loose::text_or_empty(owner, "name") == name &&
+            ids.insert(text_of(owner, "id")).second)
+            sources.push_back(
+                ledger::find_contract_source(records, text_of(owner, "id")).value_or(""));
+    }
+    return registers::derive_lineage(registered, sources);
+}
+
+registers::ContractDraft make_next_draft(const Source& source, const lang::Lineage& lineage) {
+    const auto& file = source.contract.file;
+    if (file.generation < 4 || lineage.empty())
+        return registers::make_contract_draft(source.contract, source.text);
+    const auto next = lang::compile(source.text, file.generation, file.operand_order, lineage);
+    if (!next)
+        throw RefusedError{lang::format_diagnostic(next.error().front(), source.text, source.file)};
+    return registers::make_contract_draft(*next, source.text);
 }
 
 void compare_with_state(ComparedContract& contract, const contract::RecordView& state,
@@ -53,15 +85,16 @@ void compare_with_state(ComparedContract& contract, const contract::RecordView& 
 
 }  // namespace
 
-ComparedContract::ComparedContract(const Node& node, const Source& source)
-    : draft{registers::make_contract_draft(source.contract, source.text)} {
+ComparedContract::ComparedContract(const Node& node, const Source& source) {
     NodeRecords records{node};
-    compare_with_state(*this, records, load_function_names(records),
-                       request_function_sources(node));
+    const auto keys = records.load("functions");
+    draft = make_next_draft(source, request_lineage(source.contract.file.name, records, keys));
+    compare_with_state(*this, records, keep_function_names(keys), request_function_sources(node));
 }
 
 ComparedContract::ComparedContract(const Source& earlier, const Source& source)
-    : draft{registers::make_contract_draft(source.contract, source.text)} {
+    : draft{make_next_draft(
+          source, lang::read_lineage(lang::contract_payload(earlier.contract, earlier.text, {})))} {
     registers::OfflineRegistry network;
     network.add(earlier.contract, earlier.text);
     compare_with_state(*this, network.records(), network.functions(), network.sources());
@@ -69,7 +102,7 @@ ComparedContract::ComparedContract(const Source& earlier, const Source& source)
 
 std::vector<std::string> find_single_function_hazards(const Node& node, const Source& source) {
     NodeRecords records{node};
-    return registers::CollectionHistory{records, load_function_names(records),
+    return registers::CollectionHistory{records, keep_function_names(records.load("functions")),
                                         request_function_sources(node)}
         .find_single_hazards(source.text);
 }

@@ -86,9 +86,9 @@ Json::Array upload_contract(const Node& node, jose::Signer& signer, const Source
     Json::Array change;
     for (const auto& name : contract.difference.cut_off)
         change.push_back(Json::object({{"action", "retire_function"}, {"name", name}}));
-    const auto token =
-        sign_payload(signer, jose::Typ::contract,
-                     lang::contract_payload(source.contract, source.text, ids), node.clock().now());
+    auto whole = payload;
+    whole.set("functions", Json::Array(ids.begin(), ids.end()));
+    const auto token = sign_payload(signer, jose::Typ::contract, whole, node.clock().now());
     change.push_back(Json::object({{"action", "contract.register"}, {"token", token}}));
     std::ranges::copy(contract.difference.guards, std::back_inserter(change));
     return change;

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "templates/adaptations.hpp"
+
+#include <string_view>
+
+#include "templates/catalog.hpp"
+
+namespace templates {
+
+namespace {
+
+void replace_in_source(std::string& source, std::string_view old, std::string_view next) {
+    for (auto at = source.find(old); at != std::string::npos;
+         at = source.find(old, at + next.size()))
+        source.replace(at, old.size(), next);
+}
+
+/// Returns the text of the present template from `first` up to `end`.
+std::string quote_custody(std::string_view first, std::string_view end) {
+    auto text = find_built_in("custody")->sources.front().text;
+    text.remove_prefix(text.find(first));
+    return std::string{text.substr(0, text.find(end))};
+}
+
+}  // namespace
+
+std::string avoid_taken_names(const std::string& contract, std::string source,
+                              const ActionOwners& find_owner) {
+    if (!source.contains("action withdraw(") ||
+        find_owner("withdraw").value_or(contract) == contract)
+        return source;
+    const std::string name = contract == "custody" ? " withdraw_offer" : " withdraw_" + contract;
+    for (const char next : {'(', ':', '.'})
+        replace_in_source(source, std::string{" withdraw"} + next, name + next);
+    return source;
+}
+
+std::optional<std::string> protect_prices(std::string source) {
+    constexpr std::string_view kRight =
+        R"(erase by clerk if state != "open", "this offer is still open";)";
+    if (!source.contains(kRight) || !source.contains("collection offers ") ||
+        !source.contains("by clerk for buyer "))
+        return std::nullopt;
+    replace_in_source(source, kRight, quote_custody("erasable: bool", "\n}"));
+    // Its test must still compile and pass.
+    replace_in_source(source, R"(]) by "fay")", R"(], "Expired") by "fay")");
+    replace_in_source(source, R"(fails "this offer is still open")",
+                      quote_custody(R"(fails "the offer must)", ";"));
+    return source + '\n' + quote_custody("// Lets the seller", "\n\n") + '\n';
+}
+
+}  // namespace templates

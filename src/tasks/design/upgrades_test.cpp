@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+// Corrects contracts of generation 3 in a node.
+#include <fmt/format.h>
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <sstream>
+#include <string>
+
+#include "api/contracts/contract_reviews.hpp"
+#include "api/contracts/contract_rights.hpp"
+#include "client/client.hpp"
+#include "client/contracts/contract_registration.hpp"
+#include "client/errors.hpp"
+#include "design/corrections.hpp"
+#include "templates/adaptations.hpp"
+#include "templates/catalog.hpp"
+#include "test_node/test_node.hpp"
+#include "tests/source_tree.hpp"
+
+namespace design {
+
+namespace {
+
+client::Source compile_tools(int version, int generation, const std::string& members) {
+    const auto text = fmt::format(R"(contract shop version {};
+collection tools keep history {{
+    key id: int; {}
+    create, update, erase by admin; sign seen "Seen" by admin, not author;
+}})",
+                                  version, members);
+    return {"", text, lang::compile(text, generation).value()};
+}
+
+}  // namespace
+
+TEST(Upgrades, a_register_keeps_its_authors_defaults_and_earlier_names) {
+    const test_node::TestNode node;
+    const auto& user = node.user("founder");
+    const auto add = [&](const client::Source& source) {
+        const client::ComparedContract next{user.node, source};
+        EXPECT_TRUE(next.difference.obstacles.empty());
+        EXPECT_EQ(api::find_contract_mismatch(next.draft, source.text), "");
+        user.submit(base::write_json(client::upload_contract(user.node, user.key, source, next)));
+        return user.node.get("/v1/contracts/shop");
+    };
+    const auto notices = [&] {
+        return base::write_json(
+            client::member_of(user.node.get("/v1/network"), "contract_notices"));
+    };
+    add(compile_tools(1, 3,
+                      "mobile?: private int was phone; room?: private int replaced by hall; hall?: "
+                      "private int;"));
+    user.submit(R"([{"action":"create_tool","record":{"id":1}}])");
+    const std::string later = "hall?: private int; removed mobile, phone, room; unit: int default ";
+    EXPECT_TRUE(add(compile_tools(2, 3, later + "1;")).find("needs_correction"));
+    EXPECT_THAT(notices(), testing::HasSubstr("erase_tool misses"));
+    add(compile_tools(3, 4, later + "2;"));
+    const auto contract = add(compile_tools(4, 4, later + "3;"));
+    EXPECT_EQ(notices(), "[]");
+    EXPECT_THAT(base::write_json(contract),
+                testing::HasSubstr(R"("predecessors":{"hall":["room"],"mobile":["phone"]})"));
+    user.submit(R"([{"action":"create_tool","record":{"id":2}},
+                    {"action":"erase_tool","id":1,"erased":["mobile"]}])");
+    EXPECT_EQ(client::number_of(user.node.get("/v1/state/tools/1"), "unit"), 1);
+    EXPECT_EQ(client::number_of(user.node.get("/v1/state/tools/2"), "unit"), 3);
+    EXPECT_THAT([&] { user.submit(R"([{"action":"sign_tool_seen","id":1,"revision":2}])"); },
+                testing::ThrowsMessage<client::RefusedError>(testing::HasSubstr("an author")));
+    EXPECT_FALSE(client::ComparedContract(user.node, compile_tools(5, 3, later + "3;"))
+                     .difference.hazards.empty());
+}
+
+TEST(Upgrades, exactly_the_affected_templates_are_corrected) {
+    std::istringstream lines{source_tree::read("tests/released/62f6275/sources.jsonl")};
+    int corrected = 0;
+    for (std::string line; std::getline(lines, line);) {
+        const auto released = base::parse_json(line).value();
+        const auto file = client::text_of(released, "file");
+        const auto text = client::text_of(released, "source");
+        const client::Source old{"", text, lang::compile(text, 3).value()};
+        const auto next_text = lang::with_version(correct_source(text).source, 99);
+        const client::Source next{"", next_text, lang::compile(next_text).value()};
+        EXPECT_EQ(next.contract.file.generation, 4) << file;
+        if (!file.starts_with("contracts/") || old.contract.file.name.empty()) continue;
+        const auto faults =
+            api::describe_rights_faults(lang::contract_payload(old.contract, text, {}), text);
+        EXPECT_EQ(!faults.empty(),
+                  file.ends_with("calibration.jot") || file.ends_with("custody.jot"))
+            << file << faults;
+        if (faults.empty()) continue;
+        ++corrected;
+        EXPECT_EQ(client::run_tests(next).failed, 0U) << file;
+        EXPECT_TRUE(client::ComparedContract(old, next).difference.obstacles.empty()) << file;
+        const auto& present = templates::find_built_in(old.contract.file.name)->sources.front();
+        EXPECT_EQ(next.contract.collections, lang::compile(present.text).value().collections);
+    }
+    EXPECT_EQ(corrected, 2);
+}
+
+TEST(Upgrades, only_the_second_template_renames_withdraw) {
+    for (const std::string name : {"calibration", "custody"}) {
+        const std::string text{templates::find_built_in(name)->sources.front().text};
+        EXPECT_EQ(templates::avoid_taken_names(name, text, [](auto&) { return std::nullopt; }),
+                  text);
+        EXPECT_EQ(templates::avoid_taken_names(name, text, [&](auto&) { return name; }), text);
+        const auto second = client::compile_template(
+            name, templates::avoid_taken_names(name, text, [](auto&) { return "other"; }), {}, 4);
+        EXPECT_THROW(client::find_action(second, "withdraw"), client::UsageError);
+        const auto tests = client::run_tests(second);
+        EXPECT_EQ(tests.failed, 0U) << tests.text;
+    }
+}
+
+}  // namespace design
