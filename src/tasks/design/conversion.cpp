@@ -161,7 +161,8 @@ std::string begin_conversion(EditedCollection& edited, const Edit& edit) {
 }
 
 CheckedCells check_cells(const std::string& name, const Json& schema,
-                         std::span<const std::string> cells, const Spellings& spellings) {
+                         std::span<const std::string> cells, const Spellings& spellings,
+                         const client::Clock& clock) {
     auto properties = Json::object();
     properties.set(name, schema);
     const client::ArgumentFields fields{"convert",
@@ -175,7 +176,7 @@ CheckedCells check_cells(const std::string& name, const Json& schema,
                                {.header = {},
                                 .date_order = spellings.date_order,
                                 .decimal_mark = spellings.decimal_mark,
-                                .today = tables::write_today()}};
+                                .today = tables::write_today(clock)}};
     for (const auto& cell : cells) reader.survey({cell, cell});
     if (auto question = reader.finish_survey()) return {{std::move(*question)}, {}};
     const bool is_number = field.has_format(contract::Format::Kind::decimal) ||

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "base/json.hpp"
+#include "client/clock.hpp"
 #include "design/column_survey.hpp"
 #include "design/edit.hpp"
 #include "design/edited_collection.hpp"
@@ -38,6 +39,7 @@ struct CheckedCells {
 /// Reads texts as an import into a member with this name and schema would, which need not exist
 /// yet.  Throws client::RefusedError if the schema is invalid.
 CheckedCells check_cells(const std::string& name, const base::Json& schema,
-                         std::span<const std::string> cells, const Spellings& spellings);
+                         std::span<const std::string> cells, const Spellings& spellings,
+                         const client::Clock& clock);
 
 }  // namespace design

@@ -140,7 +140,8 @@ action move(id: ref tools) { tools[id].room = "cellar"; })"}),
 TEST(Conversion, reads_cells_as_an_import_does) {
     const auto list_remarks = [](const char* schema, const std::vector<std::string>& cells,
                                  const Spellings& spellings = {}) {
-        const auto checked = check_cells("m", base::parse_json(schema).value(), cells, spellings);
+        const auto checked = check_cells("m", base::parse_json(schema).value(), cells, spellings,
+                                         client::machine_clock());
         std::vector<std::string> found;
         found.reserve(checked.questions.size() + checked.remarks.size());
         for (const auto& question : checked.questions) found.push_back(question.option);

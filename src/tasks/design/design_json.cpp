@@ -241,13 +241,13 @@ Edit parse_edit(const Json& json) {
     return edit;
 }
 
-Json check_requested_cells(const Json& json) {
+Json check_requested_cells(const Json& json, const client::Clock& clock) {
     const OptionalMembers given{json, {"cells", "date_order", "decimal_mark", "member", "schema"}};
     if (given.list("cells").size() > sheets::kRowsMax)
         refuse("too_many_rows", "A request can have 100,000 cells.");
     const auto checked = check_cells(
         client::text_of(json, "member"), client::member_of(json, "schema"), given.texts("cells"),
-        parse_spellings(given.text("date_order"), given.text("decimal_mark")));
+        parse_spellings(given.text("date_order"), given.text("decimal_mark")), clock);
     Json::Array questions;
     Json::Array remarks;
     for (const auto& one : checked.questions) questions.push_back(tables::describe_question(one));

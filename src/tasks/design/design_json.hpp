@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "base/json.hpp"
+#include "client/clock.hpp"
 #include "design/proposal.hpp"
 #include "design/source_edits.hpp"
 
@@ -13,7 +14,7 @@ namespace design {
 Choices parse_choices(const base::Json& json, bool has_protocol_3);
 Edit parse_edit(const base::Json& json);
 /// Answers a DesignCells.
-base::Json check_requested_cells(const base::Json& json);
+base::Json check_requested_cells(const base::Json& json, const client::Clock& clock);
 
 base::Json describe_proposal(const std::vector<SheetSurvey>& surveys, const Proposal& proposal);
 

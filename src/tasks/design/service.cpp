@@ -149,7 +149,8 @@ api::Response answer_cells(const tables::TableCall& call) {
     if (call.body.size() > kCellsBytesMax)
         return api::problem(413, "Payload Too Large", "The cells have more than 4 MiB.");
     try {
-        auto checked = check_requested_cells(base::parse_json(call.body).value_or(Json{}));
+        auto checked =
+            check_requested_cells(base::parse_json(call.body).value_or(Json{}), call.node.clock());
         call.stream("{}\n");
         return api::json_response(Json::object({{"cells", std::move(checked)}}));
     } catch (const client::RefusedError&) {

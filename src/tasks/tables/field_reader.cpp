@@ -362,17 +362,19 @@ void FieldReader::check_id(const std::string& clean, std::vector<Remark>& warnin
                                        "zeros. Format the column as text."));
 }
 
-std::string write_today() {
-    return contract::write_date(client::find_utc_offset().day_of(client::now())).value();
+std::string write_today(const client::Clock& clock) {
+    const auto now = clock.now();
+    return contract::write_date(client::find_utc_offset(now).day_of(now)).value();
 }
 
-std::string read_local_spelling(const client::ArgumentField& field, const std::string& text) {
+std::string read_local_spelling(const client::ArgumentField& field, const std::string& text,
+                                const client::Clock& clock) {
     if (const auto kind = registers::read_kind(field.schema);
         kind != Kind::date && kind != Kind::decimal && kind != Kind::time)
         return text;
     if (!base::is_utf8(text) || field.parse(text)) return text;
     FieldReader reader{
-        field, {0, "", std::nullopt, std::nullopt, write_today(), false, find_machine_zone()}};
+        field, {0, "", std::nullopt, std::nullopt, write_today(clock), false, find_machine_zone()}};
     const sheets::Cell cell{text, text};
     reader.survey(cell);
     if (reader.finish_survey()) return text;

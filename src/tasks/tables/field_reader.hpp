@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "client/argument_fields.hpp"
+#include "client/clock.hpp"
 #include "client/organisations/party_names.hpp"
 #include "registers/types/kind.hpp"
 #include "sheets/rows.hpp"
@@ -93,12 +94,13 @@ class FieldReader {
     std::map<std::string, std::string> misspelt_;
 };
 
-/// Returns the day of this machine, as YYYY-MM-DD.
-std::string write_today();
+/// Returns the day of the clock in the zone of this machine, as YYYY-MM-DD.
+std::string write_today(const client::Clock& clock);
 
 /// Converts a `date`, a `decimal` or a `time` that is given alone, such as 29.02.2004 or 1,5.  A
 /// time without a zone is in that of this machine.  Returns the text itself for other fields, and
 /// if there is any doubt.
-std::string read_local_spelling(const client::ArgumentField& field, const std::string& text);
+std::string read_local_spelling(const client::ArgumentField& field, const std::string& text,
+                                const client::Clock& clock = client::machine_clock());
 
 }  // namespace tables

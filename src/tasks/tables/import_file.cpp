@@ -108,11 +108,11 @@ void merge_frequent_warnings(std::vector<ImportRow>& rows) {
 }  // namespace
 
 ImportFile::ImportFile(std::string_view bytes, const client::ArgumentFields& fields,
-                       const ImportChoices& choices)
-    : ImportFile{choose_sheet(bytes, fields, choices), fields, choices} {}
+                       const ImportChoices& choices, const client::Clock& clock)
+    : ImportFile{choose_sheet(bytes, fields, choices), fields, choices, clock} {}
 
 ImportFile::ImportFile(ChosenSheet chosen, const client::ArgumentFields& fields,
-                       ImportChoices choices)
+                       ImportChoices choices, const client::Clock& clock)
     : sheet_{std::move(chosen.sheet)},
       choices_{std::move(choices)},
       header_index_{find_header(sheet_.rows, fields, choices_).index},
@@ -133,7 +133,7 @@ ImportFile::ImportFile(ChosenSheet chosen, const client::ArgumentFields& fields,
                          sheets::kRowsMax),
              Json::object({{"max", static_cast<std::int64_t>(sheets::kRowsMax)}})}};
     questions_.insert(questions_.end(), columns_.questions().begin(), columns_.questions().end());
-    survey_columns();
+    survey_columns(clock);
     for (const auto& source : sources_)
         for (const auto column : source.columns)
             if (std::ranges::count(sheet_.hidden_columns, column) > 0)
@@ -142,13 +142,13 @@ ImportFile::ImportFile(ChosenSheet chosen, const client::ArgumentFields& fields,
                      source.reader.make_remark("hidden_column", "comes from a hidden column.")});
 }
 
-void ImportFile::survey_columns() {
+void ImportFile::survey_columns(const client::Clock& clock) {
     FieldReader::Settings settings{
         0,
         "",
         parse_import_choice<DateOrder>("date-order", choices_.date_order, kDateOrderNames),
         parse_import_choice<DecimalMark>("decimal-mark", choices_.decimal_mark, kDecimalMarkNames),
-        write_today(),
+        write_today(clock),
         columns_.is_export()};
     choose_time_zone(choices_, settings);
     for (std::size_t column = 0; column < header().size(); ++column) {

@@ -12,6 +12,7 @@
 #include <string_view>
 #include <vector>
 
+#include "client/clock.hpp"
 #include "client/normal_texts.hpp"
 #include "client/organisations/party_names.hpp"
 #include "tables/field_reader.hpp"
@@ -32,10 +33,12 @@ struct FileFormat {
 /// Uses neither the network nor the disk.  Time and memory are linear in the size of the file.
 class ImportFile {
   public:
+    /// The clock decides the century of a short year, and which dates are unlikely.
     /// Throws ImportError.
     ImportFile(std::string_view bytes, const client::ArgumentFields& fields,
-               const ImportChoices& choices);
-    ImportFile(ChosenSheet chosen, const client::ArgumentFields& fields, ImportChoices choices);
+               const ImportChoices& choices, const client::Clock& clock = client::machine_clock());
+    ImportFile(ChosenSheet chosen, const client::ArgumentFields& fields, ImportChoices choices,
+               const client::Clock& clock = client::machine_clock());
     ImportFile(const ImportFile&) = delete;
     ImportFile& operator=(const ImportFile&) = delete;
 
@@ -64,7 +67,7 @@ class ImportFile {
         FieldReader reader;
         std::vector<std::size_t> columns;
     };
-    void survey_columns();
+    void survey_columns(const client::Clock& clock);
     std::optional<Question> survey(Source& source) const;
     [[nodiscard]] sheets::Cell find_cell(sheets::Row row, std::size_t column) const;
     /// The result may refer to `joined`.

@@ -69,7 +69,8 @@ api::Response preview_import(TableCall& call) {
     call.stream("{}\n");  // a large workbook could take longer than the server waits for a header
     try {
         const ImportFile file{std::string_view{call.body}.substr(end + 1),
-                              request_import_fields(call.node, *call.action), options->choices};
+                              request_import_fields(call.node, *call.action), options->choices,
+                              call.node.clock()};
         options->settings.action = file.columns().fields().action();
         std::string{}.swap(call.body);
         stream_json(call, "file", describe_layout(file));

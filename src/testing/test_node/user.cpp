@@ -44,7 +44,7 @@ std::vector<tables::ImportRow> User::import_table(const std::string& collection,
                                                   std::string_view file,
                                                   tables::ImportJournal journal) const {
     const auto fields = tables::request_import_fields(node, collection);
-    const tables::ImportFile table{file, fields, {}};
+    const tables::ImportFile table{file, fields, {}, node.clock()};
     tables::Import task{
         node, {.action = fields.action(), .prints_warning = false}, table, std::move(journal)};
     task.check(key, {});

@@ -25,9 +25,9 @@ namespace {
 
 /// No preview follows, so a name must be exact.  Throws RefusedError.
 std::string identify_typed_party(const ArgumentField& field, const std::string& text,
-                                 PartyNames& parties) {
+                                 PartyNames& parties, const Clock& clock) {
     if (!find_party_kind(field.schema) || !base::is_utf8(text)) return text;
-    const FieldReader reader{field, {0, "", std::nullopt, std::nullopt, write_today()}};
+    const FieldReader reader{field, {0, "", std::nullopt, std::nullopt, write_today(clock)}};
     std::vector<Remark> doubts;
     const auto id = reader.identify_party(text, parties, doubts);
     if (!id) throw RefusedError{id.error().message};
@@ -68,8 +68,8 @@ Json read_named_action(const Node& node, const std::string& name,
         }
         // A text that fits its field as it is may be a stored key, so it is normalised later.
         if (field && !is_verbatim && !field->parse(text))
-            text = read_local_spelling(*field, normal_text(*field, text));
-        if (field && !is_verbatim) text = identify_typed_party(*field, text, parties);
+            text = read_local_spelling(*field, normal_text(*field, text), node.clock());
+        if (field && !is_verbatim) text = identify_typed_party(*field, text, parties, node.clock());
         values.emplace_back(path, text);
     }
     auto action = require_only_key(fields).make_action(values);
