@@ -99,6 +99,8 @@ def convert_with_another_owner() -> None:
     other = Page(browser, node)
     other.sign_in(INES)
     other.go("#records/piles")
+    other.see("incomplete: 2 missing")
+    assert "incomplete: 2 " in node.cli("totals", "piles")
     other.click("Continue the change")
     designer.correct_values(other, {"?": ""})
     other.see("Stays empty")
@@ -136,13 +138,29 @@ def convert_with_approvals() -> None:
     later.click("4 Einträge umwandeln")
     later.see("Die Änderung geht hier weiter")
     later.check_accessibility("designer_last_step")
-    assert list_values("nachweise", "ort") == [[]] * 4, "The old private values are erased before their member goes."
+    assert list_values("nachweise", "ort") == [[]] * 4, "The old private values are cleared before their member goes."
     approve()
     later.see("Der Typ ist geändert.")
     assert list_values("nachweise", "ort_2") == ["Halle", "Werkstatt", "Halle", "Halle"]
     later.click("Einträge anzeigen")
     later.see("Person Datum Gültig bis Ort Erinnerung", "thead")
+    follow_the_column(later)
     restore_across_the_change(later)
+
+
+def follow_the_column(page: KeyboardPage) -> None:
+    page.go("#records/piles?in.weight=%5B%227%22%5D")
+    page.see("Weight 7")
+    page.see("B1", "table")
+    assert "A1" not in page.run("document.querySelector('table').textContent")
+    page.go("#records/nachweise?in.ort=%5B%22Hale%22%5D")
+    page.see("Der Filter für Ort gilt nicht mehr.")
+    page.go("#records/nachweise/3")
+    page.see("Ort (neuer Typ)", ".history")
+    page.see("Hale", ".history")
+    assert not any("erased" in change for change in anna.request("/v1/change-log?collection=nachweise")["changes"])
+    assert 'weight_2: "viel" → "3.25"' in node.cli("history", "piles", "A2")
+    assert 'weight_2: "viel" → "3.25"' in node.cli("change-log", "piles")
 
 
 def restore_across_the_change(page: KeyboardPage) -> None:

@@ -228,6 +228,8 @@ export interface MemberTotals {
   mean?: string;
   /** How many private values are left out, because the caller cannot read them. */
   lacking: number;
+  /** How many cells are erased, outdated or not converted, if there are any. */
+  missing?: number;
 }
 export interface GroupTotals {
   /** It is null for the records whose member is empty.  A month is like 2027-03. */

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/loose_json.hpp"
+#include "registers/columns.hpp"
 #include "registers/labels.hpp"
 #include "registers/schema.hpp"
 
@@ -86,6 +87,8 @@ FieldDescription ActionDescription::describe_field(const std::string& path) cons
     if (field.default_value.is_null())
         field.default_value = loose::part_or_null(described, {"defaults", member});
     field.former_names = loose::list_texts(loose::part_or_null(described, {"was", member}));
+    for (auto& name : Columns{described}.earlier_names(member))
+        field.former_names.push_back(std::move(name));
     add_labels(collection_ + '.' + member, field);
     return field;
 }

@@ -9,6 +9,25 @@
 
 namespace read_model {
 
+namespace {
+
+/// Tests a version.  If another action has such a name, its record is only recomputed without need.
+constexpr const char* kComputesFormulas = R"((actions IS NULL OR EXISTS (
+    SELECT 1 FROM json_each(actions) AS action
+    WHERE action.value ->> 'name' NOT GLOB 'erase_*'
+      AND action.value ->> 'name' NOT GLOB 'unsign_*')))";
+
+}  // namespace
+
+bool was_outdated(Database& database, std::int64_t record, base::Height at) {
+    static const auto kSql =
+        std::string{"SELECT 1 FROM versions WHERE record = ? AND position < ? AND position >= "
+                    "(SELECT formulas_since FROM collections WHERE id = ?) AND "} +
+        kComputesFormulas;
+    return !database.find_integer(kSql.c_str(), {record, at.next().value * kPositionsPerBlock,
+                                                 record / kRecordsPerCollection});
+}
+
 void OutdatedWriter::describe(std::int64_t id, std::string name, ledger::RecordKey contract,
                               Formulas formulas) {
     collections_.erase(id);
@@ -59,16 +78,12 @@ void OutdatedWriter::set_since(std::int64_t collection, std::int64_t since) {
 
 void OutdatedWriter::check_records(std::int64_t first, std::int64_t end, std::int64_t since) {
     database_.run("DELETE FROM outdated WHERE record >= ? AND record < ?", {first, end});
-    // If another action has such a name, its record is only recomputed without need.
-    database_.run(R"(
-INSERT INTO outdated SELECT record FROM latest
-WHERE record >= ? AND record < ? AND value IS NOT NULL AND NOT EXISTS (
-    SELECT 1 FROM versions WHERE versions.record = latest.record AND position >= ? AND (
-        actions IS NULL OR EXISTS (
-            SELECT 1 FROM json_each(actions) AS action
-            WHERE action.value ->> 'name' NOT GLOB 'erase_*'
-              AND action.value ->> 'name' NOT GLOB 'unsign_*'))))",
-                  {first, end, since});
+    static const auto kSql =
+        std::string{"INSERT INTO outdated SELECT record FROM latest WHERE record >= ? AND record < "
+                    "? AND value IS NOT NULL AND NOT EXISTS (SELECT 1 FROM versions WHERE "
+                    "versions.record = latest.record AND position >= ? AND "} +
+        kComputesFormulas + ')';
+    database_.run(kSql.c_str(), {first, end, since});
 }
 
 }  // namespace read_model

@@ -13,6 +13,9 @@
 
 namespace read_model {
 
+/// Whether the record lacked the result of a present formula after this block.
+bool was_outdated(Database& database, std::int64_t record, base::Height at);
+
 class OutdatedWriter {
   public:
     using Formulas = std::map<std::string, std::string>;  // sources by member

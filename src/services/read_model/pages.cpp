@@ -11,10 +11,13 @@
 #include <charconv>
 #include <utility>
 
+#include "contract/disclosure.hpp"
+#include "read_model/outdated.hpp"
 #include "read_model/page_filler.hpp"
 #include "read_model/ranges_by_key.hpp"
 #include "read_model/schema.hpp"
 #include "read_model/terms.hpp"
+#include "registers/columns.hpp"
 
 namespace read_model {
 
@@ -189,18 +192,40 @@ class PageReader {
     std::optional<RecordIds> selected_;
 };
 
-bool passes_filters(std::string_view text, const std::vector<Filter>& filters,
-                    const registers::CollectionDescription& description) {
+/// Whether a condition would have to compare a value of an earlier type that the present one cannot
+/// read.  Leaving its record out would make the list wrong.
+bool has_incomparable_value(const base::Json& record, const RecordQuery& query,
+                            const EarlierForm& form,
+                            const registers::CollectionDescription& description) {
+    return std::ranges::any_of(query.filters, [&](const RecordQuery::Filter& filter) {
+        const auto* value = record.find(filter.member);
+        if (!form.is_converted(filter.member) || filter.op == api::FilterOperator::empty ||
+            filter.op == api::FilterOperator::refers || is_missing(sort_key_of(value)))
+            return false;
+        return contract::digest_in(*value) != nullptr ||
+               !registers::read_in_type(*value, description.type_of(filter.member));
+    });
+}
+
+std::expected<bool, std::string> passes_filters(std::string_view text, const RecordQuery& query,
+                                                const std::vector<Filter>& filters,
+                                                const registers::CollectionDescription& description,
+                                                const EarlierForm* form) {
     if (filters.empty()) return true;
-    const auto record = parse_members(text, description);
+    const auto record = form ? form->show(parse_members(text)) : parse_members(text, description);
+    if (form && has_incomparable_value(record, query, *form, description))
+        return std::unexpected{"A column had another type at that time, and its filter cannot "
+                               "compare the old values. Leave this filter out."};
     return std::ranges::all_of(
         filters, [&](const Filter& filter) { return filter.passes(record, description); });
 }
 
 /// Earlier heights have no index.  A page therefore ends after a limited number of records, even
 /// if none of them has passed the filters.
-RecordPage read_earlier_page(const Collection& collection, const RecordQuery& query,
-                             const std::vector<Filter>& filters, Cursor after) {
+std::expected<RecordPage, std::string> read_earlier_page(const Collection& collection,
+                                                         const RecordQuery& query,
+                                                         const std::vector<Filter>& filters,
+                                                         Cursor after, const EarlierForm* form) {
     constexpr std::int64_t kScannedMax = 10'000;
     auto& database = collection.database;
     const auto keys = base::write_json(base::Json::Array(query.keys.begin(), query.keys.end()));
@@ -228,7 +253,11 @@ RecordPage read_earlier_page(const Collection& collection, const RecordQuery& qu
                            {after.record, query.at->next().value * kPositionsPerBlock});
         if (!version.next() || version.view(0).empty()) continue;
         bytes += version.view(0).size();
-        if (passes_filters(version.view(0), filters, collection.description))
+        if (query.only_outdated && !was_outdated(database, after.record, *query.at)) continue;
+        const auto passes =
+            passes_filters(version.view(0), query, filters, collection.description, form);
+        if (!passes) return std::unexpected{passes.error()};
+        if (*passes)
             page.rows.push_back(
                 {after.sort_key, version.text(0), {version.integer(1) / kPositionsPerBlock}});
     }
@@ -264,19 +293,22 @@ std::expected<RecordPage, std::string> check_and_read(const Collection& collecti
     const auto after = parse_cursor(query.after);
     if (!after && !query.after.empty())
         return std::unexpected{"`after` must be the value of `next` in the previous page."};
-    auto page =
-        query.at || !collection.members.empty() ? read(filters, after) : RecordPage{.total = 0};
-    page.unknown_member = find_unknown_member(collection, filters, {order});
+    std::expected<RecordPage, std::string> page = RecordPage{.total = 0};
+    if (query.at || !collection.members.empty()) page = read(filters, after);
+    if (page) page->unknown_member = find_unknown_member(collection, filters, {order});
     return page;
 }
 
 }  // namespace
 
 std::expected<RecordPage, std::string> read_page(const Collection& collection,
-                                                 const RecordQuery& query) {
-    const auto read = [&](const std::vector<Filter>& filters, const std::optional<Cursor>& after) {
+                                                 const RecordQuery& query,
+                                                 const EarlierForm* form) {
+    const auto read =
+        [&](const std::vector<Filter>& filters,
+            const std::optional<Cursor>& after) -> std::expected<RecordPage, std::string> {
         if (query.at)
-            return read_earlier_page(collection, query, filters, after.value_or(Cursor{}));
+            return read_earlier_page(collection, query, filters, after.value_or(Cursor{}), form);
         auto page = PageReader{collection, query, filters, after}.read();
         if (!collection.description.computed.empty()) page.outdated = collection.count_outdated();
         return page;

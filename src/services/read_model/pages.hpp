@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include "read_model/earlier_form.hpp"
 #include "read_model/selection.hpp"
 
 namespace read_model {
 
-/// Answers api::Queries::list_records.  Throws SortKeysMissing.
+/// Answers api::Queries::list_records, with the stored records.  The filters of an earlier
+/// height test `form`, or else the current form.  Throws SortKeysMissing.
 std::expected<api::RecordPage, std::string> read_page(const Collection& collection,
-                                                      const api::RecordQuery& query);
+                                                      const api::RecordQuery& query,
+                                                      const EarlierForm* form = nullptr);
 /// Answers api::Queries::list_keys.  Throws SortKeysMissing.
 std::expected<api::RecordPage, std::string> read_keys(const Collection& collection,
                                                       const api::RecordQuery& query);

@@ -90,7 +90,7 @@ struct PrivateLoader {
         return terms;
     }
 
-    /// Returns null if the node does not have the value.
+    /// Returns null if the node does not have the value, and `[]` if the value is null.
     base::Json open(const ledger::RecordKey& key, const std::string& digest, PrivateTerms& terms) {
         const auto id = tip.digests.find_id(key, digest, height);
         if (!id) return {};
@@ -104,6 +104,7 @@ struct PrivateLoader {
         if (!readers.empty() && !found.first_collections.contains(name)) terms.moved.push_back(*id);
         auto value = contract::parse_disclosure(*stored)->value;
         append_words(value, terms.text);
+        if (value.is_null()) value = base::Json::Array{};
         return value;
     }
 };

@@ -134,9 +134,16 @@ std::expected<api::RecordPage, std::string> Reader::list_records(const api::Reco
     if (at > height_)
         return std::unexpected{"There is no block " + std::to_string(query.at->value) +
                                " yet. The newest one is " + std::to_string(height_.value) + '.'};
-    auto page = read_page(open_collection(query), query);
+    const auto collection = open_collection(query);
+    std::optional<EarlierForm> form;
+    if (query.at) form.emplace(collection, query.collection, block_.state, at);
+    if (form && !form->has_conversions()) form.reset();
+    auto page = read_page(collection, query, form ? &*form : nullptr);
     if (!page) return page;
     check_rows(query.collection, *page, at);
+    if (form)
+        for (auto& row : page->rows)
+            row.text = base::write_json(form->show(parse_members(row.text)));
     return page;
 }
 

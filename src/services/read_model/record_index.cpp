@@ -55,12 +55,16 @@ bool is_full(const Members& members) {
     return members.size() - static_cast<std::size_t>(items) >= kMembersMax;
 }
 
-registers::CollectionDescription read_description(Database& database, std::int64_t collection) {
+base::Json read_collection_entry(Database& database, std::int64_t collection) {
     auto row = database.query("SELECT description FROM collections WHERE id = ?", {collection});
     if (!row.next()) return {};
-    const auto entry = base::parse_json(row.view(0));
+    auto entry = base::parse_json(row.view(0));
     if (!entry) throw DamagedFile{"a description is not JSON"};
-    return registers::CollectionDescription::parse(*entry);
+    return std::move(*entry);
+}
+
+registers::CollectionDescription read_description(Database& database, std::int64_t collection) {
+    return registers::CollectionDescription::parse(read_collection_entry(database, collection));
 }
 
 void RecordIndex::update(std::int64_t record, const std::string& key,

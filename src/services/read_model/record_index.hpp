@@ -20,6 +20,8 @@ using Members = std::map<std::string, Member>;
 Members read_members(Database& database, std::int64_t collection);
 /// Whether further members of records get no row.
 bool is_full(const Members& members);
+/// Returns what the newest contract says about the collection, or null.
+base::Json read_collection_entry(Database& database, std::int64_t collection);
 registers::CollectionDescription read_description(Database& database, std::int64_t collection);
 
 /// Writes what follows from the current records: counts, members, sort keys and words.

@@ -99,6 +99,7 @@ void Tally::Sum::add(const Sum& other) {
     total += other.total;
     count += other.count;
     lacking += other.lacking;
+    missing += other.missing;
     min = std::min(min, other.min);
     max = std::max(max, other.max);
 }
@@ -180,7 +181,7 @@ api::MemberTotals Tally::write_sum(const Sum& sum, std::size_t member) const {
                         query_.of[member]),
             api::kTotalOverflow};
     };
-    api::MemberTotals totals{sum.count, sum.lacking};
+    api::MemberTotals totals{.count = sum.count, .lacking = sum.lacking, .missing = sum.missing};
     if (sum.count > 0) {
         totals.min = require(write_measure(sum.min, type));
         totals.max = require(write_measure(sum.max, type));

@@ -35,6 +35,10 @@ class Tally {
     std::uint32_t add_records(SortKey value, std::int64_t example, std::int64_t count = 1);
     /// `member` is an index into `of`.
     void add_value(std::uint32_t group, std::size_t member, SortKey value);
+    /// Counts a cell that is erased, outdated or not converted.
+    void add_missing(std::uint32_t group, std::size_t member) {
+        ++groups_[group].sums[member].missing;
+    }
 
     /// Returns a text by which the groups are in ascending order.
     [[nodiscard]] const std::string& order_of(std::uint32_t group) const {
@@ -55,6 +59,7 @@ class Tally {
         std::int64_t lacking = 0;
         std::int64_t min = INT64_MAX;
         std::int64_t max = INT64_MIN;
+        std::int64_t missing = 0;
 
         void add(const Sum& other);
     };

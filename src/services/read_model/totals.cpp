@@ -13,6 +13,7 @@
 
 #include "read_model/schema.hpp"
 #include "read_model/tally.hpp"
+#include "registers/columns.hpp"
 
 namespace read_model {
 
@@ -43,6 +44,31 @@ class PrivateColumn {
     std::vector<std::size_t> starts_{0};
 };
 
+/// Finds the cells of one member that make its totals incomplete.
+class MissingCells {
+  public:
+    MissingCells(const Collection& collection, const std::string& member,
+                 const registers::Columns& columns)
+        : collection_{collection}, replaced_{columns.find_replaced(member)} {
+        if (collection.description.computed.contains(member))
+            outdated_ =
+                select_records(collection, {.collection = {}, .only_outdated = true}, {}).value();
+    }
+
+    /// `sort_key` is that of the stored value, so not that of a private one.
+    [[nodiscard]] bool contains(std::int64_t record, std::string_view sort_key) const {
+        static const auto kAbsent = sort_key_of(nullptr);
+        if (std::ranges::binary_search(outdated_, record)) return true;
+        if (sort_key != kAbsent) return is_missing(sort_key);  // it is erased
+        return !replaced_.empty() && collection_.read_record(record).find(replaced_) != nullptr;
+    }
+
+  private:
+    const Collection& collection_;
+    std::string replaced_;
+    RecordIds outdated_;
+};
+
 class TotalsReader {
   public:
     /// Only the constructor uses private terms.  `members` are all that `query` groups and adds up.
@@ -56,6 +82,8 @@ class TotalsReader {
         constexpr std::size_t kParsedRecordsMax = 2'000;
         reads_records_ = selected_ && selected_->size() <= kParsedRecordsMax &&
                          std::ssize(*selected_) * kSortKeysPerRecord <= collection.count_records();
+        const registers::Columns columns{read_collection_entry(database_, collection.id)};
+        for (const auto& member : query.of) missing_.emplace_back(collection, member, columns);
         for (const auto& member : members) {
             if (!collection.members.contains(member)) continue;
             if (!reads_records_) member_ids_[member] = collection.sorted_member(member);
@@ -105,8 +133,10 @@ class TotalsReader {
             };
             const auto group =
                 tally_.add_records(find(query_.group ? query_.group->member : ""), record);
-            for (std::size_t i = 0; i < query_.of.size(); ++i)
+            for (std::size_t i = 0; i < query_.of.size(); ++i) {
                 tally_.add_value(group, i, find(query_.of[i]));
+                if (missing_[i].contains(record, sort_key)) tally_.add_missing(group, i);
+            }
         }
     }
 
@@ -121,18 +151,19 @@ class TotalsReader {
         if (selected_)
             for (const auto record : *selected_) group_of(record) = 0;
         if (query_.group && member_ids_.contains(query_.group->member))
-            scan(query_.group->member,
-                 [this](std::int64_t record, std::uint32_t& group, Tally::SortKey value) {
-                     group = tally_.add_records(value, record);
-                 });
+            scan(query_.group->member, [this](std::int64_t record, std::uint32_t& group,
+                                              Tally::SortKey value, std::string_view /*stored*/) {
+                group = tally_.add_records(value, record);
+            });
         else
             tally_.add_records(sort_key_of(nullptr), 0, count);
         for (std::size_t i = 0; i < query_.of.size(); ++i)
             if (member_ids_.contains(query_.of[i]))
-                scan(query_.of[i],
-                     [this, i](std::int64_t, std::uint32_t group, Tally::SortKey value) {
-                         tally_.add_value(group, i, value);
-                     });
+                scan(query_.of[i], [this, i](std::int64_t record, std::uint32_t group,
+                                             Tally::SortKey value, std::string_view stored) {
+                    tally_.add_value(group, i, value);
+                    if (missing_[i].contains(record, stored)) tally_.add_missing(group, i);
+                });
     }
 
     std::uint32_t& group_of(std::int64_t record) {
@@ -140,7 +171,7 @@ class TotalsReader {
         return groups_[number_of(record)];
     }
 
-    /// Visits each selected record with its group and its value.
+    /// Visits each selected record with its group, its value and its stored sort key.
     void scan(const std::string& member, const auto& visit) {
         const auto* column = find_private_column(member);
         auto row = database_.query("SELECT record, sort_key FROM sort_keys WHERE member = ?",
@@ -148,7 +179,7 @@ class TotalsReader {
         while (row.next()) {
             const auto record = row.integer(0);
             if (auto& group = group_of(record); group != kNotSelected)
-                visit(record, group, reveal(column, number_of(record), row.view(1)));
+                visit(record, group, reveal(column, number_of(record), row.view(1)), row.view(1));
         }
     }
 
@@ -160,6 +191,7 @@ class TotalsReader {
     bool reads_records_ = false;
     std::map<std::string, std::int64_t> member_ids_;  // of those that any record has
     std::map<std::string, PrivateColumn> private_columns_;
+    std::vector<MissingCells> missing_;  // in the order of `of`
     std::vector<std::uint32_t> groups_;  // by the number of the record
 };
 

@@ -130,6 +130,7 @@ TEST_F(TotalledFees, group_as_the_filters_select) {
 struct ModelFee {
     std::map<std::string, std::int64_t> values;
     bool is_readable = true;
+    Words erased = {};
 
     [[nodiscard]] std::optional<std::int64_t> find(const std::string& member,
                                                    bool is_reader) const {
@@ -158,6 +159,7 @@ api::MemberTotals add_up_model(const std::vector<const ModelFee*>& fees, const s
     for (const auto* fee : fees) {
         if (const auto value = fee->find(member, is_reader)) values.push_back(*value);
         totals.lacking += fee->lacks(member, is_reader) ? 1 : 0;
+        totals.missing += std::ranges::count(fee->erased, member);
     }
     totals.count = std::ssize(values);
     const auto sum = std::accumulate(values.begin(), values.end(), std::int64_t{0});
@@ -197,7 +199,8 @@ struct RandomFees : TotalledFees {
              {"amount", "at", "bonus", "day", "kind", "mood", "paid", "payer", "rank"}) {
             const bool is_private = member == "bonus" || member == "mood";
             if (draw(5) == 0) {
-                if (is_private && draw(2) == 0) stored.set(member, Json::Array{});  // erased
+                if (is_private && draw(2) == 0)
+                    stored.set(fee.erased.emplace_back(member), Json::Array{});
                 continue;
             }
             const auto value = write_model_value(member, fee.values[member] = draw_value(member));

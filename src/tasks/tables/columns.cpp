@@ -8,6 +8,7 @@
 #include <span>
 
 #include "client/files/file_arguments.hpp"
+#include "registers/columns.hpp"
 #include "registers/types/value_type.hpp"
 #include "tables/registers/row_sealer.hpp"
 #include "text/normal_form.hpp"
@@ -142,8 +143,14 @@ ColumnNames::Meaning ImportColumns::find_meaning(std::size_t column) const {
     const auto& name = header_[column];
     auto meaning = names_.find(name);
     if (!is_export()) return meaning;
+    // An export from the middle of a change of type has the old member beside the new one.
+    if (const auto present =
+            registers::Columns{fields_.description().collection_entry()}.present_name(name);
+        present != name && fields_.find(name) == nullptr &&
+        std::ranges::count(header_, present) > 0)
+        return {};
     // `checked.by` is a part of a sign-off, and not the member `checked_by`.
-    for (const std::string_view part : {".at", ".by", ".meaning"})
+    for (const std::string_view part : {".at", ".by", ".meaning", ".name", ".unsigned"})
         if (name.ends_with(part) && fields_.find(name) == nullptr) return {};
     // A member can have the label `Revision`, and then its own column comes first.
     if (name == registers::kRevisionArgument) meaning.rank = std::min(meaning.rank, 1);

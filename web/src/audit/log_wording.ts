@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Collects the words of the screen, with which the node writes the export of the change log.
-import {type Member, listMembers} from "../registers/members";
+import {type Member, findMember, listMembers} from "../registers/members";
+import {scopeOfCollection} from "../registers/scope";
 import {PRESUMED_DATE_TYPE} from "../registers/types/date";
+import {describeCollection} from "../state/descriptions";
 import {collections} from "../state/network";
 import {traitsOf} from "../state/template";
 import {language, t} from "../texts";
@@ -64,7 +66,11 @@ function presumeFormat({isOwner, scope, target, type}: Member): string | undefin
 
 /** /v1/openapi.json describes the result as LogWording. */
 export function collectLogWording(): object {
-  const members = collections.value.flatMap((name) => listMembers(name));
+  const members = collections.value.flatMap((name) =>
+    listMembers(name).concat(
+      describeCollection(name).removed.map((one) => findMember([], scopeOfCollection(name), [one])),
+    ),
+  );
   const byMember = (read: (member: Member) => string | undefined): Entry[] =>
     members.map((member) => [`${member.scope.name}.${member.name}`, read(member)]);
   return {

@@ -4,10 +4,11 @@ import {verify} from "jotchain/errors";
 import type {ChangeLogOptions, LoggedChange} from "jotchain/types";
 import {type Difference, findDifferences, isContent} from "../records/differences";
 import {compareVersions} from "../records/history";
-import {findMember, listMembers, renameMembers, toCurrentForm} from "../registers/members";
+import {columnOf, joinColumns} from "../registers/columns";
+import {findMember, listMembers, toCurrentForm} from "../registers/members";
 import {scopeOfCollection} from "../registers/scope";
 import {type Titles, makeTitle, readTitles} from "../registers/titles";
-import {describeCollection, entriesOf, memberOf, textOf} from "../state/descriptions";
+import {entriesOf, memberOf, textOf} from "../state/descriptions";
 import {nameOrganisation} from "../state/network";
 import {listChangeLog} from "../state/records";
 import {t} from "../texts";
@@ -58,7 +59,7 @@ export async function readLogTitles(
         listMembers(name),
         own
           .filter((one) => one.collection === name)
-          .flatMap(({before, after}) => [before, after].map((value) => renameMembers(name, value))),
+          .flatMap(({before, after}) => [before, after].map((value) => joinColumns(name, value))),
         {signal},
       ),
     ),
@@ -84,7 +85,7 @@ export function nameSubject(change: LoggedChange, titles: Titles): [string, stri
   if (!isOfProtocol(change))
     return [
       labelOf(collection),
-      makeTitle(collection, key, toCurrentForm(collection, value), titles),
+      makeTitle(collection, key, toCurrentForm(collection, joinColumns(collection, value)), titles),
     ];
   if (collection === "wallets") return [subjects.wallet, textOf(memberOf(value, "name"))];
   if (collection === "epochs") return [subjects.contract, name];
@@ -109,15 +110,13 @@ export function listDifferences(change: LoggedChange): Difference[] {
       }),
     );
   if (kindOf(change) === "changed") return compareVersions(collection, before, after);
-  const [from, to] = [before, after].map((value) => renameMembers(collection, value));
+  const [from, to] = [before, after].map((value) => joinColumns(collection, value));
   return findDifferences(from, to, listMembers(collection)).filter(isContent);
 }
 
 /** An erasure also names the former names of its members. */
 export function labelErased({collection, erased = []}: LoggedChange): string[] {
-  const former = new Set([...describeCollection(collection).was.values()].flat());
-  const present = erased.filter((name) => !former.has(name));
-  return (present.length > 0 ? present : erased).map(
+  return [...new Set(erased.map((name) => columnOf(collection, name)))].map(
     (name) =>
       findMember(listMembers(collection), scopeOfCollection(collection), [name || "value"]).label,
   );

@@ -5,7 +5,6 @@
 // The user's corrections can be private, so only this object has them until they are saved.
 import {signal} from "@preact/signals";
 import type {LedgerFunction, Schema} from "jotchain/types";
-import {REASON, findReason} from "../forms/reason";
 import {revisionOf} from "../forms/revisions";
 import {Job} from "../import/job";
 import {isChange} from "../import/row";
@@ -19,7 +18,7 @@ import {writeCell} from "../ui/download";
 import {type Findings, findMisfits} from "./cell_findings";
 import {type TypedColumn, isNumeric} from "./columns";
 import {type Cell, type Survey, surveyRecords} from "./conversion_survey";
-import {callForEach, findAction, mayChange} from "./record_calls";
+import {findAction} from "./record_calls";
 import type {Spellings} from "./requests";
 
 const IMPORTED_ROWS_MAX = 100_000;
@@ -34,7 +33,6 @@ export class Conversion {
   readonly refusals = signal(new Map<string, string>());
   readonly spellings = signal<Spellings>({});
   readonly job = signal<Job | undefined>(undefined);
-  readonly erased = signal<[done: number, all: number] | undefined>(undefined);
   /** The texts whose warnings the user has seen before beginning.  The rest then needs no click. */
   accepted?: Set<string>;
 
@@ -93,36 +91,10 @@ export class Conversion {
     return {...findings, texts: new Set(texts)};
   }
 
-  /** Converts and erases what the user can.  Returns what is left. */
+  /** Converts what the user can.  Returns what is left. */
   async run({cells}: Survey, {keys}: Findings): Promise<Survey> {
-    const isEmptied = (cell: Cell): boolean => this.column.isPrivate && !this.textOf(cell).trim();
     this.refusals.value = new Map();
-    const written = cells.filter((cell) => !isEmptied(cell)).slice(0, IMPORTED_ROWS_MAX);
-    const converted = await this.#awaitList(await this.#import(written, keys), (one) => one.cells);
-    const mayErase = mayChange(this.collection, "erase");
-    const rows = [
-      ...converted.erasable,
-      ...converted.cells.filter((cell) => isEmptied(cell) && mayErase(cell.value)),
-    ];
-    if (rows.length === 0) return converted;
-    const title = t.designer.conversion.reason;
-    const refusals = await callForEach({
-      collection: this.collection,
-      verb: "erase",
-      rows,
-      title,
-      values: {
-        erased: [this.column.name],
-        ...(findReason(findAction(this.collection, "erase")!) && {[REASON]: title}),
-      },
-      signal: this.#controller.signal,
-      onProgress: (done) => (this.erased.value = [done, rows.length]),
-    }).finally(() => (this.erased.value = undefined));
-    for (const why of refusals.values()) throw new Error(why);
-    return this.#awaitList(
-      rows.map(({key}) => key),
-      (one) => [...one.erasable, ...one.cells],
-    );
+    return this.#awaitList(await this.#import(cells.slice(0, IMPORTED_ROWS_MAX), keys));
   }
 
   /** Transactions that were sent still take effect. */
@@ -132,24 +104,24 @@ export class Conversion {
   }
 
   /** The lists of a node follow its blocks a moment later. */
-  #awaitList(saved: string[], listOpen: (survey: Survey) => {key: string}[]): Promise<Survey> {
+  #awaitList(saved: string[]): Promise<Survey> {
     const keys = new Set(saved);
     return poll(this.#controller.signal, async () => {
       const survey = await this.survey();
-      return listOpen(survey).some(({key}) => keys.has(key)) ? undefined : survey;
+      return survey.cells.some(({key}) => keys.has(key)) ? undefined : survey;
     });
   }
 
-  /** A blank cell removes the old value, if it is public. */
+  /** A blank cell clears the old member.  The history keeps its value. */
   #makeSource(update: LedgerFunction, cells: Cell[], keys?: Map<string, string>): Source {
     const {key, replaced} = describeCollection(this.collection);
-    const {name, isPrivate} = this.column;
+    const {name} = this.column;
     const fields = new Map<string, (cell: Cell) => unknown>([
       ["revision", ({value}) => revisionOf(value)],
       [`record.${replaced.get(name)}`, (cell) => keys?.get(this.textOf(cell)) ?? this.textOf(cell)],
     ]);
     for (const part of key) fields.set(`record.${part}`, ({value}) => memberOf(value, part));
-    if (!isPrivate && propertiesOf(propertyOf(update.params, "record")).has(name))
+    if (propertiesOf(propertyOf(update.params, "record")).has(name))
       fields.set(`record.${name}`, () => "");
     const paths = [...fields.keys()];
     const rows = [

@@ -25,7 +25,9 @@ export function ConversionNote({collection}: {collection: string}): JSX.Element 
           buttons={
             me.value && <Button href={linkToConversion(description, member)}>{words.resume}</Button>
           }
-        />
+        >
+          {words.twoColumns}
+        </Note>
       ))}
     </>
   );

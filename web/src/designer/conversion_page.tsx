@@ -23,21 +23,14 @@ import {hasProtocol3, listColumns, listNextTypes} from "./columns";
 import {Conversion} from "./conversion";
 import {ConversionNote} from "./conversion_note";
 import {ConversionStart} from "./conversion_start";
-import {type Survey, countOwnWork, isFinished} from "./conversion_survey";
+import {type Survey, excludesAuthors, isFinished} from "./conversion_survey";
 import {Misfits, useCheck} from "./misfits";
 import {findObstacle, submitEdit} from "./submit";
 
 function Running({conversion}: {conversion: Conversion}): JSX.Element {
   const job = conversion.job.value;
-  const erased = conversion.erased.value;
   const rows = job?.rows.value.filter(isChange) ?? [];
   const keepOpen = <p class="under after">{t.designer.conversion.keepOpen}</p>;
-  if (erased)
-    return (
-      <Progress done={erased[0]} all={erased[1]} describe={t.designer.conversion.erasing}>
-        {keepOpen}
-      </Progress>
-    );
   return job?.phase.value !== "sending" ? (
     <>
       {keepOpen}
@@ -90,10 +83,16 @@ function Work({conversion, survey, mayFinish, onRun}: WorkProps): JSX.Element {
     if (accepted && [...check.data.remarks.keys()].every((text) => accepted.has(text))) start();
   }, [check.data]);
   const words = t.designer.conversion;
-  const own = countOwnWork(survey);
+  const own = survey.cells.length;
   return (
     <section>
       <Misfits conversion={conversion} cells={survey.cells} check={check} />
+      {own > 0 && survey.signed > 0 && (
+        <Note kind="warn" title={words.effects.losesSignOffs(formatNumber(survey.signed))} />
+      )}
+      {own > 0 && excludesAuthors(describeCollection(conversion.collection)) && (
+        <p class="under after">{words.effects.becomesAuthor}</p>
+      )}
       {survey.others.length > 0 && <OthersNote survey={survey} />}
       {isFinished(survey) && (
         <Note kind="good" title={words.allConverted}>

@@ -14,7 +14,7 @@ import {Access, type Roles, type Ticks, listGrants, listNewReadingRoles} from ".
 import {type TypedColumn, hasRule, listNextTypes, nameType} from "./columns";
 import {ChoicesField, DecimalsField, SelectField, Tick} from "./controls";
 import type {Conversion} from "./conversion";
-import type {Survey} from "./conversion_survey";
+import {type Survey, excludesAuthors} from "./conversion_survey";
 import {Misfits, useCheck} from "./misfits";
 import {register} from "./registration";
 import {type Compiled, type Edit, compile, requestSource, useAnswer} from "./requests";
@@ -71,10 +71,10 @@ function listConsequences(
     isPrivate && edit.public && words.becomesPublic,
     isPrivate && !edit.public && !!edit.choices && words.choicesArePublic,
     !isPrivate && !edit.public && words.staysInBlocks,
-    isPrivate && words.erasesHistory,
     !edit.public && hasRule(collection, "unique", name) && words.losesUnique,
     (collection.defaults.has(name) || collection.today.includes(name)) && words.losesDefault,
     survey.signed > 0 && words.losesSignOffs(formatNumber(survey.signed)),
+    excludesAuthors(collection) && words.becomesAuthor,
     words.writesRecords,
     !!successor && words.newName(successor, name),
   ].filter((text) => typeof text === "string");

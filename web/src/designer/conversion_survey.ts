@@ -2,9 +2,14 @@
 // What is left to do for a change of type.  It follows from the ledger alone, so any browser can
 // continue the change.
 import type {Row} from "jotchain/types";
-import {describeCollection, memberOf, textOf} from "../state/descriptions";
+import {
+  type Description,
+  describeCollection,
+  itemsOf,
+  memberOf,
+  textOf,
+} from "../state/descriptions";
 import {listAllRecords} from "../state/records";
-import {listColumns} from "./columns";
 import {mayChange} from "./record_calls";
 
 /** A record, and the text of its old member. */
@@ -15,9 +20,7 @@ export type Survey = {
   id: number;
   /** The user can convert these. */
   cells: Cell[];
-  /** These have nothing more to convert, and the user can erase their old private value. */
-  erasable: Row<unknown>[];
-  /** The owner of each record that somebody else must convert or erase, or "" if it has none. */
+  /** The owner of each record that somebody else must convert, or "" if it has none. */
   others: string[];
   /** All values that the user can read. */
   texts: string[];
@@ -42,36 +45,26 @@ export async function surveyRecords(
 ): Promise<Survey> {
   const {replaced, signs} = describeCollection(collection);
   const successor = replaced.get(member) ?? "";
-  const isPrivate = listColumns(collection).some((one) => one.name === member && one.isPrivate);
-  const [mayUpdate, mayErase] = [mayChange(collection, "update"), mayChange(collection, "erase")];
-  const survey: Survey = {
-    id: ++surveys,
-    cells: [],
-    erasable: [],
-    others: [],
-    texts: [],
-    signed: 0,
-    locked: 0,
-  };
+  const mayUpdate = mayChange(collection, "update");
+  const survey: Survey = {id: ++surveys, cells: [], others: [], texts: [], signed: 0, locked: 0};
   for (const row of await listAllRecords(collection, {signal})) {
     const [old, next] = [memberOf(row.value, member), memberOf(row.value, successor)];
     const text = writeText(old);
     const isOpen = text !== "" && (next ?? undefined) === undefined;
     if (text) survey.texts.push(text);
-    if (isOpen) {
-      const given = signs.filter(({name}) => memberOf(row.value, name));
-      if (given.length > 0) ++survey.signed;
-      if (given.some(({locks}) => locks)) ++survey.locked;
-    } else if (!isPrivate || old === undefined || isErased(old)) {
-      continue;
-    }
-    if (isOpen && text && mayUpdate(row.value)) survey.cells.push({...row, text});
-    else if (!isOpen && mayErase(row.value)) survey.erasable.push(row);
+    if (!isOpen) continue;
+    const given = signs.filter(({name}) => memberOf(row.value, name));
+    if (given.length > 0) ++survey.signed;
+    if (given.some(({locks}) => locks)) ++survey.locked;
+    if (text && mayUpdate(row.value)) survey.cells.push({...row, text});
     else survey.others.push(textOf(memberOf(row.value, "owner")));
   }
   return survey;
 }
 
-export const countOwnWork = ({cells, erasable}: Survey): number => cells.length + erasable.length;
+/** Whether a sign-off is refused to those who have converted a record. */
+export const excludesAuthors = ({entry}: Description): boolean =>
+  itemsOf(memberOf(entry, "signs")).some((sign) => memberOf(sign, "not_author"));
+
 export const isFinished = (survey: Survey): boolean =>
-  countOwnWork(survey) + survey.others.length === 0;
+  survey.cells.length + survey.others.length === 0;

@@ -40,8 +40,6 @@ type Calls = {
   verb: Verb;
   rows: Row<unknown>[];
   title: string;
-  /** The arguments besides the key. */
-  values?: object;
   signal: AbortSignal;
   onProgress: (done: number) => void;
 };
@@ -56,10 +54,7 @@ async function callInSteps(calls: Calls): Promise<Map<string, string>> {
     const actions = new Map(
       rows
         .slice(done, done + STEP_RECORDS)
-        .map(({key, value}) => [
-          key,
-          {...keyArguments(collection, value), ...calls.values, action},
-        ]),
+        .map(({key, value}) => [key, {...keyArguments(collection, value), action}]),
     );
     const outcomes = await saveEach(collection, actions, () => ({title}));
     for (const [key, refusal] of await awaitRefusals(outcomes)) refusals.set(key, refusal);

@@ -3,9 +3,10 @@
 // them codes and values (docs/SPEC.md, "Reason of a failure").
 import {ArgumentError, RefusedError} from "jotchain/errors";
 import type {Failure} from "jotchain/types";
+import {listPredecessors} from "../registers/columns";
 import {labelIn, scopeOfCollection} from "../registers/scope";
 import {showKey} from "../registers/titles";
-import {isDeclared, singularOf} from "../state/descriptions";
+import {isDeclared, listDescriptions, singularOf} from "../state/descriptions";
 import {describeError} from "../state/errors";
 import {t} from "../texts";
 import "../texts/en_register";
@@ -39,9 +40,18 @@ function wordReason(subject: string, {code, values = {}, message = ""}: Refusal)
     case "member_replaced":
       return t.register.isReplaced(subject);
     default:
-      return asSentence(values.reason ? `${subject} ${values.reason}` : message);
+      return asSentence(
+        values.reason ? `${subject} ${labelSuccessors(values.reason)}` : labelSuccessors(message),
+      );
   }
 }
+
+/** The message of a check quotes its condition, which can have a name such as `room_2`. */
+const labelSuccessors = (message: string): string =>
+  message.replace(/\b\w+_\d+\b/g, (member) => {
+    const owner = listDescriptions().find(({name}) => listPredecessors(name).has(member));
+    return owner ? labelIn(scopeOfCollection(owner.name), [member]) : member;
+  });
 
 /** A message that the author of the contract has written keeps its words. */
 export function describeRefusal(refusal: Refusal): string {
@@ -55,7 +65,7 @@ export function describeRefusal(refusal: Refusal): string {
   if (refusal.code === "signer_is_author") return t.signs.isAuthor;
   if (refusal.code === "own_key") return t.held.needsOwnKey;
   const {collection, key, path} = refusal.values ?? {};
-  if (!isDeclared(collection)) return asSentence(refusal.message ?? "");
+  if (!isDeclared(collection)) return asSentence(labelSuccessors(refusal.message ?? ""));
   const subject = path
     ? labelIn(scopeOfCollection(collection), path.slice(1).split("."))
     : `${singularOf(collection)} ${showKey(collection, key)}`;

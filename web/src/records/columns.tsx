@@ -4,6 +4,7 @@ import {isSealed} from "jotchain/disclosures";
 import type {Row} from "jotchain/types";
 import type {VNode} from "preact";
 import {useState} from "preact/hooks";
+import {columnOf} from "../registers/columns";
 import {type Member, isRevision, isSignOff} from "../registers/members";
 import {type Titles, readTitles} from "../registers/titles";
 import {describeCollection, memberOf} from "../state/descriptions";
@@ -36,8 +37,10 @@ const listHidden = (collection: string): string[] =>
   localStorage.getItem(storageKey(collection))?.split(" ") ?? [];
 
 function isShown({name, scope}: Member): boolean {
-  const names = [name, ...(describeCollection(scope.name).was.get(name) ?? [])];
-  return !listHidden(scope.name).some((hidden) => names.includes(hidden));
+  const {replaced} = describeCollection(scope.name);
+  return !listHidden(scope.name).some(
+    (hidden) => name === (replaced.has(hidden) ? hidden : columnOf(scope.name, hidden)),
+  );
 }
 
 function hideColumns(collection: string, names: string[]): void {

@@ -16,6 +16,8 @@ export type Difference = {
   name: string; member: Member; before: unknown; after: unknown;
   /** The name under which the member was stored, if it has another one now. */
   formerName?: string;
+  /** The value has got the new type of its column, in which it can look the same. */
+  isConverted?: boolean;
 };
 
 export const isSame = (a: unknown, b: unknown) =>
@@ -26,15 +28,16 @@ export const membersOf = (value: unknown) =>
   new Map(isObject(value) || value === undefined ? entriesOf(value) : [["value", value]]);
 
 export function findDifferences(
-  older: unknown, newer: unknown, members: Member[] = [],
+  older: unknown, newer: unknown, members: Member[] = [], converted: string[] = [],
 ): Difference[] {
   const [before, after] = [membersOf(older), membersOf(newer)];
   const scope = members[0]?.scope ?? NO_SCOPE;
   const others = [...before.keys(), ...after.keys()].sort(compareNames);
   return [...new Set([...members.map(({name}) => name), ...others])]
-    .filter((name) => !isSame(before.get(name), after.get(name))).map((name) =>
+    .filter((name) => converted.includes(name) || !isSame(before.get(name), after.get(name)))
+    .map((name) =>
       ({name, member: findMember(members, scope, [name]), before: before.get(name),
-        after: after.get(name)}));
+        after: after.get(name), isConverted: converted.includes(name)}));
 }
 
 /** Is false for the revision, and for a member such as `changed_by`, which repeats the author. */
@@ -53,7 +56,8 @@ export function DifferenceInWords(props: Difference & {titles?: Titles}) {
   if (isSignOff(member)) return <>{(after ? t.signs.hasSigned : t.signs.hasRemoved)(
     textOf(memberOf(after ?? before, "meaning")))}</>;
   const label = t.common.inSentence(member.label) +
-    (formerName ? ` (${t.register.formerName(formerName)})` : "");
+    (formerName ? ` (${t.register.formerName(formerName)})` : "") +
+    (props.isConverted ? ` (${t.register.newType})` : "");
   const old = <del><MemberValue member={member} value={before} titles={titles} isPlain/></del>;
   const fresh = <ins><MemberValue member={member} value={after} titles={titles} isPlain/></ins>;
   if (isAbsent(after))

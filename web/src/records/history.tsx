@@ -4,7 +4,8 @@ import {isSealed} from "jotchain";
 import type {Version} from "jotchain/types";
 import type {ComponentChildren as Children} from "preact";
 import {useState} from "preact/hooks";
-import {listMembers, renameMembers} from "../registers/members";
+import {joinColumns, listConverted, withoutNumber} from "../registers/columns";
+import {listMembers} from "../registers/members";
 import {isEmptyList} from "../registers/schema";
 import {type Titles, readTitles} from "../registers/titles";
 import {describeAction, describeCollection, memberOf} from "../state/descriptions";
@@ -64,10 +65,12 @@ export function compareVersions(collection: string, older: unknown, newer: unkno
   const {was, removed, defaults} = describeCollection(collection);
   const isByContract = ({name, before, after}: Difference) => removed.includes(name)
     ? after === undefined : before === undefined && isSame(after, defaults.get(name));
-  const findFormerName = (name: string) =>
-    was.get(name)?.find((former) => memberOf(newer, former) !== undefined);
-  const [from, to] = [older, newer].map((value) => renameMembers(collection, value));
-  return findDifferences(from, to, listMembers(collection))
+  const findFormerName = (name: string) => was.get(name)
+    ?.filter((former) => memberOf(newer, former) !== undefined)
+    .map((former) => withoutNumber(collection, former)).at(0);
+  const [from, to] = [older, newer].map((value) => joinColumns(collection, value));
+  const converted = listConverted(collection, older, newer);
+  return findDifferences(from, to, listMembers(collection), converted)
     .filter((one) => isContent(one) && !isByContract(one))
     .map((one) => ({...one, formerName: findFormerName(one.name)}));
 }
@@ -119,7 +122,7 @@ export function History({collection, id, offer}: HistoryProps) {
   // The last entry needs one more version to compare with.
   const query = useQuery([collection], async (signal) => {
     const versions = await readVersions(collection, id, count + 1);
-    const records = versions.map(({value}) => renameMembers(collection, value));
+    const records = versions.map(({value}) => joinColumns(collection, value));
     return {versions, titles: await readTitles(listMembers(collection), records, {signal})};
   }, [id, count]);
   const privateNames = usePrivateMembers(collection);

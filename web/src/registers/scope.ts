@@ -9,6 +9,7 @@ import {
   textOf,
 } from "../state/descriptions";
 import {givenLabels, inWords, labelOf} from "../texts/format";
+import {withoutNumber} from "./columns";
 
 /** The members of a collection, or the arguments of an action. */
 export type Scope = {
@@ -47,7 +48,7 @@ export function labelIn(scope: Scope, path: string[], target?: string): string {
   if (given) return given;
   if (!scope.isDescribed) return labelOf(name);
   if (target && describeCollection(target).singular === name) return singularOf(target);
-  return name === target ? labelOf(target) : inWords(name);
+  return name === target ? labelOf(target) : inWords(withoutNumber(scope.name, name));
 }
 
 export const labelChoice = (scope: Scope, path: string[], choice: string): string =>

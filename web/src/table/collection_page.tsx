@@ -14,7 +14,9 @@ import {
 import {FilterSheet} from "../records/filter_sheet";
 import {FilterChips, listConditions, toWhere} from "../records/filters";
 import {offerReferredMatches} from "../records/referred_matches";
+import {columnOf} from "../registers/columns";
 import {type Member, withInnerReferences} from "../registers/members";
+import {labelIn, scopeOfCollection} from "../registers/scope";
 import {type SavedView, describeCollection} from "../state/descriptions";
 import {describeError} from "../state/errors";
 import type {Topic} from "../state/events";
@@ -60,9 +62,7 @@ function makeList({collection, members, added, view, own}: Props, chosen: View):
     ...makeColumns(collection, members, {shown: chosen.columns}),
     ...(added.columns ?? []),
   ];
-  const filters = chosen.filters.filter(({member}) =>
-    listFilterable(members).some(({name}) => name === member),
-  );
+  const {filters} = chosen;
   const sortable = [
     added.sort,
     view?.sort,
@@ -235,7 +235,7 @@ export function CollectionPage(given: Props): VNode {
     : view
       ? `${collection}/${view.name}`
       : collection;
-  const chosen = useView(id, findUsualView({...given, members}), members);
+  const [chosen, lostFilters] = useView(id, findUsualView({...given, members}), members);
   const change: Change = (part) => setView(id, {...(views.value.get(id) ?? chosen), ...part});
   const sheet = worksheetOf(id, collection);
   const list = (sheet.list = makeList({...given, members}, chosen));
@@ -287,6 +287,15 @@ export function CollectionPage(given: Props): VNode {
         <HiddenNote collection={collection} isForOwners={isForOwners} />
       )}
       <ConversionNote collection={collection} />
+      {lostFilters.map(({member}) => (
+        <Note
+          key={member}
+          kind="warn"
+          title={t.grid.lostFilter(
+            labelIn(scopeOfCollection(collection), [columnOf(collection, member)]),
+          )}
+        />
+      ))}
       {!!loaded?.outdated && <OutdatedNote collection={collection} count={loaded.outdated} />}
       <div class="list" aria-busy={!isCurrent || totals.isLoading || suggestions.isLoading}>
         <Tools {...{sheet, list, change}} q={chosen.q} isPlain={!view && !own}>

@@ -5,10 +5,11 @@
 // can be any value.
 import {useLayoutEffect, useMemo} from "preact/hooks";
 import {listConditions} from "../records/filters";
-import {type Member, withInnerReferences} from "../registers/members";
-import {itemsOf} from "../state/descriptions";
+import {type Member, findMember, withInnerReferences} from "../registers/members";
+import {describeCollection, itemsOf} from "../state/descriptions";
 import {FIRST_VIEW, type Filter, type View, setView, views} from "../state/list_views";
 import {readQuery, replaceQuery, route} from "../state/router";
+import {followColumns} from "./followed_view";
 
 const listPublic = (members: Member[]): Member[] =>
   withInnerReferences(members).filter((one) => !one.isPrivate && listConditions(one).length > 0);
@@ -57,6 +58,14 @@ function readFilter({name: member, schema}: Member, query: URLSearchParams): Fil
   return (from ?? to) === undefined ? [] : [{member, from, to}];
 }
 
+/** An address can be older than the present members.  `followColumns` handles its filters. */
+function listFormerMembers(members: Member[]): Member[] {
+  const scope = members.at(0)?.scope;
+  if (!scope) return [];
+  const {was, removed} = describeCollection(scope.name);
+  return [...removed, ...was.values()].flat().map((name) => findMember([], scope, [name]));
+}
+
 /** Anyone can write an address.  The page ignores an order, a group or a column that it lacks. */
 export function readView(text: string, members: Member[]): View {
   const query = new URLSearchParams(text);
@@ -70,13 +79,20 @@ export function readView(text: string, members: Member[]): View {
         .filter(([name]) => name.startsWith("total."))
         .map(([name, kind]) => [name.slice("total.".length), kind]),
     ),
-    filters: listPublic(members).flatMap((member) => readFilter(member, query)),
+    filters: [...listPublic(members), ...listFormerMembers(members)].flatMap((member) =>
+      readFilter(member, query),
+    ),
   };
 }
 
-/** An address with an arrangement sets it.  One without shows the list as the user has left it. */
-export function useView(id: string, usual: View, members: Member[]): View {
-  const write = (view: View): string => writeView(view, members);
+/**
+ * An address with an arrangement sets it.  One without shows the list as the user has left it.
+ * Also returns the filters that no longer apply.
+ */
+export function useView(id: string, usual: View, members: Member[]): [View, Filter[]] {
+  const follow = (view: View): [View, Filter[]] =>
+    followColumns(members.at(0)?.scope.name ?? "", view, members);
+  const write = (view: View): string => writeView(follow(view)[0], members);
   useMemo(() => {
     const query = readQuery();
     if (query && query !== write(views.peek().get(id) ?? usual))
@@ -85,5 +101,5 @@ export function useView(id: string, usual: View, members: Member[]): View {
   const view = views.value.get(id) ?? usual;
   const query = write(view) === write(usual) ? "" : write(view);
   useLayoutEffect(() => replaceQuery(query), [query, route.value]);
-  return view;
+  return follow(view);
 }

@@ -48,6 +48,9 @@ export const Total = ({member, kind, totals}: TotalProps): VNode => (
   <>
     <small>{t.grid.totalKinds[kind]}</small> {totals && showTotal(member, kind, totals)}
     {!!totals?.lacking && <small> {t.grid.lacking(formatNumber(totals.lacking))}</small>}
+    {!!totals?.missing && (
+      <small title={t.grid.whyMissing}> {t.grid.missing(formatNumber(totals.missing))}</small>
+    )}
   </>
 );
 

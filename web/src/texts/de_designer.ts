@@ -335,10 +335,11 @@ const texts: DesignerTexts = {
         choicesArePublic:
           "Die Liste der Auswahl wird öffentlich. Der Wert jedes Eintrags bleibt privat.",
         staysInBlocks: "Die Werte waren öffentlich. Alte Blöcke und der Verlauf behalten sie.",
-        erasesHistory: "Die alten privaten Werte werden gelöscht, auch im Verlauf ihrer Einträge.",
         losesUnique: "Zwei Einträge können dann denselben Wert haben, weil er privat ist.",
         losesDefault: "Neue Einträge erhalten keinen vorgegebenen Wert mehr.",
         losesSignOffs: (count) => `Abgezeichnete Einträge verlieren ihre Abzeichnungen: ${count}.`,
+        becomesAuthor:
+          "Wer einen Eintrag umwandelt, hat ihn mitverfasst. Abzeichnen muss dann jemand anderes.",
         writesRecords:
           "Jeder Eintrag mit einem Wert wird in Ihrem Namen geändert. Die alte " +
           "Spalte kommt nicht zurück.",
@@ -349,7 +350,8 @@ const texts: DesignerTexts = {
       begin: "Typ ändern",
       comeBack: "Sie können die Seite schließen. Die Änderung geht hier weiter, in jedem Browser.",
       keepOpen: "Die Einträge werden umgewandelt. Nach einer Unterbrechung geht es hier weiter.",
-      erasing: (done, all) => `${done} von ${all} alten Werten sind gelöscht.`,
+      twoColumns:
+        "Bis dahin erfassen Filter, Gruppen und Summen entweder die alten oder die neuen Werte.",
       underWay: (label) => `Der Typ von ${label} wird gerade geändert.`,
       resume: "Änderung fortsetzen",
       convert: (count) => (count === "1" ? "1 Eintrag umwandeln" : `${count} Einträge umwandeln`),

@@ -59,6 +59,9 @@ const texts: GridTexts = {
     total: "Ergebnis",
     noTotal: "Kein Ergebnis",
     totalKinds: {sum: "Summe", mean: "Mittelwert", min: "Minimum", max: "Maximum", count: "Anzahl"},
+    lostFilter: (label) => `Der Filter für ${label} gilt nicht mehr. Die Liste erscheint ohne ihn.`,
+    missing: (count) => `unvollständig: ${count} ${count === "1" ? "fehlt" : "fehlen"}`,
+    whyMissing: "Diese Werte sind gelöscht, nicht neu berechnet oder noch nicht umgewandelt.",
     lacking: (count) => `ohne ${count}, die Sie nicht lesen können`,
 
     views: {

@@ -87,6 +87,7 @@ const texts: RegisterTexts = {
     stillSelected: "Diese wurden abgelehnt und bleiben ausgewählt:",
     unavailable: "Aktionen, die gerade nicht möglich sind",
     noneRefer: "Noch keine.",
+    newType: "neuer Typ",
     formerName: (name) => `damals „${name}“`,
     tooManyToPrint: (max) =>
       `Es lassen sich höchstens ${max} Einträge drucken. Filtern oder ` +

@@ -267,13 +267,13 @@ const texts = {
         "needs a developer.",
     },
     recompute: {
-      title: "Compute again",
+      title: "Recalculate",
       outdated: (count: string, list: string): string =>
         `Records of ${list} that do not follow the formulas yet: ${count}.`,
       saved: (count: string, list: string): string =>
         count === "1"
-          ? `1 record of ${list} is computed again.`
-          : `${count} records of ${list} are computed again.`,
+          ? `1 record of ${list} is recalculated.`
+          : `${count} records of ${list} are recalculated.`,
       foreign: (count: string): string => `Others must do this for the remaining ${count}.`,
       refused: (count: string): string => `The register has refused ${count}.`,
     },
@@ -321,10 +321,11 @@ const texts = {
         choicesArePublic:
           "The list of choices becomes public. The value of each record stays private.",
         staysInBlocks: "The values were public, so old blocks and the history keep them.",
-        erasesHistory: "The old private values are erased, also from the history of their records.",
         losesUnique: "Two records can then have the same value, because it is private.",
         losesDefault: "New records no longer get a value by default.",
         losesSignOffs: (count: string): string => `Signed records lose their sign-offs: ${count}.`,
+        becomesAuthor:
+          "If you convert a record, you count as its author, so another person must sign it.",
         writesRecords:
           "Each record with a value is changed in your name. The old column does " +
           "not come back.",
@@ -335,7 +336,8 @@ const texts = {
       begin: "Change the type",
       comeBack: "You can close this page. The change continues here, in any browser.",
       keepOpen: "The records are being converted. If this is interrupted, you can continue here.",
-      erasing: (done: string, all: string): string => `${done} of ${all} old values are erased.`,
+      twoColumns:
+        "Until this ends, filters, groups and totals see either the old or the new values.",
       underWay: (label: string): string => `The type of ${label} is being changed.`,
       resume: "Continue the change",
       convert: (count: string): string =>

@@ -31,7 +31,7 @@ const texts = {
     },
     outdated: (count: number, shown: string): string =>
       `${shown} ${count === 1 ? "record has" : "records have"} values from an earlier formula.`,
-    recompute: "Compute them again",
+    recompute: "Recalculate",
 
     selectedCells: (rows: number, columns: number): string =>
       `${rows} × ${columns} cells are selected. Ctrl+D copies the top row down.`,
@@ -65,6 +65,10 @@ const texts = {
     total: "Total",
     noTotal: "No total",
     totalKinds: {sum: "Sum", mean: "Mean", min: "Least", max: "Greatest", count: "Count"},
+    lostFilter: (label: string): string =>
+      `The filter for ${label} no longer applies. The list is shown without it.`,
+    missing: (count: string): string => `incomplete: ${count} missing`,
+    whyMissing: "These values are erased, not recalculated, or not converted yet.",
     lacking: (count: string): string => `without ${count} that you cannot read`,
 
     views: {

@@ -89,6 +89,7 @@ const texts = {
     stillSelected: "These were refused, and are still selected:",
     unavailable: "Actions that are not possible now",
     noneRefer: "None yet.",
+    newType: "new type",
     formerName: (name: string): string => `then “${name}”`,
     tooManyToPrint: (max: string): string =>
       `At most ${max} records can be printed. Filter the table, or export it.`,

@@ -92,10 +92,11 @@ void show_change_log(const ChangeLogOptions& options) {
         return write_change_log(options.common.node(), selection, options.out);
     std::int64_t count = 0;
     PartyNames people{options.common.node()};
+    tables::ColumnJoiner columns{options.common.node()};
     const auto show = [&](const Json& change, lang::UtcOffset zone) {
         ++count;
         if (options.common.json) return print_json(change);
-        print_logged_change(change, zone, people);
+        print_logged_change(columns.join(change), zone, people);
     };
     const auto summary = read_change_log(options.common.node(), selection, show);
     print_log_notes(summary, count);

@@ -11,6 +11,7 @@
 #include "client/similar_keys.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/records/record_changes.hpp"
+#include "registers/columns.hpp"
 
 namespace programs {
 
@@ -27,11 +28,16 @@ struct HistoryOptions {
 };
 
 /// `older` is null for the first version.
-void print_record_version(const Json& version, const Json& older, PartyNames& people) {
+void print_record_version(const Json& version, const Json& older, const registers::Columns& columns,
+                          PartyNames& people) {
     constexpr std::int64_t kEndOfYear9999 = 253'402'300'799;
-    RecordChange change{.changed = texts_of(version, "changed")};
-    if (const Json* value = older.find("value")) change.before = *value;
-    if (const Json* value = version.find("value")) change.after = *value;
+    auto joined = Json::object({{"changed", member_of(version, "changed")}});
+    if (const Json* value = older.find("value")) joined.set("before", *value);
+    if (const Json* value = version.find("value")) joined.set("after", *value);
+    joined = columns.join_change(std::move(joined));
+    RecordChange change{.changed = texts_of(joined, "changed")};
+    if (const Json* value = joined.find("before")) change.before = *value;
+    if (const Json* value = joined.find("after")) change.after = *value;
     const auto time = std::clamp<std::int64_t>(number_of(version, "iat"), 0, kEndOfYear9999);
     const auto what = version.find("from_snapshot") ? "as in the snapshot"
                                                     : fmt::format("{} by {}", change.verb(),
@@ -47,13 +53,14 @@ void show_history(const HistoryOptions& options) {
     RecordReader reader{common.node(), request_collection(common.node(), options.collection)};
     if (options.digests) reader.skip_private_values();
     PartyNames people{common.node()};
+    const registers::Columns columns{request_collection_entry(common.node(), options.collection)};
     Json newer;
     const auto key = resolve_key(common.node(), options.collection, options.key);
     const auto begins_at = reader.read_history(key, [&](Json version) {
         if (common.json)
             print_json(version);
         else if (!newer.is_null())
-            print_record_version(newer, version, people);
+            print_record_version(newer, version, columns, people);
         newer = std::move(version);
     });
     if (begins_at > 0)
@@ -64,7 +71,7 @@ void show_history(const HistoryOptions& options) {
         throw RefusedError{(begins_at > 0 ? "Since the snapshot, there has been no record "
                                           : "There has never been a record ") +
                            options.collection + '/' + options.key + '.'};
-    if (!common.json) print_record_version(newer, {}, people);
+    if (!common.json) print_record_version(newer, {}, columns, people);
     if (!reader.note().empty()) print_error("note: " + reader.note());
 }
 

@@ -45,11 +45,14 @@ void add_totals_rows(const std::string& title, const Json& group,
             const Json* value = member_of(member_of(group, "members"), name).find(part);
             rows.back().push_back(value != nullptr ? tables::write_cell(*value) : "");
         }
+        if (const Json* missing = member_of(member_of(group, "members"), name).find("missing"))
+            rows.back().push_back("incomplete: " + tables::write_cell(*missing) +
+                                  " erased, outdated or not converted");
     }
 }
 
 void print_totals_rows(const TotalsRows& rows) {
-    std::vector<std::size_t> widths(rows.front().size());
+    std::vector<std::size_t> widths(rows.front().size() + 1);  // a remark has no header
     for (const auto& row : rows)
         for (std::size_t i = 0; i < row.size(); ++i)
             widths[i] = std::max(widths[i], base::code_points(row[i]));

@@ -39,7 +39,6 @@ RecordRequest parse_record_request(ListParameters& parameters, const NodeRequest
         parameters.report(std::string{"`at` must be a height, "} + registers::kMomentForms + '.');
     if (at && (!parsed.sort.value_or("").empty() || !query.search.empty() || query.offset > 0))
         parameters.report("`at` cannot be combined with `q`, `sort` or `offset`.");
-    if (at && query.only_outdated) parameters.report("`at` cannot be combined with `outdated`.");
     return parsed;
 }
 

@@ -35,11 +35,12 @@ std::vector<std::string> take_totalled_members(ListParameters& parameters) {
 Json describe_group(const GroupTotals& group, const std::vector<std::string>& names) {
     auto members = Json::object();
     for (std::size_t i = 0; i < names.size(); ++i) {
-        const auto& [count, lacking, sum, mean, min, max] = group.members.at(i);
+        const auto& [count, lacking, sum, mean, min, max, missing] = group.members.at(i);
         auto item = Json::object({{"count", count}, {"lacking", lacking}});
         for (const auto& [name, value] :
              {std::pair{"sum", &sum}, {"mean", &mean}, {"min", &min}, {"max", &max}})
             if (!value->is_null()) item.set(name, *value);
+        if (missing > 0) item.set("missing", missing);
         members.set(names[i], std::move(item));
     }
     auto item = Json::object({{"count", group.count}});

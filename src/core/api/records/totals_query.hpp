@@ -43,6 +43,7 @@ struct MemberTotals {
     std::int64_t lacking = 0;  // private values that are not among them
     /// Each is null if it does not exist.  All but the mean have the form of the member.
     base::Json sum = {}, mean = {}, min = {}, max = {};
+    std::int64_t missing = 0;  // cells that are erased, outdated or not converted
     bool operator==(const MemberTotals&) const = default;
 };
 

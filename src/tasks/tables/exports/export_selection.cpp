@@ -10,7 +10,6 @@
 #include "client/errors.hpp"
 #include "client/records.hpp"
 #include "log/notes.hpp"
-#include "registers/collection_description.hpp"
 #include "registers/period.hpp"
 #include "tables/exports/export_table.hpp"
 #include "tables/record_comparison.hpp"
@@ -71,8 +70,7 @@ ExportTable read_export_table(const Node& node, const ExportSelection& options,
     if (options.at && !options.search.empty())
         throw UsageError{"An earlier day cannot be searched. Use either --at or --search."};
     RecordReader reader{node, request_collection(node, options.collection)};
-    ExportTable table{reader.collection(), registers::CollectionDescription::parse(
-                                               request_collection_entry(node, options.collection))};
+    ExportTable table{reader.collection(), request_collection_entry(node, options.collection)};
     RecordSelection selection{.at = height,
                               .conditions = parse_where_options(options.where),
                               .view = options.view,

@@ -11,6 +11,7 @@
 #include "contract/formats.hpp"
 #include "read_model/tally.hpp"
 #include "read_model/terms.hpp"
+#include "registers/columns.hpp"
 #include "tables/record_comparison.hpp"
 
 namespace tables {
@@ -19,6 +20,9 @@ using namespace client;
 using base::Json;
 
 namespace {
+
+/// No column has this name.
+constexpr const char* kKeyOfRow = "(key)";
 
 /// Returns the name of a file, or the marker of its secret, or null if it was erased.
 Json find_file_cell(const Json& file) {
@@ -98,7 +102,7 @@ std::vector<std::string> ExportSheet::find_columns(bool (*matches)(std::string_v
 
 void ExportTable::add(const ListedRecord& record) {
     has_private_values_ = has_private_values_ || record.value != record.stored;
-    rows_.push_back(Json::object({{"key", record.key}}));
+    rows_.push_back(Json::object({{kKeyOfRow, record.key}, {"key", record.key}}));
     if (const Json* id = record.value.find("id");
         description_.key.size() != 1 && (!id || *id != Json{record.key}))
         columns_.insert("key");
@@ -116,8 +120,38 @@ void ExportTable::add_cells(const std::string& column, const Json& value) {
     const auto name = column.empty() ? "value" : column;
     columns_.insert(name);
     if (missing && *missing == Json{"private"}) unreadable_columns_.insert(name);
-    if (!missing && !value.is_null()) rows_.back().set(name, value);
-    if (missing && *missing != Json{"erased"}) rows_.back().set(name, {});
+    const auto& type = description_.type_of(name);
+    // A column that is public now can have been private, so the reader has not marked its `[]`.
+    const bool is_cleared = value == Json{Json::Array{}} && !type.is(registers::kListType) &&
+                            !type.is(registers::kAnyType);
+    auto& row = rows_.back();
+    if (is_cleared || (missing && *missing == Json{"erased"}))
+        erased_.emplace(key_of(row), name);
+    else if (missing)
+        row.set(name, {});
+    else if (!value.is_null())
+        row.set(name, description_.is_declared
+                          ? registers::read_in_type(value, type).value_or(value)
+                          : value);
+}
+
+std::string ExportTable::key_of(const Json& row) { return write_cell(*row.find(kKeyOfRow)); }
+
+bool ExportTable::is_misfit(const Json& row, const std::string& column) const {
+    const Json* value = row.find(column);
+    return description_.is_declared && value != nullptr && !value->is_null() &&
+           !registers::read_in_type(*value, description_.type_of(column));
+}
+
+bool ExportTable::derive_column(const std::string& name,
+                                const std::function<Json(const Json&)>& make) {
+    bool has_cells = false;
+    for (Json& row : rows_)
+        if (auto cell = make(row); !cell.is_null()) {
+            row.set(name, std::move(cell));
+            has_cells = true;
+        }
+    return has_cells;
 }
 
 void ExportTable::check_column(const std::string& name) const {
@@ -144,7 +178,8 @@ void ExportTable::sort(const std::string& order) {
     if (is_reversed) std::ranges::reverse(rows_);
 }
 
-api::Totals ExportTable::add_up(const api::TotalsQuery& query, bool is_descending) try {
+api::Totals ExportTable::add_up(const api::TotalsQuery& query, bool is_descending,
+                                const std::set<std::string>& outdated) try {
     const auto grouped = query.group ? query.group->member : "";
     if (query.group) check_column(grouped);
     for (const auto& member : query.of)
@@ -152,15 +187,26 @@ api::Totals ExportTable::add_up(const api::TotalsQuery& query, bool is_descendin
     read_model::Tally tally{query, description_};
     std::string sort_key;
     const auto read = [&](const Json& row, const std::string& column) {
-        const Json* value = row.find(column);
+        const Json* value = is_misfit(row, column) ? nullptr : row.find(column);
         sort_key = read_model::sort_key_of(value, description_.type_of(column).kind);
         return value && value->is_null() ? std::nullopt : read_model::Tally::SortKey{sort_key};
+    };
+    const registers::Columns columns{entry_};
+    const auto is_missing = [&](const Json& row, const std::string& column) {
+        const auto key = key_of(row);
+        const auto old = columns.find_replaced(column);
+        if (description_.computed.contains(column) && outdated.contains(key)) return true;
+        if (row.find(column) != nullptr) return is_misfit(row, column);
+        return erased_.contains({key, column}) || erased_.contains({key, old}) ||
+               row.find(old) != nullptr;
     };
     std::map<std::string, std::vector<Json*>> groups;
     for (std::int64_t index = 0; Json & row : rows_) {
         const auto group = tally.add_records(read(row, grouped), index++);
-        for (std::size_t i = 0; i < query.of.size(); ++i)
+        for (std::size_t i = 0; i < query.of.size(); ++i) {
             tally.add_value(group, i, read(row, query.of[i]));
+            if (is_missing(row, query.of[i])) tally.add_missing(group, i);
+        }
         groups[tally.order_of(group)].push_back(&row);
     }
     auto totals = tally.finish([&](std::int64_t index, api::GroupTotals& group) {

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <cstddef>
+#include <functional>
 #include <optional>
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "api/records/totals_query.hpp"
@@ -46,16 +48,24 @@ struct ExportSheet {
 /// `metadata.artist`, and a record without members is the column `value`.
 class ExportTable {
   public:
-    explicit ExportTable(client::ListedCollection collection,
-                         registers::CollectionDescription description = {})
-        : collection_{std::move(collection)}, description_{std::move(description)} {}
+    /// `entry` is what the contract says about the collection.
+    explicit ExportTable(client::ListedCollection collection, base::Json entry = {})
+        : collection_{std::move(collection)},
+          entry_{std::move(entry)},
+          description_{registers::CollectionDescription::parse(entry_)} {}
     void add(const client::ListedRecord& record);
     /// `order` is COLUMN, or -COLUMN for the reverse order.  Throws as `choose_columns` does.
     void sort(const std::string& order);
 
     /// Orders the rows by their groups, and keeps their order within each.  Throws UsageError, and
     /// RefusedError for a column that the user may not read, too many groups or an overflow.
-    api::Totals add_up(const api::TotalsQuery& query, bool is_descending);
+    /// `outdated` has the keys of the records that lack the result of a formula.
+    api::Totals add_up(const api::TotalsQuery& query, bool is_descending,
+                       const std::set<std::string>& outdated = {});
+    /// Adds a column that no record has.  `make` gets the cells of a row, and may return null.
+    /// Returns whether any row has got a cell.
+    bool derive_column(const std::string& name,
+                       const std::function<base::Json(const base::Json&)>& make);
 
     /// Returns the columns of these members, without those that the user may not read.
     [[nodiscard]] std::vector<std::string> list_columns_of(
@@ -68,18 +78,27 @@ class ExportTable {
     [[nodiscard]] const registers::CollectionDescription& description() const {
         return description_;
     }
+    [[nodiscard]] const base::Json& entry() const { return entry_; }
+    [[nodiscard]] const client::ListedCollection& collection() const { return collection_; }
     [[nodiscard]] std::size_t size() const { return rows_.size(); }
     [[nodiscard]] std::size_t count_cells() const { return rows_.size() * columns_.size(); }
     [[nodiscard]] bool has_private_values() const { return has_private_values_; }
 
+    /// Returns the key of the record of a row, which can also have a member `key`.
+    static std::string key_of(const base::Json& row);
+
   private:
+    /// Whether the value is from before a change of type, and the present type cannot read it.
+    [[nodiscard]] bool is_misfit(const base::Json& row, const std::string& column) const;
     void check_column(const std::string& name) const;
     void add_cells(const std::string& column, const base::Json& value);
 
     client::ListedCollection collection_;
+    base::Json entry_;
     registers::CollectionDescription description_;
     /// Objects whose members are the columns.  A private value that is not known is null.
     std::vector<base::Json> rows_;
+    std::set<std::pair<std::string, std::string>> erased_;  // key and column
     std::set<std::string> columns_;
     std::set<std::string> unreadable_columns_;
     bool has_private_values_ = false;

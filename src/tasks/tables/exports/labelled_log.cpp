@@ -244,12 +244,14 @@ class LabelledWording final : public LogWording {
         const auto before = read_logged_side(change, "before", description);
         const auto after = read_logged_side(change, "after", description);
         const bool is_update = change.find("before") != nullptr && change.find("after") != nullptr;
+        const auto converted = loose::list_texts(change, "converted");
         std::vector<LogEntry::Member> members;
         for (const auto& name : list_logged_members(change, description)) {
             const LogEntry::Member stored{name, loose::member_or_null(before, name),
                                           loose::member_or_null(after, name)};
             if (is_bookkeeping(change, stored) ||
-                (is_update && is_changed_by_contract(stored, description)))
+                (is_update && std::ranges::count(converted, name) == 0 &&
+                 is_changed_by_contract(stored, description)))
                 continue;
             members.push_back({label(collection, name),
                                write_value(collection, name, stored.before),

@@ -80,8 +80,7 @@ ExportTable read_sorted_list(const client::Node& node, const std::string& name,
     bool is_sorted = !selection.at && selection.keys.empty();
     if (is_sorted) selection.sort = sort;
     client::RecordReader reader{node, client::request_collection(node, name)};
-    ExportTable table{reader.collection(), registers::CollectionDescription::parse(
-                                               client::request_collection_entry(node, name))};
+    ExportTable table{reader.collection(), client::request_collection_entry(node, name)};
     std::size_t bytes = 0;
     reader.read(selection, [&](const client::ListedRecord& record) {
         table.add(record);

@@ -8,6 +8,8 @@
 
 #include "base/loose_json.hpp"
 #include "client/client.hpp"
+#include "client/records.hpp"
+#include "contract/contract.hpp"
 #include "registers/period.hpp"
 #include "tables/record_comparison.hpp"
 
@@ -69,6 +71,14 @@ Json::Array make_log_rows(const Json& change, lang::UtcOffset zone, LogWording& 
 
 }  // namespace
 
+Json ColumnJoiner::join(const Json& change) {
+    const auto name = client::text_of(change, "collection");
+    if (contract::is_protocol_collection(name)) return change;
+    if (!columns_.contains(name))
+        columns_.emplace(name, client::request_collection_entry(node_, name));
+    return columns_.at(name).join_change(change);
+}
+
 bool has_own_members(const Json& value) {
     return value.members() != nullptr && value.find("...") == nullptr;
 }
@@ -94,6 +104,7 @@ LogSheet read_log_sheet(const client::Node& node, const client::ChangeLogSelecti
                         LogWording& wording, const ExportLimit& limit) {
     LogSheet log{{"changes", Json::Array(1)}};
     auto& rows = log.sheet.rows;
+    ColumnJoiner columns{node};
     Json::Array waiting;
     std::size_t bytes = 0;
     const auto add_waiting = [&](lang::UtcOffset zone) {
@@ -108,7 +119,7 @@ LogSheet read_log_sheet(const client::Node& node, const client::ChangeLogSelecti
     log.summary =
         client::read_change_log(node, selection, [&](const Json& change, lang::UtcOffset zone) {
             ++log.changes;
-            waiting.push_back(change);
+            waiting.push_back(columns.join(change));
             if (waiting.size() == kChangesPreparedTogether) add_waiting(zone);
         });
     add_waiting(log.summary.zone);

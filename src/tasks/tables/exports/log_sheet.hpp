@@ -2,16 +2,30 @@
 // The change log as a table, with a row for each changed member.
 #pragma once
 #include <cstdint>
+#include <map>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "base/json.hpp"
 #include "client/changes/change_log.hpp"
 #include "client/node.hpp"
+#include "registers/columns.hpp"
 #include "tables/exports/export_limit.hpp"
 #include "tables/exports/export_table.hpp"
 
 namespace tables {
+
+/// Gives each column one name in the items of the change log, as registers::Columns does.
+class ColumnJoiner {
+  public:
+    explicit ColumnJoiner(client::Node node) : node_{std::move(node)} {}
+    base::Json join(const base::Json& change);
+
+  private:
+    client::Node node_;
+    std::map<std::string, registers::Columns> columns_;  // by collection
+};
 
 /// Whether the value is an object, and not the marker of a private value that cannot be shown.
 bool has_own_members(const base::Json& value);

@@ -5,11 +5,13 @@
 
 #include <algorithm>
 #include <array>
+#include <set>
 #include <utility>
 
 #include "read_model/tally.hpp"
 #include "registers/action_description.hpp"
 #include "tables/exports/export_labels.hpp"
+#include "tables/exports/sign_off_columns.hpp"
 #include "tables/record_comparison.hpp"
 
 namespace tables {
@@ -19,14 +21,15 @@ using base::Json;
 namespace {
 
 struct TotalsWords {
-    std::string sheet, records, total, empty, month, year, count, sum, mean, min, max, lacking;
+    std::string sheet, records, total, empty, month, year, count, sum, mean, min, max, lacking,
+        missing;
 };
 
 const std::array<TotalsWords, 2> kTotalsWords{
     {{"Totals", "Records", "Total", "(empty)", "month", "year", "values", "sum", "mean", "least",
-      "greatest", "not readable"},
+      "greatest", "not readable", "missing"},
      {"Summen", "Einträge", "Gesamt", "(leer)", "Monat", "Jahr", "Werte", "Summe", "Mittelwert",
-      "Minimum", "Maximum", "nicht lesbar"}}};
+      "Minimum", "Maximum", "nicht lesbar", "fehlend"}}};
 
 std::vector<std::string> complete_columns(std::vector<std::string> columns,
                                           const registers::CollectionDescription& description,
@@ -40,6 +43,21 @@ std::vector<std::string> complete_columns(std::vector<std::string> columns,
         description.types.contains(revision) && lacks(revision))
         columns.push_back(revision);
     return columns;
+}
+
+/// Asks the node only if the totals have a computed member.
+std::set<std::string> read_outdated_keys(const ExportTable& table, const ReportLayout& layout,
+                                         const client::Node& node) {
+    std::set<std::string> keys;
+    if (std::ranges::none_of(layout.totals.of, [&](const std::string& member) {
+            return table.description().computed.contains(member);
+        }))
+        return keys;
+    client::RecordReader reader{node, table.collection()};
+    reader.skip_private_values();
+    reader.read({.at = layout.at, .only_outdated = true},
+                [&keys](const client::ListedRecord& record) { keys.insert(record.key); });
+    return keys;
 }
 
 /// Has a row for each group, and a last one for all records.
@@ -104,6 +122,7 @@ class TotalsSheet {
         const auto& all = groups_.back()->members[index];
         add(words_.count, {}, &MemberTotals::count);
         if (all.lacking > 0) add(words_.lacking, {}, &MemberTotals::lacking);
+        if (all.missing > 0) add(words_.missing, {}, &MemberTotals::missing);
         if (!all.sum.is_null()) {
             add(words_.sum, type, &MemberTotals::sum);
             add(words_.mean, {&registers::kDecimalType, read_model::count_mean_decimals(type)},
@@ -126,10 +145,13 @@ Report make_report(ExportTable& table, const ReportLayout& layout, const client:
     const auto& group = layout.totals.group;
     std::optional<api::Totals> totals;
     if (group || !layout.totals.of.empty())
-        totals = table.add_up(layout.totals, group && layout.sort == '-' + group->member);
+        totals = table.add_up(layout.totals, group && layout.sort == '-' + group->member,
+                              read_outdated_keys(table, layout, node));
     auto columns = table.choose_columns(layout.columns);
     if (layout.completes_columns)
         columns = complete_columns(std::move(columns), table.description(), group);
+    if (layout.completes_columns || layout.columns.empty() || layout.language)
+        add_sign_off_columns(table, columns, node, layout.at);
     Report report{table.to_sheet(columns), std::nullopt, table.has_private_values()};
     if (totals)
         report.totals = TotalsSheet{report.rows.name, *totals, layout, table.description()}.finish(

@@ -19,7 +19,8 @@ namespace tables {
 
 struct ReportLayout {
     std::vector<std::string> columns = {};  // empty: all that the user may read
-    /// Adds the key and the revision, which the import needs, and the member that is grouped by.
+    /// Adds the key and the revision, which the import needs, the member that is grouped by, and
+    /// the columns that explain sign-offs.
     bool completes_columns = false;
     api::TotalsQuery totals = {};
     std::string sort = {};  // that the rows have; it also decides the order of their groups

@@ -102,7 +102,14 @@ TextMap LabelledCollection::label_members() const {
     TextMap labels;
     for (const auto& path : description_.types | std::views::keys)
         if (path != registers::kRevisionArgument) labels[path] = label(path);
-    return select_distinct_labels(std::move(labels));
+    // The name of a replaced member must not take the label from its successor.
+    TextMap replaced;
+    for (const auto& member : loose::members_or_none(entry_, "replaced"))
+        replaced.insert(labels.extract(member.name));
+    labels = select_distinct_labels(std::move(labels));
+    for (const auto& [name, text] : replaced)
+        if (std::ranges::count(labels | std::views::values, text) == 0) labels[name] = text;
+    return labels;
 }
 
 TextMap LabelledCollection::label_choices(const std::string& path) const {

@@ -104,6 +104,21 @@ void remove_blank_files(const ArgumentField& field, Json& action) {
     action.set(kRecordArgument, std::move(record));
 }
 
+/// A blank cell keeps a private value, unless a change of type has replaced its member.  Clearing
+/// erases nothing, so the history keeps the value.  One that the user cannot read stays.
+void clear_replaced_values(const ArgumentFields& update, const Json& current,
+                           const std::set<std::string>& blank, Json& action) {
+    for (const auto& member :
+         loose::members_or_none(update.description().collection_entry(), "replaced")) {
+        const auto* field = update.find(member.name);
+        const Json* stored = current.find(member.name);
+        if (field != nullptr && field->is_private && blank.contains(field->path) &&
+            field->find_in(action) == nullptr && stored != nullptr &&
+            !is_unknown_or_erased(*stored))
+            field->set_in(action, Json::Array{});
+    }
+}
+
 bool changes_readers(const ArgumentFields& update, const Json& current, const Json& action) {
     const auto sources = registers::read_reader_sources(update.schema().document());
     return std::ranges::any_of(sources, [&](const registers::ReaderSource& source) {
@@ -230,6 +245,7 @@ std::expected<Correction, std::string> make_correction(const ArgumentFields& upd
             return std::unexpected{field.path + " is private, and you cannot read it. So a " +
                                    "correction needs its value."};
     if (auto mistake = update.find_mistake(action)) return std::unexpected{std::move(*mistake)};
+    clear_replaced_values(update, current, blank, action);
     auto after = predict_record(update, current, member_of(action, kRecordArgument));
     return Correction{std::move(action), std::move(after)};
 }
