@@ -41,7 +41,7 @@ std::optional<std::string> protect_prices(std::string source) {
     if (!source.contains(kRight) || !source.contains("collection offers ") ||
         !source.contains("by clerk for buyer "))
         return std::nullopt;
-    replace_in_source(source, kRight, quote_custody("erasable: bool", "\n}"));
+    replace_in_source(source, kRight, quote_custody("erasable?: bool", "\n}"));
     // Its test must still compile and pass.
     replace_in_source(source, R"(]) by "fay")", R"(], "Expired") by "fay")");
     replace_in_source(source, R"(fails "this offer is still open")",
