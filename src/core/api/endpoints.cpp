@@ -568,6 +568,8 @@ constexpr std::array kEndpoints{
              "Lists the transactions in blocks, newest first."},
     Endpoint{"GET", "/v1/history/{collection}/{key}", list_versions, anyone,
              "Lists the versions of a record, newest first."},
+    Endpoint{"GET", "/v1/mentions/{collection}", list_mentions, anyone,
+             "Lists the keys of the records that have or had a text, also of deleted ones."},
     Endpoint{"GET", "/v1/change-log", list_change_log, anyone,
              "Lists the changes of a period with their authors and reasons, newest first."},
     Endpoint{"GET", "/v1/change-log/private", list_private_change_log, reader,

@@ -8,10 +8,31 @@
 #include "base/loose_json.hpp"
 #include "ledger/functions.hpp"
 #include "ledger/organisations/record_lists.hpp"
+#include "text/normal_form.hpp"
 
 namespace private_data {
 
 namespace loose = base::loose;
+
+namespace {
+
+/// A schema can only count characters, and a contract sees only the digest of a private reason.
+/// Whether an empty text is allowed remains the decision of the schema.
+bool has_blank_reason(const base::Json& action, const base::Json& schema,
+                      std::span<const contract::Disclosure> disclosures) {
+    const base::Json* reason = &loose::member_or_null(action, "reason");
+    if (const auto* digest = contract::digest_in(*reason))
+        if (const auto given =
+                std::ranges::find(disclosures, *digest, &contract::Disclosure::digest);
+            given != disclosures.end())
+            reason = &given->value;
+    const auto* words = reason->string();
+    return words != nullptr && !words->empty() && text::clean(*words).empty() &&
+           std::ranges::count(loose::list_texts(schema, "required"), "reason") > 0;
+}
+
+}  // namespace
+
 base::RuleResult<void> check_submission(const ledger::Transaction& tx,
                                         std::span<const contract::Disclosure> disclosures,
                                         const ledger::DigestIndex& written,
@@ -19,9 +40,12 @@ base::RuleResult<void> check_submission(const ledger::Transaction& tx,
                                         ledger::ValidationCache& cache) {
     std::set<std::string> matched;
     for (const auto& action : tx.actions) {
-        if (disclosures.empty()) break;
+        if (disclosures.empty() && action.find("reason") == nullptr) continue;
         const auto function = ledger::find_function(state, *action.find("action")->string(), cache);
         if (function == nullptr) continue;
+        if (has_blank_reason(action, function->params.document(), disclosures))
+            return base::Refusal{base::Fault::bad_arguments,
+                                 "/reason must not be only white space"};
         const auto digests =
             contract::check_disclosures(function->params.document(), action, disclosures);
         if (!digests) return digests.error();

@@ -7,6 +7,7 @@
 
 #include "ledger/trails/entry.hpp"
 #include "read_model/change_log.hpp"
+#include "read_model/histories.hpp"
 #include "read_model/pages.hpp"
 #include "read_model/schema.hpp"
 #include "read_model/similar_keys.hpp"
@@ -190,6 +191,17 @@ std::vector<api::RecordVersion> Reader::list_versions(const ledger::RecordKey& k
             throw DamagedFile{"a version of a record differs from the chain"};
     }
     return versions;
+}
+
+api::RecordEntries Reader::list_entries(const ledger::RecordKey& key, base::Height last,
+                                        bool with_erasures) {
+    auto found = read_record_writes(database_, key, last);
+    if (with_erasures) add_record_erasures(database_, key, last, found);
+    return found;
+}
+
+api::RecordPage Reader::list_mentions(const api::MentionQuery& query) {
+    return read_mentions(database_, find_collection(query.collection), query);
 }
 
 std::vector<api::TransactionRow> Reader::list_transactions(const api::TransactionQuery& query) {

@@ -38,6 +38,9 @@ class Reader final : public api::Queries {
     std::vector<api::SimilarKey> find_similar_keys(const std::string& text) override;
     std::vector<api::RecordVersion> list_versions(const ledger::RecordKey& key, std::int64_t before,
                                                   std::int64_t limit) override;
+    api::RecordEntries list_entries(const ledger::RecordKey& key, base::Height last,
+                                    bool with_erasures) override;
+    api::RecordPage list_mentions(const api::MentionQuery& query) override;
     std::vector<api::TransactionRow> list_transactions(const api::TransactionQuery& query) override;
     base::Height find_height(base::Time time) override;
     api::ChangeLogPage list_logged_changes(const api::ChangeLogQuery& query) override;

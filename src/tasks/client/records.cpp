@@ -46,6 +46,7 @@ std::string write_selection(const RecordSelection& selection, base::Time now) {
     if (!selection.search.empty()) query += "&q=" + base::percent_encode(selection.search);
     if (!selection.sort.empty()) query += "&sort=" + base::percent_encode(selection.sort);
     if (selection.only_outdated) query += "&outdated=true";
+    if (selection.with_sign_offs) query += "&sign_offs=true";
     if (selection.at) query += "&at=" + std::to_string(*selection.at);
     return query;
 }
@@ -334,6 +335,7 @@ bool RecordReader::read_pages(const std::string& query, std::int64_t limit,
             for (const auto& [name, member] : base::loose::members_or_none(stored))
                 if (auto readers = page.values.find_readers(member))
                     listed.readers[name] = std::move(*readers);
+            listed.sign_offs = base::loose::member_or_null(record, "sign_offs");
             visit(std::move(listed));
             if (std::ssize(keys) == limit) return Json{};
         }

@@ -57,6 +57,7 @@ struct RecordSelection {
     std::string view = {};
     std::optional<std::int64_t> today = {};  // for the view; by default that of this machine
     bool only_outdated = false;              // not with `at`
+    bool with_sign_offs = false;             // not for totals
 };
 
 inline constexpr const char* kWhereForms =
@@ -89,6 +90,7 @@ struct ListedRecord {
     std::int64_t height = 0;  // of its last change
     /// For each member with restricted values: the organisations that can read all of them.
     std::map<std::string, std::vector<std::string>> readers = {};
+    base::Json sign_offs = {};  // those that hold, as in the API, if the selection asks for them
 };
 
 /// Reads one collection.  If it has private members, the reader signs in.  If the node refuses

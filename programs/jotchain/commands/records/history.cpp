@@ -2,7 +2,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
+#include <set>
 
+#include "base/loose_json.hpp"
 #include "base/time_text.hpp"
 #include "cli/common_options.hpp"
 #include "client/client.hpp"
@@ -27,6 +30,27 @@ struct HistoryOptions {
     bool digests = false;
 };
 
+/// Prints what the node has found out about the sign-offs and the private values of a version.
+void print_version_findings(const Json& version) {
+    namespace loose = base::loose;
+    if (const Json* holding = version.find("sign_offs"))
+        for (const auto& [name, claim] : members_of(member_of(version, "value"))) {
+            if (!base::has_members(claim, {"at", "by", "meaning"})) continue;
+            const auto label = "  Sign-off " + base::quote_json(name);
+            if (const Json* found = holding->find(name); found == nullptr)
+                print(label + " is not valid.");
+            else if (!list_of(*found, "uncovered").empty())
+                print(label + " does not cover: " + base::write_json(*found->find("uncovered")));
+        }
+    std::map<std::string, std::set<std::string>> names;  // by fate
+    for (const Json& one : loose::items_or_none(loose::member_or_null(version, "fates")))
+        names[text_of(one, "fate")].insert(
+            one.find("member") ? base::quote_json(text_of(one, "member")) : "the reason");
+    for (const auto& [fate, label] : {std::pair{"erased", "Erased"}, {"expired", "Expired"}})
+        if (names.contains(fate))
+            print(fmt::format("  {} since: {}", label, fmt::join(names.at(fate), ", ")));
+}
+
 /// `older` is null for the first version.
 void print_record_version(const Json& version, const Json& older, const registers::Columns& columns,
                           PartyNames& people) {
@@ -46,6 +70,7 @@ void print_record_version(const Json& version, const Json& older, const register
                       what));
     print_reasons(version);
     change.print_members(&people);
+    print_version_findings(version);
 }
 
 void show_history(const HistoryOptions& options) {

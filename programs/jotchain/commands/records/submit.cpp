@@ -4,6 +4,7 @@
 
 #include "cli/common_options.hpp"
 #include "client/client.hpp"
+#include "client/erasure_effects.hpp"
 #include "client/errors.hpp"
 #include "client/files/attempt_log.hpp"
 #include "client/files/file_arguments.hpp"
@@ -111,6 +112,10 @@ void submit(const SubmitOptions& options) {
     // If there is no node, do not ask for the passphrase.
     const auto& node = options.common.node();
     if (!options.verbatim) transactions.normalise(node);
+    transactions.edit([&](const Json::Array& actions) {
+        for (const auto& effects : describe_erasure_effects(node, actions))
+            print_error("note: " + effects);
+    });
     const auto signer = open_wallet(options.common);
     transactions.edit([&](Json::Array& actions) {
         if (update) {

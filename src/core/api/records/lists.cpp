@@ -2,12 +2,14 @@
 #include "api/records/lists.hpp"
 
 #include <algorithm>
+#include <map>
 
 #include "api/handler_checks.hpp"
 #include "api/records/documents.hpp"
 #include "api/records/list_answers.hpp"
 #include "api/records/list_parameters.hpp"
 #include "api/records/private_values.hpp"
+#include "api/records/record_findings.hpp"
 #include "api/records/record_request.hpp"
 #include "api/records/time_parameters.hpp"
 #include "base/nearest.hpp"
@@ -26,6 +28,7 @@ constexpr std::int64_t kPageTransactionsMax = 200;
 RecordRequest parse_record_request(ListParameters& parameters, const NodeRequest& request) {
     auto parsed = take_conditions(parameters, request);
     auto& query = parsed.query;
+    parsed.with_sign_offs = parameters.take_flag("sign_offs");
     parsed.sort = parameters.take("sort");
     query.limit = parameters.take_number("limit", 0, kPageRecordsMax).value_or(kPageRows);
     query.after = parameters.take("after").value_or("");
@@ -83,6 +86,10 @@ Response answer_records(RecordRequest request, Queries& queries, const engine::V
         if (reader)
             reader->add({{query.collection, key}, base::write_json(value)}, queries.block(), at);
         records.back().set("value", std::move(value));
+    }
+    if (request.with_sign_offs) {
+        const RecordFindings findings{queries, query.collection};
+        for (Json& row : records) findings.add_to_row(row);
     }
     list.set("records", std::move(records));
     warn_of_unknown_member(list, page->unknown_member);
@@ -146,6 +153,9 @@ Response answer_versions(const ledger::RecordKey& key, std::int64_t before, std:
         if (versions[i].height.value > 0 && versions[i].height == queries.first_height())
             items.back().set("from_snapshot", true);
     }
+    std::map<std::int64_t, Json*> by_position;
+    for (std::size_t i = 0; i < items.size(); ++i) by_position[versions[i].position] = &items[i];
+    RecordFindings{queries, key.collection}.add_to_versions(key.key, by_position);
     auto list = Json::object({{"versions", items}});
     if (versions.size() > items.size())
         list.set("next", std::to_string(versions[items.size() - 1].position));
@@ -160,6 +170,16 @@ Outcome query_versions(const NodeRequest& request, bool is_private) {
     const auto before = parameters.take_number("after", 0, INT64_MAX).value_or(INT64_MAX);
     return query_collection(request, parameters, is_private,
                             std::bind_front(answer_versions, key, before, limit));
+}
+
+Response answer_mentions(const MentionQuery& query, Queries& queries, const engine::View& view,
+                         PrivateReader* /*reader*/) {
+    auto page = queries.list_mentions(query);
+    Json::Array keys;
+    for (auto& row : page.rows) keys.emplace_back(std::move(row.key));
+    auto list = Json::object({{"keys", std::move(keys)}});
+    if (!page.next.empty()) list.set("next", page.next);
+    return history_response(std::move(list), queries, view);
 }
 
 Json transaction_row_document(const TransactionRow& row, const ledger::State& state) {
@@ -244,6 +264,15 @@ Outcome list_keys(const NodeRequest& request) { return query_keys(request, false
 Outcome list_private_keys(const NodeRequest& request) { return query_keys(request, true); }
 Outcome list_versions(const NodeRequest& request) { return query_versions(request, false); }
 Outcome list_private_versions(const NodeRequest& request) { return query_versions(request, true); }
+
+Outcome list_mentions(const NodeRequest& request) {
+    constexpr std::size_t kValuesMax = 200;
+    ListParameters parameters{request.http.query};
+    const MentionQuery query{request.path.at("collection"), parameters.take_all("text", kValuesMax),
+                             parameters.take_all("member", kValuesMax),
+                             parameters.take_number("after", 0, INT64_MAX).value_or(0)};
+    return query_collection(request, parameters, false, std::bind_front(answer_mentions, query));
+}
 
 Outcome list_transactions(const NodeRequest& request) {
     ListParameters parameters{request.http.query};

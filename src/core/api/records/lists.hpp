@@ -18,6 +18,7 @@ Outcome list_records(const NodeRequest& request);
 Outcome list_private_records(const NodeRequest& request);
 Outcome list_keys(const NodeRequest& request);
 Outcome list_private_keys(const NodeRequest& request);
+Outcome list_mentions(const NodeRequest& request);
 Outcome list_versions(const NodeRequest& request);
 Outcome list_private_versions(const NodeRequest& request);
 Outcome list_transactions(const NodeRequest& request);

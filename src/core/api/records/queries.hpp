@@ -110,6 +110,24 @@ struct RecordVersion {
     std::string proposer = {}, approvals = {};
 };
 
+/// The newest versions and erasures of one record, in the order of its trail.
+struct RecordEntries {
+    struct Entry {
+        RecordVersion version;    // without `action`, `proposer` and `approvals`
+        std::string erased = {};  // JSON: the names of the members; empty unless it is an erasure
+    };
+    std::vector<Entry> entries = {};
+    bool is_complete = true;  // otherwise older ones are left out
+};
+
+/// Selects the records of which any version has one of the texts inside one of the members.
+struct MentionQuery {
+    std::string collection;
+    std::vector<std::string> texts = {};
+    std::vector<std::string> members = {};  // as they are stored
+    std::int64_t after = 0;                 // `next` of the previous page
+};
+
 struct ChangeLogPosition {
     std::int64_t position = INT64_MAX;  // of the transaction
     std::int64_t index = 0;             // among its changes
@@ -177,6 +195,11 @@ class Queries {
     /// Newest first, below the position `before`.
     virtual std::vector<RecordVersion> list_versions(const ledger::RecordKey& key,
                                                      std::int64_t before, std::int64_t limit) = 0;
+    /// Reads the versions up to the block `last`, but at most 10,000 or 8 MiB.
+    virtual RecordEntries list_entries(const ledger::RecordKey& key, base::Height last,
+                                       bool with_erasures) = 0;
+    /// The rows have only keys.  The page can be empty although more follow.
+    virtual RecordPage list_mentions(const MentionQuery& query) = 0;
     /// Newest first.
     virtual std::vector<TransactionRow> list_transactions(const TransactionQuery& query) = 0;
     /// Returns the newest block that is not younger than this, or the height below `first_height`.

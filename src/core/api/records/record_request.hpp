@@ -24,6 +24,7 @@ struct RecordRequest {
     std::optional<std::int64_t> today = {};  // of the reader
     std::optional<registers::Moment> as_of = {};
     std::optional<lang::UtcOffset> zone = {};
+    bool with_sign_offs = false;
 };
 
 /// Takes the parameters that select records of the collection in the path.
