@@ -29,6 +29,7 @@ RecordRequest parse_record_request(ListParameters& parameters, const NodeRequest
     auto parsed = take_conditions(parameters, request);
     auto& query = parsed.query;
     parsed.with_sign_offs = parameters.take_flag("sign_offs");
+    parsed.with_emptied = parameters.take_flag("emptied");
     parsed.sort = parameters.take("sort");
     query.limit = parameters.take_number("limit", 0, kPageRecordsMax).value_or(kPageRows);
     query.after = parameters.take("after").value_or("");
@@ -87,9 +88,12 @@ Response answer_records(RecordRequest request, Queries& queries, const engine::V
             reader->add({{query.collection, key}, base::write_json(value)}, queries.block(), at);
         records.back().set("value", std::move(value));
     }
-    if (request.with_sign_offs) {
+    if (request.with_sign_offs || request.with_emptied) {
         const RecordFindings findings{queries, query.collection};
-        for (Json& row : records) findings.add_to_row(row);
+        for (Json& row : records) {
+            if (request.with_sign_offs) findings.add_sign_offs(row);
+            if (request.with_emptied) findings.add_emptied(row);
+        }
     }
     list.set("records", std::move(records));
     warn_of_unknown_member(list, page->unknown_member);

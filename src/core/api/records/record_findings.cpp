@@ -97,9 +97,10 @@ std::map<std::string, std::int64_t> find_clearings(
 class FateWriter {
   public:
     FateWriter(const std::vector<statements::Entry>& entries, bool is_complete,
-               std::vector<statements::Retention> retentions, const Json& declaration)
+               std::vector<statements::Retention> retentions,
+               registers::CollectionDescription description)
         : fates_{std::move(retentions)},
-          description_{registers::CollectionDescription::parse(declaration)},
+          description_{std::move(description)},
           clearings_{find_clearings(entries, description_)} {
         for (const auto& entry : entries) fates_.add(entry, entry.number == 1 && !is_complete);
     }
@@ -146,6 +147,7 @@ RecordFindings::RecordFindings(Queries& queries, std::string collection)
     : queries_{queries},
       collection_{std::move(collection)},
       declaration_{read_declaration(queries.block().state, collection_)},
+      description_{registers::CollectionDescription::parse(declaration_)},
       rules_{declaration_} {}
 
 bool RecordFindings::claims_sign_off(const Json& item) const {
@@ -154,13 +156,34 @@ bool RecordFindings::claims_sign_off(const Json& item) const {
     });
 }
 
-void RecordFindings::add_to_row(Json& row) const {
-    if (!claims_sign_off(row)) return;
+std::vector<statements::Entry> RecordFindings::read_writes(const Json& row) const {
     const auto key = loose::text_or_empty(row, "key");
-    const auto found =
-        queries_.list_entries({collection_, key}, {loose::number_or(row, "height", 0)}, false);
+    const base::Height height{loose::number_or(row, "height", 0)};
+    return make_trail_entries(key, queries_.list_entries({collection_, key}, height, false));
+}
+
+void RecordFindings::add_emptied(Json& row) const {
+    std::map<std::string, std::int64_t> last_with_value;  // the number of an entry
+    for (const auto& [name, value] : loose::members_or_none(loose::member_or_null(row, "value")))
+        if (value.array() != nullptr && value.array()->empty()) last_with_value[name] = 0;
+    if (last_with_value.empty()) return;
+    const auto entries = read_writes(row);
+    for (const auto& entry : entries)
+        for (const auto& place : entry.digests)
+            if (const auto name = description_.current_name(place.member);
+                last_with_value.contains(name))
+                last_with_value[name] = entry.number;
+    auto clearings = find_clearings(entries, description_);
+    Json::Array names;
+    for (const auto& [name, number] : last_with_value)
+        if (number > clearings[name]) names.emplace_back(name);
+    if (!names.empty()) row.set("emptied", std::move(names));
+}
+
+void RecordFindings::add_sign_offs(Json& row) const {
+    if (!claims_sign_off(row)) return;
     statements::SignedRecord record;
-    for (const auto& entry : make_trail_entries(key, found)) rules_.advance(record, entry);
+    for (const auto& entry : read_writes(row)) rules_.advance(record, entry);
     row.set("sign_offs", describe_sign_offs(record.sign_offs, queries_.block().state));
 }
 
@@ -176,7 +199,7 @@ void RecordFindings::add_to_versions(const std::string& key,
     const auto found = queries_.list_entries({collection_, key}, queries_.height(), true);
     const auto entries = make_trail_entries(key, found);
     const FateWriter fates{entries, found.is_complete, read_retentions(queries_, collection_),
-                           declaration_};
+                           description_};
     statements::SignedRecord record;
     for (std::size_t i = 0; i < entries.size(); ++i) {
         rules_.advance(record, entries[i]);

@@ -5,9 +5,11 @@
 #include <cstdint>
 #include <map>
 #include <string>
+#include <vector>
 
 #include "api/records/queries.hpp"
 #include "base/json.hpp"
+#include "registers/collection_description.hpp"
 #include "statements/sign_offs.hpp"
 
 namespace api {
@@ -17,17 +19,21 @@ class RecordFindings {
     RecordFindings(Queries& queries, std::string collection);
 
     /// Sets `sign_offs` in a row of a list, if its value claims any.
-    void add_to_row(base::Json& row) const;
+    void add_sign_offs(base::Json& row) const;
+    /// Sets `emptied` in a row, if a correction has left one of its private members `[]`.
+    void add_emptied(base::Json& row) const;
     /// Sets `sign_offs` and `fates` in some versions of one record, which are given by position.
     void add_to_versions(const std::string& key,
                          const std::map<std::int64_t, base::Json*>& versions) const;
 
   private:
+    [[nodiscard]] std::vector<statements::Entry> read_writes(const base::Json& row) const;
     [[nodiscard]] bool claims_sign_off(const base::Json& item) const;
 
     Queries& queries_;
     std::string collection_;
     base::Json declaration_;
+    registers::CollectionDescription description_;
     statements::SignOffRules rules_;
 };
 
