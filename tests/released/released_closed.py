@@ -57,7 +57,8 @@ def check_data_directories(files, facts):
     if files.name == "54274d0":
         assert "Version 1 of the contract calibration has known faults" in notices and "ref(owner)" in notices, notices
     else:
-        assert not notices, notices
+        assert "calibration has known faults" in notices and "an earlier author can sign" in notices, notices
+        assert "membership" not in notices and "notary" not in notices, notices
     alpha.cli("site", "site", "--no-record")
     alpha.cli("proof", "renew", "instrument.proof", "--vouchers", "--out", "renewed.proof")
     jotchain("verify", "renewed.proof", "--network", facts["network"], *VOUCHED)
