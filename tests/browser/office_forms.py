@@ -2,6 +2,7 @@
 person's data finds, exports and erases what belongs to this person, and nothing else."""
 # Threat: script-in-record, formula-in-record, data-of-another-person
 import json
+import zipfile
 
 from browser.devtools import Browser
 from harness import FOLDER, TESTS, wait_for
@@ -143,7 +144,7 @@ def check_erasures_are_found_by_their_effect():
     page.see("Vacate P1", "dialog")
     assert "Erase gardener" not in page.text("dialog")
     page.click("Erase the data")
-    page.see("Records found: 1")
+    page.see("(deleted)", ".related")
     page.go("#records/plots/P1")
     page.see("Ivo Petrov deleted this record")
 
@@ -179,7 +180,7 @@ def check_data_of_one_person():
     assert printed.startswith("All data about Léa Fontaine Ostervik University,") and page.run("hasPrinted"), printed
     assert "Course LAW (Torts) Grade B+" in printed and "Can be deleted" not in printed, printed
     page.call("Emulation.setEmulatedMedia", media="")
-    records = json.loads(page.download("Export").read_text())["records"]
+    records = json.loads(zipfile.ZipFile(page.download("Export")).read("data.json"))["records"]
     assert [one["key"] for one in records] == ["17", certificate, "17/17", "LAW/17", "17/17", "LAW/17"], records
     assert (records[0]["value"]["name"], records[-1]["value"]["grade"]) == ("Léa Fontaine", "B+")
     page.click("Erase…")

@@ -1,22 +1,43 @@
 """Clerks give reasons, a reviewer signs, an officer erases, and an admin asks for all this in a new register."""
+import zipfile
+
 from browser.importer import ImportPage
 from browser.office import ANNA, INES, IVO, PASSPHRASE, SCREENSHOTS, Page
 from browser.passkeys import add_authenticator, make_certificate, start_trusting_browser, with_host_name
 from browser.terminal import Login
 from harness import FOLDER, wait_for
+from laboratories import register_contract, sign_in
 from samples import find_last_reason, read_signed_actions, sample, start_samples
 
-# Lets the history say that somebody else has sent each change, as if a contract had forged the sign-off.
+# Lets the node say that no sign-off holds, as if a contract had forged them.
 HIDE_SIGNER = """{
   const original = fetch;
   window.fetch = async (url, options) => {
     const response = await original(url, options);
-    if (!String(url).includes("/v1/history/")) return response;
+    if (!String(url).includes("sign_offs=true")) return response;
     const body = await response.json();
-    for (const version of body.versions) version.wallet = "%s";
+    for (const row of body.records) row.sign_offs = {};
     return Response.json(body);
   };
 }"""
+
+PERMITS = """contract permits version 1;
+collection holders keep history {
+    key id: string(1..9); name: private(owner) string(1..60); sponsor?: ref holders; photo?: private(owner) file;
+    sign seen "Seen" by clerk;
+    create, erase by clerk;
+}
+collection permits keep history {
+    key id: string(1..9); holder: ref holders; plate: private(owner) string(1..60);
+    create, erase by clerk;
+    update by clerk with reason;
+}
+collection fees keep history {
+    key id: string(1..9); permit: ref permits; payer?: ref holders; account: private(owner) string(1..60);
+    create, delete, erase by clerk;
+}
+certificate "Parking permit" for permits { show plate; issue by clerk; }
+""".replace(" keep history", " owned, keep history")
 
 node = start_samples(*make_certificate())
 IVO.submit(node, *(sample(f"S{number}") for number in range(1, 7)))
@@ -167,7 +188,7 @@ def sign_in_terminal() -> None:
 
 
 def refuse_sign_off_of_another_wallet() -> None:
-    reviewer.run(HIDE_SIGNER % IVO.id)
+    reviewer.run(HIDE_SIGNER)
     reviewer.go("#records/samples")
     reviewer.see("not valid", "tbody")
     reviewer.go("#records/samples/S1")
@@ -201,6 +222,7 @@ def delete_and_erase() -> None:
     officer.check_accessibility("delete_history")
     officer.click("Delete and erase")
     officer.see("Delete and erase 2 records?", "dialog h2")
+    officer.see("the private reasons of all changes", "dialog")
     officer.fill("Reason", "Request 18")
     officer.check_accessibility("delete_and_erase")
     confirm(officer, "Delete and erase")
@@ -214,6 +236,78 @@ def delete_and_erase() -> None:
     confirm(officer, "Erase the data")
     officer.see("Deleted, but in the history until")
     expect_reason("Request 19", "S2")
+
+
+def add_permits() -> None:
+    """The permit P2 has gone from Zoë to Tom, whom she sponsors, and P3 the other way.  Tom has paid her fee F3."""
+    register_contract(node, PERMITS)
+    anna = sign_in(node, ANNA)
+    tables = ["fees", "holders", "permits", "permits_certificates"]
+    roles = {"give": [f"reads_{table}" for table in tables], "take": []}
+    anna.submit_and_follow({"action": "staff.set_roles", "wallet": ANNA.id, **roles})
+    (FOLDER / "photo.txt").write_text("A face")
+    node.cli("submit", "create_holder", "id=H1", "name=Zoë <b>", f"photo=@{FOLDER / 'photo.txt'}")
+
+    def create(noun: str, **record: str) -> dict:
+        return {"action": f"create_{noun}", "record": record}
+    anna.submit_and_follow(
+        create("holder", id="H2", name="Tom", sponsor="H1"), {"action": "sign_holder_seen", "id": "H1", "revision": 1},
+        *(create("permit", id=key, holder=holder, plate=f"Car of {holder}")
+          for key, holder in [("P1", "H1"), ("P2", "H1"), ("P3", "H2")]),
+        *(create("fee", id=key, permit="P1", account=f"Bank {key}") for key in ("F1", "F2")),
+        create("fee", id="F3", permit="P1", payer="H2", account="Bank of Tom"))
+    anna.submit_and_follow(
+        {"action": "delete_fee", "id": "F2"}, {"action": "set_permit_site", "url": "https://example.org", "name": "A"},
+        {"action": "certify_permit", "id": "c" * 45, "record": "P1", "link": "L" * 66, "shows": "0" * 64},
+        *({"action": "update_permit", "record": {"id": key, "holder": holder, "plate": f"Van of {holder}"},
+           "revision": 1, "reason": "Sold"} for key, holder in [("P2", "H2"), ("P3", "H1")]))
+    register_contract(node, PERMITS.replace("version 1", "version 2")
+                      .replace("sign seen", 'zone: string(1..9) default "North"; sign seen')
+                      .replace("permit: ref permits", "paid_for: ref permits was permit"))
+
+
+def mark_unsigned_value_and_invent_no_reason() -> None:
+    officer.go("#records/holders/H1")
+    officer.see("North (not signed)", ".facts")
+    officer.see("The sign-off does not cover Zone.", ".signs")
+    assert 'does not cover: ["zone"]' in node.cli("history", "holders", "H1")
+    sign_in(node, ANNA).submit_and_follow({"action": "update_permit", "revision": 2, "reason": "Scrapped",
+                                           "record": {"id": "P2", "holder": "H2", "plate": []}})
+    officer.go("#records/permits/P2")
+    officer.see("Plate empty", ".facts")
+    officer.click("Restore revision 1")
+    officer.see("Car of H1", "dialog")
+    officer.click("Restore")
+    officer.see("Reason for the change is missing.", ".reason .error")
+    confirm(officer, "Cancel")
+
+
+def export_and_erase_all_data() -> None:
+    officer.go("#data/holders/H1")
+    officer.see("Records found: 6")
+    with zipfile.ZipFile(officer.download("Export")) as export:
+        page, data = (export.read(name).decode() for name in ("index.html", "data.json"))
+        assert export.read("files/1-photo.txt") == b"A face"
+    for text in "Zoë &lt;b&gt;", "Bank F1", "Bank F2", "c" * 45, "may concern others: 3", "Permits P3: versions":
+        assert text in page, (text, page)
+    key = next(iter(sign_in(node, ANNA).history("holders", "H1", private=True)))["value"]["photo"]["secret"]["key"]
+    for text in key, "L" * 66, "Tom", "of H2":
+        assert text not in page + data, text
+
+    officer.click("Erase…")
+    for text in "the private reasons of all changes", "its sign-offs and their locks end", "H2 It is another record":
+        officer.see(text, "dialog")
+    confirm(officer, "Erase the data")
+    officer.see_no("Bank F2", ".related")
+    for fate, records in [("erased", "holders/H1 permits/P1 permits/P3 fees/F1 fees/F2"),
+                          ("kept", "holders/H2 permits/P2 fees/F3")]:
+        for record in records.split():
+            versions = node.get(f"/v1/history/{record}")["versions"]
+            assert {one["fate"] for version in versions for one in version.get("fates", [])} == {fate}, record
+    assert node.records("permits_certificates")["c" * 45]["state"] == "withdrawn"
+    assert "seen" not in node.records("holders")["H1"]
+    officer.see("Erased since: Name and Photo", ".history")
+    assert 'Erased since: "account"' in node.cli("history", "fees", "F2")
 
 
 def make_register() -> None:
@@ -256,6 +350,9 @@ sign_with_passkey_and_withdraw()
 sign_in_terminal()
 refuse_sign_off_of_another_wallet()
 delete_and_erase()
+add_permits()
+mark_unsigned_value_and_invent_no_reason()
+export_and_erase_all_data()
 make_register()
 read_in_german()
 for page in clerk, officer, reviewer:

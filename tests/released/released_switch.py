@@ -101,7 +101,9 @@ for node in founder, second:
 for command, old in facts["answers"]:
     if command[0] in ("state", "history"):
         added = {"actions": [{"name": old["action"]}]} if command[0] == "history" else {}
-        assert json.loads(founder.cli(*command, "--json")) == old | added, command
+        new = json.loads(founder.cli(*command, "--json"))
+        assert all(one["fate"] == "kept" for one in new.pop("fates", [])), command
+        assert new == old | added, command
 assert founder.get(f"/v1/blocks/{facts['head']['height']}")["id"] == facts["head"]["head"]
 assert "Pending Name" in founder.cli("state", "students", "S002")
 founder.cli("proof", "students/S001", "--disclose", "name", "--out", files / "new.proof")

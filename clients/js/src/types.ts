@@ -214,6 +214,10 @@ export interface ListOptions extends ReadOptions, PageOptions {
   today?: string;
   /** Selects the records whose last write is older than a formula of their collection. */
   outdated?: boolean;
+  /** Says for each record which of its sign-offs hold. */
+  sign_offs?: boolean;
+  /** Says for each record which private members a correction has emptied. */
+  emptied?: boolean;
 }
 export interface TotalsOptions extends ListOptions {
   /** MEMBER, or `month:MEMBER` or `year:MEMBER` for a date, or for a time in `utc_offset`. */
@@ -258,10 +262,19 @@ export interface Page {
   /** Says for the digest of each value that is still sealed why it is missing. */
   private?: Record<string, PrivateItem>;
 }
-export interface Row<T> { key: string; value: T; height: number }
+/** A sign-off that holds.  The values of the `uncovered` members were not signed. */
+export interface Signature extends Author { height: number; iat: number; uncovered: string[] }
+/** What has become of a private value.  A reason has no `member`. */
+export interface Fate {
+  digest: string; member?: string; fate: "kept" | "erased" | "expired"; cleared?: true;
+}
+export interface Row<T> {
+  key: string; value: T; height: number; sign_offs?: Record<string, Signature>; emptied?: string[];
+}
 export interface Version<T> {
   height: number; iat: number; value?: T; transaction?: string; action?: string; wallet?: string;
   name?: string; organisation?: string; changed: string[]; from_snapshot?: boolean;
+  sign_offs?: Record<string, Signature>; fates?: Fate[];
   actions?: WritingAction[]; proposer?: Author; approvals?: Author[]; held?: true;
 }
 /** With `held`, the organisation's node has signed for the person. */

@@ -4,7 +4,6 @@
 import assert from "node:assert/strict";
 import {readFile} from "node:fs/promises";
 import * as jot from "../src/node.js";
-import {advanceSignOffs} from "../src/sign_offs.js";
 
 const {url, passphrase, files} = JSON.parse(process.argv[2]);
 const [author, reviewer] = await Promise.all(
@@ -21,6 +20,7 @@ const updates = ["J1", "J2"].map((id) => ({
   revision: 1,
 }));
 await assert.rejects(author.submit(updates), {path: ["reason"]});
+await assert.rejects(author.submit({...updates[0], reason: " "}), /only white space/);
 await author.submitAndFollow(updates.map((update) => ({...update, reason: "Wrong label"})));
 
 const before = await reviewer.record("samples", "J1");
@@ -38,22 +38,10 @@ await reviewer.submitAndFollow({
 });
 assert.equal((await reviewer.record("samples", "J1")).checked, undefined);
 
-// A sign-off counts only if its signer has set it, and while the signed members stay.
-const entry = {...(await author.contracts())[0].collections.samples, initial: ["state"]};
-const {wallet} = reviewer.login;
-assert.deepEqual(advanceSignOffs(entry, [], {before, after, wallet}), ["checked"]);
-for (const forged of [
-  {before, after, wallet: author.login.wallet},
-  {before, after},
-  {after, wallet},
-  {before, after: {...after, name: "Blood"}, wallet},
-])
-  assert.deepEqual(advanceSignOffs(entry, [], forged), []);
-const change = (members, signed = ["checked"]) =>
-  advanceSignOffs(entry, signed, {before: after, after: {...after, ...members}, wallet});
-assert.deepEqual(change({revision: 9, owner: "beta", state: "issued"}), ["checked"]);
-assert.deepEqual(change({revision: 9}, []), []);
-for (const members of [{name: "Blood"}, {donor: []}, {added: null}, {checked: undefined}])
-  assert.deepEqual(change(members), []);
+const {versions} = await reviewer.history("samples", "J1");
+assert.deepEqual(
+  versions.map((version) => version.sign_offs?.checked.wallet),
+  [undefined, reviewer.login.wallet, undefined, undefined],
+);
 
 await Promise.all([author.signOut(), reviewer.signOut()]);

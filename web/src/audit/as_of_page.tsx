@@ -146,7 +146,7 @@ function EarlierRecord({found, id}: {found: Found; id: string}): VNode {
               <Empty icon="table" title={t.audit.noRecord} />
             </>
           );
-        const {value, titles, signatures} = row;
+        const {value, titles, sign_offs: signatures, emptied} = row;
         const record = {
           collection,
           key: id,
@@ -157,7 +157,7 @@ function EarlierRecord({found, id}: {found: Found; id: string}): VNode {
           <>
             <Head found={found} title={record.title} />
             <section>
-              <MemberFacts {...{collection, members, value, titles}} />
+              <MemberFacts {...{collection, members, value, titles, signatures, emptied}} />
             </section>
             <SignOffs {...{record, members, value, titles, signatures}} offers={[]} />
           </>

@@ -22,7 +22,7 @@ const PREVIEW_BYTES_MAX = 50_000_000;
 /** A picture of up to this size is loaded without a click. */
 const THUMBNAIL_BYTES_MAX = 5_000_000;
 const TEXT_BYTES_MAX = 200_000;
-const FETCH_SECONDS = 120;
+export const FETCH_SECONDS = 120;
 
 export function findPreviewKind(file: StoredFile): "picture" | "pdf" | "text" | undefined {
   const {type = ""} = fileDetails(file) ?? {};

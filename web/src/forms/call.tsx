@@ -21,6 +21,7 @@ import {Note} from "../ui/basics";
 import {OwnKeyNote} from "../widgets/held_keys";
 import {Sheet, showDialog} from "../widgets/sheet";
 import {Draft} from "./draft";
+import {ErasureEffects} from "./erasure_effects";
 import {Fields, type FieldsOptions} from "./fields";
 import {ReaderFields, findObstacle, listNamedReaders} from "./readers";
 import {REASON, Reason, ReasonField} from "./reason";
@@ -167,6 +168,7 @@ function FormerReaders({draft}: {draft: Draft}): VNode {
 
 export const CallFields = ({call, ...options}: FieldsOptions & {call: Call}): VNode => <>
   <OwnKeyNote action={call.called.name}/>
+  {call.draft.scope.verb === "erase" && <ErasureEffects collections={[call.draft.scope.name]}/>}
   <Fields draft={call.draft} {...options}/>
   <ReasonField reason={call.reason}/>
   {call.needsReaders &&

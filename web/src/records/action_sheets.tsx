@@ -6,6 +6,7 @@ import type {Action, LedgerFunction} from "jotchain/types";
 import type {VNode} from "preact";
 import {useState} from "preact/hooks";
 import {Call, CallFields} from "../forms/call";
+import {ErasureEffects} from "../forms/erasure_effects";
 import {Field} from "../forms/fields";
 import {listFurtherReaders} from "../forms/readers";
 import {Reason, ReasonField} from "../forms/reason";
@@ -256,10 +257,8 @@ function ErasureSheet({deletion, ...props}: Props & {deletion?: Offer}): VNode {
       onSubmit={submit}
     >
       <Names records={records} />
-      <p>
-        {describeCollection(collection).history && `${t.register.erasesEarlier} `}
-        {t.records.eraseEffect(deletionDay(Date.now() / 1000))}
-      </p>
+      <ErasureEffects collections={[collection]} />
+      <p>{t.records.eraseEffect(deletionDay(Date.now() / 1000))}</p>
       <fieldset class="after">
         <legend>{t.records.untick}</legend>
         {names.map((name) => (

@@ -11,13 +11,20 @@ import {
   createsRecord, findCollection, findSubject, listArguments, targetOf, unwrapParams,
 } from "../registers/schema";
 import {
-  describeAction, describeCollection, entriesOf, isOfCertificate, memberOf, textsOf,
+  type Verb, describeAction, describeCollection, entriesOf, isOfCertificate, memberOf, textsOf,
 } from "../state/descriptions";
 import {functions} from "../state/network";
 
 export const functionsUsing = (collection: string) =>
   functions.value
     .filter((one) => one.collections.includes(collection) && !isOfCertificate(one.name));
+
+/** Returns the name of a generated action, whether or not the user may call it. */
+export const nameGenerated = (collection: string, verb: Verb): string | undefined =>
+  functionsUsing(collection).find(
+    ({name}) =>
+      describeAction(name)?.verb === verb && describeAction(name)?.collection === collection,
+  )?.name;
 
 /** Returns the name of the argument that takes a key of the collection. */
 export function findKeyArgument(called: LedgerFunction, collection: string) {

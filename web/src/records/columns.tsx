@@ -18,16 +18,13 @@ import type {Column} from "../ui/table";
 import {Sheet} from "../widgets/sheet";
 import {RecordBadge, Value} from "../widgets/values";
 import {membersOf} from "./differences";
+import {UnsignedMark} from "./findings";
 import {MemberValue} from "./member_value";
 import {SignOffCell} from "./sign_offs";
-import {type Signatures, readSignatures} from "./signatures";
 
-export type TitledRow = Row<unknown> & {titles?: Titles; signatures?: Signatures};
+export type TitledRow = Row<unknown> & {titles?: Titles};
 /** The columns of a template have no member, nor has the key of an undeclared collection. */
 export type TableColumn = Column<unknown> & {member?: Member};
-
-/** A browser has only six connections to a node. */
-const HISTORIES_AT_ONCE = 4;
 
 const storageKey = (collection: string): string =>
   `hidden-columns ${network.value.id} ${collection}`;
@@ -64,7 +61,8 @@ function Cell({member, row}: {member: Member; row: TitledRow}): VNode {
         <SignOffCell name={member.name} row={row} />
       </div>
     );
-  const value = membersOf(row.value).get(member.name);
+  const isEmptied = row.emptied?.includes(member.name);
+  const value = isEmptied ? undefined : membersOf(row.value).get(member.name);
   const isCounted =
     member.scope.isDescribed &&
     member.members.length > 0 &&
@@ -78,6 +76,7 @@ function Cell({member, row}: {member: Member; row: TitledRow}): VNode {
       ) : (
         <MemberValue member={member} value={value} titles={row.titles} />
       )}
+      <UnsignedMark name={member.name} signatures={row.sign_offs} />
     </div>
   );
 }
@@ -151,7 +150,7 @@ export function makeColumns(
   ];
 }
 
-/** Gives the rows the titles that their cells show in place of keys, and their signatures. */
+/** Gives the rows the titles that their cells show in place of keys. */
 export async function addTitles(
   members: Member[],
   rows: Row<unknown>[],
@@ -163,17 +162,7 @@ export async function addTitles(
     rows.map(({value}) => value),
     {at, signal},
   );
-  const titled = rows.map((row): TitledRow => ({...row, titles}));
-  const collection = members.find(isSignOff)?.scope.name;
-  const open = titled.values();
-  if (collection)
-    await Promise.all(
-      Array.from({length: HISTORIES_AT_ONCE}, async () => {
-        // oxlint-disable-next-line no-await-in-loop -- the loops share one iterator
-        for (const row of open) row.signatures = await readSignatures(collection, row, signal);
-      }),
-    );
-  return titled;
+  return rows.map((row): TitledRow => ({...row, titles}));
 }
 
 export const listShownNames = (columns: TableColumn[]): string[] =>

@@ -3,63 +3,41 @@
 import {findDigests} from "jotchain/disclosures";
 import type {Collection, RecordName} from "jotchain/types";
 import {useState} from "preact/hooks";
-import {isRevision, listMembers} from "../registers/members";
-import {isAuthor, isEmptyList} from "../registers/schema";
-import {scopeOfCollection} from "../registers/scope";
+import {isEmptyList} from "../registers/schema";
 import {makeTitle} from "../registers/titles";
-import {isHiddenCollection, listDescriptions} from "../state/descriptions";
-import {collections as usedCollections, mayCall, me, network} from "../state/network";
+import {isHiddenCollection} from "../state/descriptions";
+import {mayCall, me, network} from "../state/network";
 import {useQuery} from "../state/query";
 import {type PageProps, linkTo, linkToRecord} from "../state/router";
 import {client} from "../state/session";
-import {traitsOf} from "../state/template";
 import {t} from "../texts";
 import "../texts/en_forms";
 import {formatDay, formatList, formatNumber, labelOf} from "../texts/format";
-import {Button, Empty, Heading, NotFound, downloadFile} from "../ui/basics";
+import {Button, Empty, Heading, NotFound, Note} from "../ui/basics";
 import {Pager, Table} from "../ui/table";
 import {Loaded} from "../widgets/loaded";
 import {showDialog} from "../widgets/sheet";
 import {HiddenNote, RecordBadge} from "../widgets/values";
-import {membersOf} from "./differences";
+import {Remarks, listGaps, listShown} from "./data_content";
+import {exportData} from "./data_export";
 import {EraseSheet, listAllowedErasures} from "./erase";
+import {UnsignedMark} from "./findings";
 import {History, deletionDay, readVersions} from "./history";
-import {MemberValue, listParts} from "./member_value";
+import {MemberValue} from "./member_value";
 import {MissingRecord} from "./missing_record";
 import {ExportButton} from "./record_table";
+import type {ReferenceSearch} from "./references";
 import {type Related, findRelated} from "./related";
 
 /** The data of nearly every person fits on one page, so that it can be printed at once. */
 const PAGE_SIZE = 1000;
-
-/** The file also has earlier versions, because nodes keep old private values for some time. */
-async function exportData(person: RecordName, related: RecordName[]) {
-  const records = [];
-  for (const {collection, key} of related) {
-    const versions = (await readVersions(collection, key)).map(({iat, height, value = null}) =>
-      ({time: new Date(iat * 1000), block: height, value}));
-    records.push({collection, key, ...versions[0], earlier: versions.slice(1)});
-  }
-  const file = {network: network.value.name, about: person, exported: new Date(), records};
-  downloadFile(`${person.collection}-${person.key}.json`, JSON.stringify(file, null, 2) + "\n");
-}
-
-function listShown({collection, value}: Related, collections: Collection[]) {
-  const scope = scopeOfCollection(collection);
-  const only = traitsOf(collection).readableMembers;
-  const values = membersOf(value);
-  const members = listMembers(collection, collections);
-  return listParts({members, scope, path: []}, Object.fromEntries(values))
-    .filter((member) => only ? only.includes(member.name)
-      : scope.isDescribed ? !isRevision(member) : !isAuthor(member.name))
-    .map((member) => ({...member, value: values.get(member.name)}));
-}
 
 const Content = ({record, collections}: {record: Related; collections: Collection[]}) => <>
   {listShown(record, collections).map((member) => <>
     <span class="pair">
       <small>{member.label}</small> <MemberValue member={member} value={member.value}/>
       {record.titles.has(member.name) && <> (<bdi>{record.titles.get(member.name)}</bdi>)</>}
+      <UnsignedMark name={member.name} signatures={record.sign_offs}/>
     </span>{" "}
   </>)}
 </>;
@@ -80,6 +58,7 @@ function describeErasure(record: Related, collections: Collection[]) {
   if (record.erasures.some(({action}) => mayCall(action)))
     return labels.length > 0 ? t.records.only(formatList(labels)) : t.common.yes;
   if (record.erasures.length) return t.records.notByYou;
+  if (record.isDeleted) return record.hasValues ? t.common.no : t.records.done;
   const isErased = !record.hasValues &&
     listShown(record, collections).some(({value, isPrivate}) => isPrivate && isEmptyList(value));
   return isErased ? <Erased record={record}/> : t.common.no;
@@ -94,9 +73,9 @@ function RelatedTable({records, collections}: Found) {
     .map((value) => ({key: `${value.collection}/${value.key}`, value, height: value.height}));
   return <>
     <Table rows={rows} class="related" columns={[
-      {title: t.records.what, cell: ({value: {collection, key, height}}) => <>
+      {title: t.records.what, cell: ({value, value: {collection, key, height}}) => <>
         <a href={linkToRecord(collection, key)}>{labelOf(collection)}</a>{" "}
-        <RecordBadge collection={collection} id={key} height={height}/>
+        <RecordBadge collection={collection} id={key} height={height}/><Remarks record={value}/>
       </>},
       {title: t.records.content,
         cell: ({value}) => <Content record={value} collections={collections}/>},
@@ -113,21 +92,21 @@ const WhatStays = () => <section>
   <dl class="reasons">
     <dt>{t.records.publicValues}</dt><dd>{t.records.publicValuesStay}</dd>
     <dt>{t.records.authors}</dt><dd>{t.records.authorsStay}</dd>
-    {listDescriptions().some(({history, hasPrivate}) => history && hasPrivate) &&
-      <><dt>{t.records.deletedRecords}</dt><dd>{t.records.deletedRecordsStay}</dd></>}
+    <dt>{t.records.leftOut}</dt><dd>{t.records.notSearched}</dd>
     <dt>{t.records.copies}</dt><dd>{t.records.copiesStay}</dd>
   </dl>
 </section>;
 
-function PersonData({person, records, collections}: Found & {person: RecordName}) {
-  const {collection, key} = person;
+function PersonData({search, records, collections}: Found & {search: ReferenceSearch}) {
+  const {collection, key} = search.person;
   const [takesAll, setTakesAll] = useState(false);
   const own = records.find((one) => one.collection === collection && one.key === key);
   const name = makeTitle(collection, key, own?.value);
-  const certain = records.filter(({isCertain}) => isCertain);
-  const possible = records.filter(({isCertain}) => !isCertain);
+  const certain = records.filter(({doubt}) => !doubt);
+  const possible = records.filter(({doubt}) => doubt);
   const erasures = listAllowedErasures(records);
-  const exported = [...own ? [] : [person], ...takesAll ? records : certain];
+  const exported = takesAll ? records : certain;
+  const gaps = listGaps(search);
   return <>
     <Heading title={t.records.allDataAbout(name)} back={[linkToRecord(collection, key), name]}
       under={<>
@@ -135,12 +114,13 @@ function PersonData({person, records, collections}: Found & {person: RecordName}
         <span class="printed">{network.value.name}, {formatDay(Date.now() / 1000)}</span>
       </>}>
       <Button icon="print" onClick={() => print()}>{t.common.print}</Button>
-      <ExportButton run={() => exportData(person, exported)}/>
+      <ExportButton run={() => exportData(t.records.allDataAbout(name), search, exported)}/>
       {erasures.length > 0 && <Button class="danger"
-        onClick={() => showDialog(<EraseSheet id={key} name={name} erasures={erasures}/>)}>
+        onClick={() => showDialog(<EraseSheet id={key} {...{name, records, gaps}}/>)}>
         {t.records.erase}
       </Button>}
     </Heading>
+    {gaps.map((gap) => <Note kind="warn" title={gap}/>)}
     {collections.filter(({members}) => members.some((member) => member.private))
       .map((one) => <HiddenNote collection={one.name}/>)}
     <div class="split">
@@ -149,6 +129,8 @@ function PersonData({person, records, collections}: Found & {person: RecordName}
           <h2>{t.records.referring(formatNumber(certain.length))}</h2>
           {certain.length > 0 && <RelatedTable records={certain} collections={collections}/>}
         </section>
+        {possible.length > 0 && !takesAll &&
+          <p class="printed">{t.records.othersLeftOut(possible.length)}</p>}
         {possible.length > 0 && <section class={takesAll ? "" : "unprinted"}>
           <h2>{t.records.possible}</h2>
           <label class="tickbox unprinted">
@@ -164,12 +146,13 @@ function PersonData({person, records, collections}: Found & {person: RecordName}
 }
 
 function Search({person}: {person: RecordName}) {
-  const query = useQuery([...usedCollections.value, "functions"], async (signal) => {
+  // The erasure of a deleted record changes no record, so only its block tells of it.
+  const query = useQuery([":block"], async (signal) => {
     const [newest] = await readVersions(person.collection, person.key, 1);
     return newest ? findRelated(person, signal) : null;
   });
   return <Loaded query={query}>
-    {(found) => found ? <PersonData person={person} {...found}/>
+    {(found) => found ? <PersonData {...found}/>
       : <MissingRecord collection={person.collection} id={person.key}
         link={(key) => linkTo("data", person.collection, key)}/>}
   </Loaded>;

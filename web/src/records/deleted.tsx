@@ -16,7 +16,7 @@ import {Button} from "../ui/basics";
 import {SearchField} from "../ui/table";
 import {Loaded} from "../widgets/loaded";
 import {Sheet} from "../widgets/sheet";
-import {nameGenerated} from "./erasures";
+import {nameGenerated} from "./actions";
 
 const PAGE_SIZE = 100;
 

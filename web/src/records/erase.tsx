@@ -1,17 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {Action} from "jotchain/types";
 import {useState} from "preact/hooks";
+import {ErasureEffects} from "../forms/erasure_effects";
 import {Reason, ReasonField} from "../forms/reason";
 import {save} from "../state/changes";
-import {describeAction} from "../state/descriptions";
+import {describeAction, isOfCertificate} from "../state/descriptions";
 import {describeError} from "../state/errors";
 import {findFunction, mayCall} from "../state/network";
 import {findWords, traitsOf} from "../state/template";
 import {t} from "../texts";
 import "../texts/en_forms";
-import {labelOf} from "../texts/format";
+import {formatList, labelOf} from "../texts/format";
 import {Note} from "../ui/basics";
 import {Sheet, showDialog} from "../widgets/sheet";
+import {Remarks} from "./data_content";
 import {deletionDay} from "./history";
 import {type Related, splitIntoParts} from "./related";
 
@@ -20,7 +22,7 @@ type Erasure = {record: Related; action: Action; isSuggested: boolean};
 /** Of several actions for one record, only the first is suggested. */
 export const listAllowedErasures = (records: Related[]): Erasure[] => records.flatMap((record) =>
   record.erasures.filter(({action}) => mayCall(action))
-    .map((action, index) => ({record, action, isSuggested: record.isCertain && index === 0})));
+    .map((action, index) => ({record, action, isSuggested: !record.doubt && index === 0})));
 
 async function erase(id: string, erasures: Erasure[]) {
   if (!erasures.length) throw new Error(t.records.nothingTicked);
@@ -39,7 +41,13 @@ async function erase(id: string, erasures: Erasure[]) {
   }
 }
 
-export function EraseSheet({id, name, erasures}: {id: string; name: string; erasures: Erasure[]}) {
+type Props = {id: string; name: string; records: Related[]; gaps: string[]};
+
+export function EraseSheet({id, name, records, gaps}: Props) {
+  const erasures = listAllowedErasures(records);
+  const kept = records.filter((one) => one.hasValues && listAllowedErasures([one]).length === 0)
+    .map(({collection, key}) => `${labelOf(collection)} ${key}`);
+  const declared = erasures.filter(({action}) => describeAction(action.action)?.verb === "erase");
   // Only an action of a contract with descriptions lacks its reason.
   const [reason] = useState(() => new Reason(erasures.flatMap(({action: {action}}) =>
     (describeAction(action) && findFunction(action)) ?? [])));
@@ -55,7 +63,11 @@ export function EraseSheet({id, name, erasures}: {id: string; name: string; eras
   return <Sheet title={t.records.eraseTitle(name)} action={t.records.eraseTicked} isDangerous
     onSubmit={submit}>
     <p>{t.records.eraseEffect(deletionDay(Date.now() / 1000))}</p>
+    <ErasureEffects collections={declared.map(({record}) => record.collection)}/>
     {warning && <p>{warning}</p>}
+    {erasures.some(({action}) => isOfCertificate(action.action)) && <p>{t.records.withdraws}</p>}
+    {kept.length > 0 && <Note kind="warn" title={t.records.notErased}>{formatList(kept)}</Note>}
+    {gaps.map((gap) => <Note kind="warn" title={gap}/>)}
     <fieldset class="after">
       <legend>{t.records.untick}</legend>
       {erasures.map(({record, action, isSuggested}, index) => <label class="tickbox">
@@ -63,6 +75,7 @@ export function EraseSheet({id, name, erasures}: {id: string; name: string; eras
         <span>
           {[labelOf(action.action), ...record.titles.values()].join(": ")}{" "}
           <small>{record.key}</small>
+          <Remarks record={record}/>
         </span>
       </label>)}
     </fieldset>

@@ -25,6 +25,7 @@ import {Reasons, nameActions} from "./authorship";
 import {
   type Difference, DifferencesInWords, findDifferences, isContent, isSame,
 } from "./differences";
+import {VersionNotes} from "./findings";
 
 const PAGE_SIZE = 20;
 
@@ -106,6 +107,7 @@ function Entry({collection, version, older, privateNames, titles, children}: Ent
         {" "}<HeightBadge height={height}/>
       </p>
       {hasOldSecret && <p class="under">{t.records.oldValueUntil(deletionDay(iat))}</p>}
+      <VersionNotes collection={collection} version={version}/>
       {children}
     </div>
   </li>;

@@ -7,6 +7,7 @@ import {t} from "../texts";
 import "../texts/en_forms";
 import {Facts, Icon} from "../ui/basics";
 import {membersOf} from "./differences";
+import {type Signatures, UnsignedMark} from "./findings";
 import {FullValue} from "./member_value";
 
 type Props = {
@@ -14,6 +15,9 @@ type Props = {
   members: Member[];
   value?: unknown;
   titles?: Titles;
+  signatures?: Signatures;
+  /** These members are `[]`, but were not erased. */
+  emptied?: string[];
   /** Selects the members.  By default, only the revision and the sign-offs are left out. */
   shows?: (member: Member) => boolean;
 };
@@ -25,6 +29,7 @@ export function MemberFacts(props: Props): VNode {
   const {collection, members, value, titles, shows = isOrdinary} = props;
   const scope = scopeOfCollection(collection);
   const values = membersOf(value);
+  for (const name of props.emptied ?? []) values.delete(name);
   const names = new Set([...members.map(({name}) => name), ...values.keys()]);
   const shown = [...names]
     .filter((name) => scope.isDescribed || values.has(name))
@@ -43,11 +48,14 @@ export function MemberFacts(props: Props): VNode {
           {member.label}
           {member.isPrivate && lock}
         </>,
-        values.has(member.name) ? (
-          <FullValue member={member} value={values.get(member.name)} titles={titles} />
-        ) : (
-          <span class="under">{t.records.empty}</span>
-        ),
+        <>
+          {values.has(member.name) ? (
+            <FullValue member={member} value={values.get(member.name)} titles={titles} />
+          ) : (
+            <span class="under">{t.records.empty}</span>
+          )}
+          <UnsignedMark name={member.name} signatures={props.signatures} />
+        </>,
       ])}
     />
   );

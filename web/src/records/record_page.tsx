@@ -8,10 +8,10 @@ import {findCreate, revisionOf, takesRevision} from "../forms/revisions";
 import {type Member, toCurrentForm} from "../registers/members";
 import {type Titles, makeTitle, readTitles} from "../registers/titles";
 import {findChange} from "../state/changes";
-import {describeCollection, entriesOf, memberOf} from "../state/descriptions";
+import {describeCollection} from "../state/descriptions";
 import {me, nameOrganisation} from "../state/network";
 import {useQuery} from "../state/query";
-import {listVersions, readRecord} from "../state/records";
+import {readRecord} from "../state/records";
 import {linkTo, linkToList} from "../state/router";
 import {t} from "../texts";
 import "../texts/en_transfer";
@@ -26,7 +26,8 @@ import type {RecordAdditions} from "./additions";
 import {CertifyButton} from "./certify_button";
 import {CorrectSheet} from "./correct";
 import {AsOfButton} from "./days";
-import {findErased, keepsPrivateValues, withoutPrivate} from "./erasures";
+import {isErasedValue, readRemaining} from "./fates";
+import type {Signatures} from "./findings";
 import {History} from "./history";
 import {MemberFacts} from "./member_facts";
 import {MissingRecord} from "./missing_record";
@@ -34,7 +35,6 @@ import {type Offer, findOwner, isForeign, useOffers} from "./offers";
 import {Referring} from "./referring";
 import {openRestore} from "./restore_sheet";
 import {LockNote, SignOffs} from "./sign_offs";
-import {type Signatures, readSignatures} from "./signatures";
 
 type Props = {
   collection: string;
@@ -51,22 +51,10 @@ type Found = {
   titles?: Titles;
   isDeleted?: boolean;
   signatures?: Signatures;
+  emptied?: string[];
   /** The history of the deleted record has nothing left to erase. */
   isErased?: boolean;
 };
-
-/** Nodes still send an erased value for some days, but it is no value of the record any more. */
-async function hideErased(collection: string, id: string, value: unknown): Promise<unknown> {
-  const erased = await findErased(collection, id);
-  const {versions} = await listVersions(collection, id, {limit: 2, private: false});
-  const stored = toCurrentForm(collection, versions.at(1)?.value);
-  return Object.fromEntries(
-    entriesOf(value).map(([name, member]) => [
-      name,
-      erased.has(name) ? withoutPrivate(memberOf(stored, name)) : member,
-    ]),
-  );
-}
 
 async function readFound(
   {collection, id, members}: Props,
@@ -80,22 +68,17 @@ async function readFound(
     return {
       ...shown,
       stored: stored?.value,
-      signatures: await readSignatures(collection, shown, signal),
+      signatures: shown.sign_offs,
       titles: await readTitles(members, [shown.value], {signal}),
     };
-  const {versions} = await listVersions(collection, id, {limit: 2, signal});
+  const versions = await readRemaining(collection, id);
   if (!versions.length) return null;
-  const last = toCurrentForm(collection, versions.find((one) => one.value !== undefined)?.value);
-  const {hasPrivate, singular} = describeCollection(collection);
-  const [value, mayErase] =
-    !hasPrivate || !singular || last === undefined
-      ? [last, true]
-      : await Promise.all([hideErased(collection, id, last), keepsPrivateValues(collection, id)]);
+  const value = toCurrentForm(collection, versions.find((one) => one.value !== undefined)?.value);
   return {
     value,
     height: versions[0].height,
     isDeleted: true,
-    isErased: !mayErase,
+    isErased: versions.every(({fates = []}) => fates.every(isErasedValue)),
     titles: await readTitles(members, [value], {signal}),
   };
 }

@@ -4,26 +4,25 @@ import {findDigests} from "jotchain/disclosures";
 import {canonicalJson, isObject} from "jotchain/encoding";
 import type {Action, LedgerFunction, Outcome, RecordName, Row} from "jotchain/types";
 import {completeForDryRun} from "../forms/reason";
-import {type Member, listMembers, listReferences, withInnerReferences} from "../registers/members";
+import {type Member, listMembers, listReferences} from "../registers/members";
 import {findCollection} from "../registers/schema";
 import {readTitles} from "../registers/titles";
 import {
-  describeAction, describeCollection, entriesOf, isDeclared, isHiddenCollection, memberOf,
+  certificateKinds, describeAction, describeCollection, entriesOf, isDeclared, isHiddenCollection,
+  isOfCertificate, memberOf,
 } from "../state/descriptions";
 import {functions, mayCall, members} from "../state/network";
-import {listAllRecords, readRecord, readRecords} from "../state/records";
+import {listAllRecords, readRecords} from "../state/records";
 import {client, walletId} from "../state/session";
 import {template} from "../state/template";
 import {listErasable, makeCallFor} from "./actions";
+import {keepsPrivateValues} from "./fates";
 import {readVersions} from "./history";
+import {ReferenceSearch, type Referrer} from "./references";
 
-export type Related = RecordName & Row<unknown> & {
-  /** The record as it is on the ledger, with digests in place of private values. */
-  stored: unknown;
-  /** It has private values, or its history may keep some. */
+export type Related = Referrer & {
+  /** It has private values, or its history keeps some. */
   hasValues: boolean;
-  /** Is false if the record has the id in a place where it could mean something else. */
-  isCertain: boolean;
   /** Each of these actions deletes the record or some of its private values. */
   erasures: Action[];
   /** The members that the actions erase.  It is empty if they delete the whole record. */
@@ -48,43 +47,30 @@ function findMembersWith(id: string, value: unknown, name = ""): string[] {
 
 /** The loans of the book 17 are not data of the reader 17. */
 function rateReference(person: RecordName, collection: string, {key, value}: Row<unknown>) {
-  if (isDeclared(collection)) return "certain";  // The node has found it by its references.
   const targets = findMembersWith(person.key, value).map(findCollection);
   if (targets.includes(person.collection)) return "certain";
   const isInKey = collection !== person.collection && `/${key}/`.includes(`/${person.key}/`);
   if (targets.length ? targets.includes(undefined) : isInKey) return "possible";
 }
 
-/** Whether the record may have lost a private value since its last erasure. */
-async function mayKeepValues(collection: string, key: string): Promise<boolean> {
-  const {history, hasPrivate} = describeCollection(collection);
-  if (!history || !hasPrivate) return false;
-  const [newest] = await readVersions(collection, key, 1);
-  return !newest?.actions?.some(({name}) => describeAction(name)?.verb === "erase");
+async function hasValues({collection, key, stored, isDeleted}: Referrer): Promise<boolean> {
+  if (!isDeleted && findDigests(stored).length > 0) return true;
+  const {hasPrivate, removed} = describeCollection(collection);
+  return isDeclared(collection) && (hasPrivate || removed.length > 0) &&
+    keepsPrivateValues(await readVersions(collection, key, Infinity, {private: false}));
 }
 
+/** A collection that does not declare its members can have the id anywhere. */
 async function searchCollection(person: RecordName, collection: string, signal: AbortSignal) {
   const isOwn = (row: Row<unknown>) => collection === person.collection && row.key === person.key;
   // The search ignores case and punctuation, so it finds too much.  It does not index the ids of
   // wallets, so for such a key all records must be read.
   const q = /^[\w-]{43}$/.test(person.key) ? undefined : `"${person.key}"`;
-  const searches = !isDeclared(collection) ? [{q}] : withInnerReferences(listMembers(collection))
-    .filter(({target}) => target === person.collection)
-    .map(({name}) => ({where: {[name]: {refers: person.key}}}));
-  const found =
-    await Promise.all(searches.map((one) => listAllRecords(collection, {...one, signal})));
-  const rows = [...new Map(found.flat().map((row) => [row.key, row])).values()]
+  const rows = (await listAllRecords(collection, {q, signal}))
     .filter((row) => !isOwn(row) && rateReference(person, collection, row));
-  const own =
-    collection === person.collection && await readRecord(collection, person.key, {signal});
-  if (own) rows.unshift(own);
   const stored = await readRecords(collection, rows.map(({key}) => key), {private: false, signal});
-  const hasValues = await Promise.all(rows.map(async ({key}) =>
-    findDigests(stored.get(key)?.value).length > 0 || mayKeepValues(collection, key)));
-  return rows.map((row, index): Related => ({...row, collection, stored: stored.get(row.key)?.value,
-    hasValues: hasValues[index],
-    isCertain: isOwn(row) || rateReference(person, collection, row) === "certain", erasures: [],
-    erasable: new Set(), titles: new Map()}));
+  return rows.map((row): Referrer => ({...row, collection, stored: stored.get(row.key)?.value,
+    doubt: rateReference(person, collection, row) === "certain" ? undefined : "possible"}));
 }
 
 /** An action must not only move private values, and must not erase records of other people. */
@@ -96,7 +82,7 @@ function erases({status, ...outcome}: Outcome, record: Related, all: Related[]) 
     .map(({collection, key}) =>
       all.find((one) => one.collection === collection && one.key === key));
   return status === "applied" && erased.includes(record) &&
-    erased.every((one) => one === record || one?.isCertain);
+    erased.every((one) => one === record || (one && !one.doubt));
 }
 
 function noteErasure(record: Related, action: Action, {changes}: Outcome) {
@@ -131,6 +117,12 @@ const findCaller = ({name, roles}: LedgerFunction) => mayCall(name) ? walletId.v
   : [...members.value.values()]
     .find((member) => !member.revoked && roles.some((role) => member.roles.includes(role)))?.id;
 
+function makeErasure(called: LedgerFunction, record: Related): Action | undefined {
+  const kind = certificateKinds.value.find(({issued}) => issued === record.collection);
+  if (!kind) return makeCallFor(called, record);
+  return called.name === kind.actions.withdraw ? {action: called.name, id: record.key} : undefined;
+}
+
 /** The name of a function proves nothing, so a dry run shows what it would do. */
 async function addErasures(called: LedgerFunction, all: Related[], signal: AbortSignal) {
   const wallet = findCaller(called);
@@ -138,9 +130,9 @@ async function addErasures(called: LedgerFunction, all: Related[], signal: Abort
   // A declared record loses its private values here.  Its own page deletes it as a whole.
   if ((verb && verb !== "erase") || template.value.functions.get(called.name) === "moving") return;
   const calls = all.flatMap((record) => {
-    const isPointless = verb === "erase" && !record.hasValues;
+    const isPointless = verb === "erase" ? !record.hasValues : record.isDeleted;
     const action =
-      called.collections.includes(record.collection) && !isPointless && makeCallFor(called, record);
+      called.collections.includes(record.collection) && !isPointless && makeErasure(called, record);
     return wallet && action ? {record, action} : [];
   });
   // Two records can give the same action, and its second run would find nothing left to erase.
@@ -154,7 +146,7 @@ async function addErasures(called: LedgerFunction, all: Related[], signal: Abort
   }
   for (const {record, action} of calls) {
     const outcome = outcomes.get(canonicalJson(action))!;
-    if (!describeCollection(record.collection).history) {
+    if (!describeCollection(record.collection).history && !record.isDeleted) {
       if (erases(outcome, record, all)) noteErasure(record, action, outcome);
     } else if (verb === "erase" && outcome.status === "applied") {
       // With a history, no other action ends the keeping of a value.
@@ -164,18 +156,25 @@ async function addErasures(called: LedgerFunction, all: Related[], signal: Abort
   }
 }
 
-/** The person's own record comes first, unless it was deleted. */
+/** The person's own record comes first. */
 export async function findRelated(person: RecordName, signal: AbortSignal) {
   const collections = (await client.collections())
     .filter(({name, protocol}) => !protocol && !isHiddenCollection(name))
     .sort((a, b) => Number(b.name === person.collection) - Number(a.name === person.collection));
-  const records =
-    (await Promise.all(collections.map(({name}) => searchCollection(person, name, signal)))).flat();
+  const guessed = await Promise.all(collections
+    .filter(({name}) => !isDeclared(name) && !isOfCertificate(name))
+    .map(({name}) => searchCollection(person, name, signal)));
+  const search = new ReferenceSearch(person, collections, signal);
+  await search.run(guessed.flat());
+  const records: Related[] = [];
+  for (const one of search.found.values())
+    records.push({...one, hasValues: await hasValues(one), erasures: [], erasable: new Set(),
+      titles: new Map()});
   for (const called of functions.value) await addErasures(called, records, signal);
   for (const {name} of collections) {
     const members =
       listMembers(name, collections).filter(({target}) => target !== person.collection);
     await addTitles(members, records.filter(({collection}) => collection === name), signal);
   }
-  return {collections, records};
+  return {collections, records, search};
 }

@@ -12,6 +12,7 @@ import {
   revisionOf,
   warnOfFormerReaders,
 } from "../forms/revisions";
+import {columnOf, listPredecessors} from "../registers/columns";
 import {
   type Member,
   isRevision,
@@ -30,7 +31,7 @@ import {t} from "../texts";
 import "../texts/en_transfer";
 import {inWords} from "../texts/format";
 import {type Difference, isSame} from "./differences";
-import {findErased, isRevisionOf, withoutPrivate} from "./erasures";
+import {findErased, isRevisionOf, withoutPrivate} from "./fates";
 import {readVersions} from "./history";
 import {listGivenSignOffs} from "./offers";
 
@@ -57,8 +58,21 @@ type Earlier = Values & {
   erased: Set<string>;
   /** The values of members that were removed since, or are being replaced. */
   retired: Map<string, unknown>;
+  /** The members whose columns had a value of an earlier type. */
+  converted: string[];
 };
 type Task = {called: LedgerFunction; earlier: Earlier; present?: Values; titles: Titles};
+
+const stemOf = (name: string): string => name.replace(/(_\d+)+$/, "");
+
+/** Before generation 4, only its name tells that `room_2` has followed a removed `room`. */
+function hadEarlierType(collection: string, name: string, stored: unknown): boolean {
+  const predecessors =
+    listPredecessors(collection).get(name) ??
+    describeCollection(collection).removed.filter((old) => stemOf(old) === stemOf(name));
+  const has = (member: string): boolean => memberOf(stored, member) !== undefined;
+  return !has(name) && predecessors.some(has);
+}
 
 async function readEarlier(collection: string, key: string, revision?: number): Promise<Earlier> {
   const isLast = isRevisionOf(revision);
@@ -75,6 +89,9 @@ async function readEarlier(collection: string, key: string, revision?: number): 
       findDigests(stored.value).length === 0
         ? new Set()
         : await findErased(collection, key, revisionOf(stored.value)),
+    converted: listMembers(collection)
+      .map(({name}) => name)
+      .filter((name) => hadEarlierType(collection, name, renameMembers(collection, stored.value))),
     retired: new Map(
       entriesOf(renameMembers(collection, shown.value)).filter(
         ([name]) => removed.includes(name) || replaced.has(name),
@@ -98,14 +115,13 @@ function valueIn(record: unknown, {name, isPrivate, isList}: Member): unknown {
   return isPrivate && !isList && isEmptyList(value) ? undefined : value;
 }
 
-/** A change of type moves a value into a new member, which the earlier version then lacks. */
-const mayBeSuccessor = (name: string, {retired, stored}: Earlier): boolean =>
-  retired.size > 0 && memberOf(stored, name) === undefined;
-
 /** The user may want to enter the value of a removed member elsewhere. */
-function describeRemoved(name: string, value: unknown): string {
-  const isSimple = typeof value !== "object" && findDigests(value).length === 0;
-  return t.restore.isRemoved(inWords(name), isSimple ? String(value) : "");
+function describeRemoved(collection: string, name: string, value: unknown): string {
+  const text = typeof value === "object" ? "" : String(value);
+  const successor = listMembers(collection).find((one) => one.name === columnOf(collection, name));
+  return successor
+    ? t.restore.hadOtherType(successor.label, text)
+    : t.restore.isRemoved(inWords(name), text);
 }
 
 /** Returns why the earlier value of a member cannot come back, or "". */
@@ -120,7 +136,7 @@ function findLoss(member: Member, {called, earlier, present, titles}: Task): str
     (!isTaken ||
       replaced.has(name) ||
       (value === undefined && isRequired) ||
-      mayBeSuccessor(name, earlier))
+      earlier.converted.includes(name))
   )
     return t.restore.stays(label);
   if (!isTaken)
@@ -195,8 +211,10 @@ export async function planRestore(
   const lost = [
     ...members.map((one) => findLoss(one, task)).filter(Boolean),
     ...[...earlier.retired]
-      .filter(([name]) => removed.includes(name))
-      .map(([name, value]) => describeRemoved(name, earlier.erased.has(name) ? [] : value)),
+      .filter(([name, value]) => removed.includes(name) && !isEmptyList(value))
+      .map(([name, value]) =>
+        describeRemoved(collection, name, earlier.erased.has(name) ? [] : value),
+      ),
     ...signOffs.map(({meaning}) => t.restore.signOff(meaning)),
   ];
   const edits = new Map(differences.map(({name, after}) => [name, after]));
@@ -206,7 +224,7 @@ export async function planRestore(
     lost,
     differences,
     titles,
-    asked: present ? [] : [...taken.keys()].filter((name) => mayBeSuccessor(name, earlier)),
+    asked: present ? [] : [...taken.keys()].filter((name) => earlier.converted.includes(name)),
     warning: warnOfFormerReaders(collection, present?.stored, edits),
     revision: revisionOf(earlier.stored),
     time: earlier.time,

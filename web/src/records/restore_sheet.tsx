@@ -56,7 +56,8 @@ function RestoreSheet({record, plan}: {record: TitledRecord; plan: Restoration})
   const {called, action, lost, warning, revision} = plan;
   const [call] = useState(() => {
     const made = new Call(called, action, textsOf(action[READERS]));
-    if (made.reason.draft) made.reason.draft.text.value = t.restore.reason(revision);
+    // A required reason must be the words of the user.
+    if (made.reason.draft?.isOptional) made.reason.draft.text.value = t.restore.reason(revision);
     return made;
   });
   const fields = plan.asked

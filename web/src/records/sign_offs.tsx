@@ -3,7 +3,7 @@
 import {WrongPassphraseError} from "jotchain/errors";
 import {findDigests} from "jotchain/disclosures";
 import {isSignedMember} from "jotchain/sign_offs";
-import type {Row, Version} from "jotchain/types";
+import type {Row, Signature} from "jotchain/types";
 import type {VNode} from "preact";
 import {useLayoutEffect} from "preact/hooks";
 import {describeFailure} from "../forms/refusals";
@@ -13,7 +13,7 @@ import type {Titles} from "../registers/titles";
 import {formatInstant} from "../registers/types/instant";
 import {save} from "../state/changes";
 import {type SignOff, describeCollection, memberOf, textOf} from "../state/descriptions";
-import {me, nameOf} from "../state/network";
+import {me} from "../state/network";
 import {linkToRecord} from "../state/router";
 import {client, isInTerminal, reopeners} from "../state/session";
 import {t} from "../texts";
@@ -26,14 +26,13 @@ import {SignedByNode} from "../widgets/held_keys";
 import {Sheet, showDialog} from "../widgets/sheet";
 import {Affiliation} from "../widgets/values";
 import {type TitledRecord, openActionOn} from "./action_sheets";
+import {type Signatures, describeUncovered, findSignature} from "./findings";
 import {MemberFacts} from "./member_facts";
 import {type Offer, listGivenSignOffs, nameRecord} from "./offers";
-import type {Signatures} from "./signatures";
 
 type Shown = {record: TitledRecord; members: Member[]; value: unknown; titles?: Titles};
 
-const nameSigner = ({name, wallet = ""}: Version<unknown>): string =>
-  showDirections(name ?? nameOf(wallet));
+const nameSigner = ({name}: Signature): string => showDirections(name);
 
 /** Throws unless the user has just proved again who they are.  A terminal asks by itself. */
 async function confirmSigner(passphrase: string): Promise<void> {
@@ -117,7 +116,7 @@ function SignSheet({offer, sign, ...shown}: Shown & {offer: Offer; sign: SignOff
   );
 }
 
-type StateProps = {claim: unknown; signature?: Version<unknown>};
+type StateProps = {claim: unknown; signature?: Signature};
 
 /** The time is that of the block, because a contract can write any other. */
 function State({claim, signature}: StateProps): VNode {
@@ -148,7 +147,10 @@ export function SignOffs(props: Shown & {signatures?: Signatures; offers: Offer[
       <h2>{t.signs.title}</h2>
       <ul class="todo signs">
         {signs.map((sign) => {
-          const [claim, signature] = [memberOf(shown.value, sign.name), signatures?.get(sign.name)];
+          const [claim, signature] = [
+            memberOf(shown.value, sign.name),
+            findSignature(signatures, sign.name),
+          ];
           return (
             <li key={sign.name} data-signed={!!signature}>
               <Icon name={signature ? "check" : claim ? "warn" : "paper"} />
@@ -157,6 +159,9 @@ export function SignOffs(props: Shown & {signatures?: Signatures; offers: Offer[
                   <bdi>{textOf(memberOf(claim, "meaning")) || sign.meaning}</bdi>
                 </strong>
                 <State claim={claim} signature={signature} />
+                {!!signature?.uncovered.length && (
+                  <p>{describeUncovered(shown.record.collection, signature)}</p>
+                )}
               </div>
               {offers
                 .filter((offer) => offer.sign === sign.name && !offer.refusal)
@@ -182,10 +187,10 @@ export function LockNote({collection, value}: {collection: string; value: unknow
   );
 }
 
-type CellProps = {name: string; row: Row<unknown> & {signatures?: Signatures}};
+type CellProps = {name: string; row: Row<unknown>};
 
 export function SignOffCell({name, row}: CellProps): VNode | null {
-  const signature = row.signatures?.get(name);
+  const signature = findSignature(row.sign_offs, name);
   if (!signature)
     return memberOf(row.value, name) ? <span class="under">{t.signs.invalid}</span> : null;
   const day = new Date(signature.iat * 1000).toLocaleDateString("sv"); // YYYY-MM-DD

@@ -8,6 +8,7 @@ import type {
 import {t} from "../texts";
 import {writeToday} from "../texts/format";
 import {cleanText} from "../texts/unicode";
+import {describeCollection} from "./descriptions";
 import {mayRead, readableCollections} from "./network";
 import {client} from "./session";
 
@@ -24,7 +25,9 @@ function noteMissing<T extends Page>(page: T) {
 
 export const listRecords = <V>(collection: string, options: ListOptions = {}) =>
   client.list<V>(collection,
-    {private: mayRead(collection), today: options.view && writeToday(), ...options})
+    {private: mayRead(collection), today: options.view && writeToday(),
+      emptied: describeCollection(collection).hasPrivate || undefined,
+      sign_offs: describeCollection(collection).signs.length > 0 || undefined, ...options})
     .then(noteMissing);
 
 /** Finds one version in the list of records, which does not say who has written it. */

@@ -4,7 +4,7 @@ import type {MemberTotals, Row} from "jotchain/types";
 import type {ComponentChildren as Children, VNode} from "preact";
 import {findUpdate} from "../forms/revisions";
 import {DeletedSheet} from "../records/deleted";
-import {nameGenerated} from "../records/erasures";
+import {nameGenerated} from "../records/actions";
 import type {ExportFormat} from "../records/export";
 import {type PrintedGroup, Printout, readPrintedRows} from "../records/printout";
 import {ExportButtons, PrintButton} from "../records/record_table";

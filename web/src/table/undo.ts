@@ -8,7 +8,7 @@
 import {findDigests} from "jotchain/disclosures";
 import {findUpdate, makeUpdate, revisionOf} from "../forms/revisions";
 import {findDifferences} from "../records/differences";
-import {findErased} from "../records/erasures";
+import {findErased} from "../records/fates";
 import {readVersions} from "../records/history";
 import {listOffers, nameRecord} from "../records/offers";
 import {planRestore} from "../records/restore";

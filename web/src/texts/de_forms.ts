@@ -92,7 +92,7 @@ const texts: FormTexts = {
     allDataAbout: (name) => `Alle Daten über ${name}`,
     purpose: "Diese Seite hilft, wenn jemand Auskunft oder Löschung verlangt.",
     referring: (total) => `Gefundene Einträge: ${total}`,
-    possible: "Diese Einträge enthalten dieselbe ID, betreffen aber vielleicht etwas anderes",
+    possible: "Diese Einträge betreffen vielleicht jemand anderen oder etwas anderes",
     exportPossible: "Auch exportieren und drucken",
     what: "Wo",
     content: "Inhalt",
@@ -108,11 +108,30 @@ const texts: FormTexts = {
       "nur zuordnen, wer eine andere Liste hat.",
     authors: "Wer wann was geändert hat",
     authorsStay: "Das nennt nur die Mitarbeitenden.",
-    deletedRecords: "Gelöschte Einträge",
-    deletedRecordsStay:
-      "Diese Seite findet sie nicht. In einer Tabelle mit aufbewahrtem Verlauf " +
-      "bleiben ihre privaten Werte. Suchen Sie sie im Änderungsprotokoll, und löschen Sie die " +
-      "Werte auf der Seite des Eintrags.",
+    deletedMark: "(gelöscht)",
+    doubts: {
+      shared: "Er betrifft auch einen anderen Eintrag derselben Tabelle.",
+      other: "Das ist ein anderer Eintrag derselben Tabelle. Was auf ihn verweist, fehlt hier.",
+      former:
+        "Nur eine frühere Version gehört hierher. Das Löschen trifft auch die späteren Werte. " +
+        "Was auf ihn verweist, fehlt hier.",
+      possible: "Er enthält dieselbe ID, die dort etwas anderes bedeuten kann.",
+    },
+    leftOut: "Was nicht enthalten ist",
+    notSearched:
+      "Die Suche folgt den Verweisen auf diesen Eintrag und auf jeden gefundenen. Es fehlen " +
+      "Erwähnungen in Texten, in privaten und in entfernten Spalten sowie die Einträge, auf " +
+      "die diese nur verweisen.",
+    searchCut: (count) =>
+      `Die Suche endete nach ${count} Einträgen. Weitere können auf sie verweisen.`,
+    lacksHistory: "Dieser Knoten liest noch alte Blöcke. Gelöschte Einträge können daher fehlen.",
+    othersLeftOut: (count) => `Ausgelassene Einträge, die andere betreffen können: ${count}`,
+    versionsLeftOut: (record) => `${record}: Versionen, die andere betreffen können, fehlen.`,
+    exportFull: "Diese Datei passt nicht mehr in den Export. Laden Sie sie beim Eintrag herunter.",
+    earlierValues: "Frühere Versionen mit den abweichenden Werten",
+    withdraws:
+      "Eine zurückgezogene Bescheinigung gilt nicht mehr. Veröffentlichen Sie danach die Website neu.",
+    notErased: "Die privaten Werte dieser Einträge können Sie nicht löschen. Sie bleiben:",
     copies: "Gespeicherte Kopien",
     copiesStay:
       "Das Netzwerk kann Exporte, Sicherungen und Ausdrucke nicht löschen. Löschen Sie Ihre " +

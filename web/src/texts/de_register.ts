@@ -73,7 +73,12 @@ const texts: RegisterTexts = {
     othersErase: "Ihre Rollen erlauben Ihnen das nicht.",
     deleteAndErase: "Samt privaten Werten löschen",
     deleteAndEraseTitle: (what) => `${what} samt privaten Werten löschen?`,
-    erasesEarlier: "Das löscht auch die früheren Werte und die privaten Gründe aller Änderungen.",
+    erasesEarlier:
+      "Das löscht auch die früheren Werte und die privaten Gründe aller Änderungen. " +
+      "Dazu gehören die Werte unter früheren Namen einer Spalte und die Gründe für Änderungen " +
+      "anderer Spalten.",
+    erasedSince: (labels) => `Inzwischen gelöscht: ${labels}`,
+    expiredSince: (labels) => `Nicht mehr aufbewahrt: ${labels}`,
     reasonForChange: "Grund der Änderung",
     publicReason:
       "Alle Teilnehmer können den Grund lesen, und er lässt sich nie löschen. " +
@@ -146,6 +151,9 @@ const texts: RegisterTexts = {
     signedBy: "Abgezeichnet von",
     notSigned: "Nicht abgezeichnet",
     invalid: "ungültig",
+    uncovered: (labels) => `Die Abzeichnung gilt nicht für ${labels}.`,
+    unsignedValue: "nicht abgezeichnet",
+    endWithErasure: "Verliert ein Eintrag einen Wert, enden seine Abzeichnungen und deren Sperren.",
     notCounted:
       "Diese Abzeichnung ist ungültig. Der Verlauf zeigt nicht, dass die genannte " +
       "Person sie für die jetzigen Werte gegeben hat.",

@@ -56,6 +56,8 @@ const texts: TransferTexts = {
     stays: (label) => `${label} behält den jetzigen Wert.`,
     isReset: (label, value) =>
       `${label} beginnt wie in einem neuen Eintrag.${value && ` Der Wert war „${value}“.`}`,
+    hadOtherType: (label, value) =>
+      `${label} hatte damals einen anderen Typ.${value && ` Der Wert war „${value}“.`}`,
     isRemoved: (label, value) =>
       `${label} gehört nicht mehr zum Register.${value && ` Der Wert war „${value}“.`}`,
     signOff: (meaning) => `Die Abzeichnung „${meaning}“ muss erneut gegeben werden.`,

@@ -94,7 +94,7 @@ const texts = {
     allDataAbout: (name: string) => `All data about ${name}`,
     purpose: "Use this page when somebody asks what the register holds, or wants it deleted.",
     referring: (total: string) => `Records found: ${total}`,
-    possible: "These records have the same ID, but may be about something else",
+    possible: "These records may be about somebody or something else",
     exportPossible: "Include them in the export and the printout",
     what: "Where",
     content: "It says",
@@ -110,10 +110,30 @@ const texts = {
       "another list can tell what they stood for.",
     authors: "Who changed what, and when",
     authorsStay: "This names only the staff.",
-    deletedRecords: "Records that were deleted",
-    deletedRecordsStay:
-      "This page does not find them. In a table that keeps its history, their " +
-      "private values stay. Find them under “Change log”, and erase each on its page.",
+    deletedMark: "(deleted)",
+    doubts: {
+      shared: "It also concerns somebody or something else in the same table.",
+      other: "It is another record of the same table. What refers to it is not listed.",
+      former:
+        "Only an earlier version belongs here. An erasure also takes the later values. " +
+        "What refers to it is not listed.",
+      possible: "It has the same ID, which may mean something else there.",
+    },
+    leftOut: "What is not included",
+    notSearched:
+      "The search follows references to this record, and to each record that it finds. It misses " +
+      "mentions in texts, in private columns and in removed columns, and the records to which " +
+      "these only refer.",
+    searchCut: (count: string) =>
+      `The search has ended after ${count} records. More may refer to them.`,
+    lacksHistory: "This node is still reading old blocks, so deleted records may be missing.",
+    othersLeftOut: (count: number) => `Records left out because they may concern others: ${count}`,
+    versionsLeftOut: (record: string) =>
+      `${record}: versions that may concern others are left out.`,
+    exportFull: "The export has no space for this file. Download it from its record.",
+    earlierValues: "Earlier versions, with the values that differed",
+    withdraws: "A withdrawn certificate is no longer valid. Publish its site again afterwards.",
+    notErased: "You cannot erase the private values of these records, so they stay:",
     copies: "Copies that others saved",
     copiesStay: "The network cannot delete exports, backups or printouts. Delete any you have.",
     erase: "Erase…",

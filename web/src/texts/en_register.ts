@@ -75,7 +75,12 @@ const texts = {
     othersErase: "Your roles do not allow you to erase them.",
     deleteAndErase: "Delete and erase",
     deleteAndEraseTitle: (what: string): string => `Delete and erase ${what}?`,
-    erasesEarlier: "This also erases the earlier values, and the private reasons of all changes.",
+    erasesEarlier:
+      "This also erases the earlier values, and the private reasons of all changes. " +
+      "That includes the values under earlier names of a column, and the reasons for changes " +
+      "of other columns.",
+    erasedSince: (labels: string): string => `Erased since: ${labels}`,
+    expiredSince: (labels: string): string => `No longer kept: ${labels}`,
     reasonForChange: "Reason for the change",
     publicReason:
       "All participants can read the reason, and it is permanent. Write no personal data here.",
@@ -143,6 +148,9 @@ const texts = {
     signedBy: "Signed by",
     notSigned: "Not signed",
     invalid: "not valid",
+    uncovered: (labels: string): string => `The sign-off does not cover ${labels}.`,
+    unsignedValue: "not signed",
+    endWithErasure: "If a record loses a value, its sign-offs and their locks end.",
     notCounted:
       "This sign-off is not valid. The history does not show that its signer has given " +
       "it for the present values.",

@@ -55,6 +55,8 @@ const texts = {
     stays: (label: string): string => `${label} keeps its present value.`,
     isReset: (label: string, value: string): string =>
       `${label} begins as in a new record.${value && ` It was “${value}”.`}`,
+    hadOtherType: (label: string, value: string): string =>
+      `${label} had another type then.${value && ` It was “${value}”.`}`,
     isRemoved: (label: string, value: string): string =>
       `${label} is no longer a part of the register.${value && ` It was “${value}”.`}`,
     signOff: (meaning: string): string => `The sign-off “${meaning}” must be given again.`,

@@ -4,12 +4,12 @@
 
 #include "cli/common_options.hpp"
 #include "client/client.hpp"
-#include "client/erasure_effects.hpp"
 #include "client/errors.hpp"
 #include "client/files/attempt_log.hpp"
 #include "client/files/file_arguments.hpp"
 #include "client/private_values.hpp"
 #include "client/sealing.hpp"
+#include "client/submitting/erasure_effects.hpp"
 #include "client/submitting/transaction_list.hpp"
 #include "client/user_files.hpp"
 #include "client/wallets/wallet_files.hpp"

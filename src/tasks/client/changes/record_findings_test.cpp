@@ -8,9 +8,9 @@
 
 #include "base/loose_json.hpp"
 #include "client/client.hpp"
-#include "client/erasure_effects.hpp"
 #include "client/errors.hpp"
 #include "client/records.hpp"
+#include "client/submitting/erasure_effects.hpp"
 #include "test_node/test_node.hpp"
 
 namespace client {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "client/erasure_effects.hpp"
+#include "client/submitting/erasure_effects.hpp"
 
 #include <set>
 

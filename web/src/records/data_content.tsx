@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the page with all data about a person, its erasure and its export say alike.
+import type {Collection} from "jotchain/types";
+import type {VNode} from "preact";
+import {type Member, isRevision, listMembers} from "../registers/members";
+import {isAuthor} from "../registers/schema";
+import {scopeOfCollection} from "../registers/scope";
+import {isOfCertificate} from "../state/descriptions";
+import {traitsOf} from "../state/template";
+import {t} from "../texts";
+import "../texts/en_forms";
+import {formatNumber} from "../texts/format";
+import {membersOf} from "./differences";
+import {listParts} from "./member_value";
+import {FOLLOWED_MAX, type ReferenceSearch, type Referrer} from "./references";
+
+/** Its `link` is the key to the published certificate. */
+const CERTIFICATE_MEMBERS = ["record", "members", "state", "expires"];
+
+export function listShown(
+  {collection, value}: {collection: string; value: unknown},
+  collections: Collection[],
+): (Member & {value: unknown})[] {
+  const scope = scopeOfCollection(collection);
+  const only = isOfCertificate(collection)
+    ? CERTIFICATE_MEMBERS
+    : traitsOf(collection).readableMembers;
+  const values = membersOf(value);
+  const members = listMembers(collection, collections);
+  return listParts({members, scope, path: []}, Object.fromEntries(values))
+    .filter((member) =>
+      only
+        ? only.includes(member.name)
+        : scope.isDescribed
+          ? !isRevision(member)
+          : !isAuthor(member.name),
+    )
+    .map((member) => Object.assign(member, {value: values.get(member.name)}));
+}
+
+export const Remarks = ({record: {isDeleted, doubt}}: {record: Referrer}): VNode => (
+  <>
+    {isDeleted && <small> {t.records.deletedMark}</small>}
+    {doubt && (
+      <small>
+        {" "}
+        <b>{t.records.doubts[doubt]}</b>
+      </small>
+    )}
+  </>
+);
+
+/** Says where this search has ended early. */
+export const listGaps = ({isCut, lacksHistory}: ReferenceSearch): string[] => [
+  ...(isCut ? [t.records.searchCut(formatNumber(FOLLOWED_MAX))] : []),
+  ...(lacksHistory ? [t.records.lacksHistory] : []),
+];

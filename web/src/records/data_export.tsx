@@ -1,0 +1,241 @@
+// SPDX-License-Identifier: Apache-2.0
+// Exports all data about a person as a ZIP file.  It has a page to read, the same as JSON, and the
+// attached files.  It leaves the office, so it has no key of a file, and no erased value.
+import {isObject} from "jotchain/encoding";
+import {FILE_ROOT, fileDetails, isFile} from "jotchain/file_values";
+import {downloadFile as fetchFile} from "jotchain/files";
+import type {StoredFile, Version} from "jotchain/types";
+import {type VNode, render} from "preact";
+import {FETCH_SECONDS} from "../files/content";
+import {describeDownloadFailure} from "../files/words";
+import {ZIP_BYTES_MAX, ZIP_PARTS_MAX, writeZip} from "../files/zip_writer";
+import {joinColumns} from "../registers/columns";
+import {describeCollection, entriesOf} from "../state/descriptions";
+import {mayRead, network} from "../state/network";
+import {client} from "../state/session";
+import {language, t} from "../texts";
+import "../texts/en_forms";
+import {formatDay, formatTime, labelOf} from "../texts/format";
+import {downloadFile} from "../ui/basics";
+import {Reasons, nameActions} from "./authorship";
+import {Remarks, listGaps, listShown} from "./data_content";
+import {isSame} from "./differences";
+import {readRemaining} from "./fates";
+import {VersionNotes} from "./findings";
+import {MemberValue} from "./member_value";
+import type {ReferenceSearch} from "./references";
+import type {Related} from "./related";
+
+type ShownVersion = {version: Version<unknown>; members: ReturnType<typeof listShown>};
+type Chapter = {record: Related; versions: ShownVersion[]};
+/** The path of each file in the export, by its root. */
+type Paths = Map<string, string>;
+
+const STYLE =
+  "body{font-family:sans-serif;max-width:50em;margin:2em auto}" +
+  "th{text-align:left;vertical-align:top;padding-right:2em}td{white-space:pre-wrap}";
+
+const nameRecord = ({collection, key}: Related): string => `${labelOf(collection)} ${key}`;
+
+function findFiles(value: unknown): StoredFile[] {
+  if (isFile(value)) return [value];
+  return value && typeof value === "object" ? Object.values(value).flatMap(findFiles) : [];
+}
+
+function withoutKeys(value: unknown, paths: Paths): unknown {
+  if (isFile(value)) {
+    const {name, type, sha256} = fileDetails(value) ?? {};
+    return {name, type, sha256, size: value.size, path: paths.get(value[FILE_ROOT])};
+  }
+  if (Array.isArray(value)) return value.map((item) => withoutKeys(item, paths));
+  if (!isObject(value)) return value;
+  return Object.fromEntries(
+    entriesOf(value).map(([name, part]) => [name, withoutKeys(part, paths)]),
+  );
+}
+
+/** An earlier version has only the values that differ from those of the next one. */
+function VersionTable({
+  record,
+  versions,
+  index,
+  paths,
+}: Chapter & {index: number; paths: Paths}): VNode {
+  const {version, members} = versions[index];
+  const newer = versions[index - 1]?.members ?? [];
+  const rows = members.filter(
+    ({name, value}) => !isSame(value, newer.find((one) => one.name === name)?.value),
+  );
+  const link = (path?: string): VNode | null =>
+    path ? (
+      <>
+        {" "}
+        <a href={path}>{path}</a>
+      </>
+    ) : null;
+  return (
+    <>
+      {index === 1 && <h3>{t.records.earlierValues}</h3>}
+      <h4>
+        {formatTime(version.iat)} · {nameActions(version)}
+      </h4>
+      <Reasons version={version} />
+      <table>
+        {rows.map((member) => (
+          <tr>
+            <th>{member.label}</th>
+            <td>
+              <MemberValue member={member} value={member.value} isPlain />
+              {index === 0 &&
+                record.doubt !== "former" &&
+                record.titles.has(member.name) &&
+                ` (${record.titles.get(member.name)})`}
+              {findFiles(member.value).map((file) => link(paths.get(file[FILE_ROOT])))}
+            </td>
+          </tr>
+        ))}
+      </table>
+      <VersionNotes collection={record.collection} version={version} />
+    </>
+  );
+}
+
+class DataExport {
+  /** A sentence for each thing that the export lacks. */
+  readonly leftOut = new Set<string>();
+  #chapters: Chapter[] = [];
+  #parts = new Map<string, Uint8Array>();
+  #paths: Paths = new Map();
+  #tried = new Set<string>();
+  #bytes = 0;
+
+  constructor(readonly search: ReferenceSearch) {}
+
+  async add(record: Related): Promise<void> {
+    const {collection, key} = record;
+    const all = await readRemaining(collection, key);
+    // A deletion is about the one whom the record was about before it.
+    const own = all.filter(({stored}, index) =>
+      this.search.isAboutPerson(record, stored ?? all[index + 1]?.stored),
+    );
+    if (own.length < all.length) this.leftOut.add(t.records.versionsLeftOut(nameRecord(record)));
+    if (all.some(({fates}) => fates) && !mayRead(collection))
+      this.leftOut.add(t.private.hiddenTitle(labelOf(collection)));
+    const defaults = Object.fromEntries(describeCollection(collection).defaults);
+    const versions = own.map((version) => {
+      const joined = joinColumns(collection, version.value);
+      const value = isObject(joined) ? {...defaults, ...joined} : joined;
+      return {version, members: listShown({collection, value}, this.search.collections)};
+    });
+    this.#chapters.push({record, versions});
+    // oxlint-disable-next-line no-await-in-loop -- the limit depends on the files before it
+    for (const file of findFiles(own.map(({value}) => value))) await this.#addFile(file);
+  }
+
+  write(title: string): Blob {
+    const encoder = new TextEncoder();
+    return writeZip(
+      new Map([
+        ["index.html", encoder.encode(this.#writePage(title))],
+        ["data.json", encoder.encode(this.#writeJson())],
+        ...this.#parts,
+      ]),
+    );
+  }
+
+  async #addFile(file: StoredFile): Promise<void> {
+    const [root, name] = [file[FILE_ROOT], fileDetails(file)?.name];
+    if (name === undefined || this.#tried.has(root)) return;
+    this.#tried.add(root);
+    if (this.#bytes + file.size > ZIP_BYTES_MAX || this.#parts.size >= ZIP_PARTS_MAX) {
+      this.leftOut.add(`${name}: ${t.records.exportFull}`);
+      return;
+    }
+    const safeName = name.slice(-60).replace(/[^\p{L}\p{N}.-]/gu, "_");
+    const path = `files/${this.#parts.size + 1}-${safeName}`;
+    try {
+      this.#parts.set(path, await fetchFile(client, file, {retrySeconds: FETCH_SECONDS}));
+      this.#paths.set(root, path);
+      this.#bytes += file.size;
+    } catch (error) {
+      this.leftOut.add(`${name}: ${describeDownloadFailure(error)}`);
+    }
+  }
+
+  #writePage(title: string): string {
+    const page = document.implementation.createHTMLDocument(title);
+    render(
+      <>
+        <h1>{title}</h1>
+        <p>
+          {network.value.name}, {formatDay(Date.now() / 1000)}
+        </p>
+        <h2>{t.records.leftOut}</h2>
+        <ul>
+          {[...this.leftOut].map((sentence) => (
+            <li>{sentence}</li>
+          ))}
+        </ul>
+        {this.#chapters.map((chapter) => (
+          <section>
+            <h2>
+              {nameRecord(chapter.record)}
+              <Remarks record={chapter.record} />
+            </h2>
+            {chapter.versions.map((_, index) => (
+              <VersionTable {...chapter} index={index} paths={this.#paths} />
+            ))}
+          </section>
+        ))}
+      </>,
+      page.body,
+    );
+    const html = page.head.innerHTML + page.body.outerHTML;
+    render(null, page.body);
+    return `<!doctype html><html lang="${language.value}"><meta charset="utf-8"><style>${STYLE}</style>${html}\n`;
+  }
+
+  #writeJson(): string {
+    const writeVersion = ({
+      version: {iat, height, value, actions},
+      members,
+    }: ShownVersion): object => ({
+      time: new Date(iat * 1000),
+      block: height,
+      actions,
+      value:
+        value === undefined
+          ? null
+          : Object.fromEntries(
+              members.map((one) => [one.name, withoutKeys(one.value, this.#paths)]),
+            ),
+    });
+    const records = this.#chapters.map(({record: {collection, key}, versions}) => {
+      const [newest, ...earlier] = versions.map(writeVersion);
+      return {collection, key, ...newest, earlier};
+    });
+    const file = {
+      network: network.value.name,
+      about: this.search.person,
+      exported: new Date(),
+      records,
+      left_out: [...this.leftOut],
+    };
+    return JSON.stringify(file, null, 2) + "\n";
+  }
+}
+
+/** `records` are those of the search that the user has chosen. */
+export async function exportData(
+  title: string,
+  search: ReferenceSearch,
+  records: Related[],
+): Promise<void> {
+  const data = new DataExport(search);
+  const others = search.found.size - records.length;
+  if (others > 0) data.leftOut.add(t.records.othersLeftOut(others));
+  for (const gap of [...listGaps(search), t.records.notSearched]) data.leftOut.add(gap);
+  // oxlint-disable-next-line no-await-in-loop -- thousands of requests at once would flood the node
+  for (const record of records) await data.add(record);
+  downloadFile(`${search.person.collection}-${search.person.key}.zip`, data.write(title));
+}

@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: Apache-2.0
+// Follows the references to a person's record backwards, through any number of records.
+import {apiPath} from "jotchain/transport";
+import type {Collection, Page, RecordName, Row} from "jotchain/types";
+import {columnOf, joinColumns} from "../registers/columns";
+import {
+  type Member,
+  listMembers,
+  listReferences,
+  toCurrentForm,
+  withInnerReferences,
+} from "../registers/members";
+import {certificateKinds, describeCollection, memberOf} from "../state/descriptions";
+import {readRecords} from "../state/records";
+import {client} from "../state/session";
+import {readRemaining} from "./fates";
+
+/**
+ * Why a record may not be the person's own:
+ * - `shared`: it, or a record on the way to it, also refers to another one of the person's table.
+ * - `other`: it is itself another record of that table.
+ * - `former`: only an earlier version has the reference.
+ * - `possible`: it has the id in a place where that could mean something else.
+ */
+export type Doubt = "shared" | "other" | "former" | "possible";
+
+/** A deleted record has its last values, and a `former` one the last that had the reference. */
+export type Referrer = RecordName &
+  Row<unknown> & {
+    /** Its last values as they are on the ledger, with digests in place of private values. */
+    stored: unknown;
+    isDeleted?: boolean;
+    doubt?: Doubt;
+  };
+
+/** With this many records, no further references are followed. */
+export const FOLLOWED_MAX = 5000;
+const KEYS_PER_REQUEST = 200,
+  KEY_BYTES_PER_REQUEST = 4000;
+
+export const idOf = ({collection, key}: RecordName): string => `${collection}/${key}`;
+
+function listReferringMembers(collection: string, listed: Collection[]): Member[] {
+  const kind = certificateKinds.value.find(({issued}) => issued === collection);
+  const members = listMembers(collection, listed);
+  if (!kind) return members.filter(({isPrivate}) => !isPrivate);
+  return members
+    .filter(({name}) => name === "record")
+    .map((member) => Object.assign(member, {target: kind.collection}));
+}
+
+/* oxlint-disable no-await-in-loop -- each step needs the last one, or would flood the node */
+export class ReferenceSearch {
+  /** By `idOf`, in the order in which they were found. */
+  readonly found = new Map<string, Referrer>();
+  /** Is true if FOLLOWED_MAX has ended the search. */
+  isCut = false;
+  /** Is true if the node lacks the history before its snapshot. */
+  lacksHistory = false;
+  #members: Map<string, Member[]>;
+
+  constructor(
+    readonly person: RecordName,
+    readonly collections: Collection[],
+    readonly signal: AbortSignal,
+  ) {
+    this.#members = new Map(
+      collections.map(({name}) => [name, listReferringMembers(name, collections)]),
+    );
+  }
+
+  /** `guessed` are records of undeclared collections that have the person's id. */
+  async run(guessed: Referrer[]): Promise<void> {
+    for (const own of await this.#read(this.person.collection, [this.person.key], () => true))
+      this.found.set(idOf(own), own);
+    for (const record of guessed) this.#add(record);
+    const followed = new Set<Referrer>();
+    // A record that is reached in both ways is the person's own, so those come first.
+    for (const doubt of [undefined, "shared"] as const)
+      for (;;) {
+        const open = [...this.found.values()].filter(
+          (one) => one.doubt === doubt && !followed.has(one),
+        );
+        this.isCut ||= open.length > 0 && followed.size > 0 && this.found.size >= FOLLOWED_MAX;
+        if (open.length === 0 || this.isCut) break;
+        for (const one of open) followed.add(one);
+        for (const {name} of this.collections) await this.#follow(name, open, doubt);
+      }
+  }
+
+  /** A record may have belonged to somebody else in this version. */
+  isAboutPerson(record: Referrer, stored: unknown): boolean {
+    if (idOf(record) === idOf(this.person) || record.doubt === "possible") return true;
+    if (!record.doubt && this.#namesOther(record.collection, stored)) return false;
+    const isLinked = (value: unknown): boolean =>
+      this.#listTargets(record.collection, value).some((one) => this.found.has(idOf(one)));
+    return isLinked(stored) || (record.doubt !== "former" && !isLinked(record.stored));
+  }
+
+  #listTargets(collection: string, stored: unknown): RecordName[] {
+    const value = toCurrentForm(collection, joinColumns(collection, stored));
+    return (this.#members.get(collection) ?? [])
+      .flatMap((member) =>
+        listReferences(member, memberOf(value, columnOf(collection, member.name))),
+      )
+      .map(([target, key]) => ({collection: target, key}));
+  }
+
+  #namesOther(collection: string, stored: unknown): boolean {
+    return this.#listTargets(collection, stored).some(
+      (one) => one.collection === this.person.collection && one.key !== this.person.key,
+    );
+  }
+
+  #add(record: Referrer, inherited?: Doubt): void {
+    const known = this.found.get(idOf(record));
+    if (known && (record.doubt || !["former", "possible"].includes(known.doubt ?? ""))) return;
+    if (record.collection === this.person.collection) record.doubt ??= "other";
+    record.doubt ??= this.#namesOther(record.collection, record.stored) ? "shared" : inherited;
+    this.found.set(idOf(record), record);
+  }
+
+  async #follow(collection: string, targets: Referrer[], doubt?: Doubt): Promise<void> {
+    const ids = new Set(targets.map(idOf));
+    const refers = (stored: unknown): boolean =>
+      this.#listTargets(collection, stored).some((one) => ids.has(idOf(one)));
+    const keys = new Set<string>();
+    for (const {target, path} of withInnerReferences(this.#members.get(collection)!)) {
+      const texts = targets.filter((one) => one.collection === target).map(({key}) => key);
+      for (const key of await this.#findMentions(collection, path[0], texts)) keys.add(key);
+    }
+    for (const record of await this.#read(collection, [...keys].toSorted(), refers))
+      this.#add(record, doubt);
+  }
+
+  async #findMentions(collection: string, name: string, texts: string[]): Promise<string[]> {
+    const {was, removed, replaced} = describeCollection(collection);
+    const member = [name, ...[...was.values()].flat(), ...removed, ...replaced.keys()].filter(
+      (one) => columnOf(collection, one) === columnOf(collection, name),
+    );
+    const keys: string[] = [];
+    for (const rest = [...texts]; rest.length > 0;) {
+      const text: string[] = [];
+      while (
+        rest.length > 0 &&
+        text.length < KEYS_PER_REQUEST &&
+        encodeURIComponent(text.join()).length < KEY_BYTES_PER_REQUEST
+      )
+        text.push(rest.pop()!);
+      let after: string | undefined;
+      do {
+        const page: Page & {keys: string[]; begins_at?: number} = await client.request(
+          apiPath("mentions", collection),
+          {query: {text, member, after}, signal: this.signal},
+        );
+        keys.push(...page.keys);
+        this.lacksHistory ||= !!page.begins_at;
+        after = page.next;
+      } while (after);
+    }
+    // A record has a default without storing it.
+    const preset = describeCollection(collection).defaults.get(name);
+    if (typeof preset !== "string" || !texts.includes(preset)) return keys;
+    return keys.concat(
+      await client.keys(collection, {where: {[name]: {refers: preset}}, signal: this.signal}),
+    );
+  }
+
+  /** Leaves out the records of which no version passes the test. */
+  async #read(
+    collection: string,
+    keys: string[],
+    refers: (stored: unknown) => boolean,
+  ): Promise<Referrer[]> {
+    const {signal} = this;
+    const shown = await readRecords(collection, keys, {signal});
+    const sealed = await readRecords(collection, keys, {private: false, signal});
+    const records: Referrer[] = [];
+    for (const key of keys) {
+      const [row, stored] = [shown.get(key), sealed.get(key)?.value];
+      if (row && refers(stored)) {
+        records.push({...row, collection, stored});
+        continue;
+      }
+      signal.throwIfAborted();
+      const versions = await readRemaining(collection, key);
+      const written = versions.filter(({value}) => value !== undefined);
+      const last = written.find((one) => refers(one.stored));
+      if (last)
+        records.push({
+          collection,
+          key,
+          height: versions[0].height,
+          value: toCurrentForm(collection, last.value),
+          stored: toCurrentForm(collection, written[0].stored),
+          isDeleted: versions[0].value === undefined,
+          doubt: last === written[0] ? undefined : "former",
+        });
+    }
+    return records;
+  }
+}
