@@ -2,11 +2,10 @@
 """python3 verify_notarised.py FILE PROOF ID_OR_PIN: verifies the proof of one notarised file without jotchain.
 
 It needs verify_proof.py in the same folder.  The section "Proofs of notarised files" of SPEC.md has the format."""
-import json
 import sys
 from pathlib import Path
 
-from verify_proof import Json, check, check_item, sha256, verify
+from verify_proof import Json, check, check_item, parse, sha256, verify
 
 
 def verify_file(content: bytes, proof: Json, trusted: str) -> str:
@@ -27,7 +26,7 @@ def main() -> None:
     if len(sys.argv) != 4:
         sys.exit(__doc__)
     try:
-        print(verify_file(Path(sys.argv[1]).read_bytes(), json.loads(Path(sys.argv[2]).read_text()), sys.argv[3]))
+        print(verify_file(Path(sys.argv[1]).read_bytes(), parse(Path(sys.argv[2]).read_bytes()), sys.argv[3]))
     except Exception as error:
         sys.exit(f"refused: {type(error).__name__}: {error}")
 

@@ -39,6 +39,14 @@ def canonical(value: object) -> bytes:
     return json.dumps(value, sort_keys=True, separators=(",", ":"), ensure_ascii=False).encode()
 
 
+def parse(text: bytes) -> Any:
+    """Programs disagree about which of two members with one name counts."""
+    def make_object(members: list[tuple[str, Any]]) -> Json:
+        check(len(dict(members)) == len(members), "a member occurs twice in a JSON object")
+        return dict(members)
+    return json.loads(text.decode(), object_pairs_hook=make_object)
+
+
 def read_hash(text: str) -> bytes:
     octets = bytes.fromhex(text)
     check(len(octets) == 32, "length of a hash")
@@ -47,7 +55,7 @@ def read_hash(text: str) -> bytes:
 
 def read_token(token: str, typ: str) -> Json:
     """Returns the payload of a JWT, and adds the id of the token."""
-    header, payload = (json.loads(decode(part)) for part in token.split(".")[:2])
+    header, payload = (parse(decode(part)) for part in token.split(".")[:2])
     check(header["typ"] == typ, f"not a {typ}")
     return {**payload, "id": sha256(token.encode()).hex()}
 

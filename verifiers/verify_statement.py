@@ -2,63 +2,24 @@
 """python3 verify_statement.py STATEMENT ID_OR_PIN [EARLIER_STATEMENT]: verifies a statement without jotchain.
 
 It prints the report as JSON, or `refused:` and the reason.  It checks neither vouchers nor the cells of the workbook.
-It needs verify_proof.py in the same folder.  The section "Statements" of SPEC.md explains each check."""
+It needs verify_proof.py and statement_records.py in the same folder.  The section "Statements" of SPEC.md explains each
+check."""
 import hashlib
 import json
 import os
 import re
 import sys
 from collections.abc import Iterator
-from dataclasses import dataclass
-from operator import itemgetter
 from typing import Any
 from zipfile import ZIP_DEFLATED, ZIP_STORED, ZipFile
 
-from verify_proof import PROTOCOL_COLLECTIONS, Json, canonical, check, decode, encode, read_token, sha256, verify
+from statement_records import (NAME, Description, Fates, Private, Row, list_differences, list_private, reveal, texts,
+                               typed, walk)
+from verify_proof import PROTOCOL_COLLECTIONS, Json, check, decode, encode, parse, read_token, sha256, verify
 
 KIB, MIB, GIB = 2**10, 2**20, 2**30
 PART_LIMITS = {r"statement\.json": 64 * KIB, r"(proof|heads/([1-9]|1[0-6]))\.jwt": MIB, r"statement\.xlsx": GIB,
                r"trails/\w+\.txt|files/[0-9a-f]{64}": 8 * GIB}
-NAME = "[a-z][a-z0-9_]{0,63}"
-
-
-@dataclass
-class Private:
-    """Takes the place of a digest, so that no value of a record can imitate a disclosed one."""
-    digest: str
-    is_disclosed: bool
-    value: Any
-
-
-def typed(value: Any, kind: type, *path: str) -> Any:
-    """Follows the names of members.  A description can be any JSON, so what has another type counts as empty."""
-    for name in path:
-        value = value.get(name) if isinstance(value, dict) else None
-    return value if type(value) is kind else kind()
-
-
-def texts(value: Any, *path: str) -> list[str]:
-    return [item for item in typed(value, list, *path) if isinstance(item, str)]
-
-
-def walk(value: Any) -> Iterator[Any]:
-    yield value
-    for part in value.values() if isinstance(value, dict) else typed(value, list):
-        yield from walk(part)
-
-
-def reveal(value: Any, disclosed: Json) -> Any:
-    if isinstance(value, dict):
-        return {name: reveal(part, disclosed) for name, part in value.items()}
-    if not isinstance(value, list):
-        return value
-    if len(value) == 1 and value == [{"...": (digest := typed(value[0], str, "..."))}]:
-        return Private(digest, digest in disclosed, disclosed.get(digest))
-    return [reveal(item, disclosed) for item in value]
-
-
-def list_private(value: Any) -> list[Private]:
-    return [part for part in walk(value) if isinstance(part, Private)]
 
 
 def count_undisclosed(value: Any) -> int:
@@ -84,10 +45,10 @@ def open_statement(path: str) -> tuple[ZipFile, Json]:
         check(part.compress_type in (ZIP_STORED, ZIP_DEFLATED) and
               any(re.fullmatch(name, part.filename) and part.file_size <= most for name, most in PART_LIMITS.items()),
               f"the part {part.filename!r} is unknown or too large")
-    scope = json.loads(file.open("statement.json").read(64 * KIB))
+    scope = parse(file.open("statement.json").read(64 * KIB))
     names, numbers = scope["collections"], ["statement", "at", "from", "utc_offset"]
     check(scope.keys() <= {*numbers, "collections", "owner", "language", "workbook"} and
-          all(type(scope[name]) is int for name in numbers) and scope["statement"] == 1 and
+          all(type(scope[name]) is int for name in numbers) and scope["statement"] in (1, 2) and
           0 <= scope["from"] <= scope["at"] <= 253_402_214_399 and abs(scope["utc_offset"]) <= 840 and
           len(scope["language"].encode()) <= 16 and names == sorted(set(names) - set(PROTOCOL_COLLECTIONS)) and
           1 <= len(names) <= 64 and all(re.fullmatch(NAME, name) for name in [*names, scope.get("owner", "a")]),
@@ -133,60 +94,81 @@ def read_entries(file: ZipFile, name: str) -> Iterator[tuple[Json, Json, Json]]:
     """Yields the label, the body or {}, and the disclosed values by their digests."""
     for label, text, *disclosures in read_lines(file, name):
         body, disclosed = json.loads(text) if text.startswith(b"{") else {}, {}
-        digests = {one.digest for one in list_private(reveal([body.get("value"), body.get("actions")], {}))}
+        digests = {one.digest for one in list_private(reveal([body.get("value"), body.get("actions")]))}
         for disclosure in disclosures:
             digest = encode(sha256(disclosure)).decode()
             check(digest in digests and digest not in disclosed, "a disclosure has no digest, or occurs twice")
-            salt, disclosed[digest] = pair = json.loads(decode(disclosure.decode()))
+            salt, disclosed[digest] = pair = parse(decode(disclosure.decode()))
             check(len(disclosure) <= 16_384 and isinstance(pair, list) and len(salt.encode()) >= 22 and
                   not any({"...", "_sd"} & typed(part, dict).keys() for part in walk(pair)), "a disclosure")
         yield json.loads(label), body, disclosed
 
 
-def current_form(record: Any, description: Json) -> Any:
-    if not isinstance(record, dict):
-        return record
-    record = dict(record)
-    for member, former in sorted(typed(description, dict, "was").items()):
-        if values := [record.pop(name) for name in [*texts(former), member] if name in record]:
-            record[member] = values[0]
-    kept = {name: value for name, value in record.items() if name not in texts(description, "removed")}
-    return typed(description, dict, "defaults") | kept
+def report_rows(rows: dict[str, Row], description: Description) -> Json:
+    records = {key: description.current_form(row.value) for key, row in rows.items()}
+    marks: Json = {"signed": {key: sorted(row.signed) for key, row in rows.items()},
+                   "uncovered": {key: description.list_uncovered(row) for key, row in rows.items()},
+                   "erased": {key: description.list_erased(row) for key, row in rows.items()}}
+    return {"rows": records, "undisclosed": count_undisclosed(records), "totals": description.add_up(rows, records),
+            "outdated": [key for key, row in rows.items() if row.is_outdated],
+            **{name: {key: mark for key, mark in by_key.items() if mark} for name, by_key in marks.items()}}
 
 
-def advance_sign_offs(signed: Json, old: Any, body: Json, description: Json) -> Json:
-    """`signed` and the result have the body that has given each sign-off, by its name."""
-    before, after = current_form(old, description), current_form(body["value"], description)
-    if not isinstance(before, dict) or not isinstance(after, dict):
-        return {}
-    signs = set(texts([typed(sign, dict).get("name") for sign in typed(description, list, "signs")]))
-    changed = {name for name in before | after
-               if name not in before or name not in after or canonical(before[name]) != canonical(after[name])}
-    if changed - signs - {"revision", "owner", *texts(description, "initial")}:
-        return {}
-    return ({name: signed[name] for name in signed.keys() - changed} |
-            {name: body for name in changed & signs if typed(after, str, name, "by") == body["wallet"]})
+class Table:
+    """The records of one collection, and the private values that its rows and changes show."""
 
+    def __init__(self, description: Description) -> None:
+        self.description, self.fates = description, Fates(description.periods)
+        self.rows: dict[str, Row] = {}
+        self.keys: set[str] = set()
+        self.disclosed = 0
+        self.lacking: list[tuple[str, Private]] = []
 
-def add_up(member: str, schema: Any, records: list[Any]) -> Json | None:
-    if "..." in typed(schema, dict, "items", "properties"):
-        try:
-            schema = json.loads(typed(schema, str, "description").removeprefix("private "))
-        except ValueError:
-            return None
-    decimal = re.fullmatch("decimal:([1-9])", typed(schema, str, "format"))
-    if (places := 0 if typed(schema, str, "type") == "integer" else int(decimal[1]) if decimal else None) is None:
-        return None
-    spelling = rf"(?!-[0.]*$)-?(0|[1-9][0-9]{{0,{17 - places}}})\.[0-9]{{{places}}}"
-    cells = [typed(record, dict).get(member, []) for record in records]
-    values = [cell.value if isinstance(cell, Private) else cell for cell in cells
-              if cell != [] and not (isinstance(cell, Private) and cell.is_disclosed and cell.value is None)]
-    units = [int(str(value).replace(".", "")) for value in values
-             if (re.fullmatch(spelling, typed(value, str)) if places else type(value) is int)]
-    if len(units) < len(values):
-        return {"missing": len(values) - len(units)}
-    whole, fraction = divmod(abs(sum(units)), 10**places)
-    return {"sum": f"{'-' * (sum(units) < 0)}{whole}" + (f".{fraction:0{places}}" if places else "")}
+    def note_shown(self, key: str, value: Any) -> None:
+        for one in list_private(value):
+            if one.life and not one.was_shown:
+                one.was_shown = True
+                self.disclosed += one.is_disclosed
+                self.lacking += [] if one.is_disclosed else [(key, one)]
+
+    def apply(self, label: Json, body: Json, disclosed: Json, is_covered: bool) -> tuple[Any, Any, Any]:
+        """Returns the old record, the new one, and the actions."""
+        key, description = body["key"], self.description
+        follows_gap = not is_covered or description.is_other(label.get("before", ""))
+        actions = reveal(body.get("actions"), {}, disclosed)
+        self.fates.add_reasons(label, body, list_private(actions))
+        if "erasure" in label:
+            self.fates.add_erasure(body, follows_gap)
+            if is_covered and key in self.rows:
+                self.rows[key].erased |= self.rows[key].cleared & set(map(description.find_column, body["erased"]))
+            return None, None, actions
+        self.keys.add(key)
+        last = row if (row := self.rows.pop(key, None)) and "before" in label else None
+        # Otherwise the maker could choose the old value of a change.
+        old = last if last and (not last.is_foreign or description.is_foreign(label)) else None
+        value = reveal(body.get("value"), {one.digest: one for one in list_private(old and old.value)}, disclosed)
+        self.fates.add_write(label, body, value, follows_gap)
+        if "value" in body:
+            self.rows[key] = row = Row(value, description.is_other(label["after"]))
+            row.signed = description.advance_sign_offs(last, value, body, follows_gap)
+            row.is_outdated = description.is_outdated(last, value, body)
+            if old or "before" in label or "transaction" not in body:
+                description.note_erased(old, row, body)
+        return old and old.value, value, actions
+
+    def finish(self, now: int) -> Json:
+        description, rows = self.description, sorted(self.rows.items())
+        report = report_rows({key: row for key, row in rows if not row.is_foreign}, description)
+        if named := {key: row for key, row in rows if row.is_foreign and description.names_owner(row)}:
+            report["named"] = report_rows(named, description)
+        for key, record in (report["rows"] | typed(report, dict, "named", "rows")).items():
+            self.note_shown(key, record)
+        counts = {"disclosed": self.disclosed, "erased": 0, "expired": 0, "withheld": 0}
+        fates: Json = {}
+        for key, one in self.lacking:
+            fates.setdefault(key, {})[one.digest] = fate = self.fates.explain(one, now)
+            counts[fate] += 1
+        return report | {"fates": fates, "private_values": counts, "gaps": description.list_gaps(self.keys)}
 
 
 class Replay:
@@ -203,47 +185,41 @@ class Replay:
         record = self.wallets.get(body["wallet"], {})
         return record.get("held") is True or bool(body["height"] <= record.get("held_until", -1))
 
-    def is_other(self, owner: str, description: Json) -> bool:
-        return description.get("owned") is True and owner not in ("", self.scope.get("owner", owner))
-
-    def read_shown(self, name: str, description: Json) -> Iterator[tuple[Json, Json, Json]]:
+    def read_shown(self, name: str, description: Description) -> Iterator[tuple[Json, Json, Json]]:
         for label, body, disclosed in read_entries(self.file, name):
-            is_foreign = all(self.is_other(label[side], description) for side in ("before", "after") if side in label)
-            if is_foreign and "erasure" in label:
-                continue
-            check(bool(body) == (not is_foreign and (label["iat"] <= self.scope["at"] or "erasure" in label)),
+            is_foreign, is_covered = description.is_foreign(label), label["iat"] <= self.scope["at"]
+            is_optional = is_foreign and ("erasure" in label or (is_covered and self.scope["statement"] > 1))
+            check(is_optional or bool(body) == (not is_foreign and (is_covered or "erasure" in label)),
                   f"the trail {name} withholds a body that it must show, or the reverse")
-            self.authors.update(texts([body.get("wallet"), body.get("proposer"), *body.get("approvals", [])]))
+            if not is_foreign or "erasure" not in label:
+                self.authors.update(texts([body.get("wallet"), body.get("proposer"), *body.get("approvals", [])]))
             if body:
                 yield label, body, disclosed
 
-    def report(self, name: str, description: Json) -> Json:
-        rows: dict[str, tuple[Any, Json, Json]] = {}  # The record, its disclosed values and its sign-offs.
-        no_row: tuple[Any, Json, Json] = None, {}, {}
+    def report(self, name: str, description: Description, now: int) -> Json:
+        table = Table(description)
         changes = held_changes = undisclosed = 0
         for label, body, disclosed in self.read_shown(name, description):
-            old, known, signed = no_row if "erasure" in label else rows.pop(body["key"], no_row)
-            value = reveal(body.get("value"), known | disclosed)
+            is_covered, is_late = label["iat"] <= self.scope["at"], label["iat"] >= self.scope["from"]
+            old, value, actions = table.apply(label, body, disclosed, is_covered)
             self.shown_files |= list_files(value)
-            if "value" in body and not self.is_other(label["after"], description):
-                kept = {one.digest: one.value for one in list_private(value) if one.is_disclosed}
-                rows[body["key"]] = body["value"], kept, advance_sign_offs(signed, old, body, description)
-            if "transaction" in body and self.scope["from"] <= label["iat"] <= self.scope["at"]:
+            if "erasure" in label and is_late:
+                table.note_shown(body["key"], actions)
+            if "transaction" in body and is_covered and is_late and not description.is_foreign(label):
                 changes += 1
                 held_changes += self.was_key_held(body)
-                undisclosed += count_undisclosed([value, reveal(body["actions"], disclosed)])
-                self.listed_files |= list_files([value, reveal(old, known | disclosed)])
-        records = {key: reveal(current_form(rows[key][0], description), rows[key][1]) for key in sorted(rows)}
-        self.listed_files |= list_files(list(records.values()))
-        totals = {member: total for member, schema in typed(description, dict, "schema", "properties").items()
-                  if member not in ["revision", *texts(description, "key")]
-                  and (total := add_up(member, schema, list(records.values())))}
-        held = {"changes": held_changes,
-                "sign_offs": sum(self.was_key_held(body) for _, _, signed in rows.values() for body in signed.values())}
+                undisclosed += count_undisclosed([value, actions])
+                self.listed_files |= list_files([value, old])
+                before, after = description.join_columns(old), description.join_columns(value)
+                is_hand_over = description.is_other(label.get("after", ""))
+                members = {*before, *after} if is_hand_over else list_differences(before, after)
+                table.note_shown(body["key"], [[side.get(one) for side in (before, after) for one in members], actions])
+        report = table.finish(now)
+        self.listed_files |= list_files([report["rows"], typed(report, dict, "named", "rows")])
+        signers = [body for key in report["rows"] for body, _ in table.rows[key].signed.values()]
+        held = {"changes": held_changes, "sign_offs": sum(map(self.was_key_held, signers))}
         marks = {"held": held} if any(held.values()) else {}
-        return {"rows": records, "changes": changes, "totals": totals, "undisclosed_changes": undisclosed,
-                "signed": {key: sorted(signed) for key, (_, _, signed) in rows.items() if signed},
-                "undisclosed": count_undisclosed(list(records.values()))} | marks
+        return report | {"changes": changes, "undisclosed_changes": undisclosed} | marks
 
     def check_wallets(self) -> None:
         is_shown = dict.fromkeys(self.authors, True)
@@ -261,6 +237,7 @@ def check_heads(file: ZipFile, scope: Json, trusted: str, earlier_path: str | No
     if earlier_path:
         earlier, _ = open_statement(earlier_path)
         others.append((read_proof(earlier, "proof.jwt", trusted), "heads", scope["collections"]))
+        proof["earlier_heads"] = others[-1][0]["heads"]
     for other, member, names in others:
         check(other["network"] == proof["network"] and bool(other[member].keys() & names),
               "an older head is of another network or trail")
@@ -275,10 +252,11 @@ def verify_statement(path: str, trusted: str, earlier_path: str | None = None) -
     (file, scope), trusted = open_statement(path), trusted.lower()
     proof = check_heads(file, scope, trusted, earlier_path)
     replay, collections = Replay(file, scope), {}
-    contracts = sorted([body["value"] for _, body, _ in replay.read_shown("epochs", {})], key=itemgetter("height"))
+    contracts = [body for _, body, _ in replay.read_shown("epochs", Description("epochs", [], scope))]
     for name in scope["collections"]:
-        descriptions = [one["collections"][name] for one in contracts if name in one["collections"]]
-        collections[name] = replay.report(name, descriptions[-1] if descriptions else {})
+        collections[name] = replay.report(name, Description(name, contracts, scope), proof["block"]["iat"])
+        if earlier_path:
+            collections[name]["continues"] = name in proof["earlier_heads"]
     replay.check_wallets()
     files = {part.filename[6:]: part.file_size for part in file.infolist() if part.filename.startswith("files/")}
     check(files.items() <= replay.shown_files, "no record names one of the files")
@@ -295,7 +273,7 @@ def verify_statement(path: str, trusted: str, earlier_path: str | None = None) -
         "block": {name: block[name] for name in ("height", "iat", "id")},
         "begins": proof["records"]["trails"]["iat"], "complete": min(scope["at"], block["iat"] - 1),
         "files": len(files), "missing_files": len(dict(replay.listed_files).keys() - files),
-        "collections": collections}
+        "collections": collections, "format": scope["statement"]}
     if "." not in trusted:  # A pin does not prove the id of the network.
         report["network"] = trusted
     if "workbook" in scope:

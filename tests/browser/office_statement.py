@@ -76,6 +76,7 @@ def test_rows_and_totals_are_those_of_the_model() -> None:
     head, *lines, totals = page.read_table("weights")
     members = {"ID": "id", "Location": "location", "Mass in g": "mass", "Price": "price", "Customer": "customer",
                "Owner": "owner"}
+    rows["A2"]["customer"] = "erased"
     assert [{member: line[head.index(label)] for label, member in members.items()} for line in lines] == \
         [{member: row.get(member, "") for member in members.values()} for row in rows.values()]
     for label in "Mass in g", "Price":

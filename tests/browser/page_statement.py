@@ -42,7 +42,7 @@ def test_each_missing_value_has_its_own_explanation() -> None:
     ledger.write("kept", DELETED)
     ledger.describe({"history": {"years": 1}})
     ledger.time += 500 * DAY
-    assert "values in rows: 1; values in changes: 4" in show(ledger)
+    assert "withheld values: 2; erased values: 1; expired values: 1" in show(ledger)
     created = {line[1]: line[-1] for line in page.read_table("things-changes") if line[2].startswith("Created")}
     assert created == {"erased": f"erased on 2026-01-01 00:00:08 by Ann ({ANN[:8]}): On request",
                        "expired": "expired: no longer kept", "kept": "withheld", "still there": "withheld"}
@@ -67,6 +67,21 @@ def test_texts_stay_text() -> None:
         ["\U0001f600", "[withheld]", "", "", "Checked: [not confirmed by an entry of the signer]", "1"]]
     assert page.download("Save").read_bytes() == b"<script>"
     page.check_accessibility("statement_texts")
+
+
+def test_later_versions_of_the_contract_hide_nothing() -> None:
+    description = {"members": ["result", "room"], "signs": [{"name": "checked"}], "number": {}}
+    ledger, record = InventedLedger(description), {"result": "failed", "room": "12"}
+    ledger.write("2", record)
+    ledger.write("2", record | {"checked": {"by": AMY, "meaning": "Checked"}}, AMY)
+    ledger.describe(description | {"replaced": {"room": "room_2"}, "defaults": {"unit": "g"}},
+                    labels={"": {"things.result=failed": "Passed"}})
+    assert "Running numbers that no entry has: 1." in show(ledger)
+    assert page.read_table("things") == [
+        ["Key", "Result", "Room", "Unit", "Sign-offs"],
+        ["2", "Passed (failed)", "12", "g", f"Checked: Amy ({AMY[:8]}), 2026-01-01 00:00:03 not signed: Unit"]]
+    assert "result=failed Passed" in page.text("#changes-of-contracts")
+    assert f"By: Amy ({AMY[:8]})" in export("Changes")[-1][-2]
 
 
 def test_a_long_table_is_paged_but_printed_and_exported_whole() -> None:

@@ -1,9 +1,10 @@
 """The libraries of earlier releases verify proofs that have the record of a wallet whose key a node holds.  Those
-that know statements verify one with a change by this wallet."""
+that know statements verify the trails of a change by this wallet, under the number of their own format."""
 import json
 import sys
 
 from archives import REGISTER_RELEASES, RELEASES
+from auditing.verifiers import pack, unpack, with_scope
 from browser.office import IVO
 from harness import FOLDER, jotchain, wait_until_idle
 from held_keys import start_held_keys
@@ -36,9 +37,10 @@ for release in RELEASES:
 IVO.submit(node, {"action": "create_lot", "record": {"id": "L1"}})
 wait_until_idle([node])
 node.cli("statement", "lots", "-o", FOLDER / "lots.zip")
+statement = pack(with_scope(unpack(FOLDER / "lots.zip"), statement=1))
 for release in REGISTER_RELEASES:
     old = extract_old_sources(release, FOLDER / release, "verifiers")
     for command in (("node", "--input-type=module", "-e", VERIFY_STATEMENT, old / "clients/js/src/node.js"),
                     (sys.executable, old / "verifiers/verify_statement.py")):
-        lots = json.loads(run(*command, FOLDER / "lots.zip", node.network))["collections"]["lots"]
+        lots = json.loads(run(*command, statement, node.network))["collections"]["lots"]
         assert list(lots["rows"]) == ["L1"] and lots["held"]["changes"] == 1, lots

@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the verifier of a statement takes from the description of a collection, which can be any
 // JSON (docs/SPEC.md, section 15, What a statement shows).
-/** @import {Total} from "./statement_types.js" */
+/** @import {TableRow, Total} from "./statement_types.js" */
 import {partOf, textsIn} from "./certificate_kinds.js";
 import {isObject} from "./encoding.js";
 import {findFormatMismatch} from "./formats.js";
-import {PrivateValue, isSameValue, replaceDigests} from "./private_value.js";
+import {PrivateValue, isEmptyCell, replaceDigests} from "./private_value.js";
 import {privateSchema} from "./schema.js";
 
 const YEAR_SECONDS = 31_557_600;
+const YEARS_MAX = 100;
+const RENAMINGS_MAX = 64;
 
 /** @param {unknown} value @returns {[string, any][]} */
 const membersOf = (value) => (isObject(value) ? Object.entries(value) : []);
@@ -17,7 +19,10 @@ const membersOf = (value) => (isObject(value) ? Object.entries(value) : []);
 function readPeriod(entry) {
   const history = partOf(entry, "history");
   if (!isObject(history)) return 0;
-  return Number.isInteger(history.years) ? history.years * YEAR_SECONDS : Infinity;
+  const {years} = history;
+  return Number.isInteger(years) && years >= 1 && years <= YEARS_MAX
+    ? years * YEAR_SECONDS
+    : Infinity;
 }
 
 /** Returns nothing for a member without a total. @param {any} schema */
@@ -32,21 +37,32 @@ function findDecimals(schema) {
   return Number(/^decimal:([1-9])$/.exec(textsIn([plain.format]).join())?.[1]) || undefined;
 }
 
-/** Returns nothing for a missing cell. @param {any} cell @param {number} decimals */
-function readUnits(cell, decimals) {
-  const isPrivate = cell instanceof PrivateValue;
-  const value = isPrivate ? cell.value : cell;
-  if (isPrivate ? value === null : cell === undefined || isSameValue(cell, [])) return 0n;
-  if (decimals === 0) return Number.isInteger(value) ? BigInt(value) : undefined;
-  const isDecimal = typeof value === "string" && !findFormatMismatch(`decimal:${decimals}`, value);
-  return isDecimal ? BigInt(value.replace(".", "")) : undefined;
+/**
+ * Returns nothing for a missing cell.
+ * @param {unknown} record @param {number} decimals
+ * @param {{name: string, places?: number}[]} addends the members of a column
+ */
+function readUnits(record, decimals, addends) {
+  for (const {name, places = Infinity} of addends) {
+    const cell = partOf(record, name);
+    const value = cell instanceof PrivateValue ? cell.value : cell;
+    if (cell instanceof PrivateValue ? value === null : isEmptyCell(cell)) continue;
+    if (places > decimals) return undefined;
+    const fits =
+      places === 0
+        ? Number.isInteger(value)
+        : typeof value === "string" && !findFormatMismatch(`decimal:${places}`, value);
+    return fits
+      ? BigInt(String(value).replace(".", "") + "0".repeat(decimals - places))
+      : undefined;
+  }
+  return 0n;
 }
 
-/** @param {unknown[]} cells @param {number} decimals @returns {Total} */
+/** @param {(bigint | undefined)[]} cells @param {number} decimals @returns {Total} */
 function addUp(cells, decimals) {
   let [sum, missing] = [0n, 0];
-  for (const cell of cells) {
-    const units = readUnits(cell, decimals);
+  for (const units of cells) {
     if (units === undefined) missing++;
     else sum += units;
   }
@@ -60,19 +76,26 @@ export class CollectionDescription {
   /** @type {[string, string[]][]} */
   #storedNames;
   #removed;
-  #defaults;
+  /** @type {Map<string, string>} */
+  #successors = new Map();
+  /** The record of the contract, which also has the labels. @type {any} */
+  contract;
+  /** @type {{height: number, seconds: number}[]} */
+  periods = [];
+  /** By member. `since` is a height. @type {Map<string, {text: string, since: number}>} */
+  formulas = new Map();
+  /** Those of the running numbers, the newest first. @type {string[]} */
+  patterns = [];
 
-  /** @param {string} name @param {any[]} contracts all covered values of `epochs`, in order */
-  constructor(name = "", contracts = []) {
+  /** @param {string} name @param {any[]} bodies all covered ones of `epochs`, in order */
+  constructor(name = "", bodies = []) {
     const entryIn = (/** @type {unknown} */ contract) => partOf(contract, "collections", name);
-    const describing = contracts.filter((contract) => isObject(entryIn(contract)));
-    /** The record of the contract, which also has the labels. */
-    this.contract = describing.sort((a, b) => a.height - b.height).at(-1);
-    /** The longest that any version has declared, so that a later one cannot explain a gap. */
-    this.keepSeconds = describing.reduce(
-      (most, one) => Math.max(most, readPeriod(entryIn(one))),
-      0,
-    );
+    for (const {height, value} of bodies.filter((body) => isObject(entryIn(body.value)))) {
+      this.periods.push({height, seconds: readPeriod(entryIn(value))});
+      if (value.height < this.contract?.height) continue;
+      this.contract = value;
+      this.#addVersion(value.height, entryIn(value));
+    }
     /** The description itself. */
     this.entry = entryIn(this.contract) ?? {};
     const {was, removed, defaults} = this.entry;
@@ -80,8 +103,8 @@ export class CollectionDescription {
       .sort(([a], [b]) => (a < b ? -1 : 1))
       .map(([member, former]) => [member, [...textsIn(former), member]]);
     this.#removed = textsIn(removed);
-    this.#defaults = membersOf(
-      replaceDigests(structuredClone(defaults), (digest) => new PrivateValue(digest)),
+    this.defaults = new Map(
+      membersOf(replaceDigests(structuredClone(defaults), (digest) => new PrivateValue(digest))),
     );
   }
 
@@ -96,35 +119,103 @@ export class CollectionDescription {
     return members;
   }
 
-  /** @param {any} record @returns {any} */
-  currentForm(record) {
-    const steps = this.#storedNames.length + this.#removed.length + this.#defaults.length;
-    if (steps === 0 || !isObject(record)) return record;
+  /** @param {unknown} record */
+  dropRemoved(record) {
     const members = this.rename(record);
     for (const name of this.#removed) members.delete(name);
-    for (const [name, value] of this.#defaults) if (!members.has(name)) members.set(name, value);
+    return members;
+  }
+
+  /** @param {any} record @returns {any} */
+  currentForm(record) {
+    const steps = this.#storedNames.length + this.#removed.length + this.defaults.size;
+    if (steps === 0 || !isObject(record)) return record;
+    const members = this.dropRemoved(record);
+    for (const [name, value] of this.defaults) if (!members.has(name)) members.set(name, value);
     return Object.fromEntries(members);
   }
 
-  /** @param {unknown[]} records in their current form @returns {Record<string, Total>} */
-  addUpColumns(records) {
-    const skipped = ["revision", ...textsIn(this.entry.key)];
-    const schemas = membersOf(partOf(this.entry, "schema", "properties"));
-    return Object.fromEntries(
-      schemas.flatMap(([member, schema]) => {
-        const decimals = skipped.includes(member) ? undefined : findDecimals(schema);
-        return decimals === undefined
-          ? []
-          : [
-              [
-                member,
-                addUp(
-                  records.map((record) => partOf(record, member)),
-                  decimals,
-                ),
-              ],
-            ];
-      }),
+  /** Returns the newest member of the column that has had this name. @param {string} name */
+  findColumn(name) {
+    let column = name;
+    for (let step = 0; step < RENAMINGS_MAX; step++) {
+      const next = this.#successors.get(column);
+      if (next === undefined) return column;
+      column = next;
+    }
+    return name;
+  }
+
+  /** Returns `room` for the member `room_2` that has replaced it. @param {string} member */
+  nameColumn(member) {
+    const stem = member.replace(/_\d+$/, "");
+    return this.findColumn(stem) === member ? stem : member;
+  }
+
+  /**
+   * Moves the values of former members to their columns, if those are empty.  A record that is no
+   * object has one column.
+   * @param {unknown} record @returns {Map<string, unknown>}
+   */
+  joinColumns(record) {
+    if (!isObject(record)) return new Map(record === undefined ? [] : [["value", record]]);
+    const members = this.rename(record);
+    for (const name of [...members.keys()].filter((one) => this.findColumn(one) !== one).sort()) {
+      const [column, value] = [this.findColumn(name), members.get(name)];
+      const isFree = isEmptyCell(members.get(column));
+      if (isFree) members.set(column, value);
+      if (isFree || isEmptyCell(value)) members.delete(name);
+    }
+    return members;
+  }
+
+  /** @param {unknown} record in its current form @param {string | undefined} organisation */
+  namesOrganisation(record, organisation) {
+    return membersOf(record).some(
+      ([name, value]) =>
+        value === organisation &&
+        partOf(this.entry, "schema", "properties", name, "format") === "organisation",
     );
+  }
+
+  /** @param {TableRow[]} rows @returns {Record<string, Total>} */
+  addUpColumns(rows) {
+    const skipped = new Set(["revision", ...textsIn(this.entry.key)]);
+    const members = membersOf(partOf(this.entry, "schema", "properties")).map(([name, schema]) => ({
+      name,
+      places: findDecimals(schema),
+      column: this.findColumn(name),
+    }));
+    /** @type {Map<string, Total>} */
+    const totals = new Map();
+    for (const {name, places, column} of members) {
+      if (places === undefined || column !== name || skipped.has(name)) continue;
+      const addends = [{name, places}, ...members.filter((one) => one.column === name)];
+      const cells = rows.map(({record, vacancies, isOutdated}) =>
+        vacancies.has(name) || (isOutdated && this.formulas.has(name))
+          ? undefined
+          : readUnits(record, places, addends),
+      );
+      totals.set(name, addUp(cells, places));
+    }
+    return Object.fromEntries(totals);
+  }
+
+  /** @param {number} height @param {any} entry */
+  #addVersion(height, {predecessors, was, schema, replaced, computed, number}) {
+    for (const [member, names] of [...membersOf(predecessors), ...membersOf(was)])
+      for (const name of textsIn(names)) this.#successors.set(name, member);
+    // A change of type can be given up.
+    for (const [member] of membersOf(partOf(schema, "properties"))) this.#successors.delete(member);
+    for (const [name, next] of membersOf(replaced))
+      if (typeof next === "string") this.#successors.set(name, next);
+    const earlier = this.formulas;
+    this.formulas = new Map();
+    for (const [member, text] of membersOf(computed)) {
+      const old = earlier.get(member);
+      if (typeof text === "string")
+        this.formulas.set(member, old?.text === text ? old : {text, since: height});
+    }
+    if (isObject(number)) this.patterns.unshift(textsIn([number.pattern])[0] || "{0}");
   }
 }

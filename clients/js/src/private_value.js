@@ -55,13 +55,27 @@ export function visitParts(value, visit) {
 }
 
 /** @param {unknown} value */
-export function countMissing(value) {
-  let count = 0;
+export const countMissing = (value) => listPrivate(value).filter((one) => one.missing).length;
+
+/** @param {unknown} value */
+export function listPrivate(value) {
+  /** @type {PrivateValue[]} */
+  const found = [];
   visitParts(value, (part) => {
-    if (part instanceof PrivateValue && part.missing) count++;
+    if (part instanceof PrivateValue) found.push(part);
   });
-  return count;
+  return found;
 }
+
+/** Whether a member is absent or `[]`. @param {unknown} cell */
+export const isEmptyCell = (cell) =>
+  cell === undefined || (Array.isArray(cell) && cell.length === 0);
+
+/** @param {Map<string, unknown>} before @param {Map<string, unknown>} after */
+export const listChanged = (before, after) =>
+  [...new Set([...before.keys(), ...after.keys()])].filter(
+    (name) => !isSameValue(before.get(name), after.get(name)),
+  );
 
 /** Compares private values by their digests. @param {any} a @param {any} b @returns {boolean} */
 export function isSameValue(a, b) {

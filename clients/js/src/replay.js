@@ -1,34 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 // Makes the rows and the changes of one trail from its entries (docs/SPEC.md, section 15).
 /** @import {CollectionDescription} from "./collection_description.js" */
-/** @import {Change, Entry, Label, Scope, SignOff, TableRow} from "./statement_types.js" */
-import {partOf} from "./certificate_kinds.js";
+/** @import {Change, Entry, Label, Scope, Table, TableRow} from "./statement_types.js" */
+import {partOf, textsIn} from "./certificate_kinds.js";
 import {isObject} from "./encoding.js";
 import {verify} from "./errors.js";
+import {Fates} from "./fates.js";
 import {FILE_ROOT} from "./file_values.js";
+import {listNumberGaps} from "./number_gaps.js";
 import {
   PrivateValue,
   countMissing,
-  isSameValue,
+  listChanged,
+  listPrivate,
   replaceDigests,
   visitParts,
 } from "./private_value.js";
 import {HASH, matches} from "./proof_format.js";
-import {advanceSignOffs} from "./sign_offs.js";
-
-const WEEK_SECONDS = 604_800;
-
-/**
- * @typedef {object} StoredRow
- * @property {any} record
- * @property {Map<string, Held>} held by digest
- * @property {SignOff[]} signOffs
- *
- * @typedef {object} Held A private value of a record, or a reason.
- * @property {PrivateValue} value
- * @property {string} [member] The name under which the record has last stored it.
- * @property {number} [expiry]
- */
+import {carrySignOffs, findVacancies, isOutdatedAfter} from "./row_marks.js";
 
 /** @param {unknown} value @param {(hash: string, size: unknown) => void} visit */
 export function visitFiles(value, visit) {
@@ -48,6 +37,30 @@ function compareKeys(a, b) {
   return (a.codePointAt(at) ?? -1) - (b.codePointAt(at) ?? -1);
 }
 
+/**
+ * Replaces the digests in `after` and `actions`.  A row keeps the values that it had before.
+ * @param {Change} change @param {Entry["disclosures"]} disclosures
+ */
+function openChange(change, disclosures) {
+  const unused = new Set(disclosures.keys());
+  /** @param {unknown} json @param {Map<string, PrivateValue>} known */
+  const open = (json, known) =>
+    replaceDigests(json, (digest) => {
+      const value = known.get(digest) ?? new PrivateValue(digest);
+      known.set(digest, value);
+      unused.delete(digest);
+      if (disclosures.has(digest))
+        Object.assign(value, {value: disclosures.get(digest), missing: undefined});
+      return value;
+    });
+  open(change.actions, new Map());
+  change.after = open(
+    change.after,
+    new Map(listPrivate(change.before).map((one) => [one.digest, one])),
+  );
+  verify(unused.size === 0, "A disclosure matches no digest in its entry.");
+}
+
 export class Replay {
   /** @type {Change[]} */
   changes = [];
@@ -59,20 +72,24 @@ export class Replay {
   undisclosedInChanges = 0;
   /** The hash and the size of each file that a shown value names. @type {Set<string>} */
   #files = new Set();
-  /** @type {Map<string, StoredRow>} */
+  /** The records have their stored form. @type {Map<string, TableRow>} */
   #rows = new Map();
-  /** The values by key that have lacked a disclosure. @type {Map<string, Held[]>} */
-  #unexplained = new Map();
+  /** @type {Set<string>} */
+  #keys = new Set();
+  /** @type {Map<PrivateValue, {key: string, isDisclosed: boolean}>} */
+  #shown = new Map();
+  #fates;
   #scope;
   #description;
 
   /**
-   * @param {Pick<Scope, "at" | "from" | "owner">} scope
+   * @param {Scope} scope
    * @param {CollectionDescription} description
    */
   constructor(scope, description) {
     this.#scope = scope;
     this.#description = description;
+    this.#fates = new Fates(description.periods);
   }
 
   /** @param {Label} label */
@@ -84,7 +101,8 @@ export class Replay {
   allows({label, body}) {
     const isForeign = this.isForeign(label);
     if (label.erasure) return isForeign || !!body;
-    return !!body === (!isForeign && label.iat <= this.#scope.at);
+    if (label.iat > this.#scope.at) return !body;
+    return isForeign ? !body || this.#scope.statement > 1 : !!body;
   }
 
   /** @param {string} hash @param {number} size */
@@ -98,7 +116,10 @@ export class Replay {
     if (isCovered) this.coveredCount = number;
     if (!body) return;
     const {key, height, transaction, wallet, proposer, approvals, erased, actions = []} = body;
-    const row = this.#rows.get(key);
+    const isForeign = this.isForeign(label);
+    const last = label.before === undefined ? undefined : this.#rows.get(key);
+    // Otherwise the maker could choose the old value of a change.
+    const row = last?.isForeign && !isForeign ? undefined : last;
     /** @type {Change} */
     const change = {
       number,
@@ -114,51 +135,53 @@ export class Replay {
       ownerBefore: label.before,
       ownerAfter: label.after,
       before: erased ? undefined : row?.record,
-      after: undefined,
+      after: body.value,
     };
-    if (erased) this.#erase(change, isCovered ? row : undefined);
-    const unused = new Set(disclosures.keys());
-    /** @param {Held} held @param {boolean} isNew */
-    const open = (held, isNew) => {
-      const {value} = held;
-      unused.delete(value.digest);
-      if (disclosures.has(value.digest))
-        Object.assign(value, {value: disclosures.get(value.digest), missing: undefined});
-      else if (isNew) this.#noteUnexplained(key, held);
-      return value;
-    };
-    const expiry = label.iat + Math.max(WEEK_SECONDS, this.#description.keepSeconds);
-    for (const action of actions)
-      if (action.reason)
-        action.reason = replaceDigests(action.reason, (digest) =>
-          open({value: new PrivateValue(digest), expiry}, true),
-        );
-    const held = this.#openRecord(change, body.value, row, open);
-    verify(unused.size === 0, "A disclosure matches no digest in its entry.");
+    openChange(change, disclosures);
+    const followsGap = !isCovered || this.#isOther(label.before);
+    this.#fates.add(change, followsGap);
     visitFiles(change.after, (hash, size) => this.#files.add(JSON.stringify([hash, size])));
-    if (!isCovered || this.isForeign(label)) {
-      if (erased) this.otherErasures.push(change);
-      return;
+    if (!erased) this.#store(change, last, row, followsGap);
+    else if (isCovered) this.#markErased(key, erased);
+    if (isCovered && !isForeign) {
+      this.lastReplayed = number;
+      if (transaction !== undefined && label.iat >= this.#scope.from) this.#list(change);
+    } else if (erased) {
+      this.otherErasures.push(change);
+      if (label.iat >= this.#scope.from) this.#noteShown(key, actions);
     }
-    this.lastReplayed = number;
-    if (!erased) this.#store(change, row, held);
-    if (transaction === undefined || label.iat < this.#scope.from) return;
-    this.changes.push(change);
-    this.undisclosedInChanges += countMissing([change.after, actions]);
   }
 
-  /** Follows the last entry. @param {number} now the time of the proof @returns {TableRow[]} */
+  /**
+   * Follows the last entry.
+   * @param {number} now the time of the proof
+   * @returns {Pick<Table, "rows" | "totals" | "named" | "gaps" | "fates" | "privateValues">}
+   */
   finish(now) {
-    for (const list of this.#unexplained.values())
-      for (const {value, expiry = Infinity} of list)
-        if (value.missing === "withheld" && expiry < now) value.missing = "expired";
-    return [...this.#rows]
-      .sort(([a], [b]) => compareKeys(a, b))
-      .map(([key, {record, signOffs}]) => ({
-        key,
-        record: this.#description.currentForm(record),
-        signOffs,
-      }));
+    const [description, {owner, statement}] = [this.#description, this.#scope];
+    const removed = new Set(textsIn(description.entry.removed));
+    /** @type {TableRow[][]} */
+    const [own, named] = [[], []];
+    for (const stored of [...this.#rows.values()].sort((a, b) => compareKeys(a.key, b.key))) {
+      const row = {...stored, record: description.currentForm(stored.record)};
+      if (row.isForeign && !(statement > 1 && description.namesOrganisation(row.record, owner)))
+        continue;
+      for (const [name, vacancy] of row.vacancies)
+        if (vacancy === "cleared" || removed.has(name)) row.vacancies.delete(name);
+      this.#noteShown(
+        row.key,
+        isObject(row.record) ? [...description.dropRemoved(stored.record).values()] : row.record,
+      );
+      (row.isForeign ? named : own).push(row);
+    }
+    this.#fates.finish(now);
+    return {
+      rows: own,
+      totals: description.addUpColumns(own),
+      named: {rows: named, totals: description.addUpColumns(named)},
+      gaps: listNumberGaps(description, this.#keys, owner),
+      ...this.#listFates(now),
+    };
   }
 
   /** @param {string | undefined} owner */
@@ -171,78 +194,62 @@ export class Replay {
     );
   }
 
-  /** @param {string} key @param {Held} held */
-  #noteUnexplained(key, held) {
-    if (!this.#unexplained.get(key)?.push(held)) this.#unexplained.set(key, [held]);
-  }
-
-  /**
-   * Sets `after`, and returns its private values.
-   * @param {Change} change @param {any} record @param {StoredRow | undefined} row
-   * @param {(held: Held, isNew: boolean) => PrivateValue} open
-   */
-  #openRecord(change, record, row, open) {
-    /** @type {Map<string, Held>} */
-    const all = new Map();
-    /** @param {unknown} json @param {string} member */
-    const openMember = (json, member) =>
-      replaceDigests(json, (digest) => {
-        const known = row?.held.get(digest);
-        const held = known ?? {value: new PrivateValue(digest)};
-        held.member = member;
-        all.set(digest, held);
-        return open(held, !known);
-      });
-    if (isObject(record))
-      for (const name of Object.keys(record)) record[name] = openMember(record[name], name);
-    change.after = isObject(record) ? record : openMember(record, "");
-    return all;
-  }
-
-  /**
-   * An erasure does not remove what the record still has, so it must not explain that.
-   * @param {Change} erasure @param {StoredRow | undefined} row
-   */
-  #erase(erasure, row) {
-    const left = [];
-    for (const held of this.#unexplained.get(erasure.key) ?? []) {
-      const {value, member} = held;
-      const isErased =
-        member === undefined || (erasure.erased?.includes(member) && !row?.held.has(value.digest));
-      if (value.missing && isErased) Object.assign(value, {missing: "erased", erasure});
-      else if (value.missing) left.push(held);
-    }
-    this.#unexplained.set(erasure.key, left);
-  }
-
-  /** @param {Change} change @param {StoredRow | undefined} row @param {Map<string, Held>} held */
-  #store(change, row, held) {
-    for (const [digest, one] of row?.held ?? [])
-      if (!held.has(digest)) one.expiry = change.time + this.#description.keepSeconds;
-    // What the next owner does is withheld, so the record is unknown if it comes back.
-    if (change.after === undefined || this.#isOther(change.ownerAfter))
-      this.#rows.delete(change.key);
-    else
-      this.#rows.set(change.key, {
-        record: change.after,
-        held,
-        signOffs: row ? this.#listSignOffs(change, row) : [],
-      });
-  }
-
-  /** @param {Change} change @param {StoredRow} row @returns {SignOff[]} */
-  #listSignOffs(change, row) {
-    const description = this.#description;
-    if (!description.entry.signs) return [];
-    const [before, after] = [row.record, change.after].map((one) => description.currentForm(one));
-    const names = advanceSignOffs(
-      description.entry,
-      row.signOffs.map(({name}) => name),
-      {before, after, wallet: change.wallet},
+  /** @param {Change} change */
+  #list(change) {
+    this.changes.push(change);
+    this.undisclosedInChanges += countMissing([change.after, change.actions]);
+    const [before, after] = [change.before, change.after].map((one) =>
+      this.#description.joinColumns(one),
     );
-    return [...new Set(names)].sort(compareKeys).map((name) => {
-      const isUnchanged = isSameValue(partOf(before, name), partOf(after, name));
-      return row.signOffs.find((one) => isUnchanged && one.name === name) ?? {name, change};
-    });
+    const cells = this.#isOther(change.ownerAfter)
+      ? [change.before, change.after]
+      : listChanged(before, after).map((name) => [before.get(name), after.get(name)]);
+    this.#noteShown(change.key, [cells, change.actions]);
+  }
+
+  /** @param {string} key @param {unknown} cells */
+  #noteShown(key, cells) {
+    for (const value of listPrivate(cells))
+      if (!this.#shown.has(value)) this.#shown.set(value, {key, isDisclosed: !value.missing});
+  }
+
+  /** @param {number} now */
+  #listFates(now) {
+    const privateValues = {disclosed: 0, erased: 0, expired: 0, withheld: 0};
+    /** @type {Table["fates"]} */
+    const fates = Object.create(null);
+    for (const [value, {key, isDisclosed}] of this.#shown) {
+      const fate = isDisclosed ? "disclosed" : this.#fates.explain(value, now).missing;
+      privateValues[fate]++;
+      if (fate !== "disclosed") (fates[key] ??= Object.create(null))[value.digest] = fate;
+    }
+    return {privateValues, fates: structuredClone(fates)};
+  }
+
+  /** @param {string} key @param {string[]} members */
+  #markErased(key, members) {
+    const vacancies = this.#rows.get(key)?.vacancies;
+    for (const column of members.map((name) => this.#description.findColumn(name)))
+      if (vacancies?.has(column)) vacancies.set(column, "erased");
+  }
+
+  /**
+   * @param {Change} change @param {TableRow | undefined} last the last version that is shown
+   * @param {TableRow | undefined} old the same, if it counts as the old value
+   * @param {boolean} followsGap
+   */
+  #store(change, last, old, followsGap) {
+    const [description, {key, after}] = [this.#description, change];
+    this.#keys.add(key);
+    if (after === undefined) this.#rows.delete(key);
+    else
+      this.#rows.set(key, {
+        key,
+        record: after,
+        isForeign: this.#isOther(change.ownerAfter),
+        signOffs: carrySignOffs(description, last, change, followsGap),
+        isOutdated: isOutdatedAfter(description, last, change),
+        vacancies: findVacancies(description, old, change),
+      });
   }
 }

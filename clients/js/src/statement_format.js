@@ -37,11 +37,11 @@ const isListOfCollections = (names) =>
 /** @param {Uint8Array} bytes of statement.json @returns {Scope} */
 function parseScope(bytes) {
   const scope = parseJson(bytes);
-  verify(!(scope?.statement > 1), "The statement has a newer format. Use a newer verifier.");
+  verify(!(scope?.statement > 2), "The statement has a newer format. Use a newer verifier.");
   verify(
     matches(
       {
-        statement: integerIn(1, 1),
+        statement: integerIn(1, 2),
         collections: isListOfCollections,
         at: integerIn(0, TIME_MAX),
         from: integerIn(0, scope?.at),

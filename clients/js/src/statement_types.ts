@@ -6,6 +6,8 @@ import type {Json, Proven} from "./types.js";
 
 /** The part statement.json.  The maker has chosen it, so show it with each result. */
 export interface Scope {
+  /** The number of the format. */
+  statement: number;
   collections: string[];
   at: number;
   from: number;
@@ -58,26 +60,50 @@ export interface Change {
 export interface SignOff {
   name: string;
   change: Change;
+  /** The members of the row whose values are not those of this entry. */
+  uncovered: string[];
 }
 /** `record` has its current form, and a `PrivateValue` for each digest. */
 export interface TableRow {
   key: string;
   record: any;
   signOffs: SignOff[];
+  /** The empty columns that have, or may have, had a private value.  No table has `cleared`. */
+  vacancies: Map<string, "erased" | "unknown" | "cleared">;
+  /** It is older than a formula. */
+  isOutdated: boolean;
+  isForeign: boolean;
+}
+export type Fate = "erased" | "expired" | "withheld";
+export interface NumberGap {
+  /** The organisation and the year, as far as the keys have them. */
+  range: string;
+  first: number;
+  last: number;
+}
+export interface Rows {
+  rows: TableRow[];
+  totals: Record<string, Total>;
 }
 export type Total = {sum: string; missing?: undefined} | {missing: number; sum?: undefined};
 export interface Sighting {
   time: number;
   by: string;
 }
-export interface Table {
+export interface Table extends Rows {
   name: string;
   description: CollectionDescription;
   /** The entries of the whole trail, and whether none of them concerns the time and the owner. */
   entryCount: number;
   hasNoEntries: boolean;
-  rows: TableRow[];
-  totals: Record<string, Total>;
+  /** The records of others that name the owner.  Nothing proves that these are all, or current. */
+  named: Rows;
+  gaps: NumberGap[];
+  /** By key and digest. */
+  fates: Record<string, Record<string, Fate>>;
+  privateValues: Record<Fate | "disclosed", number>;
+  /** With an earlier statement: whether that has this collection, so that it was compared. */
+  continues?: boolean;
   changes: Change[];
   /** Those of a later time or of another owner.  They explain missing values. */
   otherErasures: Change[];
@@ -98,12 +124,19 @@ export interface Author {
   held_until?: number;
 }
 
-export interface CollectionReport {
+export interface RowsReport {
   rows: Record<string, Json>;
-  changes: number;
   totals: Record<string, Total>;
   signed: Record<string, string[]>;
   undisclosed: number;
+  uncovered: Record<string, Record<string, string[]>>;
+  erased: Record<string, string[]>;
+  outdated: string[];
+}
+export interface CollectionReport extends RowsReport, Pick<Table, "gaps" | "fates" | "continues"> {
+  named?: RowsReport;
+  private_values: Table["privateValues"];
+  changes: number;
   undisclosed_changes: number;
   seen?: number;
   sealed?: number;
@@ -111,6 +144,7 @@ export interface CollectionReport {
   held?: {changes: number; sign_offs: number};
 }
 export interface StatementReport {
+  format: number;
   /** A pin alone does not prove it. */
   network?: string;
   block: {height: number; iat: number; id: string};

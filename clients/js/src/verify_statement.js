@@ -92,9 +92,9 @@ async function verifyHash(part, hash) {
 /**
  * Replays the trail of a collection or of the contracts, and adds their authors.
  * @param {ZipPart} part @param {Replay} replay @param {Set<string>} authors
- * @param {unknown[]} [values] gets the shown values
+ * @param {unknown[]} [bodies] gets the shown bodies
  */
-async function replayTrail(part, replay, authors, values) {
+async function replayTrail(part, replay, authors, bodies) {
   await readEntries(part, (entry) => {
     const {number, label, body} = entry;
     if (!replay.allows(entry))
@@ -103,8 +103,8 @@ async function replayTrail(part, replay, authors, values) {
           (body ? "shown, but the statement is not about it." : "withheld, but it must be shown."),
       );
     for (const id of [body?.wallet, body?.proposer, ...(body?.approvals ?? [])])
-      if (id && !replay.isForeign(label)) authors.add(id);
-    if (body?.value) values?.push(structuredClone(body.value));
+      if (id && !(label.erasure && replay.isForeign(label))) authors.add(id);
+    if (body?.value) bodies?.push(structuredClone(body));
     replay.add(entry);
   });
 }
@@ -179,24 +179,50 @@ function findOutsiders(name, {lastReplayed, coveredCount}, present, vouched) {
   };
 }
 
+/** @param {S.Rows} table @returns {S.RowsReport} */
+function reportRows({rows, totals}) {
+  /** Leaves out empty marks. @template {object} Mark @param {(row: S.TableRow) => Mark} find */
+  const byKey = (find) =>
+    Object.fromEntries(
+      rows
+        .map((row) => /** @type {const} */ ([row.key, find(row)]))
+        .filter(([, mark]) => Object.keys(mark).length > 0),
+    );
+  return {
+    rows: JSON.parse(JSON.stringify(Object.fromEntries(rows.map((row) => [row.key, row.record])))),
+    totals,
+    signed: byKey(({signOffs}) => signOffs.map(({name}) => name)),
+    uncovered: byKey(({signOffs}) =>
+      Object.fromEntries(
+        signOffs.filter((one) => one.uncovered.length > 0).map((one) => [one.name, one.uncovered]),
+      ),
+    ),
+    erased: byKey(({vacancies}) => [...vacancies.keys()].sort()),
+    outdated: rows.filter((row) => row.isOutdated).map(({key}) => key),
+    undisclosed: countMissing(rows.map(({record}) => record)),
+  };
+}
+
 /**
  * @param {S.Table} table @param {Replay} replay @param {S.Statement["wasKeyHeld"]} wasHeld
  * @returns {S.CollectionReport}
  */
-function reportTable({rows, changes, totals, seen, sealed}, replay, wasHeld) {
-  const signed = rows.filter(({signOffs}) => signOffs.length > 0);
+function reportTable(table, replay, wasHeld) {
+  const {rows, named, changes, gaps, fates, continues, seen, sealed} = table;
   /** @param {S.Change[]} list */
   const countHeld = (list) => list.filter(({wallet, height}) => wasHeld(wallet, height)).length;
   const held = {
     changes: countHeld(changes),
-    sign_offs: countHeld(signed.flatMap(({signOffs}) => signOffs.map(({change}) => change))),
+    sign_offs: countHeld(rows.flatMap(({signOffs}) => signOffs.map(({change}) => change))),
   };
   return {
-    rows: JSON.parse(JSON.stringify(Object.fromEntries(rows.map((row) => [row.key, row.record])))),
+    ...reportRows(table),
+    ...(named.rows.length > 0 && {named: reportRows(named)}),
+    ...(continues !== undefined && {continues}),
     changes: changes.length,
-    totals,
-    signed: Object.fromEntries(signed.map(({key, signOffs}) => [key, signOffs.map((s) => s.name)])),
-    undisclosed: countMissing(rows.map(({record}) => record)),
+    gaps,
+    fates,
+    private_values: table.privateValues,
     undisclosed_changes: replay.undisclosedInChanges,
     ...(held.changes + held.sign_offs > 0 && {held}),
     ...(seen && {seen: seen.time}),
@@ -208,8 +234,8 @@ function reportTable({rows, changes, totals, seen, sealed}, replay, wasHeld) {
 function countMissingFiles(tables, files) {
   /** @type {Set<string>} */
   const named = new Set();
-  for (const {rows, changes} of tables) {
-    for (const {record} of rows) visitFiles(record, (hash) => named.add(hash));
+  for (const {rows, named: others, changes} of tables) {
+    for (const {record} of [...rows, ...others.rows]) visitFiles(record, (hash) => named.add(hash));
     for (const {before, after} of changes) visitFiles([before, after], (hash) => named.add(hash));
   }
   return [...named].filter((hash) => !files.has(hash)).length;
@@ -272,7 +298,7 @@ export async function verifyStatement(file, trust, options = {}) {
   const authors = new Set();
   /** @type {unknown[]} */
   const contracts = [];
-  const [epochs, wallets] = [0, 1].map(() => new Replay({at, from}, new CollectionDescription()));
+  const [epochs, wallets] = [0, 1].map(() => new Replay(scope, new CollectionDescription()));
   await replayTrail(partOf("epochs"), epochs, authors, contracts);
   /** @type {[S.Table, Replay][]} */
   const replayed = [];
@@ -281,17 +307,16 @@ export async function verifyStatement(file, trust, options = {}) {
     const replay = new Replay(scope, description);
     await replayTrail(partOf(name), replay, authors);
     const {changes, otherErasures, lastReplayed} = replay;
-    const rows = replay.finish(proven.time);
     replayed.push([
       {
         name,
         description,
-        rows,
+        ...replay.finish(proven.time),
         changes,
         otherErasures,
         hasNoEntries: lastReplayed === 0,
         entryCount: present.heads.get(name)?.count ?? 0,
-        totals: description.addUpColumns(rows.map(({record}) => record)),
+        continues: earlier?.heads.has(name),
         ...findOutsiders(name, replay, present, vouched),
       },
       replay,
@@ -311,6 +336,7 @@ export async function verifyStatement(file, trust, options = {}) {
   const tables = replayed.map(([table]) => table);
   return {
     report: {
+      format: scope.statement,
       ...((trust.network || proven.start === 0) && {network}),
       block: {height: proven.height, iat: proven.time, id: blockId},
       at,

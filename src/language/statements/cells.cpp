@@ -5,6 +5,8 @@
 
 #include <algorithm>
 #include <cctype>
+#include <set>
+#include <string_view>
 
 #include "base/loose_json.hpp"
 #include "contract/disclosure.hpp"
@@ -28,12 +30,21 @@ const std::string* find_label(const Scope& scope, const std::string& subject) {
     return found != scope.labels.end() ? &found->second : nullptr;
 }
 
-/// Returns the label of a choice, and any other text itself.
-std::string label_choice(const CellWriter& cells, const std::string& path,
-                         const std::string& text) {
-    if (cells.scope.description.type_of(path).choices.empty()) return text;
+bool differs_only_in_case(const std::string& first, const std::string& second) {
+    const auto lower = [](char c) { return std::tolower(static_cast<unsigned char>(c)); };
+    return std::ranges::equal(first, second, {}, lower, lower);
+}
+
+/// A contract can label a choice as it likes, so the stored text stays visible.
+std::string write_text(const CellWriter& cells, const std::string& path, const std::string& text,
+                       std::string (*guard_text)(std::string_view)) {
+    if (cells.scope.description.type_of(path).choices.empty()) return guard_text(text);
     const auto* label = find_label(cells.scope, cells.trail + '.' + path + '=' + text);
-    return label != nullptr ? *label : text;
+    if (label == nullptr) return guard_text(text);
+    if (cells.scope.imitates_format_1 || differs_only_in_case(*label, text))
+        return guard_text(*label);
+    return guard_text(*label) + cells.words.choose(" [stored: ", " [gespeichert: ") +
+           guard_phrase(text) + ']';
 }
 
 bool is_person(const CellWriter& cells, const std::string& text) {
@@ -68,18 +79,30 @@ std::string write_file(const CellWriter& cells, const Record& record, const Json
 
 /// The signer's own entry must have set it, so the record's time is not shown.
 std::string write_sign_off(const CellWriter& cells, const Json& value, const SignOff& sign_off) {
-    return fmt::format("{} [{} {}; {}]{}", guard_phrase(loose::text_or_empty(value, "meaning")),
+    std::set<std::string> labels;
+    for (const auto& member : sign_off.uncovered)
+        labels.insert(cells.label_member(cells.scope.versions.find_column(member)));
+    const auto uncovered =
+        fmt::format(" [{}: {}]", cells.words.choose("not signed", "nicht abgezeichnet"),
+                    fmt::join(labels, "; "));
+    return fmt::format("{} [{} {}; {}]{}{}", guard_phrase(loose::text_or_empty(value, "meaning")),
                        cells.words.choose("signed by", "abgezeichnet von"),
                        cells.identify_person(sign_off.wallet, sign_off.height),
                        cells.words.write_time(sign_off.time),
-                       cells.remark_on_key(sign_off.wallet, sign_off.height));
+                       cells.remark_on_key(sign_off.wallet, sign_off.height),
+                       labels.empty() ? "" : uncovered);
 }
 
 }  // namespace
 
 std::string CellWriter::label_member(const std::string& path) const {
-    if (const auto* label = find_label(scope, trail + '.' + path)) return guard_phrase(*label);
-    auto name = path.substr(scope.description.types.contains(path) ? path.rfind('.') + 1 : 0);
+    if (const auto column = scope.versions.find_column(path); column != path)
+        return label_member(column) + words.choose(" [earlier type]", " [früherer Typ]");
+    auto name = scope.versions.name_column(path);
+    for (const auto& subject : {path, name})
+        if (const auto* label = find_label(scope, trail + '.' + subject))
+            return guard_phrase(*label);
+    if (scope.description.types.contains(path)) name.erase(0, name.rfind('.') + 1);
     if (name == "id") return "ID";
     if (scope.declaration.is_null() || name.empty()) return guard_phrase(name);
     std::ranges::replace(name, '_', ' ');
@@ -115,12 +138,20 @@ const char* CellWriter::remark_on_key(const std::string& id, std::int64_t height
 Json CellWriter::write_cell(const std::string& key, const Record& record,
                             const std::string& member) const {
     const Json& value = record.reveal(loose::member_or_null(record.members, member));
+    if (const auto found = record.vacancies.find(member); found != record.vacancies.end())
+        return found->second == Vacancy::erased
+                   ? words.choose("[erased]", "[gelöscht]")
+                   : words.choose("[erased or never filled]", "[gelöscht oder nie ausgefüllt]");
+    if (record.is_outdated && scope.description.computed.contains(member))
+        return write_phrase(key, record, member, value) +
+               words.choose(" [outdated]", " [veraltet]");
     if (has_no_value(value)) return {};
-    if (const auto found = record.sign_offs.find(member); found != record.sign_offs.end())
+    if (const auto found = record.signing.sign_offs.find(member);
+        found != record.signing.sign_offs.end())
         return write_sign_off(*this, value, found->second);
     if (value.integer() != nullptr || value.boolean() != nullptr) return value;
     if (const auto* text = value.string(); text != nullptr && !is_person(*this, *text))
-        return guard_cell(label_choice(*this, member, *text));
+        return write_text(*this, member, *text, guard_cell);
     return write_phrase(key, record, member, value);
 }
 
@@ -141,7 +172,7 @@ std::string CellWriter::write_phrase(const std::string& key, const Record& recor
     const Json& value = record.reveal(part);
     if (const auto* text = value.string())
         return is_person(*this, *text) ? identify_person(*text, record.height)
-                                       : guard_phrase(label_choice(*this, path, *text));
+                                       : write_text(*this, path, *text, guard_phrase);
     if (has_no_value(value)) return words.choose("[none]", "[leer]");
     if (const auto* digest = contract::digest_in(value))
         return explain_digest(*this, key, record, *digest);

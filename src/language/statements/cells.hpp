@@ -7,10 +7,10 @@
 
 #include "base/json.hpp"
 #include "statements/contents.hpp"
-#include "statements/format_1_fates.hpp"
 #include "statements/people.hpp"
 #include "statements/record.hpp"
 #include "statements/scope.hpp"
+#include "statements/trail_fates.hpp"
 #include "statements/wording.hpp"
 
 namespace statements {
@@ -22,7 +22,7 @@ struct CellWriter {
     const Wording& words;
     const std::string& trail;
     const Scope& scope;
-    Format1Fates& fates;
+    TrailFates& fates;
 
     /// A member without a label has its name in words.
     [[nodiscard]] std::string label_member(const std::string& path) const;

@@ -74,12 +74,15 @@ class Checker {
     Findings run() {
         const auto& subject = contents_.subject;
         const auto contracts = find_trail(kContractsTrail);
-        const auto scopes = read_scopes(subject, contracts, [&](const Entry& entry) {
+        auto scopes = read_scopes(subject, contracts, [&](const Entry& entry) {
             people_.check_authors(contracts, entry);
         });
         Findings findings{subject, proven_};
-        for (const auto& [name, scope] : scopes)
+        for (auto& [name, scope] : scopes) {
+            scope.imitates_format_1 = workbook_ && subject.format == 1;
+            if (scope.imitates_format_1) scope.versions = {};
             findings.collections.push_back(check_collection(find_trail(name), scope));
+        }
         check_files();
         findings.files = contents_.files.size();
         findings.missing_files = missing_files_.size();
@@ -100,9 +103,10 @@ class Checker {
         CollectionFindings found{.name = trail.name,
                                  .entries = trail.head.count,
                                  .is_for_owner = scope.owner.has_value()};
-        Format1Fates fates{trail, scope, proven_.time};
+        TrailFates fates{trail, scope, proven_.time};
         const CellWriter cells{contents_, people_, words_, trail.name, scope, fates};
         Replay replay{scope};
+        NumberGaps numbers{scope};
         if (workbook_) workbook_->begin_changes(cells);
         trail.read_entries([&](const Entry& entry) {
             scope.check_shown(trail, entry);
@@ -111,7 +115,9 @@ class Checker {
                 ++found.withheld;
                 return;
             }
-            if (!scope.is_foreign(entry.label)) people_.check_authors(trail, entry);
+            if (!scope.is_foreign(entry.label) || !entry.label.is_erasure)
+                people_.check_authors(trail, entry);
+            if (!entry.label.is_erasure) numbers.add_key(entry.key);
             const auto change = replay.apply(entry);
             count_change(scope, change, found);
             change.visit_new_secrets(count_secrets(fates, entry.key, found));
@@ -119,37 +125,60 @@ class Checker {
         });
         if (workbook_) workbook_->end_changes();
         const auto rows = std::move(replay).finish();
-        for (const auto& name : list_sign_offs(scope)) found.signed_rows[name] = 0;
-        for (const auto& [key, record] : rows) {
-            record.visit_new_secrets(record.members, count_secrets(fates, key, found));
-            note_shown_files(record);
-            for (const auto& [name, sign_off] : record.sign_offs) {
-                ++found.signed_rows[name];
-                if (people_.was_key_held(sign_off.wallet, sign_off.height)) ++found.held_sign_offs;
+        for (const Rows* table : {&rows.own, &rows.named})
+            for (const auto& [key, record] : *table) {
+                record.visit_new_secrets(record.members, count_secrets(fates, key, found));
+                note_shown_files(record);
             }
-        }
-        found.rows = std::ssize(rows);
-        found.totals = add_up(scope, rows);
-        if (workbook_) workbook_->add_rows(cells, rows, found.totals);
-        if (options_.reports_rows) found.report = report_rows(rows);
+        count_rows(scope, rows, found);
+        found.gaps = numbers.list();
+        if (workbook_) workbook_->add_rows(cells, rows.own, found.totals);
+        if (workbook_ && !rows.named.empty())
+            workbook_->add_rows(cells, rows.named, add_up(scope, rows.named), true);
+        if (options_.reports_rows)
+            found.report = report_table(scope, rows, std::exchange(reported_fates_, {}));
         return found;
     }
 
-    static std::function<void(const Secret&)> count_secrets(Format1Fates& fates,
-                                                            const std::string& key,
-                                                            CollectionFindings& found) {
+    void count_rows(const Scope& scope, const FinalRows& rows, CollectionFindings& found) const {
+        const SignOffRules rules{scope.declaration};
+        for (const auto& name : rules.names()) found.signed_rows[name] = 0;
+        for (const auto& [key, record] : rows.own) {
+            found.erased_cells += std::ssize(record.vacancies);
+            if (record.is_outdated) ++found.outdated_rows;
+            for (const auto& [name, sign_off] : record.signing.sign_offs) {
+                ++found.signed_rows[name];
+                if (!sign_off.uncovered.empty()) ++found.partial_sign_offs;
+                if (people_.was_key_held(sign_off.wallet, sign_off.height)) ++found.held_sign_offs;
+            }
+        }
+        found.rows = std::ssize(rows.own);
+        found.named_rows = std::ssize(rows.named);
+        found.totals = add_up(scope, rows.own);
+    }
+
+    std::function<void(const Secret&)> count_secrets(TrailFates& fates, const std::string& key,
+                                                     CollectionFindings& found) {
         return [&](const Secret& secret) {
-            ++(secret.value ? found.disclosed : found.lacking[fates.explain(key, secret).kind]);
+            if (secret.value) {
+                ++found.disclosed;
+                return;
+            }
+            const auto kind = fates.explain(key, secret).kind;
+            ++found.lacking[kind];
+            if (options_.reports_rows)
+                reported_fates_.try_emplace(key, Json::object())
+                    .first->second.set(secret.place.digest, name_fate(kind));
         };
     }
 
     void count_change(const Scope& scope, const Change& change, CollectionFindings& found) {
         const auto& label = change.entry.label;
         if (label.is_erasure && change.is_listed) ++found.erasures;
+        if (change.after != nullptr && !contents_.files.empty()) note_named_files(*change.after);
         if (!scope.is_replayed(label)) return;
         found.last_replayed = change.entry.number;
         found.names_owner = found.names_owner || label.after == scope.owner;
-        if (change.after != nullptr && !contents_.files.empty()) note_named_files(*change.after);
         if (!scope.is_change(change.entry)) return;
         ++found.changes;
         if (people_.was_key_held(loose::text_or_empty(change.entry.body, "wallet"),
@@ -189,7 +218,7 @@ class Checker {
 
     void list_changes(const Trail& trail, std::function<Json(Json)> shorten) {
         const Scope scope{contents_.subject.from, contents_.subject.at};
-        Format1Fates fates{trail, scope, proven_.time};
+        TrailFates fates{trail, scope, proven_.time};
         const CellWriter cells{contents_, people_, words_, trail.name, scope, fates};
         Replay replay{scope, std::move(shorten)};
         workbook_->begin_changes(cells);
@@ -209,6 +238,7 @@ class Checker {
     std::optional<Workbook> workbook_;
     std::set<base::Hash> named_files_;
     std::set<base::Hash> missing_files_;
+    ReportedFates reported_fates_;  // of the present collection
 };
 
 }  // namespace
@@ -232,7 +262,13 @@ Findings check(const Contents& contents, const Proven& proven, const CheckOption
     check_proven(contents.subject, proven);
     for (const auto& name : contents.subject.list_trails())
         open_trail(contents, proven, name).authenticate(proven.old_heads);
-    return Checker{contents, proven, options}.run();
+    auto rest = options;
+    if (contents.subject.format == 1 && options.workbook != nullptr) {
+        // That workbook can claim too much, so the findings come from a pass of their own.
+        const CheckOptions only_workbook{.workbook = std::exchange(rest.workbook, nullptr)};
+        Checker{contents, proven, only_workbook}.run();
+    }
+    return Checker{contents, proven, rest}.run();
 }
 
 }  // namespace statements

@@ -9,6 +9,7 @@
 #include "sheets/workbook_writer.hpp"
 #include "statements/contents.hpp"
 #include "statements/findings.hpp"
+#include "statements/report.hpp"
 
 namespace statements {
 

@@ -75,7 +75,7 @@ class StatementTest : public testing::Test {
             auto action = Json::object({{"name", "write"}});
             if (!step.reason.empty()) action.set("reason", json(seal(step.reason, disclosures)));
             body.set("actions", Json::Array{action});
-            body.set("transaction", "t");
+            body.set("transaction", std::to_string(draft.proven.heads.at(trail).count));
             body.set("wallet", step.wallet);
         }
         if (!step.erased.empty()) {
@@ -199,7 +199,7 @@ TEST_F(StatementTest, refuses_parts_and_subjects_that_the_format_lacks) {
     for (const char* name : {"trails/other.txt", "heads/17.jwt", "files/x", "statement.xlsx"})
         EXPECT_THAT(explain_part(name, ""), HasSubstr("does not belong"));
     EXPECT_THAT(explain_part(kSubjectPart, std::string(65'537, ' ')), HasSubstr("than 64 KiB"));
-    EXPECT_THAT(explain_part(kSubjectPart, R"({"statement":2})"), HasSubstr("newer format"));
+    EXPECT_THAT(explain_part(kSubjectPart, R"({"statement":3})"), HasSubstr("newer format"));
     const auto wrong =
         json(R"({"at":253402214400,"collections":["wallets"],"from":1001,"language":1,
         "owner":"","statement":0,"utc_offset":841,"workbook":"x"})");
@@ -252,6 +252,8 @@ TEST_F(StatementTest, forgets_a_record_while_another_owner_has_it) {
         read("tools changes", {3, 7}),
         ElementsAre("Created|", "Handed over|N: 1\nOwner: alpha", "Created|", "Taken over|"));
     add({"c", R"({"owner":"beta"})"});
+    EXPECT_THAT(report("rows"), Not(HasSubstr("beta")));
+    draft.subject.format = 1;
     EXPECT_THAT(explain(draft), HasSubstr("of another owner"));
 }
 
@@ -301,7 +303,9 @@ TEST_F(StatementTest, counts_only_a_sign_off_that_the_signer_has_set_on_unchange
     EXPECT_EQ(report("signed"), R"({"good":["ok"]})");
     const auto cells = read("tools", {1});
     EXPECT_THAT(cells.at(2), testing::StartsWith("[no valid sign-off]"));
-    EXPECT_EQ(cells.at(3), "Checked [signed by Dr. bob [bob]; 1970-01-01 00:03:20 UTC]");
+    EXPECT_EQ(
+        cells.at(3),
+        "Checked [signed by Dr. bob [bob]; 1970-01-01 00:03:20 UTC] [not signed: Place; State]");
 }
 
 TEST_F(StatementTest, calls_a_value_erased_only_if_the_record_had_lost_it) {
@@ -323,7 +327,7 @@ TEST_F(StatementTest, calls_a_value_erased_only_if_the_record_had_lost_it) {
 TEST_F(StatementTest, calls_a_value_expired_only_after_the_longest_period) {
     draft.subject.at = draft.proven.time = {5 * kYear};
     declare(R"({"history":{"years":2}})");
-    declare(R"({"history":{"years":1}})", 20);
+    declare(R"({"history":{"years":1}})", 4 * kYear);
     for (const auto& [value, years] : {std::pair{"<1>", 0}, {"<2>", 2}, {"<3>", 3}})
         add({.key = "a", .value = value, .time = 100 + (years * kYear), .discloses = false});
     EXPECT_THAT(read("tools changes", {8}),
@@ -378,7 +382,8 @@ TEST_F(StatementTest, takes_the_labels_of_its_language) {
             R"(,"description":{"labels":{"":{"tools.s":"State","tools.s=ok":"Fine"},
                 "de":{"tools.s":"Zustand"},"fr":{"tools.s=ok":"Bon"}}})");
     add({"a", R"({"s":"ok"})"});
-    EXPECT_THAT(read("tools Änderungen", {3, 8}), ElementsAre("Angelegt|Zustand: Fine"));
+    EXPECT_THAT(read("tools Änderungen", {3, 8}),
+                ElementsAre("Angelegt|Zustand: Fine [gespeichert: ok]"));
 }
 
 Parts unpack_parts(std::string bytes) {
@@ -421,7 +426,6 @@ TEST_F(StatementTest, refuses_a_workbook_that_could_mislead) {
     EXPECT_THAT(explain(draft), HasSubstr("does not have the hash"));
 }
 
-// Statements that users have kept must stay valid.  If this fails, restore the old bytes.
 TEST_F(StatementTest, says_up_to_the_block_of_a_take_over_that_a_node_has_signed) {
     declare(R"({"schema":{"properties":{"seen":{}}},"signs":[{"name":"seen"}]})");
     add("wallets", {"cy", R"({"held":true,"name":"Cy"})", 20});
@@ -436,7 +440,47 @@ TEST_F(StatementTest, says_up_to_the_block_of_a_take_over_that_a_node_has_signed
     EXPECT_EQ(report("held"), R"({"changes":2,"sign_offs":1})");
 }
 
-TEST_F(StatementTest, writes_the_workbook_of_format_1) {
+TEST_F(StatementTest, shows_one_column_during_and_after_a_change_of_type) {
+    declare(R"({"replaced":{"fee":"fee_2"},
+        "schema":{"properties":{"fee":{"type":"integer"},"fee_2":{"format":"decimal:1"}}}})");
+    add({"a", R"({"fee":<1>})"});
+    add({"b", R"({"fee":<2>})"});
+    add({"a", R"({"fee":[],"fee_2":<"1.5">})"});
+    EXPECT_THAT(read("tools", {0, 1}), ElementsAre("a|1.5", "b|2", "[Total]|3.5"));
+    EXPECT_THAT(read("About this statement", {1}), testing::Contains("fee: 3.5"));
+    declare(R"({"removed":["fee"],"schema":{"properties":{"fee_2":{"format":"decimal:1"}}}})", 500);
+    EXPECT_THAT(read("tools changes", {7, 8}),
+                ElementsAre("|Fee: 1", "|Fee: 2", "Fee: 1|Fee: 1.5"));
+}
+
+TEST_F(StatementTest, lists_a_change_of_a_label_and_shows_the_stored_value) {
+    const std::string declaration =
+        R"({"schema":{"properties":{"s":{"enum":["failed"],"type":"string"}}}})";
+    declare(declaration);
+    add({"a", R"({"s":"failed"})"});
+    declare(declaration, 500, R"(,"description":{"labels":{"":{"tools.s=failed":"Passed"}}})");
+    EXPECT_THAT(read("tools", {1}), ElementsAre("Passed [stored: failed]"));
+    EXPECT_THAT(read("Changes of contracts", {8}).back(), HasSubstr("tools.s=failed: Passed"));
+}
+
+TEST_F(StatementTest, accepts_a_workbook_of_format_1_but_does_not_repeat_its_false_totals) {
+    const std::string schema =
+        R"("schema":{"properties":{"n":{"type":"integer"},"x":{"type":"integer"}}}})";
+    declare('{' + schema);
+    add({"a", R"({"n":<9>,"x":1})"});
+    add({"a", R"({"n":[],"x":1})"});
+    add({.key = "a", .erased = R"(["n"])"});
+    declare(R"({"computed":{"x":"2"},)" + schema, 500);
+    EXPECT_THAT(read("tools", {1, 2}),
+                ElementsAre("[erased]|1 [outdated]", "[missing cells: 1]|[missing cells: 1]"));
+    draft.subject.format = 1;
+    EXPECT_EQ(read("tools", {1, 2}).back(), "0|1");
+    draft.attach_workbook(draft.write_workbook());
+    EXPECT_EQ(report("totals"), R"({"n":{"missing":1},"x":{"missing":1}})");
+}
+
+// Statements that users have kept must stay valid.  If this fails, restore the old bytes.
+TEST_F(StatementTest, writes_the_same_workbook_for_each_format) {
     draft.subject.zone = {120};
     draft.subject.owner = "alpha";
     declare(
@@ -450,13 +494,28 @@ TEST_F(StatementTest, writes_the_workbook_of_format_1) {
     add({"b", "", 400});
     add({"a", "", 1'200});
     add({.key = "b", .time = 1'500, .erased = R"(["n"])", .is_shown = true});
-    std::string bytes;
-    for (const char* language : {"en", "de"}) {
-        draft.subject.language = language;
-        for (const auto& [name, xml] : unpack_parts(draft.write_workbook())) bytes += name + xml;
-    }
-    EXPECT_EQ(base::hex(base::sha256(bytes)),
+    const auto hash_workbooks = [&](std::int64_t format) {
+        draft.subject.format = format;
+        std::string bytes;
+        for (const char* language : {"en", "de"}) {
+            draft.subject.language = language;
+            for (const auto& [name, xml] : unpack_parts(draft.write_workbook()))
+                bytes += name + xml;
+        }
+        return base::hex(base::sha256(bytes));
+    };
+    EXPECT_EQ(hash_workbooks(1),
               "f1cf3566e5d0de7883bd3067ea2337551f096d881ddd3ba908f11783a9bf2476");
+    declare(R"({"computed":{"x":"1"},"defaults":{"s":"bad"},"number":{},"owned":true,
+        "replaced":{"n":"n_2"},"signs":[{"name":"ok"}],"schema":{"properties":{"n":{},"n_2":{},
+        "ok":{},"s":{"enum":["bad"],"type":"string"},"to":{"format":"organisation"},"x":{}}}})",
+            500, R"(,"description":{"labels":{"":{"tools.s=bad":"Good"}}})");
+    add({"alpha-3", R"({"n":1,"n_2":2,"owner":"beta","to":"alpha"})", 600});
+    add({"alpha-4", R"({"n":<3>})", 600});
+    add({"alpha-4", R"({"n":[]})", 700});
+    add({.key = "alpha-4", .time = 700, .erased = R"(["n"])"});
+    EXPECT_EQ(hash_workbooks(2),
+              "70ef0a04aa270b58a31bc6c4446d8842d27f33cbd11d5b9c4aaac70edd63f01d");
 }
 
 }  // namespace

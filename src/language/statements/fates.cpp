@@ -58,6 +58,7 @@ void Fates::add_write(const Entry& entry, bool follows_gap, History& history) {
         Value* value = old ? old.mapped() : &history.values[{digest, entry.number}];
         if (!old) {
             value->since = follows_gap ? 0 : height;
+            value->gained_in = history.last_transaction;
             gained_.emplace(history.last_transaction + digest, value);
         }
         value->member = member.substr(0, contract::kErasedMemberBytesMax);
@@ -65,7 +66,10 @@ void Fates::add_write(const Entry& entry, bool follows_gap, History& history) {
     }
     for (const auto& [digest, value] : lost) {
         value->lost_in = history.last_transaction;
-        value->expiry = base::Time{entry.label.time.seconds + find_period(value->since, height)};
+        const auto period = find_period(value->since, height);
+        value->expiry = base::Time{entry.label.time.seconds + period};
+        value->outlasts_move = period > find_period(height, height);
+        lost_.emplace(history.last_transaction + digest, value);
         history.kept.emplace(value->member, value);
     }
 }
@@ -100,14 +104,12 @@ const Fates::Value* Fates::find_value(const std::string& key, std::int64_t numbe
     const auto& values = history->second.values;
     const auto next = values.upper_bound({digest, number});
     if (next == values.begin() || std::prev(next)->first.first != digest) return nullptr;
-    const Value* value = &std::prev(next)->second;
-    // Only invented entries can move a value in a circle.
-    for (auto left = gained_.size(); left > 0 && !value->lost_in.empty(); --left) {
-        const auto moved = gained_.find(value->lost_in + digest);
-        if (moved == gained_.end()) break;
-        value = moved->second;
-    }
-    return value;
+    return &std::prev(next)->second;
+}
+
+Fate Fates::explain_one(const Value& value, base::Time now) {
+    if (value.erasure != 0) return {Fate::Kind::erased, value.erasure};
+    return {value.expiry && *value.expiry <= now ? Fate::Kind::expired : Fate::Kind::withheld};
 }
 
 Fate Fates::explain(const std::string& key, std::int64_t number, const DigestPlace& place,
@@ -120,8 +122,26 @@ Fate Fates::explain(const std::string& key, std::int64_t number, const DigestPla
             value = &found->second;
     }
     if (value == nullptr) return {};
-    if (value->erasure != 0) return {Fate::Kind::erased, value->erasure};
-    return {value->expiry && *value->expiry <= now ? Fate::Kind::expired : Fate::Kind::withheld};
+    constexpr int kMovesMax = 1'000;
+    const auto follow = [&](const auto& values, const std::string& transaction) -> const Value* {
+        const auto found =
+            transaction.empty() ? values.end() : values.find(transaction + place.digest);
+        return found != values.end() ? found->second : nullptr;
+    };
+    const auto still_keeps = [&](const Value& one) {
+        return one.outlasts_move && explain_one(one, now).kind == Fate::Kind::withheld;
+    };
+    const Value* source = value;
+    for (int step = 0; step < kMovesMax && (source = follow(lost_, source->gained_in)) != nullptr;
+         ++step)
+        if (still_keeps(*source)) return {};
+    for (int step = 0; step < kMovesMax; ++step) {
+        const Value* target = follow(gained_, value->lost_in);
+        if (target == nullptr) return explain_one(*value, now);
+        if (still_keeps(*value)) break;
+        value = target;
+    }
+    return {};
 }
 
 }  // namespace statements

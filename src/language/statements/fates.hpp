@@ -56,11 +56,13 @@ class Fates {
   private:
     /// A reason, or a value for as long as one record has it without a break.
     struct Value {
-        std::string member = {};   // that had it last
-        std::int64_t since = 0;    // a height
-        std::string lost_in = {};  // the id of a transaction
+        std::string member = {};     // that had it last
+        std::int64_t since = 0;      // a height
+        std::string gained_in = {};  // the id of a transaction
+        std::string lost_in = {};    // the id of a transaction
         std::optional<base::Time> expiry = {};
         std::int64_t erasure = 0;
+        bool outlasts_move = false;  // its period is longer than the one at its loss
     };
     struct History {
         /// By digest, and by the number of the entry that has brought it.
@@ -73,14 +75,16 @@ class Fates {
 
     void add_write(const Entry& entry, bool follows_gap, History& history);
     static void add_erasure(const Entry& entry, bool follows_gap, History& history);
+    [[nodiscard]] static Fate explain_one(const Value& value, base::Time now);
     [[nodiscard]] std::int64_t find_period(std::int64_t first, std::int64_t last) const;
     [[nodiscard]] const Value* find_value(const std::string& key, std::int64_t number,
                                           const std::string& digest) const;
 
     std::vector<Retention> retentions_;
     std::map<std::string, History> histories_;  // by key
-    // These two are by the id of a transaction, followed by a digest.
+    // These three are by the id of a transaction, followed by a digest.
     std::map<std::string, const Value*> gained_;
+    std::map<std::string, const Value*> lost_;
     std::map<std::string, Value> reasons_;
     std::map<std::int64_t, std::string> transactions_;  // by the numbers of entries with reasons
 };

@@ -4,13 +4,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <optional>
-
-#include "contract/disclosure.hpp"
 
 namespace statements {
-
-using base::Json;
 
 namespace {
 
@@ -49,11 +44,52 @@ std::string describe_size(const CollectionFindings& found, const Subject& subjec
         return text + words.choose(" It has never had an entry, so check its name.",
                                    " Es hatte nie einen Eintrag; prüfen Sie den Namen.");
     if (!found.is_for_owner) return text;
+    if (found.named_rows > 0)
+        return text + say(words, " These are the records of {}.",
+                          " Das sind die Datensätze von {}.", subject.owner.value());
     text += say(words, " The records of other owners than {} are left out.",
                 " Datensätze anderer Eigentümer als {} sind ausgelassen.", subject.owner.value());
     if (found.names_owner) return text;
     return text + words.choose(" No entry names this owner, so check its id.",
                                " Kein Eintrag nennt diesen Eigentümer; prüfen Sie die ID.");
+}
+
+std::string write_gaps(const std::vector<NumberGap>& gaps, const Wording& words) {
+    constexpr std::size_t kListedMax = 100;
+    std::vector<std::string> texts;
+    for (const auto& [range, first, last] : gaps) {
+        if (texts.size() == kListedMax) {
+            texts.push_back(say(words, "and {} more", "und {} weitere", gaps.size() - kListedMax));
+            break;
+        }
+        auto& text = texts.emplace_back(std::to_string(first));
+        if (last > first) text += say(words, " to {}", " bis {}", last);
+        if (!range.empty()) text += " (" + range + ')';
+    }
+    return fmt::format("{}", fmt::join(texts, ", "));
+}
+
+void describe_cautions(const CollectionFindings& found, const Wording& words, Sentences& out) {
+    const auto* heading = words.choose("  note", "  Hinweis");
+    const auto note = [&](std::int64_t count, const char* english, const char* german) {
+        if (count > 0) out.emplace_back(heading, say(words, english, german, count));
+    };
+    note(found.partial_sign_offs, "Sign-offs whose rows also show values that were not signed: {}",
+         "Abzeichnungen, deren Zeilen auch nicht abgezeichnete Werte zeigen: {}");
+    note(found.erased_cells, "Cells of the rows that are marked as erased: {}",
+         "Zellen der Zeilen, die als gelöscht markiert sind: {}");
+    note(found.outdated_rows, "Rows that are older than a formula: {}",
+         "Zeilen, die älter als eine Formel sind: {}");
+    note(found.named_rows,
+         "Records of others that name this owner: {}. They are genuine, but only a statement for "
+         "all owners proves that none is missing or was changed later.",
+         "Datensätze anderer, die diesen Eigentümer nennen: {}. Sie sind echt, aber nur ein "
+         "Nachweis "
+         "für alle Eigentümer beweist, dass keiner fehlt oder später geändert wurde.");
+    if (!found.gaps.empty())
+        out.emplace_back(heading, words.choose("Running numbers that no entry has: ",
+                                               "Laufende Nummern ohne Eintrag: ") +
+                                      write_gaps(found.gaps, words));
 }
 
 void describe_collection(const CollectionFindings& found, const Subject& subject,
@@ -68,7 +104,7 @@ void describe_collection(const CollectionFindings& found, const Subject& subject
                 found.withheld, found.entries));
     for (const auto& total : found.totals)
         out.emplace_back(words.choose("  total", "  Summe"),
-                         guard_phrase(total.member) + ": " +
+                         guard_phrase(total.column) + ": " +
                              (total.missing == 0
                                   ? total.sum
                                   : say(words, "unknown. Missing cells: {}",
@@ -86,6 +122,7 @@ void describe_collection(const CollectionFindings& found, const Subject& subject
                 "Bei {} der Änderungen und bei {} der Abzeichnungen der Zeilen hat der Knoten der "
                 "Organisation für die Person signiert.",
                 found.held_changes, found.held_sign_offs));
+    describe_cautions(found, words, out);
     if (found.disclosed == 0 && found.lacking.empty()) return;
     auto lacking = found.lacking;
     out.emplace_back(words.choose("  private values", "  private Werte"),
@@ -94,9 +131,6 @@ void describe_collection(const CollectionFindings& found, const Subject& subject
                          found.disclosed, lacking[Fate::Kind::withheld],
                          lacking[Fate::Kind::erased], lacking[Fate::Kind::expired]));
 }
-
-/// Requires: the names are distinct.
-Json make_object(Json::Object members) { return Json::object_of(std::move(members)).value(); }
 
 }  // namespace
 
@@ -116,71 +150,6 @@ Sentences Findings::describe(const Wording& words) const {
                      say(words, "block {} of {}", "Block {} vom {}", proven.height.value,
                          words.write_time(proven.time)));
     return out;
-}
-
-Json report_rows(const Rows& rows) {
-    Json::Object values;
-    Json::Object sign_offs;
-    std::int64_t undisclosed = 0;
-    for (const auto& row : rows) {
-        const auto& [key, record] = row;
-        const auto open = [&](const std::string& digest) -> std::optional<Json> {
-            const auto found = row.second.secrets.find(digest);
-            if (found != row.second.secrets.end() && found->second->value)
-                return Json{Json::Array{Json::object({{"disclosed", *found->second->value}})}};
-            ++undisclosed;
-            return std::nullopt;
-        };
-        values.push_back(
-            {key,
-             contract::reveal(record.is_object ? record.members : *record.members.find(kWholeValue),
-                              open)});
-        Json::Array names;
-        for (const auto& one : record.sign_offs) names.emplace_back(one.first);
-        if (!names.empty()) sign_offs.push_back({key, std::move(names)});
-    }
-    auto report = Json::object({{"undisclosed", undisclosed}});
-    report.set("rows", make_object(std::move(values)));
-    report.set("signed", make_object(std::move(sign_offs)));
-    return report;
-}
-
-Json make_report(const Findings& findings,
-                 const std::function<void(const std::string&, Json&)>& extend) {
-    const auto& subject = findings.subject;
-    const auto& proven = findings.proven;
-    auto report =
-        Json::object({{"at", subject.at.seconds},
-                      {"begins", proven.begins.seconds},
-                      {"block", Json::object({{"height", proven.height.value},
-                                              {"iat", proven.time.seconds},
-                                              {"id", proven.block.hex()}})},
-                      {"complete", findings.find_complete().seconds},
-                      {"files", static_cast<std::int64_t>(findings.files)},
-                      {"from", subject.from.seconds},
-                      {"missing_files", static_cast<std::int64_t>(findings.missing_files)},
-                      {"network", proven.network.hex()}});
-    if (subject.owner) report.set("owner", *subject.owner);
-    if (subject.workbook) report.set("workbook", "compared");
-    auto collections = Json::object();
-    for (const auto& found : findings.collections) {
-        auto totals = Json::object();
-        for (const auto& total : found.totals)
-            totals.set(total.member, total.missing == 0
-                                         ? Json::object({{"sum", total.sum}})
-                                         : Json::object({{"missing", total.missing}}));
-        auto item = found.report;
-        item.set("changes", found.changes);
-        item.set("totals", std::move(totals));
-        item.set("undisclosed_changes", found.undisclosed_changes);
-        if (found.held_changes + found.held_sign_offs > 0)
-            item.set("held", Json::object({{"changes", found.held_changes},
-                                           {"sign_offs", found.held_sign_offs}}));
-        extend(found.name, item);
-        collections.set(found.name, std::move(item));
-    }
-    report.set("collections", std::move(collections));
-    return report;
 }
 
 }  // namespace statements

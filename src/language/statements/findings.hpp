@@ -3,7 +3,6 @@
 #pragma once
 #include <cstddef>
 #include <cstdint>
-#include <functional>
 #include <map>
 #include <string>
 #include <utility>
@@ -13,6 +12,7 @@
 #include "base/json.hpp"
 #include "ledger/trails/head.hpp"
 #include "statements/fates.hpp"
+#include "statements/number_gaps.hpp"
 #include "statements/replay.hpp"
 #include "statements/subject.hpp"
 #include "statements/totals.hpp"
@@ -49,13 +49,18 @@ struct CollectionFindings {
     // Those of the changes, and of the sign-offs of the rows, that a node has signed for a person.
     std::int64_t held_changes = 0;
     std::int64_t held_sign_offs = 0;
+    std::int64_t partial_sign_offs = 0;  // that do not cover all values of their rows
+    std::int64_t erased_cells = 0;
+    std::int64_t outdated_rows = 0;
+    std::vector<NumberGap> gaps = {};
+    std::int64_t named_rows = 0;  // of other owners
 
     // These count each private value of the rows and the changes once.
     std::int64_t disclosed = 0;
     std::map<Fate::Kind, std::int64_t> lacking = {};
 
     std::int64_t undisclosed_changes = 0;  // as in the report
-    /// The members `rows`, `signed` and `undisclosed` of the report, if they were asked for.
+    /// The members of the report that grow with the rows, if they were asked for.
     base::Json report = base::Json::object();
 };
 
@@ -72,11 +77,5 @@ struct Findings {
     [[nodiscard]] std::vector<std::pair<std::string, std::string>> describe(
         const Wording& words) const;
 };
-
-/// Returns `CollectionFindings::report`.
-base::Json report_rows(const Rows& rows);
-/// `extend` adds members to the item of a collection, such as those that depend on vouchers.
-base::Json make_report(const Findings& findings,
-                       const std::function<void(const std::string&, base::Json&)>& extend);
 
 }  // namespace statements

@@ -28,10 +28,10 @@ Fate Format1Fates::explain(const std::string& key, const Secret& secret) {
                 return {Fate::Kind::erased, one->number};
     }
     const auto kept = unexpired_.find(key);
-    const bool has_expired =
-        is_reason ? is_older(secret.time, std::max(scope_.keep_seconds, kReasonSecondsMin))
-                  : is_older(secret.time, scope_.keep_seconds) &&
-                        (kept == unexpired_.end() || !kept->second.contains(digest));
+    const bool has_expired = is_reason
+                                 ? is_older(secret.time, std::max(keep_seconds_, kReasonSecondsMin))
+                                 : is_older(secret.time, keep_seconds_) &&
+                                       (kept == unexpired_.end() || !kept->second.contains(digest));
     return {has_expired ? Fate::Kind::expired : Fate::Kind::withheld};
 }
 
@@ -40,6 +40,7 @@ bool Format1Fates::is_older(base::Time time, std::int64_t seconds) const {
 }
 
 void Format1Fates::read_trail() {
+    for (const auto& one : scope_.retentions) keep_seconds_ = std::max(keep_seconds_, one.seconds);
     std::map<std::string, Digests> current;  // by key
     std::map<std::string, Digests> handed_over;
     trail_.read_entries([&](const Entry& entry) {
@@ -55,7 +56,7 @@ void Format1Fates::read_trail() {
         Digests digests;
         for (const auto& place : entry.digests)
             if (!place.is_reason) digests.insert(place.digest);
-        if (is_older(entry.label.time, scope_.keep_seconds)) {
+        if (is_older(entry.label.time, keep_seconds_)) {
             unexpired_.erase(entry.key);
             if (!digests.empty()) unexpired_[entry.key] = digests;
             if (scope_.is_hand_over(entry.label))

@@ -39,6 +39,7 @@ class Format1Fates {
     const Scope& scope_;
     base::Time now_;
     bool has_read_ = false;
+    std::int64_t keep_seconds_ = 0;                         // the longest period
     std::map<std::string, std::vector<Erasure>> erasures_;  // by key
     /// By key: what each record had, or had handed over, one period before `now_`.
     std::map<std::string, Digests> unexpired_;

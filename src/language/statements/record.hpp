@@ -32,13 +32,26 @@ using Secrets = std::map<std::string, std::shared_ptr<Secret>>;  // by digest
 /// A record that is no object has this one member.
 inline constexpr const char* kWholeValue = "value";
 
+/// Why a cell is empty, although it has or may have had a private value.
+enum class Vacancy : std::uint8_t {
+    cleared,  // by the last write; an erasure can still follow
+    erased,
+    unknown,  // it was empty in the first entry that is shown
+};
+
 struct Record {
-    base::Json members = base::Json::object();
+    base::Json members = base::Json::object();  // with their columns joined
     bool is_object = true;
     bool may_name_files = false;
     std::int64_t height = 0;  // of its last entry
     Secrets secrets = {};
-    std::map<std::string, SignOff> sign_offs = {};  // those that count, by name
+    SignedRecord signing = {};
+    std::optional<base::Json> unjoined = {};        // absent if it equals `members`
+    std::map<std::string, Vacancy> vacancies = {};  // by column
+    bool is_outdated = false;
+    bool is_foreign = false;
+
+    [[nodiscard]] const base::Json& stored() const { return unjoined ? *unjoined : members; }
 
     /// Returns the disclosed value in the place of a digest, and any other value itself.
     [[nodiscard]] const base::Json& reveal(const base::Json& value) const;

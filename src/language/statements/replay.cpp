@@ -31,6 +31,32 @@ Secrets collect_secrets(const Entry& entry, bool of_reasons, const Secrets& earl
     return secrets;
 }
 
+bool is_erasing_action(const std::string& name) { return name.starts_with("erase_"); }
+
+bool is_outdated_after(const Scope& scope, const Entry& entry, const Record& record,
+                       bool was_outdated) {
+    if (entry.is_seed()) return scope.versions.is_outdated(record.height + 1);
+    const auto locks = [&](const Json& sign_off) {
+        return loose::member_or_null(sign_off, "locks") == Json{true} &&
+               record.stored().find(loose::text_or_empty(sign_off, "name")) != nullptr;
+    };
+    const bool is_locked = std::ranges::any_of(
+        loose::items_or_none(loose::member_or_null(scope.declaration, "signs")), locks);
+    const auto computes = [&](const std::string& action) {
+        return is_locked ? action.starts_with("sign_") || action.starts_with("recompute_")
+                         : !is_erasing_action(action) && !action.starts_with("unsign_");
+    };
+    return std::ranges::any_of(entry.list_action_names(), computes)
+               ? scope.versions.is_outdated(record.height)
+               : was_outdated;
+}
+
+bool has_digest(const Json& value) {
+    bool has_one = false;
+    for_each_digest(value, [&](const std::string& /*digest*/) { has_one = true; });
+    return has_one;
+}
+
 }  // namespace
 
 void Change::visit_new_secrets(const std::function<void(const Secret&)>& visit) const {
@@ -42,26 +68,15 @@ void Change::visit_new_secrets(const std::function<void(const Secret&)>& visit) 
     reasons.visit_new_secrets(loose::member_or_null(entry.body, "actions"), visit);
 }
 
-std::set<std::string> list_sign_offs(const Scope& scope) {
-    std::set<std::string> names;
-    for (const Json& one : loose::items_or_none(loose::member_or_null(scope.declaration, "signs")))
-        if (const auto* name = loose::member_or_null(one, "name").string()) names.insert(*name);
-    return names;
-}
-
 Replay::Replay(const Scope& scope, std::function<Json(Json)> reshape)
     : scope_{scope},
       reshape_{std::move(reshape)},
-      sign_offs_{list_sign_offs(scope)},
-      unsigned_members_{sign_offs_} {
+      rules_{scope.declaration, scope.imitates_format_1} {
     if (!reshape_)
         reshape_ = [renaming = registers::CollectionDescription{
                         .former_names = scope.description.former_names}](Json value) {
             return renaming.current_form(std::move(value));
         };
-    unsigned_members_.insert({"revision", "owner"});
-    for (const auto& name : loose::list_texts(scope.declaration, "initial"))
-        unsigned_members_.insert(name);
 }
 
 Change Replay::apply(const Entry& entry) {
@@ -69,11 +84,18 @@ Change Replay::apply(const Entry& entry) {
     Change change{entry,
                   scope_.is_change(entry) || (label.is_erasure && label.time >= scope_.from)};
     change.reasons.secrets = collect_secrets(entry, true, {});
-    if (label.is_erasure) return change;
-    auto position = rows_.lower_bound(entry.key);
-    if (position != rows_.end() && position->first == entry.key) {
-        change.before = std::move(position->second);
-        position = rows_.erase(position);
+    if (label.is_erasure) {
+        if (scope_.is_covered(label)) note_erasure(entry);
+        return change;
+    }
+    SignedRecord signing;
+    bool was_outdated = scope_.versions.is_outdated(0);
+    if (auto old = rows_.extract(entry.key); old && label.before) {
+        signing = std::exchange(old.mapped().signing, {});
+        was_outdated = old.mapped().is_outdated;
+        // Otherwise the maker could choose the old value of a change.
+        if (!old.mapped().is_foreign || scope_.is_foreign(label))
+            change.before = std::move(old.mapped());
     }
     const Json none;
     const Json& old = change.before ? change.before->members : none;
@@ -81,58 +103,93 @@ Change Replay::apply(const Entry& entry) {
         change.members = list_differences(old, none, true);
         return change;
     }
-    const bool leaves = scope_.is_hand_over(label);
     auto after = make_record(entry, change.before ? &*change.before : nullptr);
-    change.members = list_differences(old, after.members, leaves);
-    if (change.before && !leaves && !sign_offs_.empty()) carry_sign_offs(change, after);
-    change.after = leaves ? &(handed_over_ = std::move(after))
-                          : &rows_.emplace_hint(position, entry.key, std::move(after))->second;
+    rules_.advance(signing, entry, scope_.follows_gap(label));
+    after.signing = std::move(signing);
+    after.is_outdated = is_outdated_after(scope_, entry, after, was_outdated);
+    change.members = list_differences(old, after.members, after.is_foreign);
+    change.after = &rows_.emplace(entry.key, std::move(after)).first->second;
     return change;
 }
 
 Record Replay::make_record(const Entry& entry, const Record* before) const {
     const Secrets none;
-    Record record{.members = reshape_(*entry.body.find("value")),
+    auto value = reshape_(*entry.body.find("value"));
+    Record record{.is_object = value.members() != nullptr,
                   .may_name_files = entry.may_name_files,
                   .height = loose::number_or(entry.body, "height", 0),
                   .secrets =
-                      collect_secrets(entry, false, before != nullptr ? before->secrets : none)};
-    record.is_object = record.members.members() != nullptr;
-    if (!record.is_object) record.members = Json::object({{kWholeValue, record.members}});
+                      collect_secrets(entry, false, before != nullptr ? before->secrets : none),
+                  .is_foreign = scope_.is_hand_over(entry.label)};
+    if (!record.is_object) {
+        record.members.set(kWholeValue, std::move(value));
+        return record;
+    }
+    set_members(record, std::move(value));
+    if (!scope_.imitates_format_1) note_vacancies(entry, before, record);
     return record;
 }
 
-bool Replay::differs_in_current_form(const Record& before, const Record& after,
-                                     const std::string& member) const {
-    const auto& description = scope_.description;
-    if (std::ranges::count(description.removed, member) > 0) return false;
-    const Json* old = before.members.find(member);
-    const Json* now = after.members.find(member);
-    const auto preset = description.defaults.find(member);
-    if ((old != nullptr && now != nullptr) || preset == description.defaults.end()) return true;
-    return *(old != nullptr ? old : now) != preset->second;
-}
-
-void Replay::carry_sign_offs(const Change& change, Record& after) const {
-    const auto wallet = loose::text_or_empty(change.entry.body, "wallet");
-    auto counting = change.before->sign_offs;
-    for (const auto& member : change.members) {
-        if (!differs_in_current_form(*change.before, after, member)) continue;
-        if (!unsigned_members_.contains(member)) return;
-        counting.erase(member);
-        if (sign_offs_.contains(member) && !wallet.empty() &&
-            loose::text_or_empty(loose::member_or_null(after.members, member), "by") == wallet)
-            counting[member] = {wallet, change.entry.label.time, after.height};
+void Replay::set_members(Record& record, Json members) const {
+    record.unjoined.reset();
+    if (!scope_.versions.has_former_names()) {
+        record.members = std::move(members);
+        return;
     }
-    after.sign_offs = std::move(counting);
+    record.members = scope_.versions.join_columns(members);
+    if (record.members != members) record.unjoined = std::move(members);
 }
 
-Rows Replay::finish() && {
+void Replay::note_vacancies(const Entry& entry, const Record* before, Record& after) const {
+    if (before == nullptr) {
+        if (!entry.label.before && !entry.is_seed()) return;
+        const Json& schemas = loose::part_or_null(scope_.declaration, {"schema", "properties"});
+        for (const auto& [name, value] : *after.members.members())
+            if (is_empty_cell(&value) &&
+                loose::part_or_null(schemas, {name, "items", "properties"}).find("...") != nullptr)
+                after.vacancies[name] = Vacancy::unknown;
+        return;
+    }
+    for (const auto& [name, vacancy] : before->vacancies)
+        if (vacancy != Vacancy::cleared && is_empty_cell(after.members.find(name)))
+            after.vacancies[name] = vacancy;
+    if (!before->is_object) return;
+    // Before generation 3, `erase` adds no erasure to the trail.
+    const bool erases = std::ranges::any_of(entry.list_action_names(), is_erasing_action);
+    for (const auto& [name, value] : *before->members.members())
+        if (is_empty_cell(after.members.find(name)) && has_digest(value) &&
+            scope_.versions.find_column(name) == name)
+            after.vacancies[name] = erases ? Vacancy::erased : Vacancy::cleared;
+}
+
+void Replay::note_erasure(const Entry& entry) {
+    const auto row = rows_.find(entry.key);
+    if (row == rows_.end()) return;
+    auto& vacancies = row->second.vacancies;
+    for (const auto& name : loose::list_texts(entry.body, "erased"))
+        if (const auto found = vacancies.find(scope_.versions.find_column(name));
+            found != vacancies.end())
+            found->second = Vacancy::erased;
+}
+
+FinalRows Replay::finish() && {
     const registers::CollectionDescription completing{.removed = scope_.description.removed,
                                                       .defaults = scope_.description.defaults};
-    for (auto& [key, record] : rows_)
-        if (record.is_object) record.members = completing.current_form(std::move(record.members));
-    return std::move(rows_);
+    FinalRows rows;
+    while (!rows_.empty()) {
+        auto row = rows_.extract(rows_.begin());
+        Record& record = row.mapped();
+        if (record.is_object) set_members(record, completing.current_form(record.stored()));
+        std::erase_if(record.vacancies, [&](const auto& one) {
+            return one.second == Vacancy::cleared ||
+                   std::ranges::count(completing.removed, one.first) > 0;
+        });
+        if (!record.is_foreign)
+            rows.own.insert(std::move(row));
+        else if (scope_.may_show_foreign && scope_.names_owner(record.stored()))
+            rows.named.insert(std::move(row));
+    }
+    return rows;
 }
 
 }  // namespace statements

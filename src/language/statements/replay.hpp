@@ -5,7 +5,6 @@
 #include <functional>
 #include <map>
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -36,6 +35,11 @@ struct Change {
 
 using Rows = std::map<std::string, Record>;  // by key
 
+struct FinalRows {
+    Rows own;
+    Rows named;  // of other owners; they name the statement's owner
+};
+
 class Replay {
   public:
     /// `reshape` changes each stored value, in place of the renaming of members.  The scope must
@@ -45,23 +49,18 @@ class Replay {
     /// Requires: the entry is shown, and is covered or an erasure.
     Change apply(const Entry& entry);
     /// Returns the records in their current form.
-    Rows finish() &&;
+    FinalRows finish() &&;
 
   private:
     [[nodiscard]] Record make_record(const Entry& entry, const Record* before) const;
-    [[nodiscard]] bool differs_in_current_form(const Record& before, const Record& after,
-                                               const std::string& member) const;
-    void carry_sign_offs(const Change& change, Record& after) const;
+    void set_members(Record& record, base::Json members) const;
+    void note_vacancies(const Entry& entry, const Record* before, Record& after) const;
+    void note_erasure(const Entry& entry);
 
     const Scope& scope_;
     std::function<base::Json(base::Json)> reshape_;
-    std::set<std::string> sign_offs_;
-    std::set<std::string> unsigned_members_;
+    SignOffRules rules_;
     Rows rows_;
-    Record handed_over_;
 };
-
-/// Returns the names of the sign-offs that a collection declares.
-std::set<std::string> list_sign_offs(const Scope& scope);
 
 }  // namespace statements

@@ -14,18 +14,15 @@ using base::Json;
 
 namespace {
 
-std::int64_t read_keep_seconds(const Json& declaration) {
-    constexpr std::int64_t kYearSeconds = 31'557'600;
-    const Json& history = loose::member_or_null(declaration, "history");
-    if (history.members() == nullptr) return 0;
-    const auto years = loose::number_or(history, "years", 0);
-    return years >= 1 && years <= 100 ? years * kYearSeconds : kEndlessPeriod;
-}
-
 void describe(Scope& scope, const Subject& subject, const std::string& name, const Json& contract) {
     scope.declaration = loose::part_or_null(contract, {"collections", name});
     scope.description = registers::CollectionDescription::parse(scope.declaration);
     if (scope.description.is_owned) scope.owner = subject.owner;
+    scope.may_show_foreign = subject.format > 1;
+    for (const auto& [member, schema] :
+         loose::members_or_none(loose::member_or_null(scope.declaration, "schema"), "properties"))
+        if (loose::text_or_empty(schema, "format") == "organisation" && member != "owner")
+            scope.parties.push_back(member);
     // The labels for all languages come first.
     for (auto& label : registers::list_labels(contract, {}))
         if ((label.language.empty() || label.language == subject.language) && !label.text.empty())
@@ -53,6 +50,17 @@ bool Scope::is_change(const Entry& entry) const {
     return is_replayed(entry.label) && !entry.is_seed() && entry.label.time >= from;
 }
 
+bool Scope::follows_gap(const Label& label) const {
+    return !is_covered(label) ||
+           (owner && label.before && !label.before->empty() && label.before != owner);
+}
+
+bool Scope::names_owner(const Json& record) const {
+    return std::ranges::any_of(parties, [&](const std::string& member) {
+        return loose::text_or_empty(record, member) == owner;
+    });
+}
+
 bool Scope::must_show(const Label& label) const {
     return !is_foreign(label) && (is_covered(label) || label.is_erasure);
 }
@@ -60,7 +68,8 @@ bool Scope::must_show(const Label& label) const {
 void Scope::check_shown(const Trail& trail, const Entry& entry) const {
     if (must_show(entry.label) && entry.is_withheld())
         trail.refuse(entry.number, "is withheld, but the statement must show it.");
-    if (!must_show(entry.label) && !entry.is_withheld() && !entry.label.is_erasure)
+    const bool may_show = entry.label.is_erasure || (may_show_foreign && is_covered(entry.label));
+    if (!must_show(entry.label) && !entry.is_withheld() && !may_show)
         trail.refuse(entry.number, "is shown, but is of a later time or of another owner.");
 }
 
@@ -78,10 +87,12 @@ std::map<std::string, Scope> read_scopes(const Subject& subject, const Trail& co
         for (auto& [name, scope] : scopes) {
             const Json& declaration = loose::part_or_null(contract, {"collections", name});
             if (declaration.members() == nullptr) continue;
-            scope.keep_seconds = std::max(scope.keep_seconds, read_keep_seconds(declaration));
-            if (loose::number_or(contract, "height", 0) >=
-                loose::number_or(newest[name], "height", 0))
-                newest[name] = contract;
+            scope.retentions.push_back(
+                Retention::read(loose::number_or(entry.body, "height", 0), declaration));
+            const auto height = loose::number_or(contract, "height", 0);
+            if (height < loose::number_or(newest[name], "height", 0)) continue;
+            newest[name] = contract;
+            scope.versions.add(height, declaration);
         }
     });
     for (auto& [name, scope] : scopes) describe(scope, subject, name, newest[name]);

@@ -43,14 +43,14 @@ std::vector<std::string> read_collections(const Json& list) {
 
 Subject Subject::parse(std::string_view text) {
     const auto json = base::parse_json(text).value_or(Json{});
-    if (loose::number_or(json, "statement", 0) > 1)
+    if (loose::number_or(json, "statement", 0) > kNewestFormat)
         throw Refusal{"the statement has a newer format. Verify it with a newer release."};
     if (!base::has_members(json,
                            {"at", "collections", "from", "language", "statement", "utc_offset"},
                            {"owner", "workbook"}))
         throw Refusal{"statement.json is not JSON with the members of a statement."};
-    read_integer(json, "statement", 1, 1);
     Subject subject{read_collections(*json.find("collections"))};
+    subject.format = read_integer(json, "statement", 1, kNewestFormat);
     subject.at = {read_integer(json, "at", 0, kLastSecond)};
     subject.from = {read_integer(json, "from", 0, subject.at.seconds)};
     subject.zone = {
@@ -75,7 +75,7 @@ std::string Subject::write() const {
                               {"collections", Json::Array(collections.begin(), collections.end())},
                               {"from", from.seconds},
                               {"language", language},
-                              {"statement", 1},
+                              {"statement", format},
                               {"utc_offset", zone.minutes}});
     if (owner) json.set("owner", *owner);
     if (workbook) json.set("workbook", base::hex(*workbook));

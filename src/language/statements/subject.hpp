@@ -13,6 +13,7 @@
 
 namespace statements {
 
+inline constexpr std::int64_t kNewestFormat = 2;
 inline constexpr const char* kContractsTrail = "epochs";
 inline constexpr const char* kWalletsTrail = "wallets";
 inline constexpr std::size_t kCollectionsMax = 64;
@@ -27,6 +28,7 @@ struct Subject {
     lang::UtcOffset zone = {};
     std::string language = {};
     std::optional<base::Hash> workbook = {};
+    std::int64_t format = kNewestFormat;
 
     static Subject parse(std::string_view text);
     [[nodiscard]] std::string write() const;

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 #include <optional>
 
 #include "base/loose_json.hpp"
@@ -30,15 +31,47 @@ std::optional<int> count_decimals(const Json& stored_schema) {
     return format->decimals;
 }
 
-/// Returns the cell in units of its last digit, or nothing if it is missing.
-std::optional<std::int64_t> read_units(const Record& row, const std::string& member, int decimals) {
-    const Json* stored = row.is_object ? row.members.find(member) : nullptr;
-    if (stored == nullptr || (stored->array() != nullptr && stored->array()->empty())) return 0;
-    const Json& value = row.reveal(*stored);
-    if (value.is_null() && !stored->is_null()) return 0;
+/// A member that can have the value of a column.
+struct Addend {
+    std::string member;
+    std::optional<int> decimals;
+};
+
+std::optional<std::int64_t> parse_units(const Json& value, int decimals) {
     if (decimals == 0 && value.integer() != nullptr) return *value.integer();
     if (decimals == 0 || value.string() == nullptr) return std::nullopt;
     return contract::parse_decimal(*value.string(), decimals);
+}
+
+/// Returns the cell in units of its last digit, or nothing if it is missing.
+std::optional<WideSum> read_units(const Record& row, const std::vector<Addend>& addends,
+                                  int decimals) {
+    for (const auto& addend : addends) {
+        const Json* stored = row.is_object ? row.stored().find(addend.member) : nullptr;
+        if (is_empty_cell(stored)) continue;
+        const Json& value = row.reveal(*stored);
+        if (value.is_null() && !stored->is_null()) continue;
+        if (!addend.decimals || *addend.decimals > decimals) return std::nullopt;
+        const auto units = parse_units(value, *addend.decimals);
+        if (!units) return std::nullopt;
+        WideSum scaled = *units;
+        for (int place = *addend.decimals; place < decimals; ++place) scaled *= 10;
+        return scaled;
+    }
+    return WideSum{0};
+}
+
+/// Returns the members of each column, with its own one first.
+std::map<std::string, std::vector<Addend>> list_addends(const Scope& scope) {
+    std::map<std::string, std::vector<Addend>> columns;
+    for (const auto& [member, schema] :
+         registers::list_member_schemas(loose::member_or_null(scope.declaration, "schema"))) {
+        const auto column = scope.versions.find_column(member);
+        auto& addends = columns[column];
+        addends.insert(column == member ? addends.begin() : addends.end(),
+                       Addend{member, count_decimals(schema)});
+    }
+    return columns;
 }
 
 std::string write_sum(WideSum units, int decimals) {
@@ -51,16 +84,17 @@ std::string write_sum(WideSum units, int decimals) {
 
 std::vector<Total> add_up(const Scope& scope, const Rows& rows) {
     std::vector<Total> totals;
-    for (const auto& [member, schema] :
-         registers::list_member_schemas(loose::member_or_null(scope.declaration, "schema"))) {
-        const auto decimals = count_decimals(schema);
-        if (!decimals || member == "revision" ||
+    for (const auto& [member, addends] : list_addends(scope)) {
+        const auto decimals = addends.front().decimals;
+        if (!decimals || addends.front().member != member || member == "revision" ||
             std::ranges::count(scope.description.key, member) > 0)
             continue;
-        auto& total = totals.emplace_back(Total{member, {}});
+        auto& total = totals.emplace_back(Total{member, {}, 0, scope.versions.name_column(member)});
         WideSum sum = 0;
-        for (const auto& row : rows) {
-            const auto units = read_units(row.second, member, *decimals);
+        const bool is_computed = scope.description.computed.contains(member);
+        for (const auto& [key, row] : rows) {
+            auto units = read_units(row, addends, *decimals);
+            if (row.vacancies.contains(member) || (is_computed && row.is_outdated)) units.reset();
             sum += units.value_or(0);
             total.missing += units ? 0 : 1;
         }

@@ -14,6 +14,7 @@ struct Total {
     std::string member;
     std::string sum;           // with the decimals of the member; empty if cells are missing
     std::int64_t missing = 0;  // cells
+    std::string column = {};   // its name for people
 };
 
 /// Returns them in the order of the names of their members.

@@ -87,7 +87,8 @@ std::pair<std::string, std::string> write_actions(const CellWriter& cells, const
 std::string write_erased(const CellWriter& cells, const Json& body) {
     std::set<std::string> labels;
     for (const auto& name : loose::list_texts(body, "erased"))
-        labels.insert(cells.label_member(cells.scope.description.current_name(name)));
+        labels.insert(cells.label_member(
+            cells.scope.versions.find_column(cells.scope.description.current_name(name))));
     return fmt::format("[{}: {}]",
                        cells.words.choose("earlier values erased", "frühere Werte gelöscht"),
                        fmt::join(labels, "; "));
@@ -210,17 +211,23 @@ void Workbook::add_change(const CellWriter& cells, const Change& change) {
     add_row(std::move(row));
 }
 
-void Workbook::add_rows(const CellWriter& cells, const Rows& rows,
-                        const std::vector<Total>& totals) {
+void Workbook::add_rows(const CellWriter& cells, const Rows& rows, const std::vector<Total>& totals,
+                        bool are_foreign) {
     const auto& description = cells.scope.description;
     auto members = description.members;
+    std::erase_if(members, [&](const std::string& member) {
+        return cells.scope.versions.find_column(member) != member;
+    });
     members.resize(std::min(members.size(), sheets::kExcelColumnsMax - 2));
     const std::set described(members.begin(), members.end());
-    const auto sign_offs = list_sign_offs(cells.scope);
+    const auto sign_offs = SignOffRules{cells.scope.declaration}.names();
     sheets::SheetPlan plan{cells.trail.substr(0, kRowsNameMax),
                            {{20}},
                            {words_.choose("Record", "Datensatz")},
                            kRowsRank};
+    if (are_foreign)
+        plan.name =
+            cells.trail.substr(0, kChangesNameMax) + words_.choose(" of others", " von anderen");
     for (const auto& member : members) {
         plan.columns.push_back(plan_column(description.type_of(member)));
         plan.header.emplace_back(cells.label_member(member));
@@ -237,7 +244,7 @@ void Workbook::add_rows(const CellWriter& cells, const Rows& rows,
         for (const auto& member : members) {
             const Json* value = record.members.find(member);
             if (value != nullptr && sign_offs.contains(member) &&
-                !record.sign_offs.contains(member))
+                !record.signing.sign_offs.contains(member))
                 row.emplace_back(
                     words_.choose("[no valid sign-off] ", "[keine gültige Abzeichnung] ") +
                     cells.write_phrase(key, record, member, *value));
@@ -248,7 +255,9 @@ void Workbook::add_rows(const CellWriter& cells, const Rows& rows,
             row.emplace_back(cells.write_lines(key, record, list_other_members(record, described)));
         add_row(std::move(row));
     }
-    Json::Array last{words_.choose("[Total]", "[Summe]")};
+    Json::Array last{are_foreign ? words_.choose("[Total of these rows; others may be missing]",
+                                                 "[Summe dieser Zeilen; weitere können fehlen]")
+                                 : words_.choose("[Total]", "[Summe]")};
     for (const auto& member : members) {
         const auto total = std::ranges::find(totals, member, &Total::member);
         last.push_back(total != totals.end() ? write_total(*total, words_) : Json{});

@@ -22,7 +22,8 @@ class Workbook {
     void add_change(const CellWriter& cells, const Change& change);
     void end_changes() { writer_.end_sheet(); }
 
-    void add_rows(const CellWriter& cells, const Rows& rows, const std::vector<Total>& totals);
+    void add_rows(const CellWriter& cells, const Rows& rows, const std::vector<Total>& totals,
+                  bool are_foreign = false);
     /// Adds the sheet that the user sees first.
     void finish(const Findings& findings);
 

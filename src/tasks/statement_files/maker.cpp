@@ -116,22 +116,25 @@ Json MadeStatement::summarise() const {
     std::int64_t rows = 0;
     std::int64_t changes = 0;
     std::int64_t disclosed = 0;
-    std::int64_t withheld = 0;
-    for (auto found : findings.collections) {
+    using Kind = statements::Fate::Kind;
+    std::map<Kind, std::int64_t> lacking;
+    for (const auto& found : findings.collections) {
         rows += found.rows;
         changes += found.changes;
         disclosed += found.disclosed;
-        withheld += found.lacking[statements::Fate::Kind::withheld];
+        for (const auto& [kind, count] : found.lacking) lacking[kind] += count;
     }
     return Json::object({{"at", findings.subject.at.seconds},
                          {"changes", changes},
                          {"complete", findings.find_complete().seconds},
                          {"disclosed", disclosed},
+                         {"erased", lacking[Kind::erased]},
+                         {"expired", lacking[Kind::expired]},
                          {"files", static_cast<std::int64_t>(findings.files)},
                          {"missing_files", static_cast<std::int64_t>(findings.missing_files)},
                          {"rows", rows},
                          {"utc_offset", findings.subject.zone.minutes},
-                         {"withheld", withheld}});
+                         {"withheld", lacking[Kind::withheld]}});
 }
 
 MadeStatement make_statement(NodeSource& source, const Order& order, archive::Output& output,

@@ -72,6 +72,17 @@ TEST_F(Statement, accounts_for_an_erased_value) {
     EXPECT_EQ(found.lacking.at(Fate::Kind::erased), 1);
 }
 
+TEST_F(Statement, marks_a_total_whose_cell_was_erased_before_the_period) {
+    node.user("bob").submit(R"([{"action":"erase_people","id":"P0001","erased":["fee"]}])");
+    node.clock().sleep_for(std::chrono::days{5});
+    clerk.import_table("people", "id,section,name,fee\nP0002,sailing,Person 2,10.25\n");
+    order.from = registers::Moment::parse("2023-11-16");
+    const auto found = make_and_verify();
+    EXPECT_EQ(found.erasures, 0);
+    EXPECT_EQ(found.erased_cells, 1);
+    EXPECT_EQ(found.totals.at(0).missing, 1);
+}
+
 TEST_F(Statement, shows_an_earlier_day) {
     node.clock().sleep_for(std::chrono::days{5});
     clerk.import_table("people", test_node::make_people_csv(3));

@@ -6,6 +6,7 @@
 
 #include "base/loose_json.hpp"
 #include "client/errors.hpp"
+#include "statement_files/foreign_entries.hpp"
 #include "statements/contents.hpp"
 #include "statements/replay.hpp"
 
@@ -27,9 +28,11 @@ bool is_chosen(const DisclosureChoice& choice, const Scope& scope,
                const statements::DigestPlace& place) {
     if (choice.has_all) return true;
     if (place.is_reason) return choice.members.contains(kReasons);
-    return choice.members.contains(place.member.empty()
-                                       ? statements::kWholeValue
-                                       : scope.description.current_name(place.member));
+    const auto column =
+        scope.versions.find_column(place.member.empty() ? statements::kWholeValue : place.member);
+    return std::ranges::any_of(choice.members, [&](const std::string& name) {
+        return scope.versions.find_column(name) == column;
+    });
 }
 
 /// A collection without a schema can have any member.
@@ -46,13 +49,6 @@ void check_chosen_members(const DisclosureChoice& choice,
             throw client::UsageError{"These collections have no member " + name +
                                      " on that day, so it cannot be disclosed."};
     }
-}
-
-/// A node can still have an erased value for some days, but no new file should.
-bool is_erased(statements::Format1Fates* fates, const Entry& entry, std::size_t index) {
-    return fates != nullptr && fates->explain(entry.key, {entry.number, index, entry.label.time,
-                                                          entry.digests.at(index)})
-                                       .kind == statements::Fate::Kind::erased;
 }
 
 Json describe_value(const Entry& entry, std::size_t index) {
@@ -97,41 +93,60 @@ statements::Trail TrailCopier::copy_lines(const std::string& name, bool is_draft
     return {is_draft ? draft_ : output_, zip.end_part(), name, head};
 }
 
+bool TrailCopier::choose_entry(const std::string& name, const Scope& scope, const Entry& entry,
+                               bool is_needed, std::set<std::string>& keys) {
+    const auto transaction = loose::text_or_empty(entry.body, "transaction");
+    if (scope.is_foreign(entry.label) && scope.is_covered(entry.label))
+        foreign_transactions_.push_back(std::hash<std::string>{}(transaction));
+    // A foreign erasure can explain a missing value.
+    if (!scope.must_show(entry.label) && !is_needed)
+        return entry.label.is_erasure && keys.contains(entry.key);
+    note_authors(entry);
+    if (scope.is_replayed(entry.label)) last_transactions_[name] = transaction;
+    if (scope.owner && !entry.digests.empty() && !entry.label.is_erasure) keys.insert(entry.key);
+    return true;
+}
+
 archive::Part TrailCopier::copy_collection(const std::string& name, const Scope& scope,
                                            const DisclosureChoice& choice) {
     const bool discloses = choice.has_all || !choice.members.empty();
+    ForeignEntries foreign{scope};
+    const bool needs_draft = discloses || foreign.may_choose();
+    std::set<std::string> keys;
+    bool has_erasures = false;
+    const auto trail = copy_lines(name, needs_draft, [&](std::int64_t number, const Line& line) {
+        if (!needs_draft) return choose_entry(name, scope, Entry::parse(number, line), false, keys);
+        if (foreign.may_choose()) foreign.add(Entry::parse(number, line));
+        has_erasures = has_erasures || Label::parse(line.label).is_erasure;
+        return true;
+    });
+    if (!needs_draft) return trail.part;
+
     statements::Replay replay{scope};
+    statements::Fates fates{scope.retentions};
+    std::vector<bool> shown;
     Wanted wanted;
     const auto want = [&](const statements::Secret& secret) {
         if (is_chosen(choice, scope, secret.place))
             wanted.emplace_back(secret.number, secret.index);
     };
-    bool has_erasures = false;
-    std::set<std::string> own_keys;  // whose erasures explain a missing value
-    const auto trail = copy_lines(name, discloses, [&](std::int64_t number, const Line& line) {
-        const auto entry = Entry::parse(number, line);
-        const auto transaction = loose::text_or_empty(entry.body, "transaction");
-        if (scope.is_foreign(entry.label) && scope.is_covered(entry.label))
-            foreign_transactions_.push_back(std::hash<std::string>{}(transaction));
-        has_erasures = has_erasures || entry.label.is_erasure;
-        if (!scope.must_show(entry.label))
-            return entry.label.is_erasure && own_keys.contains(entry.key);
-        note_authors(entry);
-        if (scope.is_covered(entry.label)) last_transactions_[name] = transaction;
-        if (scope.owner && !entry.digests.empty() && !entry.label.is_erasure)
-            own_keys.insert(entry.key);
-        if (discloses) replay.apply(entry).visit_new_secrets(want);
-        return true;
+    trail.read_entries([&](const Entry& entry) {
+        const bool is_needed = foreign.is_chosen(entry.number);
+        shown.push_back(choose_entry(name, scope, entry, is_needed, keys));
+        if (!discloses) return;
+        // A withheld entry can have moved a value into the member that was erased.
+        if (has_erasures) fates.add(entry);
+        if (is_needed || scope.must_show(entry.label)) replay.apply(entry).visit_new_secrets(want);
     });
-    if (!discloses) return trail.part;
-    for (const auto& [key, record] : std::move(replay).finish())
-        record.visit_new_secrets(record.members, want);
-    statements::Format1Fates fates{trail, scope, proven_.time};
-    return add_disclosures(trail, std::move(wanted), has_erasures ? &fates : nullptr);
+    const auto rows = std::move(replay).finish();
+    for (const auto* table : {&rows.own, &rows.named})
+        for (const auto& [key, record] : *table) record.visit_new_secrets(record.members, want);
+    return copy_draft(trail, shown, std::move(wanted), fates);
 }
 
-archive::Part TrailCopier::add_disclosures(const statements::Trail& draft, Wanted wanted,
-                                           statements::Format1Fates* fates) {
+archive::Part TrailCopier::copy_draft(const statements::Trail& draft,
+                                      const std::vector<bool>& shown, Wanted wanted,
+                                      const statements::Fates& fates) {
     std::ranges::sort(wanted);
     auto next = wanted.begin();
     std::vector<std::pair<std::string, std::size_t>> lines;  // with their numbers of `values`
@@ -147,11 +162,15 @@ archive::Part TrailCopier::add_disclosures(const statements::Trail& draft, Wante
     };
     zip_.begin_part(draft.part.name, archive::Packing::deflated);
     draft.read_lines([&](const Line& line, const ledger::TrailHead& now) {
-        auto& waiting = lines.emplace_back(line.write(true), 0);
+        auto& waiting =
+            lines.emplace_back(line.write(shown.at(static_cast<std::size_t>(now.count - 1))), 0);
         const auto is_wanted = [&] { return next != wanted.end() && next->first == now.count; };
         if (is_wanted())
             for (const auto entry = Entry::parse(now.count, line); is_wanted(); ++next) {
-                if (is_erased(fates, entry, next->second)) continue;
+                // A node can still have an erased value for some days, but no new file should.
+                const auto fate = fates.explain(entry.key, entry.number,
+                                                entry.digests.at(next->second), proven_.time);
+                if (fate.kind == statements::Fate::Kind::erased) continue;
                 values.push_back(describe_value(entry, next->second));
                 ++waiting.second;
             }

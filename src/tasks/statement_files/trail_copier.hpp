@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copies the trails of a statement from a node, and withholds all that it need not show.
 //
-// Which private values the workbook shows is known only at the end of a trail.  So a trail that
-// gets disclosures is first written to a draft, which has only what all members of the network can
+// Which private values and foreign entries a statement needs is known only at the end of a trail.
+// So such a trail is first written to a draft, which has only what all members of the network can
 // read.
 #pragma once
 #include <cstddef>
@@ -16,8 +16,8 @@
 
 #include "archive/zip.hpp"
 #include "statement_files/node_source.hpp"
+#include "statements/fates.hpp"
 #include "statements/findings.hpp"
-#include "statements/format_1_fates.hpp"
 #include "statements/scope.hpp"
 #include "statements/trail.hpp"
 
@@ -55,9 +55,12 @@ class TrailCopier {
     statements::Trail copy_lines(const std::string& name, bool is_draft, const LineFilter& shows);
     archive::Part copy_collection(const std::string& name, const statements::Scope& scope,
                                   const DisclosureChoice& choice);
-    /// `fates` is null if the trail has no erasure.
-    archive::Part add_disclosures(const statements::Trail& draft, Wanted wanted,
-                                  statements::Format1Fates* fates);
+    /// Returns true if the statement shows the entry.  `keys` collects those with private values.
+    bool choose_entry(const std::string& name, const statements::Scope& scope,
+                      const statements::Entry& entry, bool is_needed, std::set<std::string>& keys);
+    /// `shown` has an item for each line.
+    archive::Part copy_draft(const statements::Trail& draft, const std::vector<bool>& shown,
+                             Wanted wanted, const statements::Fates& fates);
     void note_authors(const statements::Entry& entry);
 
     NodeSource& node_;

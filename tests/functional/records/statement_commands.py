@@ -10,10 +10,12 @@ import zipfile
 from typing import Any
 
 import openpyxl
+from auditing.verifiers import expect_report
 from cases import run_tests
 from harness import FOLDER, Node, fetch, jotchain, wait_for
 from sheets import is_private
 from vouchers import Authority
+from wallets import Key
 
 CONTRACT = """contract shop version 1;
 collection tools owned, keep history {
@@ -26,6 +28,19 @@ collection tools owned, keep history {
     update, delete by admin with reason;
     erase by admin;
 }
+collection sales owned, keep history {
+    key no: number;
+    buyer?: organisation;
+    price?: private(owner, buyer) decimal(2);
+    phone?: private(owner, buyer) string(1..40);
+    mobile?: private(owner, buyer) string(1..40);
+    create, delete, erase by admin;
+    sign checked "Checked" by admin;
+}
+action move_phone(sale: ref sales) by admin {
+    sales[sale] = sales[sale] with { mobile: sales[sale].phone, phone: none };
+}
+action hand_over(sale: ref sales, to: organisation) by admin { sales[sale].owner = to; }
 """
 SCAN = bytes(range(256)) * 1_200  # so large that the node streams it
 authority = Authority(FOLDER / "authority")
@@ -126,6 +141,40 @@ def test_outsiders_and_earlier_statements_count() -> None:
     assert "for the network" in jotchain("verify", file, "--network", "0" * 64, code=1)
 
 
+def test_a_partner_gets_its_purchases_and_sign_offs_but_no_erased_value() -> None:
+    def make_sales(*options: str) -> dict[str, Any]:
+        node.cli("statement", "sales", "tools", "--disclose-all", *options, "-o", FOLDER / "sales.zip", "--force")
+        tables = expect_report(FOLDER / "sales.zip", node.network, EARLY)["collections"]
+        assert tables["tools"]["continues"] and not tables["sales"]["continues"]
+        return dict(tables["sales"])
+
+    manager, now = Key("bob"), int(time.time())
+    (FOLDER / "beta.jwt").write_text(manager.sign_token("wallet+jwt", {
+        "aud": node.network, "exp": now + 3_600, "iat": now - 60, "jwk": manager.jwk, "name": "Bob",
+        "sub": "first_manager.beta"}))
+    node.cli("organisation", "create", "beta", FOLDER / "beta.jwt", "--name", "Beta")
+    node.cli("roles", "Ann", "--give", "reads_sales", "--new-role")
+    actions = [{"action": "create_sale", "record": record}
+               for record in ({"buyer": "beta", "price": "10.00"}, {}, {}, {"phone": "555 0100"})]
+    (FOLDER / "sales.json").write_text(json.dumps([*actions, {"action": "delete_sale", "no": "alpha-2"},
+                                                   {"action": "sign_sale_checked", "no": "alpha-3", "revision": 1}]))
+    submit(str(FOLDER / "sales.json"))
+    before_move = end_second()
+    submit("hand_over", "sale=alpha-3", "to=beta")
+    submit("move_phone", "sale=alpha-4")
+    submit("erase_sale", "no=alpha-4", 'erased=["mobile"]')
+    table = make_sales("--owner", "beta")
+    assert table["signed"] == {"alpha-3": ["checked"]}
+    assert list(table["named"]["rows"]) == ["alpha-1"] and table["named"]["totals"] == {"price": {"sum": "10.00"}}
+    assert read_sheet(FOLDER / "sales.zip", "sales of others")[1][0] == "alpha-1"
+    assert any("signed by Ann (alpha)" in str(cell) for cell in read_sheet(FOLDER / "sales.zip", "sales")[1])
+    assert b"alpha-4" not in zipfile.ZipFile(FOLDER / "sales.zip").read("trails/sales.txt")
+    table = make_sales()
+    assert "erased" in table["fates"]["alpha-4"].values()
+    assert table["gaps"] == [{"range": "alpha", "first": 2, "last": 2}]
+    assert "..." in make_sales("--at", before_move)["rows"]["alpha-4"]["phone"][0]
+
+
 def test_mistakes_are_named_and_leave_no_file() -> None:
     before = set(FOLDER.iterdir())
     for arguments, code, words in (
@@ -153,6 +202,7 @@ def test_node_makes_the_same_statement() -> None:
     own = make("own.zip", *PERIOD, "--disclose-all", "--files")
     served_report, own_report = (json.loads(verify(one, "--json"))["collections"] for one in (file, own))
     assert served_report == own_report
+    assert own_report["tools"]["private_values"].items() <= last["done"].items()
     assert request(collections=["tool"])[-1]["status"] == 409
     assert request(collections=["tools"], at="yesterday")[-1]["status"] == 400
 

@@ -75,7 +75,8 @@ def test_rows_have_the_form_of_their_day() -> None:
 
 def test_a_description_can_be_any_json() -> None:
     for odd in None, 7, "text", [None, 7, {"name": 7}], {"a": None, "b": 7, "properties": {"c": None, "d": 7}}:
-        members = ["schema", "was", "removed", "key", "initial", "signs", "history", "members"]
+        members = ["schema", "was", "removed", "key", "initial", "signs", "history", "members", "replaced",
+                   "predecessors", "computed", "number"]
         ledger = InventedLedger(dict.fromkeys(members, odd), labels=odd)
         for number in 1, 2:
             ledger.write("k", {"n": number})
@@ -100,6 +101,87 @@ def test_only_the_signer_gives_a_sign_off() -> None:
             ledger.write(key, value, wallet)
     ledger.erase("signed", "former")
     assert things(ledger)["signed"] == {"signed": ["checked"], "issued": ["checked"]}
+
+
+def test_a_sign_off_holds_in_the_transaction_of_the_write_but_covers_no_later_default() -> None:
+    ledger, signed = InventedLedger(SIGNED), {"n": 1, "checked": {"by": AMY}}
+    for key in "a", "b":
+        ledger.write(key, signed, AMY)
+        ledger.add_action("sign_thing_checked")
+    ledger.write("written by the signing action", signed, AMY, name="sign_thing_checked")
+    ledger.describe(SIGNED | {"defaults": {"unit": "mmol/L"}})
+    ledger.write("b", signed | {"unit": "mmol/L", "state": "issued"})
+    ledger.describe(SIGNED | {"defaults": {"unit": "mg/dL"}})
+    table = things(ledger)
+    assert table["signed"] == {"a": ["checked"], "b": ["checked"]}
+    assert table["uncovered"] == {"a": {"checked": ["unit"]}, "b": {"checked": ["state", "unit"]}}
+
+
+def test_a_total_lacks_erased_cells_and_outdated_formulas() -> None:
+    description = {"schema": {"properties": {"price": private_schema(CENTS), "tax": INTEGER}},
+                   "signs": [{"name": "checked", "locks": True}]}
+    ledger = InventedLedger(description | {"computed": {"tax": "1"}})
+    ledger.write("erased", {"price": ledger.seal("9000.00", is_disclosed=False), "tax": 1})
+    ledger.write("cleared", {"price": ledger.seal("5.00"), "tax": 1})
+    ledger.write("locked", {"tax": 1})
+    ledger.describe(description | {"computed": {"tax": "2"}})
+    ledger.write("erased", {"price": [], "tax": 1}, name="erase_thing")
+    ledger.write("cleared", {"price": [], "tax": 2})
+    ledger.write("locked", {"tax": 1, "checked": {}})
+    ledger.write("sold", {"price": ledger.seal("1000.00"), "tax": 2})
+    for number in 1, 2:
+        table = things(ledger, statement=number, **{"from": ledger.time})
+        assert table["totals"] == {"price": {"missing": 1}, "tax": {"missing": 2}}
+        assert (table["erased"], table["outdated"]) == ({"erased": ["price"]}, ["erased", "locked"])
+
+
+def test_a_column_keeps_one_total_through_a_change_of_type() -> None:
+    old, new = {"fee": private_schema(INTEGER)}, {"fee_2": private_schema(CENTS)}
+    ledger = InventedLedger({"schema": {"properties": old | new}, "replaced": {"fee": "fee_2"}})
+    for key in "a", "b":
+        ledger.write(key, {"fee": ledger.seal(2)})
+    ledger.write("a", {"fee": [], "fee_2": ledger.seal("2.50")})
+    assert things(ledger)["totals"] == {"fee_2": {"sum": "4.50"}}
+    ledger.write("b", {"fee": []})
+    ledger.erase("b", "fee")
+    ledger.describe({"schema": {"properties": new}, "removed": ["fee"]})
+    assert things(ledger)["totals"] == {"fee_2": {"missing": 1}}
+
+
+def test_a_value_has_the_fate_of_the_place_that_had_it_last() -> None:
+    ledger, fates = InventedLedger({}), {}
+
+    def create(key: str, fate: str) -> list[Json]:
+        ledger.write(key, {"phone": (value := ledger.seal(key, is_disclosed=False))})
+        fates[key] = {value[0]["..."]: fate}
+        return value
+    create("before the history", "expired")
+    ledger.write("before the history", {})
+    ledger.describe({"history": {}})
+    for member, fate in ("mobile", "erased"), ("phone", "withheld"):
+        ledger.write(member, {"mobile": create(member, fate)})
+        ledger.write(member, {})
+        ledger.erase(member, member)
+    ledger.write("target", {"phone": create("source", "erased")})
+    ledger.height -= 1  # the same transaction
+    for key in "source", "target":
+        ledger.write(key, DELETED)
+    ledger.erase("target", "phone")
+    assert things(ledger)["fates"] == fates | {"target": fates["source"]}
+
+
+def test_gaps_in_running_numbers_are_listed() -> None:
+    ledger = InventedLedger({"owned": True, "number": {"pattern": "{00}.{year}"}})
+    ledger.describe({"owned": True, "number": {"pattern": "TR-{year}{0000}"}})
+    for key in "alpha-01.2026", "alpha-TR-20260004", "alpha-TR-20270002", "alpha-99x2026", "beta-TR-20260009":
+        ledger.write(key, {"owner": "alpha"})
+    ledger.write("alpha-01.2026", DELETED)
+    assert things(ledger, owner="alpha")["gaps"] == [{"range": "alpha 2026", "first": 2, "last": 3},
+                                                     {"range": "alpha 2027", "first": 1, "last": 1}]
+
+
+def test_a_member_that_occurs_twice_is_refused() -> None:
+    expect_refusal(pack(PLAIN | {"statement.json": b'{"at":0,' + PLAIN["statement.json"][1:]}), PIN, "not JSON")
 
 
 def test_a_key_counts_as_held_up_to_the_block_of_the_take_over() -> None:
@@ -129,9 +211,10 @@ def test_a_record_that_comes_back_has_no_known_past() -> None:
     table = things(ledger, owner="alpha")
     assert list(table["rows"]) == ["k", "of nobody"]
     assert (table["changes"], table["signed"], table["undisclosed"]) == (4, {}, 1)
-    # Otherwise the maker could choose the old value of a change.
     everything, pin = ledger.make_statement()
-    expect_refusal(pack(with_scope(everything, owner="alpha")), pin, "is shown, but")
+    expect_refusal(pack(with_scope(everything, owner="alpha", statement=1)), pin, "is shown, but")
+    # The maker cannot choose the old value of a change, or make the new owner a signer.
+    assert expect_report(pack(with_scope(everything, owner="alpha")), pin)["collections"]["things"] == table
     ledger.describe(SIGNED)
     assert "of beta" in things(ledger, owner="alpha")["rows"], "the owner is an ordinary member now"
 
@@ -170,7 +253,7 @@ def test_wrong_members_and_parts_are_refused() -> None:
                     {"language": "ä" * 9}, {"collections": []}, {"collections": ["things", "things"]},
                     {"collections": ["things", "wallets"]}, {"signed": True}, {"language": None}):
         expect_refusal(pack(with_scope(PLAIN, **members)), PIN, "members of statement.json")
-    expect_refusal(pack(with_scope(PLAIN, statement=2)), PIN, "newer format")
+    expect_refusal(pack(with_scope(PLAIN, statement=3)), PIN, "newer format")
     for name in PLAIN:
         expect_refusal(pack(without(PLAIN, name)), PIN, name)
     for name in "../proof.jwt", "readme.txt", "heads/01.jwt", "heads/17.jwt", "files/a":

@@ -64,6 +64,10 @@ class InventedLedger:
         self.add(trail, label | ({"key": key} if trail == "wallets" else {}),
                  {"key": key} | ({} if value is DELETED else {"value": value}), by, {"name": "write"} | of_action)
 
+    def add_action(self, name: str) -> None:
+        """The transaction of the last entry has changed the record with this action too."""
+        self.trails["things"][-1][1]["actions"].append({"name": name})
+
     def erase(self, key: str, *members: str, owner: str = "", reason: str = "On request") -> None:
         self.add("things", {"before": owner, "after": owner, "erasure": True}, {"key": key, "erased": members}, ANN,
                  {"name": "erase", "reason": reason})
@@ -78,7 +82,7 @@ class InventedLedger:
 
     def make_statement(self, **chosen: Any) -> tuple[Parts, str]:
         """Returns the parts and the pin.  The arguments are members of statement.json."""
-        scope = {"statement": 1, "collections": ["things"], "at": self.time, "from": 0, "utc_offset": 0,
+        scope = {"statement": 2, "collections": ["things"], "at": self.time, "from": 0, "utc_offset": 0,
                  "language": "en"} | chosen
         parts, records = {"statement.json": canonical(scope)}, {"trails": {"height": 1, "iat": BEGINS}}
         for name, entries in self.trails.items():

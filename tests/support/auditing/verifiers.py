@@ -18,8 +18,9 @@ Parts = dict[str, bytes]
 # A report, or the reason of a refusal.
 Outcome = Json | str
 
-REPORTED = ["network", "block", "at", "from", "owner", "begins", "complete", "files", "missing_files"]
-REPORTED_OF_COLLECTIONS = ["rows", "changes", "totals", "signed", "undisclosed", "undisclosed_changes"]
+REPORTED = ["format", "network", "block", "at", "from", "owner", "begins", "complete", "files", "missing_files"]
+REPORTED_OF_COLLECTIONS = ["rows", "changes", "totals", "signed", "undisclosed", "undisclosed_changes", "uncovered",
+                           "erased", "outdated", "gaps", "fates", "private_values"]
 numbers = itertools.count()
 
 
@@ -86,7 +87,7 @@ def verify_with_all(statement: Path, known: str, earlier: Path | None = None) ->
 def common_part(report: Json) -> Json:
     """A verifier may add members."""
     collections = {name: {member: table[member] for member in REPORTED_OF_COLLECTIONS} |
-                   {member: table[member] for member in table.keys() & {"held"}}
+                   {member: table[member] for member in table.keys() & {"held", "named", "continues"}}
                    for name, table in report["collections"].items()}
     return {member: report[member] for member in REPORTED if member in report} | {"collections": collections}
 

@@ -91,6 +91,10 @@ function SavedSheet({name, summary}: {name: string; summary: Summary}): VNode {
           [words.rows, formatNumber(summary.rows)],
           [words.changes, formatNumber(summary.changes)],
           [words.privateValues, given(summary.disclosed, summary.withheld)],
+          [
+            words.removedValues,
+            words.removed(formatNumber(summary.erased), formatNumber(summary.expired)),
+          ],
           [words.attachedFiles, given(summary.files, summary.missing_files)],
         ]}
       />

@@ -22,6 +22,8 @@ export type Summary = {
   changes: number;
   disclosed: number;
   withheld: number;
+  erased: number;
+  expired: number;
   files: number;
   missing_files: number;
 };

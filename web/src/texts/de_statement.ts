@@ -15,7 +15,9 @@ const texts: StatementTexts = {
     collections: "Außerdem aufnehmen",
     owner: "Organisation",
     allOwners: "Alle Organisationen",
-    ownerHint: "Von den Einträgen anderer zeigt er nur, wann sie geändert wurden.",
+    ownerHint:
+      "Datensätze anderer, die sie nennen, sind enthalten. Von den übrigen ist nur zu sehen, " +
+      "wann sie geändert wurden.",
     private: "Private Werte aufnehmen",
     privateHint:
       "Wer die Datei erhält, kann die privaten Werte und Gründe darin lesen. Eine " +
@@ -32,6 +34,8 @@ const texts: StatementTexts = {
     privateValues: "Private Werte",
     attachedFiles: "Anhänge",
     given: (given, withheld) => `${given} aufgenommen, ${withheld} zurückgehalten`,
+    removedValues: "Nicht mehr vorhandene Werte",
+    removed: (erased, expired) => `${erased} gelöscht, ${expired} abgelaufen`,
     howToCheck:
       "Senden Sie die Datei unverändert. Sie wird mit der Seite verify.html oder mit " +
       "jotchain verify geprüft. Diese ID des Netzwerks muss aus einer anderen Quelle kommen:",

@@ -16,7 +16,8 @@ const texts = {
     collections: "Also include",
     owner: "Organisation",
     allOwners: "All organisations",
-    ownerHint: "For the records of others, it shows only when they changed.",
+    ownerHint:
+      "It also has the records of others that name it. For the rest, it shows only when they changed.",
     private: "Include private values",
     privateHint:
       "Everyone who gets the file can read the private values and reasons in it. " +
@@ -33,6 +34,8 @@ const texts = {
     privateValues: "Private values",
     attachedFiles: "Attached files",
     given: (given: string, withheld: string): string => `${given} included, ${withheld} withheld`,
+    removedValues: "Values that no longer exist",
+    removed: (erased: string, expired: string): string => `${erased} erased, ${expired} expired`,
     howToCheck:
       "Send the file as it is. The inspector checks it with the page verify.html or " +
       "with jotchain verify, and needs this id of the network from another source:",

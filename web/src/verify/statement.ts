@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Shows what a statement has proven.  Its maker has chosen the time, the owner, the collections and
 // the block of the proof, so the page names each of them, and what follows from a strange choice.
-import type {CollectionReport, Sighting, Statement, Table} from "jotchain/statement_types";
+import type {CollectionReport, Fate, Sighting, Statement, Table} from "jotchain/statement_types";
 import {button, element} from "../ui/elements";
 import {formatCount, showGrid} from "./grid";
 import {describeBasis} from "./result";
@@ -9,6 +9,7 @@ import {
   listAuthors,
   listChangesOfTable,
   listContractChanges,
+  listNamedRows,
   listRows,
   listWalletChanges,
 } from "./tables";
@@ -43,7 +44,7 @@ function describeScope({report, scope}: Statement, wording: Wording): HTMLElemen
     ...(owner
       ? [
           paragraph(
-            "Where records belong to organisations, it shows only those of " +
+            "Where records belong to organisations, this holds only for those of " +
               `“${owner}”, and those without an owner.`,
           ),
         ]
@@ -53,9 +54,15 @@ function describeScope({report, scope}: Statement, wording: Wording): HTMLElemen
 
 function describeGaps({report}: Statement): HTMLElement[] {
   const collections = Object.values(report.collections);
+  const countValues = (fate: Fate): number =>
+    collections.reduce((sum, one) => sum + one.private_values[fate], 0);
   const counts = Object.entries({
-    "values in rows": collections.reduce((sum, one) => sum + one.undisclosed, 0),
-    "values in changes": collections.reduce((sum, one) => sum + one.undisclosed_changes, 0),
+    "withheld values": countValues("withheld"),
+    "erased values": countValues("erased"),
+    "expired values": countValues("expired"),
+    "cells of rows that are marked as erased": collections.flatMap((one) =>
+      Object.values(one.erased).flat(),
+    ).length,
     "attached files": report.missing_files,
   })
     .filter(([, count]) => count > 0)
@@ -71,12 +78,23 @@ function describeGaps({report}: Statement): HTMLElement[] {
 
 function describeLimits(statement: Statement, wording: Wording): HTMLElement {
   const {report, proven, earlier, hasIgnoredStamps} = statement;
+  const listTables = (continues: boolean): string =>
+    statement.tables
+      .filter((table) => table.continues === continues)
+      .map(({name}) => name)
+      .join(", ");
   const sentences = [
     describeBasis(proven) + (report.network ? ` The network has the id ${report.network}.` : ""),
     earlier
-      ? `It continues the earlier statement of ${wording.zonedTime(earlier.time)}.`
+      ? `It continues the earlier statement of ${wording.zonedTime(earlier.time)} for ${listTables(true)}.`
       : "It was not compared with an earlier statement. Only that, or an outside witness, " +
         "excludes a second history.",
+    listTables(false) &&
+      `The earlier statement is not about ${listTables(false)}, so that history was not compared.`,
+    report.workbook &&
+      report.format === 1 &&
+      "Its workbook has format 1, which does not mark erased cells, outdated formulas or values " +
+        "that were not signed.",
     hasIgnoredStamps &&
       "It has a time stamp that does not count. You have not chosen the " +
         "certificate of its authority, or only the command jotchain verify supports it.",
@@ -117,6 +135,27 @@ function describeHeldKeys({held}: CollectionReport): HTMLElement[] {
       ];
 }
 
+function describeNumbers({gaps}: Table): HTMLElement[] {
+  const texts = gaps.map(
+    ({range, first, last}) =>
+      (last > first ? `${first} to ${last}` : `${first}`) + (range && ` (${range})`),
+  );
+  return gaps.length === 0
+    ? []
+    : [caution(`Running numbers that no entry has: ${texts.join(", ")}.`)];
+}
+
+function showNamedRows(table: Table, wording: Wording): HTMLElement[] {
+  if (table.named.rows.length === 0) return [];
+  return [
+    showGrid(listNamedRows(table, wording)),
+    caution(
+      "These records of others are genuine. Only a statement for all owners proves that none is " +
+        "missing or was changed later.",
+    ),
+  ];
+}
+
 function showTable(table: Table, statement: Statement): HTMLElement[] {
   const {
     name,
@@ -127,7 +166,7 @@ function showTable(table: Table, statement: Statement): HTMLElement[] {
   const wording = new Wording(statement, contract);
   return [
     element("h2", {}, element("bdi", {}, wording.label(name)), " ", element("small", {}, name)),
-    ...(!hasNoEntries
+    ...(!hasNoEntries || table.named.rows.length > 0
       ? []
       : [
           caution(
@@ -138,7 +177,10 @@ function showTable(table: Table, statement: Statement): HTMLElement[] {
         ]),
     paragraph(describeOutsiders(table, wording)),
     ...describeHeldKeys(statement.report.collections[name]),
-    ...[listRows(table, wording), ...listChangesOfTable(table, wording)].map(showGrid),
+    ...describeNumbers(table),
+    showGrid(listRows(table, wording)),
+    ...showNamedRows(table, wording),
+    ...listChangesOfTable(table, wording).map(showGrid),
   ];
 }
 

@@ -10,7 +10,17 @@ import {type Cell, type Grid, formatCount} from "./grid";
 import {Wording, joinCells} from "./wording";
 
 /** What a new version of a contract can change about the meaning of old rows. */
-const DESCRIBED = ["members", "was", "removed", "defaults", "initial", "signs", "history"];
+const DESCRIBED = [
+  "members",
+  "was",
+  "removed",
+  "defaults",
+  "initial",
+  "signs",
+  "history",
+  "replaced",
+  "computed",
+];
 const SHORT_KEY_CHARACTERS = 16;
 
 /** How the records of one trail are shown. */
@@ -18,6 +28,7 @@ interface Form {
   place: Place;
   listMembers(record: unknown): Map<string, unknown>;
   label(member: string): string;
+  findColumn(member: string): string;
 }
 
 /** A record that is no object has one column. */
@@ -27,23 +38,41 @@ const membersOf = (record: unknown): Map<string, unknown> =>
   );
 
 function formOf({name, description}: Table, wording: Wording): Form {
+  function label(member: string): string {
+    const column = description.findColumn(member);
+    const stem = description.nameColumn(column);
+    const text = wording.findLabel(`${name}.${column}`) ?? wording.label(`${name}.${stem}`, stem);
+    return column === member ? text : `${text} (earlier type)`;
+  }
   return {
     place: {path: name, schema: partOf(description.entry, "schema")},
-    listMembers: (record) => (isObject(record) ? description.rename(record) : membersOf(record)),
-    label: (member) => wording.label(`${name}.${member}`, member),
+    listMembers: (record) => description.joinColumns(record),
+    findColumn: (member) => description.findColumn(member),
+    label,
   };
 }
 
-function describeSignOffs({record, signOffs}: TableRow, names: string[], wording: Wording): Cell {
+const labelColumns = (members: string[], form: Form): string =>
+  [...new Set(members.map(form.findColumn))].map(form.label).join(", ");
+
+function describeSignOffs(
+  {record, signOffs}: TableRow,
+  names: string[],
+  form: Form,
+  wording: Wording,
+): Cell {
   return joinCells(
     names
       .filter((name) => partOf(record, name) !== undefined)
       .map((name): Cell => {
-        const {change} = signOffs.find((one) => one.name === name) ?? {};
+        const {change, uncovered = []} = signOffs.find((one) => one.name === name) ?? {};
         const [meaning = name] = textsIn([partOf(record, name, "meaning")]);
         if (!change) return [`${meaning}: `, {remark: "not confirmed by an entry of the signer"}];
         const signer = wording.signer(change.wallet, change.height);
-        return [`${meaning}: `, ...signer, `, ${wording.time(change.time)}`];
+        const cell = [`${meaning}: `, ...signer, `, ${wording.time(change.time)}`];
+        if (uncovered.length > 0)
+          cell.push(" ", {remark: `not signed: ${labelColumns(uncovered, form)}`});
+        return cell;
       }),
     "\n",
   );
@@ -53,16 +82,13 @@ const describeTotal = (total: Total | undefined): Cell =>
   !total ? [] : [total.sum ?? {remark: `no total: ${formatCount(total.missing)} missing`}];
 
 export function listRows(table: Table, wording: Wording): Grid {
-  const {
-    name,
-    rows,
-    totals,
-    description: {entry},
-  } = table;
+  const {name, rows, totals, description} = table;
+  const {entry} = description;
   const form = formOf(table, wording);
   const signs = listSignOffs(entry).map((sign) => sign.name);
-  const members = new Set([...textsIn(entry.members), ...Object.keys(totals)]);
-  for (const {record} of rows) for (const member of membersOf(record).keys()) members.add(member);
+  const members = new Set([...textsIn(entry.members).map(form.findColumn), ...Object.keys(totals)]);
+  for (const {record} of rows)
+    for (const member of form.listMembers(record).keys()) members.add(member);
   const [keyMember, ...further] = textsIn(entry.key);
   const repeatsKey =
     keyMember !== undefined &&
@@ -83,10 +109,16 @@ export function listRows(table: Table, wording: Wording): Grid {
     ],
     describe(index) {
       const row = rows[index];
-      const values = membersOf(row.record);
-      const cells = columns.map((one) => wording.value(memberOf(form.place, one), values.get(one)));
+      const values = form.listMembers(row.record);
+      const cells = columns.map((one): Cell => {
+        const vacancy = row.vacancies.get(one);
+        if (vacancy) return [{remark: vacancy === "erased" ? "erased" : "erased or never filled"}];
+        const cell = wording.value(memberOf(form.place, one), values.get(one));
+        if (row.isOutdated && description.formulas.has(one)) cell.push(" ", {remark: "outdated"});
+        return cell;
+      });
       return {
-        shared: [[row.key], ...cells, ...ifSigned(describeSignOffs(row, signs, wording))],
+        shared: [[row.key], ...cells, ...ifSigned(describeSignOffs(row, signs, form, wording))],
         lines: [[]],
       };
     },
@@ -94,6 +126,16 @@ export function listRows(table: Table, wording: Wording): Grid {
       Object.keys(totals).length === 0
         ? undefined
         : [["Total"], ...columns.map((one) => describeTotal(partOf(totals, one))), ...ifSigned([])],
+  };
+}
+
+export function listNamedRows(table: Table, wording: Wording): Grid {
+  const grid = listRows({...table, ...table.named}, wording);
+  return {
+    ...grid,
+    name: `${table.name}-of-others`,
+    title: "Records of others that name this owner",
+    foot: grid.foot && [["Total of these rows"], ...grid.foot.slice(1)],
   };
 }
 
@@ -111,7 +153,7 @@ const contentOf = (value: unknown): unknown =>
   value instanceof PrivateValue && !value.missing ? value.value : value;
 
 function listDifferences(change: Change, form: Form, wording: Wording): Cell[][] {
-  if (change.erased) return [[[change.erased.join(", ")], [], []]];
+  if (change.erased) return [[[labelColumns(change.erased, form)], [], []]];
   const [before, after] = [change.before, change.after].map(form.listMembers);
   const isUnknown = change.ownerBefore !== undefined && change.before === undefined;
   const changed = [...new Set([...after.keys(), ...before.keys()])].filter(
@@ -191,8 +233,19 @@ export function listChangesOfTable(table: Table, wording: Wording): Grid[] {
 const plainForm = (wording: Wording, listMembers: Form["listMembers"]): Form => ({
   place: {path: "", schema: {}},
   listMembers,
+  findColumn: (member) => member,
   label: (member) => wording.label("", member),
 });
+
+/** Returns the labels of the contract in all languages, if it has one of the collections. */
+function listLabels(contract: unknown, collections: string[]): (readonly [string, unknown])[] {
+  if (!collections.some((name) => partOf(contract, "collections", name))) return [];
+  return [...membersOf(partOf(contract, "description", "labels"))].flatMap(([language, texts]) =>
+    [...membersOf(texts)].map(
+      ([subject, text]) => [`label of ${subject}${language && ` (${language})`}`, text] as const,
+    ),
+  );
+}
 
 export function listContractChanges(statement: Statement): Grid {
   const wording = new Wording(statement);
@@ -210,6 +263,7 @@ export function listContractChanges(statement: Statement): Grid {
               ] as const,
           ),
         ),
+        ...listLabels(contract, statement.scope.collections),
       ]),
   );
   return listChanges(

@@ -83,12 +83,13 @@ export class Wording {
       return typeof value[FILE_ROOT] === "string" ? this.file(value) : this.object(place, value);
     if (typeof value === "boolean") return [value ? "Yes" : "No"];
     if (typeof value !== "string") return typeof value === "number" ? [`${value}`] : [];
+    if (this.statement.findAuthor(value, Infinity)) return [this.author(value, Infinity)];
     // A contract can label a choice as it likes, so the stored text stays visible.
     const label = this.findLabel(`${place.path}=${value}`);
     return [label && label.toLowerCase() !== value.toLowerCase() ? `${label} (${value})` : value];
   }
 
-  private findLabel(name: string): string | undefined {
+  findLabel(name: string): string | undefined {
     return findLabel(this.contract, this.statement.scope.language, name);
   }
 

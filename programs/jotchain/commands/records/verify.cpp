@@ -301,6 +301,11 @@ void verify_statement(const VerifyOptions& options, const InputFile& file) {
     print_row("workbook", verdict->findings.subject.workbook
                               ? "statement.xlsx has exactly the cells that the entries give."
                               : "The file has none. --json prints the rows.");
+    if (verdict->findings.subject.workbook && verdict->findings.subject.format == 1)
+        print_row("caution",
+                  "That workbook has format 1. It does not mark erased cells, outdated formulas or "
+                  "values that were not signed, and its labels hide the stored values. Rely on the "
+                  "lines above, on --json or on verify.html.");
     if (verdict->proves_network) print_row("network", verdict->proof.proof.network.hex());
     print_row("rests on", describe_basis(verdict->proof));
     print_outsiders(*verdict);
