@@ -11,7 +11,7 @@ FIRST, SECOND = re.findall(r"^```jot\n(.*?)^```$", PAGE, re.M | re.S)
 old, new = FOLDER / "old.jot", FOLDER / "new.jot"
 old.write_text(FIRST)
 new.write_text(SECOND)
-assert "The member maker of instruments is renamed to manufacturer." in jotchain("contract", "diff", new, "--from", old)
+assert "The column maker of instruments is renamed to manufacturer." in jotchain("contract", "diff", new, "--from", old)
 assert "registered already" in jotchain("contract", "diff", old, "--from", old)
 new.write_text(SECOND.replace(' default "unknown"', ""))
 [refusal] = json.loads(jotchain("contract", "diff", new, "--from", old, "--json", code=1))["obstacles"]

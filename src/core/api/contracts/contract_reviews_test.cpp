@@ -77,14 +77,14 @@ TEST_F(ContractReviewsTest, each_change_has_its_sentence) {
                         "put is for every wallet instead of wallets with the role clerk"},
              {"by clerk", "by clerk gas 9000", "The limits or the texts of the action put change."},
              {"action put", "action save", "The action put is retired."},
-             {"note?: string(1..9);", "", "The member note of items is removed."},
+             {"note?: string(1..9);", "", "The column note of items is removed."},
              {"note?: string(1..9)", "note?: int",
               "The argument item.note of put changes its type"},
              {"note?: string(1..9)", "note?: string(1..8)",
               "note of items changes its type or its limits"},
-             {"note?", "note", "The member note of items becomes required."},
-             {"note?", "text?", "The member text of items is new, and public."},
-             {", shared", "", "The collection items is no longer shared."},
+             {"note?", "note", "The column note of items becomes required."},
+             {"note?", "text?", "The column text of items is new, and public."},
+             {", shared", "", "The table items is no longer shared."},
              {"note?: ", "note?: private(owner) ", "note of items becomes private, for its owner"},
          }) {
         const auto difference = compare(edit_lab({{from, to}}));
@@ -118,7 +118,7 @@ TEST_F(ContractReviewsTest, the_names_of_a_contract_are_free_only_when_it_is_ret
     const auto rival = edit_lab({{"lab", "rival"}});
     EXPECT_EQ(list_english(compare(rival).obstacles),
               (Sentences{"The contract lab owns the action put.",
-                         "The contract lab owns the collection items."}));
+                         "The contract lab owns the table items."}));
     auto retired = compile_draft(kLabSource).payload;
     retired.set("retired", 5);
     records.put(ledger::contract_key("lab"), retired);

@@ -57,11 +57,11 @@ void describe_history_change(const std::string& collection, const Json& before, 
     const auto years = read_kept_years(after);
     if (old == years) return;
     if (years == 0)
-        result.say({"history.ended",
-                    "The collection {} no longer keeps earlier private values and files."},
-                   collection);
+        result.say(
+            {"history.ended", "The table {} no longer keeps earlier private values and files."},
+            collection);
     else
-        result.say({"history.kept", "The collection {} keeps earlier private values and files {}."},
+        result.say({"history.kept", "The table {} keeps earlier private values and files {}."},
                    collection, name_kept_period(years));
     if (years < old)
         result.say_also({"history.existing_stay", "Those that exist already stay {}."},
@@ -125,10 +125,10 @@ void describe_audit_changes(const Json& before, const Json& after, ContractDiffe
                        name);
             continue;
         }
-        result.add_hazard(make_sentence(
-            {"history.needs_erase", "The collection {} keeps earlier private values, and nobody "
-                                    "could erase them. Keep it, and its right `erase`."},
-            name));
+        result.add_hazard(make_sentence({"history.needs_erase",
+                                         "The table {} keeps earlier private values, and nobody "
+                                         "could erase them. Keep it, and its right `erase`."},
+                                        name));
     }
 }
 

@@ -30,7 +30,7 @@ void describe_certificate_change(const std::string& collection, const Json& befo
                    base::quote_json(loose::text_or_empty(after, "title")));
     if (differs("show"))
         result.say({"certificate.shows",
-                    "The certificate of {} shows {}. Those that are issued keep their members."},
+                    "The certificate of {} shows {}. Those that are issued keep their columns."},
                    collection, shown);
     if (differs("where"))
         result.say({"certificate.while", "The certificate of {} has another `while`, which also "

@@ -87,7 +87,7 @@ class ContractComparison {
         for (const auto& collection : loose::members_or_none(described))
             if (!collections.find(collection.name) && !is_index(collection.name))
                 result_.say({"collection.removed",
-                             "The collection {} is no longer used. Its records stay, "
+                             "The table {} is no longer used. Its records stay, "
                              "but no later version can use them."},
                             collection.name);
         describe_audit_changes(earlier_, payload_, result_);
@@ -193,7 +193,7 @@ class ContractComparison {
     [[nodiscard]] Sentence name_collections(const Json& function) const {
         auto names = loose::list_texts(function, "collections");
         std::erase_if(names, [&](const std::string& name) { return is_index(name); });
-        return names.empty() ? make_sentence({"object.no_collection", "no collection"})
+        return names.empty() ? make_sentence({"object.no_collection", "no table"})
                              : to_sentence_value(fmt::format("{}", fmt::join(names, ", ")));
     }
 
@@ -216,15 +216,15 @@ class ContractComparison {
                    member_or_null(record, "shared") == Json{true}};
         const ledger::CollectionOwner owner{name_, entry.find("shared") != nullptr};
         if (old && old->contract != name_)
-            take_from_contract(make_sentence({"object.collection", "the collection {}"}, name),
+            take_from_contract(make_sentence({"object.collection", "the table {}"}, name),
                                old->contract);
         const auto uses = [&](const auto& function) {
             return std::ranges::count(loose::list_texts(function.second.record, "collections"),
                                       name) > 0;
         };
         if (!old && std::ranges::any_of(registered_, uses))
-            say_takeover(
-                {"takeover.collection", "It takes over the collection {} with its records."}, name);
+            say_takeover({"takeover.collection", "It takes over the table {} with its records."},
+                         name);
         for (const auto& item : registered_) {
             const auto& [other, function] = item;
             if (function.is_retired || function.contract == name_ || actions_.contains(other))

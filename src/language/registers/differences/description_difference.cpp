@@ -33,7 +33,7 @@ Sentence name_audience(Audience audience) {
             return make_sentence(
                 {"audience.owner", "private, for its owner and the organisations that it names"});
         case Audience::role:
-            return make_sentence({"audience.role", "private, for all readers of its collection"});
+            return make_sentence({"audience.role", "private, for all readers of its table"});
         case Audience::everyone: return make_sentence({"audience.everyone", "public"});
     }
     std::unreachable();
@@ -73,7 +73,7 @@ Sentence name_member(const std::string& owner, const std::string& path,
                      MemberKind kind = MemberKind::stored) {
     if (path.empty()) return make_sentence({"subject.each_value", "Each value of {}"}, owner);
     return make_sentence(kind == MemberKind::stored
-                             ? Wording{"subject.member", "The member {} of {}"}
+                             ? Wording{"subject.member", "The column {} of {}"}
                              : Wording{"subject.argument", "The argument {} of {}"},
                          path, owner);
 }
@@ -239,8 +239,7 @@ void describe_numbers(const std::string& collection, const Json& before, const J
     if (before.find("number") == nullptr || number == *before.find("number")) return;
     const auto pattern = loose::text_or_empty(number, "pattern");
     if (number.is_null())
-        result.say({"number.removed", "The collection {} no longer gives running numbers."},
-                   collection);
+        result.say({"number.removed", "The table {} no longer gives running numbers."}, collection);
     else
         result.say({"number.changed",
                     "New records of {} get numbers of the form {}. Stored ones keep theirs."},
@@ -292,9 +291,9 @@ void describe_checks(const std::string& collection, const Json& before, const Js
     describe_list_change(
         collection, loose::list_texts(before, "checks"), loose::list_texts(after, "checks"),
         {"collection.check_added",
-         "The collection {} now checks `{}`. A stored record that fails this must "
+         "The table {} now checks `{}`. A stored record that fails this must "
          "be corrected with its next change."},
-        {"collection.check_removed", "The collection {} no longer checks `{}`."}, result);
+        {"collection.check_removed", "The table {} no longer checks `{}`."}, result);
 }
 
 std::map<std::string, Json> list_views_by_name(const Json& description) {
@@ -311,8 +310,7 @@ void describe_collection_change(const std::string& name, const Json* before, con
     const auto& sentences = result.sentences;
     const auto members = MemberSet::of_collection(after);
     const auto said = sentences.size();
-    if (before == nullptr)
-        result.say({"collection.new", "The contract gets the collection {}."}, name);
+    if (before == nullptr) result.say({"collection.new", "The contract gets the table {}."}, name);
     const auto compare_flag = [&](const char* flag, Wording if_on, Wording if_off) {
         const bool is_on = after.find(flag) != nullptr;
         if (is_on != (before != nullptr && before->find(flag) != nullptr))
@@ -320,12 +318,12 @@ void describe_collection_change(const std::string& name, const Json* before, con
     };
     compare_flag(
         "owned",
-        {"collection.owned", "The collection {} is owned: each record belongs to an organisation."},
-        {"collection.not_owned", "The collection {} is no longer owned: its records are not "
+        {"collection.owned", "The table {} is owned: each record belongs to an organisation."},
+        {"collection.not_owned", "The table {} is no longer owned: its records are not "
                                  "protected from other organisations."});
     compare_flag("shared",
-                 {"collection.shared", "The collection {} is shared: other contracts can read it."},
-                 {"collection.not_shared", "The collection {} is no longer shared."});
+                 {"collection.shared", "The table {} is shared: other contracts can read it."},
+                 {"collection.not_shared", "The table {} is no longer shared."});
     if (before == nullptr) {
         for (const auto& [path, member] : members.members)
             if (member.is_private)
@@ -343,7 +341,7 @@ void describe_collection_change(const std::string& name, const Json* before, con
     describe_numbers(name, renamed, after, result);
     describe_collection_readers(name, renamed, after, result);
     if (!before->find("key") && after.find("key"))
-        result.say({"collection.key", "The collection {} has the key ({}). Generated actions find "
+        result.say({"collection.key", "The table {} has the key ({}). Generated actions find "
                                       "only the records that are stored under it."},
                    name, fmt::format("{}", fmt::join(loose::list_texts(after, "key"), ", ")));
     const auto without_audit = [](Json entry) {
@@ -352,8 +350,7 @@ void describe_collection_change(const std::string& name, const Json* before, con
         return entry;
     };
     if (said == sentences.size() && without_audit(after) != without_audit(*before))
-        result.say({"collection.description", "The description of the collection {} changes."},
-                   name);
+        result.say({"collection.description", "The description of the table {} changes."}, name);
 }
 
 void describe_argument_changes(const std::string& action, const Json& before, const Json& after,

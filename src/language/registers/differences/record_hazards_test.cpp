@@ -392,8 +392,8 @@ TEST(ContractDifference, explains_a_register_without_its_index_and_revision) {
             u?: int unique; check n > 0; create by admin; update by clerk if n > 5; }
         view "New" = items; view "Same" = items sort n; labels { items: "Things"; })");
     for (const char* words :
-         {"The member a of items is renamed to b.", "n of items has the default 2 instead of 1",
-          "The member u of items is unique.", "items now checks `n > 0`.",
+         {"The column a of items is renamed to b.", "n of items has the default 2 instead of 1",
+          "The column u of items is unique.", "items now checks `n > 0`.",
           "create_item is for wallets with the role admin instead of",
           "update_item has the condition `n > 5` instead of `a > 0`.",
           R"(The view "Old" is removed.)", R"(The view "New" is new.)",
