@@ -150,7 +150,7 @@ def convert_with_approvals() -> None:
 
 def follow_the_column(page: KeyboardPage) -> None:
     page.go("#records/piles?in.weight=%5B%227%22%5D")
-    page.see("Weight 7")
+    page.see("Weight", ".chips")
     page.see("B1", "table")
     assert "A1" not in page.run("document.querySelector('table').textContent")
     page.go("#records/nachweise?in.ort=%5B%22Hale%22%5D")

@@ -5,6 +5,8 @@
 #include <ranges>
 #include <utility>
 
+#include "api/records/record_findings.hpp"
+#include "base/loose_json.hpp"
 #include "ledger/trails/entry.hpp"
 #include "read_model/change_log.hpp"
 #include "read_model/histories.hpp"
@@ -154,9 +156,15 @@ std::expected<api::RecordPage, std::string> Reader::list_keys(const api::RecordQ
 
 std::expected<api::Totals, api::TotalsRefusal> Reader::compute_totals(
     const api::TotalsQuery& query) {
-    return read_totals(open_collection(query.records), query, [this] {
+    const api::RecordFindings findings{*this, query.records.collection};
+    const auto is_emptied = [&findings](base::Json row, const std::string& member) {
+        findings.add_emptied(row);
+        return std::ranges::count(base::loose::list_texts(row, "emptied"), member) > 0;
+    };
+    const auto release = [this] {
         if (std::exchange(private_index_, nullptr) != nullptr && release_index_) release_index_();
-    });
+    };
+    return read_totals(open_collection(query.records), query, release, is_emptied);
 }
 
 std::vector<api::SimilarKey> Reader::find_similar_keys(const std::string& text) {

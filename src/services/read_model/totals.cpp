@@ -48,23 +48,46 @@ class PrivateColumn {
 class MissingCells {
   public:
     MissingCells(const Collection& collection, const std::string& member,
-                 const registers::Columns& columns)
-        : collection_{collection}, replaced_{columns.find_replaced(member)} {
+                 const registers::Columns& columns, const EmptiedTest& is_emptied)
+        : collection_{collection},
+          is_emptied_{is_emptied},
+          member_{member},
+          replaced_{columns.find_replaced(member)} {
         if (collection.description.computed.contains(member))
             outdated_ =
                 select_records(collection, {.collection = {}, .only_outdated = true}, {}).value();
     }
 
     /// `sort_key` is that of the stored value, so not that of a private one.
-    [[nodiscard]] bool contains(std::int64_t record, std::string_view sort_key) const {
+    bool contains(std::int64_t record, std::string_view sort_key) {
         static const auto kAbsent = sort_key_of(nullptr);
         if (std::ranges::binary_search(outdated_, record)) return true;
-        if (sort_key != kAbsent) return is_missing(sort_key);  // it is erased
-        return !replaced_.empty() && collection_.read_record(record).find(replaced_) != nullptr;
+        if (sort_key != kAbsent) return is_missing(sort_key) && !is_emptied(record, member_);
+        if (replaced_.empty()) return false;
+        const auto members = collection_.read_record(record);
+        const auto* old = members.find(replaced_);
+        return old != nullptr && !(is_missing(sort_key_of(old)) && is_emptied(record, replaced_));
     }
 
   private:
+    /// Each test reads a history.  Further cells count as erased.
+    static constexpr int kEmptiedTestsMax = 1'000;
+
+    bool is_emptied(std::int64_t record, const std::string& member) {
+        if (!is_emptied_ || ++tests_ > kEmptiedTestsMax) return false;
+        auto row =
+            collection_.database.query("SELECT height, key FROM latest WHERE record = ?", {record});
+        if (!row.next()) throw DamagedFile{"a record is missing"};
+        return is_emptied_(base::Json::object({{"height", row.integer(0)},
+                                               {"key", row.text(1)},
+                                               {"value", collection_.read_record(record)}}),
+                           member);
+    }
+
     const Collection& collection_;
+    const EmptiedTest& is_emptied_;
+    int tests_ = 0;
+    std::string member_;
     std::string replaced_;
     RecordIds outdated_;
 };
@@ -73,7 +96,8 @@ class TotalsReader {
   public:
     /// Only the constructor uses private terms.  `members` are all that `query` groups and adds up.
     TotalsReader(const Collection& collection, const api::TotalsQuery& query,
-                 const std::vector<Filter>& filters, const std::vector<std::string>& members)
+                 const std::vector<Filter>& filters, const std::vector<std::string>& members,
+                 const EmptiedTest& is_emptied)
         : collection_{collection},
           query_{query},
           selected_{collection.members.empty()
@@ -83,7 +107,8 @@ class TotalsReader {
         reads_records_ = selected_ && selected_->size() <= kParsedRecordsMax &&
                          std::ssize(*selected_) * kSortKeysPerRecord <= collection.count_records();
         const registers::Columns columns{read_collection_entry(database_, collection.id)};
-        for (const auto& member : query.of) missing_.emplace_back(collection, member, columns);
+        for (const auto& member : query.of)
+            missing_.emplace_back(collection, member, columns, is_emptied);
         for (const auto& member : members) {
             if (!collection.members.contains(member)) continue;
             if (!reads_records_) member_ids_[member] = collection.sorted_member(member);
@@ -199,7 +224,7 @@ class TotalsReader {
 
 std::expected<api::Totals, api::TotalsRefusal> read_totals(
     const Collection& collection, const api::TotalsQuery& query,
-    const std::function<void()>& release_private_terms) {
+    const std::function<void()>& release_private_terms, const EmptiedTest& is_emptied) {
     const auto filters = make_filters(collection.database, query.records, collection.description);
     const auto grouped = query.group ? query.group->member : "";
     auto why = refuse_members(collection, query.records, filters, grouped);
@@ -209,7 +234,7 @@ std::expected<api::Totals, api::TotalsRefusal> read_totals(
     auto members = query.of;
     if (!is_key(grouped)) members.push_back(grouped);
     try {
-        TotalsReader reader{collection, query, filters, members};
+        TotalsReader reader{collection, query, filters, members, is_emptied};
         release_private_terms();
         auto totals = reader.read();
         totals.unknown_member = find_unknown_member(collection, filters, members);

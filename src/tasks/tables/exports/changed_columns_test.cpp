@@ -97,10 +97,12 @@ TEST(ChangedColumns, keep_their_private_values_through_a_conversion) {
     dues.change(next + R"(fee?: private string(1..9) replaced by fee_2 label "Old fee";)");
     dues.user().import_table("update_due", "id,fee_2,fee\nC,7.00,");
     EXPECT_EQ(dues.total("fee_2"), "7.00, lacking 0, missing 2");
-    EXPECT_THAT(dues.report(dues.height(), R"("sort":"key")"),
-                HasSubstr("ID;Fee;Old fee;revision\nA;12.50;12,5;1\nB;much;much;1\nC;7.00;;2\n"));
+    EXPECT_THAT(
+        dues.report(dues.height(), R"("sort":"key")"),
+        HasSubstr("ID;Fee;Old fee;Note;revision\nA;12.50;12,5;;1\nB;much;much;;1\nC;7.00;;;2\n"));
     expect_first_day();
     dues.user().import_table("update_due", "id,fee_2,fee\nA,12.50,\nB,,");
+    const auto exported = dues.user().export_table("dues");
     const auto log = dues.log();
     for (const char* entry :
          {";Dues;;12,5;", ";Dues;12,5;12.50;", ";Dues;7.00;7.00;", ";Dues;much;"})
@@ -109,6 +111,9 @@ TEST(ChangedColumns, keep_their_private_values_through_a_conversion) {
 
     dues.change(next + "removed fee;");
     expect_first_day();
+    EXPECT_EQ(dues.log(), log);
+    for (const auto& row : dues.user().import_table("dues", exported))
+        EXPECT_EQ(row.status, RowStatus::unchanged);
     dues.user().import_table("dues", "id,fee\nE,0.50");
     EXPECT_EQ(dues.total("fee_2"), "20.00, lacking 0, missing 0");
 }
@@ -126,7 +131,7 @@ TEST(ChangedColumns, filter_an_earlier_day_after_two_conversions_or_say_that_the
     dues.change(last + "removed fee, fee_2;");
     const std::string filter = R"("where":{"fee_3":{"ge":"10.00"}})";
     for (const auto at : {with_texts, halfway}) {
-        EXPECT_EQ(dues.report(at, filter), "ID;Fee;revision\nB;20.00;2\n");
+        EXPECT_EQ(dues.report(at, filter), "ID;Fee;Note;revision\nB;20.00;;2\n");
         EXPECT_THAT(dues.report(at, R"("of":["fee_3"])"), HasSubstr("Total;2;2;25.00;"));
     }
     EXPECT_THAT([&] { return dues.report(with_misfit, filter); },
@@ -149,6 +154,27 @@ TEST(ChangedColumns, mark_totals_with_erased_or_outdated_cells) {
     EXPECT_THAT(dues.report(earlier, R"("of":["fee"])"), HasSubstr("Total;3;1;1;10.00;"));
     EXPECT_THAT(dues.report(earlier, R"("of":["due"])"), HasSubstr("Total;3;3;1;7.00;"));
     EXPECT_THAT(dues.report(dues.height(), R"("of":["due"])"), Not(HasSubstr("missing")));
+}
+
+TEST(ChangedColumns, do_not_miss_a_cell_that_a_correction_has_emptied) {
+    const ChangingDues dues{"fee?: private decimal(2);", "id,fee\nA,10.00\nB,90.00"};
+    dues.user().submit(R"([{"action":"update_due","record":{"id":"B","fee":[]},"revision":1}])");
+    EXPECT_EQ(dues.total("fee"), "10.00, lacking 0, missing 0");
+    EXPECT_THAT(dues.report(dues.height(), R"("of":["fee"])"), Not(HasSubstr("missing")));
+}
+
+TEST(ChangedColumns, are_exported_with_the_signer_and_what_they_have_not_signed) {
+    const std::string members = R"(fee: int; sign checked "Checked" by admin;)";
+    ChangingDues dues{members, "id,fee\nA,1\nB,2"};
+    dues.user().submit(R"([{"action":"sign_due_checked","id":"A","revision":1}])");
+    dues.change(members + R"(unit: string(1..9) default "EUR";)");
+    dues.user().submit(R"([{"action":"sign_due_checked","id":"B","revision":1}])");
+    const auto name =
+        client::text_of(dues.user().node.get("/v1/wallets/" + dues.user().wallet()), "name");
+    const auto report = dues.report(dues.height(), R"("sort":"key")");
+    EXPECT_THAT(report, HasSubstr(";checked.name;checked.unsigned\nA;"));
+    EXPECT_THAT(report, HasSubstr(';' + name + ";Unit\nB;"));
+    EXPECT_THAT(report, testing::EndsWith(';' + name + ";\n"));
 }
 
 TEST(ChangedColumns, read_an_old_value_only_if_it_is_clear) {

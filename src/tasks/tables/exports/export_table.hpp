@@ -54,6 +54,11 @@ class ExportTable {
           entry_{std::move(entry)},
           description_{registers::CollectionDescription::parse(entry_)} {}
     void add(const client::ListedRecord& record);
+    [[nodiscard]] bool has_erased_cells() const { return !erased_.empty(); }
+    /// Notes that a cell is not erased, but merely empty.
+    void mark_emptied(const std::string& key, const std::string& column) {
+        erased_.erase({key, column});
+    }
     /// `order` is COLUMN, or -COLUMN for the reverse order.  Throws as `choose_columns` does.
     void sort(const std::string& order);
 

@@ -94,8 +94,14 @@ ExportTable read_sorted_list(const client::Node& node, const std::string& name,
 }
 
 std::vector<std::string> choose_list_columns(const ExportTable& table, const Json& request) {
-    auto columns =
-        table.choose_columns(table.list_columns_of(loose::list_texts(request, "columns")));
+    auto members = loose::list_texts(request, "columns");
+    // The screen also has the columns in which no row has a value.
+    if (const auto& description = table.description(); members.empty() && description.is_declared) {
+        members = description.members;
+        if (description.key.size() != 1 && !description.types.contains("key"))
+            members.insert(members.begin(), "key");
+    }
+    auto columns = table.choose_columns(table.list_columns_of(members));
     const auto hidden = loose::list_texts(request, "hidden");
     std::erase_if(columns, [&](const std::string& column) {
         return std::ranges::count(hidden, column.substr(0, column.find('.'))) > 0;

@@ -8,6 +8,9 @@
 #include <set>
 #include <utility>
 
+#include "base/loose_json.hpp"
+#include "client/client.hpp"
+#include "client/records.hpp"
 #include "read_model/tally.hpp"
 #include "registers/action_description.hpp"
 #include "tables/exports/export_labels.hpp"
@@ -58,6 +61,21 @@ std::set<std::string> read_outdated_keys(const ExportTable& table, const ReportL
     reader.read({.at = layout.at, .only_outdated = true},
                 [&keys](const client::ListedRecord& record) { keys.insert(record.key); });
     return keys;
+}
+
+/// A cell that a correction has emptied looks like an erased one.  Only the node knows which it is.
+void find_emptied_cells(ExportTable& table, const ReportLayout& layout, const client::Node& node) {
+    if (layout.totals.of.empty() || !table.has_erased_cells()) return;
+    const auto path =
+        fmt::format("/v1/records/{}?emptied=true&limit=1000{}", table.collection().name,
+                    layout.at ? fmt::format("&at={}", *layout.at) : "");
+    client::for_each_page([&](const std::string& after) {
+        auto page = node.get(path + after);
+        for (const Json& row : client::list_of(page, "records"))
+            for (const auto& member : base::loose::list_texts(row, "emptied"))
+                table.mark_emptied(client::text_of(row, "key"), member);
+        return page;
+    });
 }
 
 /// Has a row for each group, and a last one for all records.
@@ -143,6 +161,7 @@ class TotalsSheet {
 
 Report make_report(ExportTable& table, const ReportLayout& layout, const client::Node& node) {
     const auto& group = layout.totals.group;
+    find_emptied_cells(table, layout, node);
     std::optional<api::Totals> totals;
     if (group || !layout.totals.of.empty())
         totals = table.add_up(layout.totals, group && layout.sort == '-' + group->member,
@@ -151,7 +170,7 @@ Report make_report(ExportTable& table, const ReportLayout& layout, const client:
     if (layout.completes_columns)
         columns = complete_columns(std::move(columns), table.description(), group);
     if (layout.completes_columns || layout.columns.empty() || layout.language)
-        add_sign_off_columns(table, columns, node, layout.at);
+        add_sign_off_columns(table, columns, layout, node);
     Report report{table.to_sheet(columns), std::nullopt, table.has_private_values()};
     if (totals)
         report.totals = TotalsSheet{report.rows.name, *totals, layout, table.description()}.finish(
