@@ -274,6 +274,11 @@ class LabelledWording final : public LogWording {
 
     std::string write_value(const std::string& collection, const std::string& member,
                             const Json& value) {
+        // The reader does not mark the `[]` of a private member that has been replaced.
+        if (const auto present = type_of(collection, member); value == Json{Json::Array{}} &&
+                                                              !present.is(registers::kListType) &&
+                                                              !present.is(registers::kAnyType))
+            return {};
         if (value.string() == nullptr)
             return value.boolean() != nullptr ? spell({}, value) : write_parts(member, value);
         // The log has hashes in place of these members of the protocol.  Their beginning is enough.
