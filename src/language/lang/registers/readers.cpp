@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 #include <string_view>
 #include <utility>
@@ -169,6 +170,46 @@ void write_reader_list(const std::string& record, const Collection& collection,
                             name, write_presence_test(record, *find_field(collection.type, name))));
 }
 
+constexpr const char* kReadersDiffer = R"(__find_missing(_record_readers, _old_readers) != "" || )"
+                                       R"(__find_missing(_old_readers, _record_readers) != "")";
+
+void write_missing_reader(SourceWriter& out) {
+    out.add("let _named = [organisation];");
+    out.add("if (exists(__readers)) { _named = push(__readers, organisation); }");
+    out.add("let _missing = __find_missing(_record_readers, _named);");
+}
+
+/// Builds the lists once for all members with these readers, and has each refusal once.  Otherwise
+/// an action with a dozen such members does not fit into a transaction.
+void write_shared_readers_check(const Collection& collection,
+                                const std::vector<const Field*>& members, SourceWriter& out) {
+    const auto& readers = list_readers(members.front()->type);
+    out.open("if (true)");  // gives the variables a scope
+    out.add(R"(let _new_path = ""; let _kept_path = "";)");
+    for (const Field* member : members | std::views::reverse) {
+        out.open("if (" + write_presence_test("record", *member) + ')');
+        out.add(fmt::format(
+            R"(if (!existed || {1}) {{ _new_path = ".{0}"; }} else {{ _kept_path = ".{0}"; }})",
+            member->name, write_difference_test(*member)));
+        out.close();
+    }
+    write_reader_list("record", collection, readers, out);
+    out.open(R"(if (_new_path != ""))");
+    write_missing_reader(out);
+    out.add(fmt::format(
+        R"(require(_missing == "", {});)",
+        write_refusal(kReaderMissing,
+                      {{collection.name}, {"", "key"}, {"", "_new_path"}, {"", "_missing"}})));
+    out.close();
+    out.open(R"(if (_kept_path != ""))");
+    write_reader_list("old", collection, readers, out);
+    out.add(fmt::format(
+        "require(!({}), {});", kReadersDiffer,
+        write_refusal(kReadersChanged, {{collection.name}, {"", "key"}, {"", "_kept_path"}})));
+    out.close();
+    out.close();
+}
+
 }  // namespace
 
 const std::vector<std::string>& list_readers(const Type& type) {
@@ -212,24 +253,30 @@ std::expected<Json::Array, Diagnostic> describe_readers(const Function& action,
     return std::unexpected{mistake};
 }
 
-void write_readers_check(const Collection& collection, const Field& member, SourceWriter& out) {
+void write_readers_check(const Collection& collection, const Field& member, const File& file,
+                         SourceWriter& out) {
     const auto& readers = list_readers(member.type);
     if (readers.empty()) return;
+    if (file.generation >= 4 && !member.type.is(Type::Kind::list)) {
+        std::vector<const Field*> alike;
+        for (const Field& other : *collection.type.fields)
+            if (!other.type.is(Type::Kind::list) && list_readers(other.type) == readers)
+                alike.push_back(&other);
+        if (alike.front()->name == member.name) write_shared_readers_check(collection, alike, out);
+        return;
+    }
     const auto path = '.' + member.name;
     out.open("if (" + write_presence_test("record", member) + ')');
     write_reader_list("record", collection, readers, out);
     out.open("if (!existed || " + write_difference_test(member) + ')');
-    out.add("let _named = [organisation];");
-    out.add("if (exists(__readers)) { _named = push(__readers, organisation); }");
-    out.add("let _missing = __find_missing(_record_readers, _named);");
+    write_missing_reader(out);
     out.add(fmt::format(
         R"(require(_missing == "", {});)",
         write_refusal(kReaderMissing, {{collection.name}, {"", "key"}, {path}, {"", "_missing"}})));
     out.close();
     out.open("if (existed && " + write_presence_test("old", member) + ')');
     write_reader_list("old", collection, readers, out);
-    out.open(R"(if (__find_missing(_record_readers, _old_readers) != "" || )"
-             R"(__find_missing(_old_readers, _record_readers) != ""))");
+    out.open(fmt::format("if ({})", kReadersDiffer));
     const auto refusal = write_refusal(kReadersChanged, {{collection.name}, {"", "key"}, {path}});
     out.add(member.type.is(Type::Kind::list)
                 ? fmt::format("for (_a in old{0}) {{ for (_b in record{0}) {{ "

@@ -28,7 +28,8 @@ std::expected<base::Json::Array, Diagnostic> describe_readers(const Function& ac
 
 /// Writes the statements about one member in a function that has `key`, `record`, `existed` and
 /// `old`.  It writes nothing unless the member has further readers.
-void write_readers_check(const Collection& collection, const Field& member, SourceWriter& out);
+void write_readers_check(const Collection& collection, const Field& member, const File& file,
+                         SourceWriter& out);
 /// Writes `__find_missing`, if the file needs it.
 void write_reader_search(const File& file, SourceWriter& out);
 

@@ -150,7 +150,7 @@ class StorageWriter {
         for (const auto& member : members_) {
             check_parties(member);
             check_replaced(member);
-            write_readers_check(collection_, member.field, out_);
+            write_readers_check(collection_, member.field, file_, out_);
         }
         out_.set_origin(collection_.position);
         // This comes first, so that a record can refer to itself.
