@@ -15,7 +15,16 @@ namespace {
 constexpr const char* kComputesFormulas = R"((actions IS NULL OR EXISTS (
     SELECT 1 FROM json_each(actions) AS action
     WHERE action.value ->> 'name' NOT GLOB 'erase_*'
-      AND action.value ->> 'name' NOT GLOB 'unsign_*')))";
+      AND action.value ->> 'name' NOT GLOB 'unsign_*'
+      AND (action.value ->> 'name' GLOB 'sign_*' OR action.value ->> 'name' GLOB 'recompute_*'
+        OR NOT EXISTS (
+          SELECT 1 FROM collections, json_each(description, '$.signs') AS sign_off,
+                        json_each(versions.value) AS member
+          WHERE collections.id = versions.record >> 40
+            AND CASE WHEN sign_off.type = 'object'
+                THEN sign_off.value ->> 'locks'
+                 AND member.key = sign_off.value ->> 'name' END)))))";
+static_assert(kRecordsPerCollection == std::int64_t{1} << 40U);
 
 }  // namespace
 

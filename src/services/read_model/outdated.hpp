@@ -2,6 +2,7 @@
 // The table `outdated`.  Each write computes the formulas of its record, but a new formula changes
 // no record by itself.  So a record is outdated if its last write is older than a formula.
 // An erasure and the withdrawal of a sign-off compute nothing, so they do not count as writes.
+// Neither does an action that leaves a record locked, unless it signs or recomputes it.
 #pragma once
 #include <cstdint>
 #include <map>

@@ -13,6 +13,7 @@
 
 #include "read_model/schema.hpp"
 #include "read_model/tally.hpp"
+#include "read_model/terms.hpp"
 #include "registers/columns.hpp"
 
 namespace read_model {
@@ -52,7 +53,8 @@ class MissingCells {
         : collection_{collection},
           is_emptied_{is_emptied},
           member_{member},
-          replaced_{columns.find_replaced(member)} {
+          replaced_{columns.find_replaced(member)},
+          earlier_names_{columns.earlier_names(member)} {
         if (collection.description.computed.contains(member))
             outdated_ =
                 select_records(collection, {.collection = {}, .only_outdated = true}, {}).value();
@@ -63,6 +65,7 @@ class MissingCells {
         static const auto kAbsent = sort_key_of(nullptr);
         if (std::ranges::binary_search(outdated_, record)) return true;
         if (sort_key != kAbsent) return is_missing(sort_key) && !is_emptied(record, member_);
+        if (was_erased_under_earlier_name(record)) return true;
         if (replaced_.empty()) return false;
         const auto members = collection_.read_record(record);
         const auto* old = members.find(replaced_);
@@ -72,6 +75,29 @@ class MissingCells {
   private:
     /// Each test reads a history.  Further cells count as erased.
     static constexpr int kEmptiedTestsMax = 1'000;
+
+    /// A conversion skips an erased cell, and a later write drops the old member.  So only the
+    /// version that has taken the last value away tells that it was an erasure.
+    [[nodiscard]] bool was_erased_under_earlier_name(std::int64_t record) const {
+        if (earlier_names_.empty()) return false;
+        auto row = collection_.database.query(
+            "SELECT value, EXISTS (SELECT 1 FROM json_each(actions) AS action WHERE action.value "
+            "->> 'name' GLOB 'erase_*') FROM versions WHERE record = ? ORDER BY position DESC",
+            {record});
+        bool is_next_erased = false;
+        while (row.next() && row.optional_text(0)) {
+            const auto members = parse_members(row.view(0));
+            bool is_cleared = false;
+            for (const auto& name : earlier_names_) {
+                const auto* value = members.find(name);
+                if (value == nullptr) continue;
+                if (value->array() == nullptr || !value->array()->empty()) return is_next_erased;
+                is_cleared = true;
+            }
+            is_next_erased = is_cleared && row.integer(1) != 0;
+        }
+        return false;
+    }
 
     bool is_emptied(std::int64_t record, const std::string& member) {
         if (!is_emptied_ || ++tests_ > kEmptiedTestsMax) return false;
@@ -89,6 +115,7 @@ class MissingCells {
     int tests_ = 0;
     std::string member_;
     std::string replaced_;
+    std::vector<std::string> earlier_names_;
     RecordIds outdated_;
 };
 
