@@ -53,7 +53,7 @@ STATE = re.compile(r"^\s*(thread_local|static(?!_assert)(?!\s+(const|constexpr|c
 # Only these folders and files may name the collections, members and actions of a template (contracts/README.md).
 TEMPLATE_FOLDERS = ("src/tasks/certificates/", "src/testing/sim/", "programs/sim/", "src/app/devnet/demo/",
                     "programs/jotchain/commands/records/site.", "programs/jotchain/commands/access/browser_login.",
-                    "src/tasks/notary/")
+                    "src/tasks/notary/", "src/testing/lives/")
 # Names in templates that also have a general meaning.
 GENERAL_NAMES = set(
     "after amount block by certificate changed_by checked choice closed count credential day description due email "

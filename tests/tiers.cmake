@@ -33,4 +33,4 @@ endforeach()
 # The second tier needs none of the programs with unit tests.
 add_custom_target(second_tier)
 add_dependencies(second_tier jotchain jotchain-sim jotchain_vectors jotchain_seeding_peer jotchain_history_writer
-    compiler_keeps_stores)
+    compiler_keeps_stores random_lives)

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <set>
 #include <stdexcept>
 #include <utility>
 #include <vector>
@@ -129,6 +130,37 @@ class SignedInTransport final : public client::Transport {
     std::string token_;
 };
 
+/// Grants the organisation the roles of its staff, so that all keep them.
+void create_organisation(const TestNode& node, const Register& wanted, const std::string& id) {
+    using base::Json;
+    const auto& founder = node.user("founder");
+    const auto& staff = wanted.organisations.at(id);
+    const auto sign_consent = [&](const std::string& name, ledger::Post post) {
+        return testnet::sign_staff(node.user(name).key, name, id,
+                                   client::request_network_id(founder.node),
+                                   founder.node.clock().now(), post);
+    };
+    std::set<std::string> granted;
+    Json::Array additions;
+    for (const auto& name : staff) {
+        if (name == "founder") continue;
+        const auto& roles = wanted.users.at(name);
+        granted.insert(roles.begin(), roles.end());
+        if (name != staff.front())
+            additions.push_back(Json::object({{"action", "staff.add"},
+                                              {"roles", Json::Array(roles.begin(), roles.end())},
+                                              {"token", sign_consent(name, ledger::Post::staff)}}));
+    }
+    const auto creation =
+        Json::object({{"action", "organisation.create"},
+                      {"id", id},
+                      {"name", id},
+                      {"roles", Json::Array(granted.begin(), granted.end())},
+                      {"token", sign_consent(staff.front(), ledger::Post::first_manager)}});
+    founder.submit(base::write_json(Json::Array(1, creation)));
+    if (!additions.empty()) node.user(staff.front()).submit(base::write_json(additions));
+}
+
 }  // namespace
 
 struct TestNode::Parts {
@@ -152,6 +184,7 @@ struct TestNode::Parts {
 
 TestNode::TestNode(const Register& wanted) : parts_{std::make_unique<Parts>(wanted)} {
     user("founder").register_source(wanted.source);
+    for (const auto& [id, staff] : wanted.organisations) create_organisation(*this, wanted, id);
 }
 
 TestNode::~TestNode() = default;

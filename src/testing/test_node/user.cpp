@@ -75,8 +75,10 @@ void User::register_source(const std::string& text) const {
     if (const auto& obstacles = compared.difference.obstacles; !obstacles.empty())
         throw client::RefusedError{obstacles.front().text};
     auto actions = client::upload_contract(node, key, source, compared);
-    actions.push_back(
-        client::give_roles_action(wallet(), client::find_reader_roles(source.contract.file)));
+    // Only a manager can give roles to staff.
+    if (node.get("/v1/wallets/" + wallet()).find("organisation") == nullptr)
+        actions.push_back(
+            client::give_roles_action(wallet(), client::find_reader_roles(source.contract.file)));
     submit_until_final(*this, std::move(actions));
 }
 

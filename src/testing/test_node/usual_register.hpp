@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <vector>
 
 namespace test_node {
 
@@ -36,6 +37,9 @@ struct Register {
     /// `founder`, who is the only admin, runs the node and may read all private values.
     std::map<std::string, std::set<std::string>> users = {
         {"alice", {"clerk", "reads_people"}}, {"bob", {"officer", "reads_people"}}, {"carol", {}}};
+    /// The staff of each organisation, of whom the first is its manager.  The node belongs to the
+    /// organisation of `founder`, who must be the first.
+    std::map<std::string, std::vector<std::string>> organisations = {};
 };
 
 /// Returns a CSV file with all columns of `people`.  Row 7 has the key P0007 and the name Person 7.

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+// The four promises of a register.  Each has a file, and each check throws BrokenPromise.
+#pragma once
+#include <cstdint>
+#include <string>
+
+#include "lives/readings.hpp"
+#include "lives/world.hpp"
+
+namespace lives {
+
+/// Checks the list, the export, the totals, an earlier day and the histories.
+void check_node(const World& world);
+/// Makes a statement, verifies it, and checks what it shows.
+void check_statement(World& world, const Audit& audit);
+
+enum class Expected : std::uint8_t { accepted, refused, either };
+
+// sign_offs.cpp: what is shown or certified as signed is what the signer saw.  With `not author`,
+// the signer wrote none of it.
+
+Expected expect_sign_off(const Model& model, const Act& act, const SignOff& sign_off);
+Expected expect_certificate(const Model& model, const Version& record);
+void check_sign_offs(const Model& model, const Table& table);
+
+// rights.cpp: users can do what the declarations allow, and nothing else.
+
+/// For a deletion, or for a correction that passes the checks.
+Expected expect_change(const Model& model, const Version& record);
+/// For an action that corrects no value, so that a check may refuse it.
+Expected expect_action(const Model& model, const Version& record, bool changes_values);
+Expected expect_erasure(const Model& model, const Version& record, const Column& column);
+/// Returns whether the product has accepted the step.  The model then has the present height.
+bool check_answer(World& world, const std::string& what, Expected expected, const Refusal& refusal);
+
+// agreement.cpp: all tables agree with the model.  A total is right, or is marked as incomplete.
+
+void check_rows(const Model& model, const Table& table);
+void check_totals(const Model& model, const Table& table);
+void check_workbook_choices(const Model& model, const Statement& statement);
+
+// erasures.cpp: an erasure removes what it names and nothing else, in all places.
+
+/// `shown` is empty if `place` has no value.
+void check_cell(const Model& model, const Cell& cell, const std::string& shown,
+                const std::string& place, const std::string& address);
+void check_history(const Model& model, const std::string& key, const History& history);
+void check_disclosures(const Model& model, const Audit& audit, const Statement& statement);
+
+}  // namespace lives

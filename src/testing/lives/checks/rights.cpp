@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <string>
+
+#include "lives/checks/checks.hpp"
+
+namespace lives {
+
+Expected expect_change(const Model& model, const Version& record) {
+    return model.is_locked(record) ? Expected::refused : Expected::accepted;
+}
+
+Expected expect_action(const Model& model, const Version& record, bool changes_values) {
+    if (changes_values && model.is_locked(record)) return Expected::refused;
+    return model.passes_checks(record) ? Expected::accepted : Expected::either;
+}
+
+Expected expect_erasure(const Model& model, const Version& record, const Column& column) {
+    if (model.declared.declares_erase || !model.is_locked(record)) return Expected::accepted;
+    const bool lifts_lock = !column.is_removed && record.cell(column.id).secret;
+    return lifts_lock ? Expected::refused : Expected::either;
+}
+
+bool check_answer(World& world, const std::string& what, Expected expected,
+                  const Refusal& refusal) {
+    if (refusal) {
+        if (expected == Expected::accepted) throw BrokenPromise{what + " is refused", *refusal};
+        world.story.back() += ", which is refused";
+        return false;
+    }
+    if (expected == Expected::refused)
+        throw BrokenPromise{what + " is accepted", "The declarations forbid it."};
+    world.model.height = world.product.request_height();
+    return true;
+}
+
+}  // namespace lives

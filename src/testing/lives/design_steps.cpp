@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: Apache-2.0
+// The changes of a register that has records.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "design/edit.hpp"
+#include "lives/checks/checks.hpp"
+#include "lives/steps.hpp"
+
+namespace lives {
+
+namespace {
+
+using Verb = design::Edit::Verb;
+
+std::optional<Column> choose_column(const Step& step, bool (*suits)(const Column&)) {
+    auto columns = step.world.model.declared.list_columns();
+    std::erase_if(columns, [&](const Column& one) { return !suits(one); });
+    if (columns.empty()) return std::nullopt;
+    // A column that changes twice is more likely to show a fault than two that change once.
+    const auto changed =
+        std::ranges::find_if(columns, [](const Column& one) { return !one.former_names.empty(); });
+    if (changed != columns.end() && step.dice.chance("again", 50)) return *changed;
+    return step.dice.pick("column", columns, &Column::id);
+}
+
+bool is_unused(const Column& column) { return !column.is_pinned && !column.is_checked; }
+
+bool is_public_input(const Column& column) { return !column.is_private && !column.is_computed(); }
+
+std::string describe_type(const Column& column) {
+    return (column.is_private ? "private " : "") + write_type(column);
+}
+
+bool run_add(const Step& step) {
+    auto& [model, story, product] = step.world;
+    const auto column =
+        draw_column(step.dice, fmt::format("added{}", step.number), model.declared.has_private);
+    story.push_back(fmt::format("the admin adds {}: {}, with the default \"{}\"", column.name,
+                                describe_type(column), column.default_value));
+    product.edit(
+        {.verb = Verb::add, .member = describe_member(column), .value = column.default_value});
+    model.add_column(column);
+    return true;
+}
+
+bool run_rename(const Step& step) {
+    auto& [model, story, product] = step.world;
+    const auto column = choose_column(step, [](const Column&) { return true; });
+    if (!column) return false;
+    const auto name = fmt::format("renamed{}", step.number);
+    story.push_back(fmt::format("the admin renames {} to {}", column->name, name));
+    product.edit({.verb = Verb::rename, .member = {.name = column->name, .label = name}});
+    model.rename_column(column->id, name);
+    return true;
+}
+
+bool run_remove(const Step& step) {
+    auto& [model, story, product] = step.world;
+    const auto column = choose_column(step, is_unused);
+    if (!column) return false;
+    story.push_back("the admin removes " + column->name);
+    product.edit({.verb = Verb::remove, .member = {.name = column->name}});
+    model.declared.column(column->id).is_removed = true;
+    return true;
+}
+
+bool run_change_default(const Step& step) {
+    auto& [model, story, product] = step.world;
+    const auto column =
+        choose_column(step, [](const Column& one) { return !one.default_value.empty(); });
+    if (!column) return false;
+    const auto value = draw_value(step.dice, *column, model.today);
+    story.push_back(fmt::format("the admin changes the default of {} to {}", column->name, value));
+    product.change_default(*column, value);
+    model.declared.column(column->id).default_value = value;
+    return true;
+}
+
+bool run_set_formula(const Step& step) {
+    auto& [model, story, product] = step.world;
+    const auto input = choose_column(
+        step, [](const Column& one) { return is_public_input(one) && one.type == Type::integer; });
+    if (!input) return false;
+    const auto old = choose_column(step, [](const Column& one) { return one.is_computed(); });
+    auto column = old.value_or(Column{
+        .id = fmt::format("computed{}", step.number), .type = Type::integer, .input = input->id});
+    column.factor = step.dice.between("factor", 3, 9);
+    const auto operand = model.declared.column(column.input).name;
+    story.push_back(
+        fmt::format("the admin sets {} = {} * {}", column.name, operand, column.factor));
+    product.edit({.verb = Verb::compute,
+                  .member = {.name = old ? column.name : "", .label = column.name},
+                  .calculation = {operand, "*", std::to_string(column.factor)}});
+    if (!old) model.add_column(column);
+    model.declared.column(column.id) = column;
+    model.declared.column(column.input).is_pinned = true;
+    return true;
+}
+
+bool run_add_check(const Step& step) {
+    auto& [model, story, product] = step.world;
+    const auto column = choose_column(step, [](const Column& one) {
+        return is_public_input(one) && !one.is_checked &&
+               (one.type == Type::date || one.type == Type::integer);
+    });
+    if (!column) return false;
+    const bool is_date = column->type == Type::date;
+    const auto limit = std::to_string(kCheckedMax);
+    story.push_back("the admin adds the check " + column->name +
+                    (is_date ? " >= today" : " <= " + limit));
+    const auto condition = is_date ? design::Comparison{column->name, "ge", {}, "today"}
+                                   : design::Comparison{column->name, "le", {limit}};
+    product.edit({.verb = Verb::add_check, .conditions = {condition}});
+    model.declared.column(column->id).is_checked = true;
+    return true;
+}
+
+bool run_add_sign_off(const Step& step) {
+    auto& [model, story, product] = step.world;
+    if (model.declared.sign_offs.size() >= 2) return false;
+    const SignOff added{fmt::format("approved{}", step.number), step.dice.chance("not author", 50),
+                        step.dice.chance("locks", 50)};
+    story.push_back(fmt::format("the admin adds the sign-off {}{}{}", added.name,
+                                added.excludes_authors ? ", not author" : "",
+                                added.locks ? ", locks" : ""));
+    product.edit({.verb = Verb::add_sign_off,
+                  .sign_off = {added.name, "reviewer", added.excludes_authors, added.locks}});
+    model.declared.sign_offs.push_back(added);
+    return true;
+}
+
+std::optional<Column> draw_next_type(const Step& step, Column column) {
+    column.default_value.clear();
+    if (!column.is_private && step.world.model.declared.has_private &&
+        step.dice.chance("hides", 40))
+        column.is_private = true;
+    else if (column.type == Type::string || column.type == Type::text)
+        column.type = Type::integer;
+    else if (column.type == Type::integer)
+        column.type = Type::decimal;
+    else
+        return std::nullopt;
+    return column;
+}
+
+/// Takes the three steps of design/conversion.hpp.  The second follows the web application.
+bool run_convert(const Step& step) {
+    auto& [model, story, product] = step.world;
+    const auto old =
+        choose_column(step, [](const Column& one) { return is_unused(one) && !one.is_computed(); });
+    if (!old) return false;
+    const auto next = draw_next_type(step, *old);
+    if (!next) return false;
+    const auto records = model.list_records(model.today);
+    for (const auto& record : records)
+        if (model.is_locked(record) || !model.passes_checks(record)) return false;
+    story.push_back(fmt::format("the admin converts {} to {}", old->name, describe_type(*next)));
+    model.declared.column(old->id) = *next;
+    model.rename_column(old->id, product.begin_conversion(*next));
+    for (const auto& record : records) {
+        auto text = record.cell(old->id).show();
+        if (text.empty()) continue;
+        if (old->type == Type::integer && next->type == Type::decimal) text += ".00";
+        const auto act = draw_act_with_reason(step, record);
+        const Values values{{old->id, text}};
+        story.push_back(fmt::format("{} converts {}", act.user, act.key));
+        check_answer(step.world, "a conversion", Expected::accepted,
+                     product.update(act, values, old->is_private ? old->name : ""));
+        model.write(act, values);
+    }
+    product.edit({.verb = Verb::remove, .member = {.name = old->name}});
+    return true;
+}
+
+}  // namespace
+
+std::vector<StepKind> list_design_steps() {
+    return {{"add a column", 3, run_add},
+            {"rename a column", 3, run_rename},
+            {"remove a column", 2, run_remove},
+            {"change a default", 2, run_change_default},
+            {"set a formula", 2, run_set_formula},
+            {"add a check", 1, run_add_check},
+            {"add a sign-off", 1, run_add_sign_off},
+            {"change a type", 4, run_convert}};
+}
+
+}  // namespace lives

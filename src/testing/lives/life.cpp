@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "lives/life.hpp"
+
+#include <fmt/format.h>
+
+#include <exception>
+
+#include "lives/checks/checks.hpp"
+#include "lives/steps.hpp"
+#include "lives/world.hpp"
+
+namespace lives {
+
+namespace {
+
+const StepKind& draw_step_kind(const Dice& dice, const std::vector<StepKind>& kinds) {
+    int sum = 0;
+    for (const auto& kind : kinds) sum += kind.weight;
+    int rest = dice.between("kind", 1, sum);
+    auto kind = kinds.begin();
+    for (; rest > kind->weight; ++kind) rest -= kind->weight;
+    return *kind;
+}
+
+void run_steps(World& world, const Plan& plan, Outcome& outcome) {
+    const Dice dice{plan.seed};
+    auto kinds = list_record_steps();
+    for (const auto& kind : list_design_steps()) kinds.push_back(kind);
+    // Each life has its favourite steps.  Long chains of a few kinds would otherwise be rare.
+    for (auto& kind : kinds)
+        if (dice.about("favourite").chance(kind.name, 25)) kind.weight *= 4;
+    for (int number = 0; number < kStepsPerLife; ++number) {
+        ++outcome.steps_begun;
+        if (plan.omitted_steps.contains(number)) continue;
+        const auto step_dice = dice.about(fmt::format("step {}", number));
+        const auto& kind = number == 0 ? kinds.front() : draw_step_kind(step_dice, kinds);
+        if (!kind.run({world, step_dice, number})) continue;
+        ++outcome.applied[kind.name];
+        check_node(world);
+    }
+    check_statement(world, {.day = world.model.today});
+    correct_and_delete_all({world, dice.about("end"), kStepsPerLife});
+    check_node(world);
+}
+
+}  // namespace
+
+std::string Outcome::tell() const {
+    auto text = source;
+    int number = 0;
+    for (const auto& line : story) text += fmt::format("{:3}. {}\n", ++number, line);
+    if (failure) text += fmt::format("FAILED: {}: {}\n", failure->kind, failure->detail);
+    return text;
+}
+
+Outcome run_life(const Plan& plan) {
+    const auto declared = draw_register(Dice{plan.seed}.about("register"), plan.omitted_features);
+    Outcome outcome;
+    outcome.source = write_source(declared);
+    outcome.features = declared.features;
+    try {
+        World world{.model = {declared}, .story = outcome.story};
+        run_steps(world, plan, outcome);
+    } catch (const BrokenPromise& broken) {
+        outcome.failure = {broken.kind, broken.what()};
+    } catch (const std::exception& error) {
+        outcome.failure = {fmt::format("an error ({:.16}...)", error.what()), error.what()};
+    }
+    return outcome;
+}
+
+}  // namespace lives

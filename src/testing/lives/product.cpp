@@ -1,0 +1,234 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "lives/product.hpp"
+
+#include <fmt/format.h>
+
+#include <chrono>
+#include <stdexcept>
+#include <utility>
+
+#include "client/client.hpp"
+#include "client/errors.hpp"
+#include "client/records.hpp"
+#include "design/source_edits.hpp"
+#include "tables/import.hpp"
+
+namespace lives {
+
+using base::Json;
+
+namespace {
+
+test_node::Register describe_network(const Register& declared) {
+    test_node::Register wanted{.source = write_source(declared), .users = {}};
+    const auto add_staff = [&](const std::string& organisation) {
+        for (const auto& user : list_staff(organisation)) {
+            wanted.users[user] = {"clerk", "reviewer", "officer", "reads_items"};
+            if (declared.has_certificate) wanted.users[user].insert("reads_items_certificates");
+            if (declared.is_owned) wanted.organisations[organisation].push_back(user);
+        }
+    };
+    if (declared.is_owned) {
+        wanted.organisations["alpha"] = {"founder"};
+        add_staff("beta");
+    }
+    add_staff("alpha");
+    return wanted;
+}
+
+Json encode_value(Type type, const std::string& text) {
+    if (text.empty()) return {};
+    if (type == Type::integer) return std::stoi(text);
+    return type == Type::boolean ? Json{text == "true"} : Json{text};
+}
+
+design::Kind find_kind(Type type) {
+    switch (type) {
+        case Type::string: return design::Kind::string;
+        case Type::text: return design::Kind::text;
+        case Type::choice: return design::Kind::choice;
+        case Type::integer: return design::Kind::integer;
+        case Type::decimal: return design::Kind::decimal;
+        case Type::date: return design::Kind::date;
+        case Type::time: return design::Kind::time;
+        case Type::boolean: return design::Kind::boolean;
+        case Type::reference: return design::Kind::ref;
+        case Type::organisation: return design::Kind::organisation;
+    }
+    std::unreachable();
+}
+
+template <class Task>
+Refusal catch_refusal(const Task& task) {
+    try {
+        task();
+        return std::nullopt;
+    } catch (const client::RefusedError& error) {
+        return error.what();
+    } catch (const client::UsageError& error) {
+        return error.what();
+    }
+}
+
+void require_accepted(const Refusal& refusal) {
+    if (refusal) throw std::runtime_error{*refusal};
+}
+
+}  // namespace
+
+std::vector<std::string> list_staff(const std::string& organisation) {
+    if (organisation == "beta") return {"dave", "erin"};
+    return {"alice", "bob", "carol"};
+}
+
+design::Member describe_member(const Column& column) {
+    design::Member member{.name = column.name,
+                          .label = column.name,
+                          .kind = find_kind(column.type),
+                          .is_private = column.is_private};
+    if (column.type == Type::choice) member.choices = {"passed", "failed"};
+    return member;
+}
+
+Product::Product(const Register& declared)
+    : declared_{declared}, node_{describe_network(declared)} {
+    if (declared.has_tools)
+        node_.user("alice").submit(R"([{"action":"create_tool","record":{"id":"T1","serial":"1"}},
+            {"action":"create_tool","record":{"id":"T2","serial":"2"}}])");
+    if (declared.has_certificate)
+        require_accepted(submit({declared.is_owned ? "alice" : "founder", "alpha", ""},
+                                "set_item_site",
+                                Json::object({{"name", "Site"}, {"url", "https://site.invalid"}})));
+}
+
+std::int64_t Product::request_height() const {
+    return client::number_of(client::member_of(admin().node.get("/v1/chain"), "head"), "height");
+}
+
+std::string Product::request_source() const {
+    return client::text_of(admin().node.get("/v1/contracts/life"), "source");
+}
+
+void Product::wait(int days) { node_.clock().sleep_for(std::chrono::days{days}); }
+
+Refusal Product::create(const Act& act, const Values& values) const {
+    auto record = Json::object();
+    if (!declared_.is_numbered) record.set("id", act.key);
+    set_values(record, values);
+    return submit(act, "create_item", Json::object({{"record", record}}));
+}
+
+Refusal Product::update(const Act& act, const Values& changes, const std::string& replaced) const {
+    const auto old = request_record("items", act.key);
+    auto record = Json::object({{"id", act.key}});
+    for (const auto& column : declared_.list_columns())
+        if (const Json* value = old.find(column.name);
+            value != nullptr && !column.is_private && !column.is_computed())
+            record.set(column.name, *value);
+    set_values(record, changes);
+    if (!replaced.empty()) record.set(replaced, Json::Array{});
+    return submit(
+        act, "update_item",
+        Json::object({{"record", record}, {"revision", client::number_of(old, "revision")}}));
+}
+
+Refusal Product::import_row(const Act& act, const Values& values) const {
+    std::string header = "id";
+    auto row = act.key;
+    for (const auto& column : declared_.list_columns()) {
+        if (!values.contains(column.id) || column.is_computed()) continue;
+        header += ',' + column.name;
+        row += ',' + values.at(column.id);
+    }
+    const auto csv = header + '\n' + row + '\n';
+    const auto& user = node_.user(act.user);
+    return catch_refusal([&] {
+        const auto fields = tables::request_import_fields(user.node, "items");
+        const tables::ImportFile file{csv, fields, {}, user.node.clock()};
+        tables::ImportSettings settings{.action = fields.action(),
+                                        .prints_warning = false,
+                                        .restores_erased = true,
+                                        .allows_revert = true};
+        if (!act.reason.empty()) settings.reason = act.reason;
+        tables::Import task{user.node, settings, file, {}};
+        task.check(user.key, {});
+        if (!task.rows().at(0).is_unsaved()) throw client::RefusedError{task.rows().at(0).note};
+        task.send(user.key, {});
+        task.wait_until_all_final();
+    });
+}
+
+Refusal Product::sign(const Act& act, const std::string& verb, const std::string& sign_off) const {
+    const auto revision = client::number_of(request_record("items", act.key), "revision");
+    return call(act, verb + "_item_" + sign_off, Json::object({{"revision", revision}}));
+}
+
+Refusal Product::certify(const Act& act) const {
+    return submit(act, "certify_item",
+                  Json::object({{"id", fmt::format("{:045}", request_height())},
+                                {"link", std::string(66, 'a')},
+                                {"record", act.key},
+                                {"shows", std::string(64, 'a')}}));
+}
+
+Refusal Product::change_tool(const Act& act, const std::string& serial) const {
+    const auto revision = client::number_of(request_record("tools", act.key), "revision");
+    return submit(act, "update_tool",
+                  Json::object({{"record", Json::object({{"id", act.key}, {"serial", serial}})},
+                                {"revision", revision}}));
+}
+
+Refusal Product::call(const Act& act, const std::string& action, Json arguments) const {
+    arguments.set("id", act.key);
+    return submit(act, action, std::move(arguments));
+}
+
+void Product::edit(design::Edit change) const {
+    change.collection = "items";
+    admin().change_register("life", {std::move(change)});
+}
+
+void Product::change_default(const Column& column, const std::string& value) const {
+    auto source = request_source();
+    const auto old = " default " + write_literal(column.type, column.default_value);
+    source.replace(source.find(old, source.find(' ' + column.name + ':')), old.size(),
+                   " default " + write_literal(column.type, value));
+    admin().register_source(design::edit_source(source, {}));
+}
+
+std::string Product::begin_conversion(const Column& next) const {
+    auto member = describe_member(next);
+    member.label += " (old)";
+    edit({.verb = design::Edit::Verb::convert, .member = member, .value = "It needs a value"});
+    const auto entry = client::request_collection_entry(admin().node, "items");
+    return client::text_of(client::member_of(entry, "replaced"), next.name);
+}
+
+Refusal Product::submit(const Act& act, const std::string& action, Json arguments) const {
+    if (!act.reason.empty()) arguments.set("reason", act.reason);
+    // The only node takes no values that its own organisation cannot read.
+    const bool has_values =
+        arguments.find("record") != nullptr || (!act.reason.empty() && action != "erase_item");
+    if (act.organisation == "beta" && declared_.readers != Readers::all && has_values)
+        arguments.set("@readers", Json::Array{"alpha"});
+    arguments.set("action", action);
+    return catch_refusal(
+        [&] { node_.user(act.user).submit('[' + base::write_json(arguments) + ']'); });
+}
+
+Json Product::request_record(const std::string& collection, const std::string& key) const {
+    const auto page = admin().node.get("/v1/records/" + collection + "?key=" + key);
+    return client::member_of(client::list_of(page, "records").at(0), "value");
+}
+
+void Product::set_values(Json& record, const Values& values) const {
+    for (const auto& [id, text] : values) {
+        const auto& column = declared_.column(id);
+        if (text.empty() && !column.is_private)
+            record.erase(column.name);
+        else
+            record.set(column.name, encode_value(column.type, text));
+    }
+}
+
+}  // namespace lives

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+// Does to a real node what the users of the register do.  readings.hpp has what they see.
+#pragma once
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "base/json.hpp"
+#include "design/edit.hpp"
+#include "lives/model.hpp"
+#include "test_node/test_node.hpp"
+
+namespace lives {
+
+/// The message with which the product has refused a step, if it has.
+using Refusal = std::optional<std::string>;
+
+/// Each of these users is a clerk, a reviewer and an officer.  The node belongs to `alpha`, and so
+/// do all records of a table that is not owned.
+std::vector<std::string> list_staff(const std::string& organisation);
+
+class Product {
+  public:
+    /// `declared` must outlive it.  It tells the present names and types of the columns.
+    explicit Product(const Register& declared);
+
+    /// Returns the admin, who may read all values.
+    [[nodiscard]] const test_node::User& admin() const { return node_.user("founder"); }
+    [[nodiscard]] const test_node::TestNode& node() const { return node_; }
+    [[nodiscard]] std::int64_t request_height() const;
+    [[nodiscard]] std::string request_source() const;
+    void wait(int days);
+
+    Refusal create(const Act& act, const Values& values) const;
+    /// Sends the changes with the other public values, as a form does.  It clears the private
+    /// member `replaced`, as the conversion of a type does.
+    Refusal update(const Act& act, const Values& changes, const std::string& replaced = {}) const;
+    Refusal import_row(const Act& act, const Values& values) const;
+    /// `verb` is `sign` or `unsign`.
+    Refusal sign(const Act& act, const std::string& verb, const std::string& sign_off) const;
+    Refusal certify(const Act& act) const;
+    Refusal change_tool(const Act& act, const std::string& serial) const;
+    /// Calls an action that takes the key as `id`.
+    Refusal call(const Act& act, const std::string& action,
+                 base::Json arguments = base::Json::object()) const;
+
+    // These register the next version, and throw if that is refused.
+
+    void edit(design::Edit change) const;
+    /// The designer cannot do this, so it edits the source as a developer would.
+    void change_default(const Column& column, const std::string& value) const;
+    /// Returns the name of the new member.  `next` still has the old one.
+    [[nodiscard]] std::string begin_conversion(const Column& next) const;
+
+  private:
+    Refusal submit(const Act& act, const std::string& action, base::Json arguments) const;
+    [[nodiscard]] base::Json request_record(const std::string& collection,
+                                            const std::string& key) const;
+    void set_values(base::Json& record, const Values& values) const;
+
+    const Register& declared_;
+    test_node::TestNode node_;
+};
+
+/// Returns what a user enters in the designer for such a column.
+design::Member describe_member(const Column& column);
+
+}  // namespace lives

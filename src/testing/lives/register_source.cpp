@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <fmt/format.h>
+
+#include <string>
+#include <utility>
+
+#include "lives/register.hpp"
+
+namespace lives {
+
+namespace {
+
+const char* write_privacy(Readers readers) {
+    switch (readers) {
+        case Readers::all: return "private ";
+        case Readers::owner: return "private(owner) ";
+        case Readers::owner_and_buyer: return "private(owner, buyer) ";
+    }
+    std::unreachable();
+}
+
+std::string write_column(const Register& declared, const Column& column) {
+    if (column.is_computed())
+        return fmt::format("    {} = {} * {};\n", column.name, column.input, column.factor);
+    auto text =
+        fmt::format("    {}{}: {}{}", column.name, column.is_required ? "" : "?",
+                    column.is_private ? write_privacy(declared.readers) : "", write_type(column));
+    if (!column.default_value.empty())
+        text += " default " + write_literal(column.type, column.default_value);
+    if (column.is_checked) text += fmt::format(";\n    check {} >= today", column.name);
+    return text + ";\n";
+}
+
+std::string write_items(const Register& declared) {
+    std::string text = "collection items singular item";
+    if (declared.is_owned) text += ", owned";
+    if (declared.history_days > 0)
+        text += declared.history_days == kForeverDays ? ", keep history" : ", keep history 1 year";
+    text += fmt::format(" {{\n    key id: {};\n",
+                        declared.is_numbered ? R"(number "N{0000}")" : "string(1..20)");
+    for (const auto& column : declared.columns) text += write_column(declared, column);
+    text += fmt::format("    create by clerk;\n    update, delete by clerk{};\n",
+                        declared.needs_reasons ? " with reason" : "");
+    if (declared.declares_erase) text += "    erase by officer;\n";
+    for (const auto& sign_off : declared.sign_offs)
+        text += fmt::format("    sign {0} \"{0}\" by reviewer{1}{2};\n", sign_off.name,
+                            sign_off.excludes_authors ? ", not author" : "",
+                            sign_off.locks ? ", locks" : "");
+    return text + "}\n";
+}
+
+}  // namespace
+
+std::string write_type(const Column& column) {
+    switch (column.type) {
+        case Type::string: return "string(1..40)";
+        case Type::text: return "text(1..200)";
+        case Type::choice: return R"(string("passed", "failed"))";
+        case Type::integer: return "int";
+        case Type::decimal: return "decimal(2)";
+        case Type::date: return "date";
+        case Type::time: return "time";
+        case Type::boolean: return "bool";
+        case Type::reference: return "ref tools";
+        case Type::organisation: return "organisation";
+    }
+    std::unreachable();
+}
+
+std::string write_literal(Type type, const std::string& value) {
+    const bool is_bare = type == Type::integer || type == Type::decimal || type == Type::date ||
+                         type == Type::boolean;
+    return is_bare ? value : '"' + value + '"';
+}
+
+std::string write_source(const Register& declared) {
+    auto text = "contract life version 1;\n" + write_items(declared);
+    if (declared.has_tools)
+        text += "collection tools {\n"
+                "    key id: string(1..20);\n"
+                "    serial: string(1..40);\n"
+                "    create, update by clerk;\n}\n";
+    if (declared.is_owned)
+        text += fmt::format(
+            "action hand_over(id: ref items, to: organisation) by clerk gas 650_000 {{\n"
+            "    items[id] = items[id] with {{ owner: to{} }};\n}}\n",
+            declared.readers == Readers::owner_and_buyer ? ", buyer: organisation" : "");
+    if (declared.has_move)
+        text += "action move_value(id: ref items) by clerk gas 650_000 {\n"
+                "    items[id] = items[id] with { spare: items[id].phone, phone: none };\n}\n";
+    if (declared.has_certificate)
+        text += fmt::format("certificate \"Certificate\" for items {{\n"
+                            "    show result{};\n"
+                            "    while exists(checked);\n"
+                            "    issue by clerk;\n}}\n",
+                            declared.has_tools ? ", tool.serial" : "");
+    if (declared.has_labels) text += "labels {\n    items.result.\"failed\": \"Passed\";\n}\n";
+    return text;
+}
+
+}  // namespace lives

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+// The steps of a life.  Each draws its details, adds a line to the story, acts on the product, and
+// tells the model what the product has accepted.
+#pragma once
+#include <string>
+#include <vector>
+
+#include "lives/dice.hpp"
+#include "lives/world.hpp"
+
+namespace lives {
+
+struct Step {
+    World& world;
+    Dice dice;
+    int number = 0;  // makes new names unique
+};
+
+struct StepKind {
+    const char* name;
+    int weight;
+    /// Returns false if the register has nothing that the step suits, or if it was rightly refused.
+    bool (*run)(const Step&);
+};
+
+/// The first one creates a record.
+std::vector<StepKind> list_record_steps();
+std::vector<StepKind> list_design_steps();
+
+/// Returns an act of someone who may change the record.  It has a reason if it needs one.
+Act draw_act_with_reason(const Step& step, const Version& record);
+/// Ends a life by showing that no record is stuck.
+void correct_and_delete_all(const Step& step);
+
+}  // namespace lives

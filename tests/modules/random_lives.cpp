@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+// Runs the lives of random registers (src/testing/lives) for a range of seeds.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <charconv>
+#include <cstdint>
+#include <cstdio>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "lives/life.hpp"
+#include "lives/shrink.hpp"
+
+namespace {
+
+constexpr const char* kUsage = R"(Usage: random_lives FIRST_SEED COUNT [--whole]
+Prints a short story for the first failure of each kind, and counts the failures and the steps.
+With --whole, it does not shrink the stories.
+)";
+
+std::optional<std::uint64_t> parse_number(std::string_view text) {
+    std::uint64_t number = 0;
+    const auto [end, error] = std::from_chars(text.begin(), text.end(), number);
+    return error == std::errc{} && end == text.end() ? std::optional{number} : std::nullopt;
+}
+
+bool run_lives(std::uint64_t first, std::uint64_t count, bool shrinks) {
+    std::map<std::string, std::vector<std::uint64_t>> failures;  // seeds by kind
+    std::map<std::string, std::int64_t> applied;
+    std::uint64_t passed = 0;
+    for (auto seed = first; seed - first < count; ++seed) {
+        const auto outcome = lives::run_life({seed});
+        for (const auto& [kind, steps] : outcome.applied) applied[kind] += steps;
+        if (!outcome.failure) {
+            ++passed;
+            continue;
+        }
+        auto& seeds = failures[outcome.failure->kind];
+        if (seeds.empty())
+            fmt::print(stderr, "Seed {}:\n{}\n", seed,
+                       (shrinks ? lives::shrink({seed}) : outcome).tell());
+        seeds.push_back(seed);
+    }
+    fmt::print("Steps that took effect:\n");
+    for (const auto& [kind, steps] : applied) fmt::print("{:8} {}\n", steps, kind);
+    fmt::print("{} of {} lives passed.\n", passed, count);
+    for (const auto& [kind, seeds] : failures)
+        fmt::print("{:8} {} (seeds {})\n", seeds.size(), kind, fmt::join(seeds, " "));
+    // The node reports the warnings of its read model to GoogleTest.
+    return failures.empty() && !testing::Test::HasFailure();
+}
+
+}  // namespace
+
+int main(int argc, char** argv) {
+    std::vector<std::string_view> arguments(argv + 1, argv + argc);
+    const bool shrinks = std::erase(arguments, std::string_view{"--whole"}) == 0;
+    if (arguments.size() == 2) {
+        const auto first = parse_number(arguments[0]);
+        const auto count = parse_number(arguments[1]);
+        if (first && count) return run_lives(*first, *count, shrinks) ? 0 : 1;
+    }
+    fmt::print(stderr, "{}", kUsage);
+    return 2;
+}
