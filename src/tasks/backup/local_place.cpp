@@ -2,15 +2,13 @@
 #include "backup/local_place.hpp"
 
 #include <sys/stat.h>
-#include <sys/sysmacros.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <filesystem>
-#include <set>
-#include <system_error>
 #include <tuple>
 
+#include "backup/disks.hpp"
 #include "backup/output_folder.hpp"
 #include "backup/place.hpp"
 #include "client/errors.hpp"
@@ -29,25 +27,6 @@ struct stat examine_nearest(fs::path path) {
     for (; ::stat(path.c_str(), &status) != 0; path = path.parent_path())
         if (path == path.parent_path()) os::throw_errno(path);
     return status;
-}
-
-/// Adds the disks that hold a block device.  A share or a tmpfs has none, and names only itself.
-void add_disks(const fs::path& device, std::set<fs::path>& disks) {
-    std::error_code ignored;
-    const auto path = fs::weakly_canonical(device, ignored);
-    if (fs::exists(path / "partition", ignored)) return add_disks(path.parent_path(), disks);
-    disks.insert(path.empty() ? device : path);
-    for (const auto& entry : fs::directory_iterator{path / "slaves", ignored})
-        add_disks(entry.path(), disks);
-}
-
-std::set<fs::path> find_disks(const std::string& path) {
-    const auto device = examine_nearest(path).st_dev;
-    std::set<fs::path> disks;
-    add_disks("/sys/dev/block/" + std::to_string(major(device)) + ':' +
-                  std::to_string(minor(device)),
-              disks);
-    return disks;
 }
 
 }  // namespace

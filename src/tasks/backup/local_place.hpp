@@ -6,7 +6,7 @@
 namespace backup {
 
 /// Throws RefusedError if the directory, or its nearest parent that exists, is on the disk of the
-/// data directory.  That includes other partitions and logical volumes of this disk.
+/// data directory.  That includes other partitions and volumes of this disk.
 void require_other_disk(const std::string& home, const std::string& folder);
 
 /// Throws RefusedError or UsageError if the node cannot use the directory.  Changes nothing.

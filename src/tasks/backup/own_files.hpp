@@ -13,6 +13,8 @@ namespace backup {
 inline constexpr const char* kKeyFile = "backup.key";
 inline constexpr const char* kPlaceFile = "backup.place";
 inline constexpr const char* kRunFile = "backup.run";
+/// It exists from when a check finds damage at the place until all data there passes one.
+inline constexpr const char* kCorruptFile = "backup.corrupt";
 inline constexpr const char* kRunLockFile = "backup.lock";
 inline constexpr const char* kSshKeyFile = "backup.ssh";
 inline constexpr const char* kSshPublicKeyFile = "backup.ssh.pub";

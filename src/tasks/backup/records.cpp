@@ -46,6 +46,11 @@ BackupProblem find_run_problem(const Json& run) {
     return api::parse_backup_problem(base::loose::text_or_empty(run, "problem"));
 }
 
+bool is_corrupt(const std::string& home, const Place& place) {
+    return base::loose::text_or_empty(read_own_json(home, kCorruptFile), "location") ==
+           place.location;
+}
+
 }  // namespace
 
 std::optional<base::Time> read_last_backup(const std::string& home) {
@@ -61,13 +66,14 @@ api::BackupInfo read_backup_info(const std::string& home) {
         const auto place = read_place(home);
         if (place) info.expected_since = place->since;
         info.has_place = place && !place->location.empty();
+        if (info.has_place && is_corrupt(home, *place)) info.last_run = BackupProblem::corrupt;
     } catch (const client::RefusedError&) {
         info.expected_since = base::Time{};
         info.last_run = BackupProblem::failed;
     }
     if (info.has_place) {
         const auto run = read_own_json(home, kRunFile);
-        info.last_run = find_run_problem(run);
+        if (info.last_run == BackupProblem::none) info.last_run = find_run_problem(run);
         info.has_new_sheet = info.has_new_sheet || precedes_sheet(home, run);
     }
     return info;
@@ -100,6 +106,18 @@ void confirm_copied_backup(const std::string& home, const BackupManifest& manife
             throw client::RefusedError{"This backup does not have the present " +
                                        std::string{name} + " of " + home + ". Make a new one."};
     note_backup_elsewhere(owner.home(), manifest);
+}
+
+void note_corruption(const std::string& home) {
+    write_own_json(home, kCorruptFile,
+                   Json::object({{"location", read_place(home).value_or(Place{}).location}}));
+}
+
+void clear_corruption(const std::string& home) {
+    if (read_backup_info(home).last_run != BackupProblem::corrupt) return;
+    // A repair can have removed the last backup, so the status must wait for a new one.
+    note_run(home, BackupProblem::failed, {});
+    std::filesystem::remove(home + '/' + kCorruptFile);
 }
 
 void note_run(const std::string& home, BackupProblem problem, base::Time now) {

@@ -26,6 +26,11 @@ void note_backup_elsewhere(const std::string& home, const BackupManifest& manife
 /// backup of another node, or has earlier key files.
 void confirm_copied_backup(const std::string& home, const BackupManifest& manifest);
 
+/// Records that the repository at the present place is damaged.
+void note_corruption(const std::string& home);
+/// Records that all data at the place has passed a check.  After damage, a backup is then due.
+void clear_corruption(const std::string& home);
+
 /// Records the end of an attempt to take a backup to the place.
 void note_run(const std::string& home, api::BackupProblem problem, base::Time now);
 /// Returns true a day after the last attempt, an hour after a failed one, and for a new sheet.

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
+#include <initializer_list>
 #include <utility>
 
 #include "base/loose_json.hpp"
@@ -21,6 +22,8 @@ constexpr const char* kStreamName = "jotchain.backup";
 constexpr std::chrono::seconds kAnswerTimeMax{120};
 constexpr int kSilentWorkFactor = 12;
 constexpr std::int64_t kCheckedParts = 30;  // daily backups read all data once in a month
+constexpr std::size_t kDumpPieceBytes = 1 << 20;
+constexpr std::size_t kForgetArgumentsMax = 1'000;  // the system limits a command line
 
 class WrongPasswordError : public RefusedError {
   public:
@@ -39,8 +42,8 @@ std::string find_program(const std::string& name, const std::string& package) {
 /// Other variables could choose another repository, or a command that restic runs.
 std::vector<std::string> list_harmless_variables() {
     std::vector<std::string> variables;
-    for (const char* name :
-         {"PATH", "TMPDIR", "SSL_CERT_FILE", "SSL_CERT_DIR", "HTTPS_PROXY", "NO_PROXY"})
+    for (const char* name : {"PATH", "TMPDIR", "SSL_CERT_FILE", "SSL_CERT_DIR", "HTTPS_PROXY",
+                             "https_proxy", "HTTP_PROXY", "http_proxy", "NO_PROXY", "no_proxy"})
         if (const char* value = std::getenv(name))
             variables.push_back(std::string{name} + '=' + value);
     return variables;
@@ -81,7 +84,22 @@ std::string add_rest_login(const Place& place) {
     return location;
 }
 
+bool mentions_any(const ProgramError& error, std::initializer_list<std::string_view> phrases) {
+    const std::string_view message = error.what();
+    return std::ranges::any_of(phrases, [message](auto one) { return message.contains(one); });
+}
+
 }  // namespace
+
+bool reports_damage(const ProgramError& error) {
+    return mentions_any(error, {"repository contains errors", "LoadIndex returned errors",
+                                "ciphertext verification failed", "not found in repository",
+                                "invalid data returned", "invalid hash", "wrong data returned"});
+}
+
+bool reports_no_space(const ProgramError& error) {
+    return mentions_any(error, {"no space left", "quota exceeded", "Insufficient Storage"});
+}
 
 Repository::Repository(std::string home, Place place, std::string password,
                        std::chrono::seconds patience)
@@ -91,6 +109,12 @@ Repository::Repository(std::string home, Place place, std::string password,
       patience_{patience} {
     if (place_.kind() == Place::Kind::sftp && !std::filesystem::exists(home_ + '/' + kSshKeyFile))
         make_ssh_key(home_);
+}
+
+Repository Repository::relocate(const std::string& folder) const {
+    auto other = *this;
+    other.place_ = Place{folder};
+    return other;
 }
 
 ChildProcess::Call Repository::make_call(std::vector<std::string> arguments,
@@ -175,18 +199,59 @@ void Repository::mark_as_damaged(const Snapshot& snapshot) const {
     ask({"tag", "--add", kDamagedTag, "--tag", write_tags(snapshot)}, password_);
 }
 
-void Repository::check(std::int64_t round) const {
-    work({"check", "--read-data-subset",
-          std::to_string(round % kCheckedParts + 1) + '/' + std::to_string(kCheckedParts)});
+void Repository::run_check(const std::string& option) const try {
+    work({"check", option});
+} catch (const ProgramError& error) {
+    if (!reports_damage(error)) throw;
+    throw DamageError{error.what()};
 }
 
-void Repository::remove(const Snapshots& snapshots) const {
-    if (snapshots.empty()) return;
-    // By default, restic leaves some unused data, which may have erased values.
-    std::vector<std::string> arguments{"forget", "--prune", "--max-unused", "0"};
-    for (const auto& snapshot : snapshots) arguments.push_back(snapshot.id);
-    work(std::move(arguments));
+void Repository::check(std::int64_t round) const {
+    run_check("--read-data-subset=" + std::to_string(round % kCheckedParts + 1) + '/' +
+              std::to_string(kCheckedParts));
 }
+
+void Repository::check_all() const { run_check("--read-data"); }
+
+bool Repository::is_readable(const Snapshot& snapshot) const try {
+    const auto restic = begin_restore(snapshot);
+    while (!restic->read(kDumpPieceBytes).empty()) {
+    }
+    return true;
+} catch (const ProgramError& error) {
+    if (!reports_damage(error)) throw;
+    return false;
+}
+
+// From version 0.16 on, this is another name of `repair index`.
+void Repository::rebuild_index() const { work({"rebuild-index"}); }
+
+void Repository::rebuild_index_from_packs() const { work({"rebuild-index", "--read-all-packs"}); }
+
+void Repository::forget(const Snapshots& snapshots) const {
+    for (auto next = snapshots.begin(); next != snapshots.end();) {
+        std::vector<std::string> arguments{"forget"};
+        for (; next != snapshots.end() && arguments.size() < kForgetArgumentsMax; ++next)
+            arguments.push_back(next->id);
+        work(std::move(arguments));
+    }
+}
+
+void Repository::forget_all_increments() const {
+    const auto listed =
+        base::parse_json(
+            ask({"snapshots", "--json", "--no-lock", "--tag", kIncrementTag}, password_))
+            .value_or(base::Json{});
+    Snapshots increments;
+    for (const auto& item : base::loose::items_or_none(listed))
+        increments.push_back({.id = base::loose::text_or_empty(item, "id")});
+    forget(increments);
+}
+
+// By default, restic leaves some unused data, which may have erased values.
+void Repository::prune() const { work({"prune", "--max-unused", "0"}); }
+
+void Repository::delete_unused_packs() const { work({"prune", "--max-repack-size", "0"}); }
 
 void Repository::remove_password(const std::string& password) const try {
     const auto keys =

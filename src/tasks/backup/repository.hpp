@@ -16,12 +16,26 @@ namespace backup {
 
 inline constexpr std::chrono::seconds kPatienceDefault{1'800};
 
+/// A check has found that files of the repository are changed or missing.
+class DamageError : public client::RefusedError {
+  public:
+    using RefusedError::RefusedError;
+};
+
+/// restic has the same exit status for most failures, so these two read its message.
+bool reports_damage(const ProgramError& error);
+bool reports_no_space(const ProgramError& error);
+
 /// All functions throw RefusedError.
 class Repository {
   public:
     /// `home` has the key for ssh.  restic must make progress within `patience`.
     Repository(std::string home, Place place, std::string password,
                std::chrono::seconds patience = kPatienceDefault);
+
+    [[nodiscard]] const Place& place() const { return place_; }
+    /// Returns a repository with the same password in another directory.
+    [[nodiscard]] Repository relocate(const std::string& folder) const;
 
     /// Makes sure that the password opens the repository, if necessary with an earlier one.
     /// Removes the locks of processes that have ended.
@@ -36,10 +50,24 @@ class Repository {
     /// The output of the result is the content of the snapshot.
     [[nodiscard]] std::unique_ptr<ChildProcess> begin_restore(const Snapshot& snapshot) const;
     void mark_as_damaged(const Snapshot& snapshot) const;
-    /// Checks the structure, and a part of the data that changes with `round`.
+
+    /// Checks the structure, and a part of the data that changes with `round`.  Throws DamageError.
     void check(std::int64_t round) const;
-    /// Also deletes all data that only these snapshots have.
-    void remove(const Snapshots& snapshots) const;
+    void check_all() const;
+    /// Reads the whole snapshot.  Returns false only for damage, and throws for other failures.
+    [[nodiscard]] bool is_readable(const Snapshot& snapshot) const;
+    /// Drops missing and truncated packs from the index, so that a backup sends their data again.
+    void rebuild_index() const;
+    /// Also drops those with a damaged header.
+    void rebuild_index_from_packs() const;
+
+    /// Removes the snapshots, but not their data.
+    void forget(const Snapshots& snapshots) const;
+    void forget_all_increments() const;
+    /// Deletes all data that no snapshot has.  It needs room to rewrite packs that are partly used.
+    void prune() const;
+    /// Needs room only for the index.
+    void delete_unused_packs() const;
     /// Does nothing if the repository does not accept that password.
     void remove_password(const std::string& password) const;
 
@@ -51,6 +79,7 @@ class Repository {
                     std::string_view input = {}) const;
     /// For a command that shows no progress.
     void work(std::vector<std::string> arguments) const;
+    void run_check(const std::string& option) const;
 
     std::string home_;
     Place place_;

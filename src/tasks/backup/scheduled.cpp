@@ -11,8 +11,12 @@
 #include <utility>
 
 #include "backup/backup_key.hpp"
+#include "backup/full_place.hpp"
 #include "backup/local_place.hpp"
 #include "backup/records.hpp"
+#include "backup/repair.hpp"
+#include "backup/restore.hpp"
+#include "backup/scratch_folder.hpp"
 #include "backup/stream.hpp"
 #include "client/clock.hpp"
 #include "client/errors.hpp"
@@ -44,6 +48,53 @@ BackupKey require_key(const std::string& home) {
     return std::move(*key);
 }
 
+bool has_network(const std::string& home) {
+    return std::filesystem::exists(home + '/' + store::kGenesisFile);
+}
+
+void require_network(const std::string& home, const std::string& shown_path) {
+    if (!has_network(home))
+        throw UsageError{shown_path + " has no network yet, so a backup would be empty."};
+}
+
+/// The file is not open if another process has the lock.
+os::File try_run_lock(const std::string& home) {
+    os::File lock{home + '/' + kRunLockFile, O_RDWR | O_CREAT | O_NOFOLLOW, 0600};
+    if (::flock(lock.descriptor(), LOCK_EX | LOCK_NB) != 0) return {};
+    return lock;
+}
+
+os::File require_run_lock(const std::string& home) {
+    auto lock = try_run_lock(home);
+    if (!lock.is_open())
+        throw RefusedError{"Another backup of this node is running. Wait for its end."};
+    return lock;
+}
+
+[[noreturn]] void report_corruption(const std::string& home, const DamageError& error) {
+    note_corruption(home);
+    throw RefusedError{error.what() +
+                       ('\n' + api::describe_backup_problem(BackupProblem::corrupt))};
+}
+
+Repository open_for_backup(const std::string& home, const BackupKey& key,
+                           std::chrono::seconds patience) {
+    store::check_data_format(home);
+    const auto place = require_place(home);
+    if (place.kind() == Place::Kind::local) require_other_disk(home, place.location);
+    Repository repository{home, place, key.password, patience};
+    repository.open(key.earlier);
+    return repository;
+}
+
+Snapshot describe_next(const Snapshots& snapshots, const Place& place, const BackupKey& key) {
+    return {.number = snapshots.empty() ? 1 : snapshots.back().number + 1,
+            .time = client::now(),
+            .sheet = name_sheet(key.password),
+            .writer = place.writer,
+            .days = *place.days};
+}
+
 BackupResult store_snapshot(const std::string& home, const Repository& repository,
                             const Snapshot& snapshot, const Contents& contents) {
     const auto restic = repository.begin_backup(snapshot);
@@ -64,23 +115,60 @@ void retire_sheets(const std::string& home, const Repository& repository, const 
     }
 }
 
+/// The daily check reads another part each time, so it would not see known damage again.
+void check_place(const std::string& home, const Repository& repository, std::int64_t round) {
+    if (read_backup_info(home).last_run != BackupProblem::corrupt) return repository.check(round);
+    repository.check_all();
+    clear_corruption(home);
+}
+
+/// Servers report a full disk in many ways, so any failure to store a backup is taken for one.
+void expire_after_failure(const std::string& home, const Repository& repository,
+                          const Snapshots& overdue, std::int64_t round,
+                          const ProgramError& failure) try {
+    repository.open({});
+    free_space(repository, [&](const Repository& writable) {
+        check_place(home, writable, round);
+        writable.forget(overdue);
+    });
+} catch (const ProgramError&) {
+    throw RefusedError{std::string{failure.what()} +
+                       "\nrestic could not free any space either. If the place is full, free a few "
+                       "MiB there, and run the command again."};
+}
+
+void prune_place(const Repository& repository) try {
+    repository.prune();
+} catch (const ProgramError&) {
+    free_space(repository, [](const Repository&) {});
+    repository.prune();
+}
+
 RunResult take_to_place(const std::string& home, const Contents& contents,
                         std::chrono::seconds patience) {
-    store::check_data_format(home);
-    const auto place = require_place(home);
     const auto key = require_key(home);
-    if (place.kind() == Place::Kind::local) require_other_disk(home, place.location);
-    const Repository repository{home, place, key.password, patience};
-    repository.open(key.earlier);
+    const auto repository = open_for_backup(home, key, patience);
+    const auto& place = repository.place();
     auto snapshots = repository.list();
     const bool is_shared = has_other_writer(snapshots, place.writer);
-    const Snapshot added{.number = snapshots.empty() ? 1 : snapshots.back().number + 1,
-                         .time = client::now(),
-                         .sheet = name_sheet(key.password),
-                         .writer = place.writer,
-                         .days = *place.days};
-    RunResult result{store_snapshot(home, repository, added, contents), place.location};
-    repository.check(added.number);
+    const auto added = describe_next(snapshots, place, key);
+    RunResult result{{}, place.location};
+    const auto count_as_expired = [&](const Snapshots& expired) {
+        result.expired += std::erase_if(snapshots, [&expired](const Snapshot& one) {
+            return std::ranges::count(expired, one.id, &Snapshot::id) > 0;
+        });
+    };
+    try {
+        result.backup = store_snapshot(home, repository, added, contents);
+    } catch (const ProgramError& failure) {
+        // A node that has joined with a snapshot does not have the older blocks yet.
+        if (is_shared || std::filesystem::exists(home + "/snapshot/blocks.log")) throw;
+        const auto overdue = find_expired(snapshots, added.time, added.days);
+        expire_after_failure(home, repository, overdue, added.number, failure);
+        count_as_expired(overdue);
+        result.backup = store_snapshot(home, repository, added, contents);
+    }
+    check_place(home, repository, added.number);
     note_backup_elsewhere(home, result.backup.manifest);
     if (is_shared) result.problem = BackupProblem::shared;
     if (!result.backup.damaged_files.empty()) result.problem = BackupProblem::damaged;
@@ -89,12 +177,28 @@ RunResult take_to_place(const std::string& home, const Contents& contents,
 
     snapshots.push_back(added);
     const auto expired = find_expired(snapshots, added.time, added.days);
-    repository.remove(expired);
-    result.expired = std::erase_if(snapshots, [&expired](const Snapshot& one) {
-        return std::ranges::count(expired, one.id, &Snapshot::id) > 0;
-    });
+    repository.forget(expired);
+    count_as_expired(expired);
+    // A failed run can have left data of backups that it has removed.
+    if (result.expired > 0 ||
+        (added.days > 0 && read_backup_info(home).last_run == BackupProblem::failed))
+        prune_place(repository);
     retire_sheets(home, repository, key, snapshots);
     return result;
+}
+
+BackupManifest restore_and_discard(const Repository& repository, const Snapshot& snapshot) try {
+    const ScratchFolder folder;
+    RestoredHome restored{folder.path()};
+    const auto restic = repository.begin_restore(snapshot);
+    auto manifest =
+        unpack_stream(std::bind_front(&ChildProcess::read, restic.get()),
+                      "the backup at " + repository.place().location, restored.output());
+    restored.complete(manifest, manifest.contains("wallet.jwe"));
+    return manifest;
+} catch (const RefusedError&) {
+    repository.check_all();  // tells damage from a bad connection
+    throw;
 }
 
 }  // namespace
@@ -138,20 +242,21 @@ std::optional<RunResult> run_backup(const std::string& home, const RunOptions& o
     const auto contents = find_contents(home);  // the owner may not see the path of the directory
     const client::ActingAsOwner owner{home};
     const auto& own = owner.home();
-    const bool has_network = std::filesystem::exists(own + '/' + store::kGenesisFile);
-    if (options.only_if_due && (!has_network || read_place(own).value_or(Place{}).location.empty()))
+    if (options.only_if_due &&
+        (!has_network(own) || read_place(own).value_or(Place{}).location.empty()))
         return std::nullopt;
     require_place(own);
-    if (!has_network) throw UsageError{home + " has no network yet, so a backup would be empty."};
-    const os::File lock{own + '/' + kRunLockFile, O_RDWR | O_CREAT | O_NOFOLLOW, 0600};
-    const bool is_alone = ::flock(lock.descriptor(), LOCK_EX | LOCK_NB) == 0;
+    require_network(own, home);
+    const auto lock = options.only_if_due ? try_run_lock(own) : require_run_lock(own);
     const auto begun = client::now();
-    if (options.only_if_due && (!is_alone || !is_run_due(own, begun))) return std::nullopt;
-    if (!is_alone) throw RefusedError{"Another backup of this node is running. Wait for its end."};
+    if (options.only_if_due && (!lock.is_open() || !is_run_due(own, begun))) return std::nullopt;
     try {
         auto result = take_to_place(own, contents, options.patience);
         note_run(own, result.problem, begun);
         return result;
+    } catch (const DamageError& error) {
+        note_run(own, BackupProblem::corrupt, begun);
+        report_corruption(own, error);
     } catch (const std::exception&) {
         try {
             note_run(own, BackupProblem::failed, client::now());
@@ -159,6 +264,46 @@ std::optional<RunResult> run_backup(const std::string& home, const RunOptions& o
             // The first error says more.  The status warns when the last backup is old.
         }
         throw;
+    }
+}
+
+RepairResult repair_backups(const std::string& home) {
+    const auto contents = find_contents(home);
+    const client::ActingAsOwner owner{home};
+    const auto& own = owner.home();
+    const auto place = require_place(own);
+    const auto lock = require_run_lock(own);
+    const auto key = require_key(own);
+    const auto repository = open_for_backup(own, key, kPatienceDefault);
+    RepairResult result;
+    try {
+        repository.check_all();
+    } catch (const DamageError&) {
+        note_corruption(own);
+        // Without a network, the node could not replace what a repair removes.
+        require_network(own, home);
+        result.was_damaged = true;
+        result.removed = repair_repository(repository, [&] {
+            store_snapshot(own, repository, describe_next(repository.list(), place, key), contents);
+        });
+    }
+    clear_corruption(own);
+    return result;
+}
+
+BackupManifest try_restore(const std::string& home) {
+    const client::ActingAsOwner owner{home};
+    const auto& own = owner.home();
+    const auto place = require_place(own);
+    const auto lock = require_run_lock(own);
+    const auto key = require_key(own);
+    const Repository repository{own, place, key.password};
+    const auto newest = choose_snapshot(repository.list(), name_sheet(key.password), {});
+    if (newest.is_damaged) throw RefusedError{api::describe_backup_problem(BackupProblem::damaged)};
+    try {
+        return restore_and_discard(repository, newest);
+    } catch (const DamageError& error) {
+        report_corruption(own, error);
     }
 }
 

@@ -38,9 +38,19 @@ struct RunResult {
     std::size_t expired = 0;
     api::BackupProblem problem = api::BackupProblem::none;  // then nothing has expired
 };
-/// Makes a backup, checks the repository, and only then lets old backups expire.  Records the
-/// outcome for the status, also before it throws.  Returns nullopt if no backup is due.
+/// Makes a backup, checks the repository, and then lets old backups expire.  If the place does not
+/// take the backup, they expire first.  Records the outcome for the status, also before it throws.
+/// Returns nullopt if no backup is due.
 std::optional<RunResult> run_backup(const std::string& home, const RunOptions& options = {});
+
+struct RepairResult {
+    bool was_damaged = false;
+    Snapshots removed = {};
+};
+/// Checks all data at the place, and repairs it (repair.hpp).  After damage, a backup is due.
+RepairResult repair_backups(const std::string& home);
+/// Restores the newest backup into a temporary directory.  Records nothing but damage.
+BackupManifest try_restore(const std::string& home);
 
 struct StoredBackups {
     Place place;

@@ -11,6 +11,7 @@
 namespace backup {
 
 inline constexpr const char* kSnapshotTag = "jotchain";
+inline constexpr const char* kIncrementTag = "jotchain-increment";
 inline constexpr const char* kDamagedTag = "damaged";
 
 /// All but the id is in the tags of the snapshot.

@@ -35,7 +35,7 @@ export type NodeStatus = {
   organisation_copies?: "second_node" | "backup" | "once";
   backups?: {
     has_key: boolean; has_place: boolean; last?: number;
-    problem?: "missing" | "old" | "new_sheet" | "no_key" | "failed" | "damaged" | "shared";
+    problem?: "missing" | "old" | "new_sheet" | "no_key" | "failed" | "damaged" | "corrupt" | "shared";
   };
   mail?: {subscribers: number; sent: number; problem?: string};
 };

@@ -44,8 +44,9 @@ void add_backups_run(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "backups run",
          .summary = "Take a backup to the place, check it, and let old ones expire.",
-         .details = "The node can run meanwhile. Nothing expires after a failure or damage, and "
-                    "the three newest good backups always remain.",
+         .details = "The node can run meanwhile. If the place is full, overdue backups expire "
+                    "first. Nothing expires after damage, and the three newest good backups always "
+                    "remain.",
          .example = "jotchain backups run"});
     auto& options = command.make_options<BackupsRunOptions>();
     command.add_flag("--if-due", options.if_due,

@@ -39,6 +39,9 @@ constexpr std::array kBackupProblems{
     BackupProblemRow{BackupProblem::damaged, "damaged",
                      "The last backup lacks files that are damaged on this node, so no older one "
                      "has expired. Run `jotchain backups run` when the node has repaired them."},
+    BackupProblemRow{BackupProblem::corrupt, "corrupt",
+                     "The stored backups are damaged, and new ones can share the damage. Run "
+                     "`jotchain backups repair`."},
     BackupProblemRow{BackupProblem::shared, "shared",
                      "A copy of this node writes backups to the same place, so none has expired. "
                      "Stop that copy permanently, and run `jotchain backups run`."},

@@ -19,7 +19,8 @@ enum class BackupProblem : std::uint8_t {
     new_sheet,
     no_key,
     failed,
-    damaged,
+    damaged,  // files of the node
+    corrupt,  // files at the place
     shared
 };
 
