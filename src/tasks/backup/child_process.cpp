@@ -9,6 +9,7 @@
 #include <cerrno>
 #include <csignal>
 #include <filesystem>
+#include <sstream>
 #include <utility>
 
 #include "base/time_text.hpp"
@@ -26,6 +27,23 @@ constexpr std::size_t kChildOutputBytesMax = 64 << 20;
 constexpr std::size_t kMessagesBytesMax = 64 << 10;
 constexpr std::size_t kShownMessageBytes = 1'000;
 constexpr std::size_t kPipePieceBytes = 64 << 10;
+
+/// restic 0.14 follows the cause of a failure with a stack trace that is longer than all that is
+/// shown.  A frame is a line with the function, and an indented line with its file.
+std::string remove_stack_frames(const std::string& messages) {
+    std::istringstream lines{messages};
+    std::string kept;
+    std::size_t last_line = 0;
+    for (std::string line; std::getline(lines, line);) {
+        if (line.starts_with('\t') && (line.contains(".go:") || line.contains(".s:"))) {
+            kept.resize(last_line);
+            continue;
+        }
+        last_line = kept.size();
+        kept += line + '\n';
+    }
+    return kept;
+}
 
 }  // namespace
 
@@ -108,7 +126,7 @@ void ChildProcess::wait_for_exit() {
 }
 
 void ChildProcess::fail(const std::string& problem) const {
-    auto shown = messages_;
+    auto shown = remove_stack_frames(messages_);
     for (const auto& secret : call_.secrets)
         for (auto at = shown.find(secret); !secret.empty() && at != shown.npos;
              at = shown.find(secret, at + 3))

@@ -59,7 +59,8 @@ Snapshots repair_repository(const Repository& repository, const std::function<vo
     try {
         repository.check_all();
     } catch (const DamageError&) {
-        // The damage is in the header of a pack, which no restore reads.
+        // The damage is in the header of a pack, which no restore reads.  restic can only drop
+        // the whole pack.
         repository.rebuild_index_from_packs();
         const auto more = remove_unreadable(repository, add_backup);
         lost.insert(lost.end(), more.begin(), more.end());

@@ -116,7 +116,7 @@ void retire_sheets(const std::string& home, const Repository& repository, const 
 }
 
 /// The daily check reads another part each time, so it would not see known damage again.
-void check_place(const std::string& home, const Repository& repository, std::int64_t round) {
+void check_stored_data(const std::string& home, const Repository& repository, std::int64_t round) {
     if (read_backup_info(home).last_run != BackupProblem::corrupt) return repository.check(round);
     repository.check_all();
     clear_corruption(home);
@@ -128,7 +128,7 @@ void expire_after_failure(const std::string& home, const Repository& repository,
                           const ProgramError& failure) try {
     repository.open({});
     free_space(repository, [&](const Repository& writable) {
-        check_place(home, writable, round);
+        check_stored_data(home, writable, round);
         writable.forget(overdue);
     });
 } catch (const ProgramError&) {
@@ -168,7 +168,7 @@ RunResult take_to_place(const std::string& home, const Contents& contents,
         count_as_expired(overdue);
         result.backup = store_snapshot(home, repository, added, contents);
     }
-    check_place(home, repository, added.number);
+    check_stored_data(home, repository, added.number);
     note_backup_elsewhere(home, result.backup.manifest);
     if (is_shared) result.problem = BackupProblem::shared;
     if (!result.backup.damaged_files.empty()) result.problem = BackupProblem::damaged;
