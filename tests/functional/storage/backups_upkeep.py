@@ -51,7 +51,7 @@ def add_snapshot(tags: str) -> pathlib.Path:
     """Returns the pack with its data, which no other snapshot shares."""
     before = set(read_files(PLACE / "data"))
     run_restic(PLACE, PASSWORD, "backup", "--stdin", "--stdin-filename", "jotchain.backup", "--tag", tags,
-               stdin=os.urandom(300_000))
+               stdin=os.urandom(3_000_000))
     return max(set(read_files(PLACE / "data")) - before, key=os.path.getsize)
 
 
