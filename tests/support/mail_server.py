@@ -32,6 +32,8 @@ class MailServer:
         self.mails: list[EmailMessage] = []
         self.answers: dict[str, str] = {}
         self.logins = 0
+        self.mechanisms = "LOGIN PLAIN"  # that it offers
+        self.client_name = ""  # of the last EHLO
         self.is_silent = False
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         context.load_cert_chain(CERTIFICATE, KEY)
@@ -61,6 +63,10 @@ class MailServer:
             self.is_silent = True
             await asyncio.Event().wait()
         return self.answers.get(name, usual)
+
+    async def handle_EHLO(self, _server, session, _envelope, name, lines) -> list[str]:
+        session.host_name = self.client_name = name
+        return [f"250-AUTH {self.mechanisms}" if line.startswith("250-AUTH") else line for line in lines]
 
     async def handle_RCPT(self, _server, _session, envelope, address, _options) -> str:
         envelope.rcpt_tos.append(address)

@@ -5,7 +5,6 @@
 #include <stdexcept>
 
 #include "api/access/credentials.hpp"
-#include "client/errors.hpp"
 #include "client/wallets/passphrases.hpp"
 #include "mail/address.hpp"
 
@@ -21,6 +20,26 @@ bool is_page_url(const std::string& url) {
            std::ranges::all_of(url, [](char c) { return c > ' ' && c <= '~'; });
 }
 
+/// Mail servers refuse a client whose name is no full domain.
+std::string choose_own_domain(const mail::Settings& settings) {
+    const auto rest = settings.node_url.substr(settings.node_url.find("//") + 2);
+    const auto host = rest.substr(0, rest.find_first_of(":/"));
+    const bool is_domain =
+        host.contains('.') && host.find_first_not_of("0123456789.") != std::string::npos;
+    return is_domain ? host : settings.sender.substr(settings.sender.rfind('@') + 1);
+}
+
+void read_password_file(const std::string& file, mail::Settings& settings) {
+    try {
+        settings.server.password = client::read_passphrase(file)->bytes;
+        if (settings.server.password.empty())
+            settings.password_file_problem = "--mail-password-file names an empty file.";
+    } catch (const std::runtime_error& error) {
+        settings.password_file_problem =
+            std::string{"--mail-password-file cannot be used: "} + error.what();
+    }
+}
+
 }  // namespace
 
 void add_mail_settings(cli::Command& command, MailOptions& options) {
@@ -32,11 +51,13 @@ void add_mail_settings(cli::Command& command, MailOptions& options) {
                   "loopback address needs no TLS and no trusted certificate")
         .if_empty("The node sends no mail.");
     command
-        .add_text("--mail-user NAME", given.server.user, "log in to the mail server as this user")
+        .add_text(
+            "--mail-user NAME", given.server.user,
+            "log in to the mail server as this user; `jotchain mail password` stores the password")
         .if_empty("Most mail servers refuse to pass the mail on.");
     command
         .add_text("--mail-password-file FILE", options.password_file,
-                  "read the password of --mail-user from the first line of this file, at the start")
+                  "at each start, replace the stored password by the first line of this file")
         .if_wrong("The server refuses the login, and the status says so.");
     command.add_text("--mail-from MAILBOX", given.sender, "address of the sender")
         .if_wrong("The server refuses the mail, or the recipients take it for spam.");
@@ -58,28 +79,22 @@ std::shared_ptr<const mail::Settings> check_mail_settings(const MailOptions& opt
     if (settings.server.url.empty()) return nullptr;
     // No message repeats a value, because a wrong URL can contain a password.
     const auto require = [&](bool condition, const std::string& option, const std::string& rule) {
-        if (!condition)
-            throw client::UsageError{option + rule + configuration.describe_origins({option})};
+        if (!condition && settings.mistake.empty())
+            settings.mistake = option + rule + configuration.describe_origins({option});
     };
     if (!settings.node_url.ends_with('/')) settings.node_url += '/';
     require(http::is_smtp_url(settings.server.url), "--mail-server",
             " must be smtp://HOST:PORT or smtps://HOST:PORT. A login belongs into --mail-user and "
-            "--mail-password-file.");
+            "`jotchain mail password`.");
     require(has_read_model, "--mail-server", " needs --read-model on, to count what waits.");
     require(mail::is_address(settings.sender), "--mail-from",
             " must be an address such as ledger@example.org, without a name.");
     require(is_page_url(settings.node_url), "--mail-link",
             " must be the address of the web application, such as https://ledger.example.org.");
-    require(settings.server.user.empty() == options.password_file.empty(), "--mail-user",
-            " and --mail-password-file belong together. Pass both or neither.");
-    try {
-        if (const auto password = client::read_passphrase(options.password_file))
-            settings.server.password = password->bytes;
-    } catch (const std::runtime_error& error) {
-        require(false, "--mail-password-file", std::string{" cannot be used: "} + error.what());
-    }
-    require(settings.server.user.empty() || !settings.server.password.empty(),
-            "--mail-password-file", " names an empty file. Write the password into it.");
+    require(!settings.server.user.empty() || options.password_file.empty(), "--mail-password-file",
+            " needs --mail-user.");
+    if (settings.mistake.empty()) settings.server.own_domain = choose_own_domain(settings);
+    if (!options.password_file.empty()) read_password_file(options.password_file, settings);
     return std::make_shared<const mail::Settings>(std::move(settings));
 }
 

@@ -15,7 +15,7 @@ struct MailOptions {
 };
 
 void add_mail_settings(cli::Command& command, MailOptions& options);
-/// Reads the password.  Returns null if there is no server.  Throws UsageError.
+/// Returns null if there is no server.  Mail never stops a node, so a mistake is in the result.
 std::shared_ptr<const mail::Settings> check_mail_settings(const MailOptions& options,
                                                           bool has_read_model,
                                                           const cli::Configuration& configuration);

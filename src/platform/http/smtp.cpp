@@ -31,12 +31,24 @@ std::size_t read_message(char* buffer, std::size_t, std::size_t size, void* data
 
 std::size_t drop_smtp_reply(const char*, std::size_t, std::size_t size, void*) { return size; }
 
-/// Gets each line of the server, and keeps the last status before QUIT, which libcurl does not.
-std::size_t note_smtp_status(const char* line, std::size_t, std::size_t size, void* code) {
+struct SmtpReply {
+    long code = 0;
+    std::string text;
+};
+
+/// Gets each line of the server, and keeps the last reply before QUIT, which libcurl does not.
+std::size_t note_smtp_reply(const char* line, std::size_t, std::size_t size, void* data) {
     constexpr long kGoodbye = 221;
-    long status = kGoodbye;
-    std::from_chars(line, line + std::min<std::size_t>(size, 3), status);
-    if (status != kGoodbye) *static_cast<long*>(code) = status;
+    constexpr std::size_t kTextBytesMax = 1'024;
+    auto& reply = *static_cast<SmtpReply*>(data);
+    long code = kGoodbye;
+    std::from_chars(line, line + std::min<std::size_t>(size, 3), code);
+    if (code == kGoodbye) return size;
+    if (code != reply.code) reply = {code, {}};
+    if (!reply.text.empty()) reply.text += ' ';
+    for (const char c : std::string_view{line, size})
+        if (c != '\r' && c != '\n') reply.text += c >= ' ' && c <= '~' ? c : '?';
+    reply.text.resize(std::min(reply.text.size(), kTextBytesMax));
     return size;
 }
 
@@ -44,7 +56,9 @@ void set_server_options(const OutsideOptions& set, const SmtpServer& server) {
     const auto host = url_part(server.url, CURLUPART_HOST);
     // A mail server on this machine usually has a certificate that nobody has signed.
     const bool is_local = host == "[::1]" || is_loopback_host(host);
-    set(CURLOPT_URL, server.url.c_str());
+    // libcurl takes the name for EHLO from the path.
+    const auto url = server.url + (server.url.ends_with('/') ? "" : "/") + server.own_domain;
+    set(CURLOPT_URL, url.c_str());
     set(CURLOPT_PROTOCOLS_STR, "smtp,smtps");
     set(CURLOPT_PROXY, "");
     set(CURLOPT_USE_SSL, static_cast<long>(is_local ? CURLUSESSL_TRY : CURLUSESSL_ALL));
@@ -62,12 +76,19 @@ void set_server_options(const OutsideOptions& set, const SmtpServer& server) {
     set(CURLOPT_PASSWORD, server.password.c_str());
 }
 
+/// Returns true if libcurl has not even begun the login.
+bool lacks_mechanism(CURLcode result, long code) {
+    return result == CURLE_LOGIN_DENIED && code == 250;
+}
+
 /// `details` is the message of libcurl.  Only it tells a refused recipient from a refused sender.
 SmtpFailure describe_smtp_failure(CURLcode result, long code, std::string_view details,
                                   bool has_whole_mail) {
     using enum SmtpFailure::Kind;
     const auto answer = " (SMTP status " + std::to_string(code) + ").";
     const auto refusal = code < 500 ? deferred : rejected;
+    if (lacks_mechanism(result, code))
+        return {server, "The server offers no login with a password. MAIL.md says what to do."};
     if (result == CURLE_LOGIN_DENIED) return {server, "The server has refused the login."};
     if (result == CURLE_USE_SSL_FAILED) return {server, "The server does not offer STARTTLS."};
     if (code < 400) return {has_whole_mail ? uncertain : server, describe_outside_error(result)};
@@ -79,7 +100,7 @@ SmtpFailure describe_smtp_failure(CURLcode result, long code, std::string_view d
 
 std::optional<SmtpFailure> talk_smtp(const SmtpServer& server, Envelope* envelope,
                                      const std::stop_token& stop) try {
-    long code = 0;
+    SmtpReply reply;
     std::array<char, CURL_ERROR_SIZE> details{};
     const std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)> recipients{
         envelope != nullptr ? curl_slist_append(nullptr, envelope->recipient.c_str()) : nullptr,
@@ -99,12 +120,20 @@ std::optional<SmtpFailure> talk_smtp(const SmtpServer& server, Envelope* envelop
         set(CURLOPT_READFUNCTION, &read_message);
         set(CURLOPT_READDATA, envelope);
     }
-    set(CURLOPT_HEADERFUNCTION, &note_smtp_status);
-    set(CURLOPT_HEADERDATA, &code);
-    const auto result = curl_easy_perform(curl.get());
+    set(CURLOPT_HEADERFUNCTION, &note_smtp_reply);
+    set(CURLOPT_HEADERDATA, &reply);
+    // libcurl would prefer GSSAPI and NTLM, which Exchange offers, and try nothing after them.
+    set(CURLOPT_LOGIN_OPTIONS, "AUTH=PLAIN;AUTH=LOGIN");
+    auto result = curl_easy_perform(curl.get());
+    if (lacks_mechanism(result, reply.code)) {
+        set(CURLOPT_LOGIN_OPTIONS, "AUTH=DIGEST-MD5;AUTH=CRAM-MD5;AUTH=NTLM");
+        result = curl_easy_perform(curl.get());
+    }
     if (result == CURLE_OK) return std::nullopt;
-    return describe_smtp_failure(result, code, details.data(),
-                                 envelope != nullptr && envelope->has_ended);
+    auto failure = describe_smtp_failure(result, reply.code, details.data(),
+                                         envelope != nullptr && envelope->has_ended);
+    if (reply.code >= 400) failure.answer = reply.text;
+    return failure;
 } catch (const ConnectionError& error) {
     return SmtpFailure{SmtpFailure::Kind::server, error.what()};
 }

@@ -14,6 +14,7 @@ struct SmtpServer {
     std::string url;
     std::string user = {};  // empty: no login
     std::string password = {};
+    std::string own_domain = {};  // for EHLO
 };
 
 /// Returns true for smtp://HOST[:PORT] and smtps://HOST[:PORT].
@@ -28,6 +29,8 @@ struct SmtpFailure {
     };
     Kind kind = Kind::server;
     std::string reason;  // has no address, no credential and no text of the server
+    /// The server's refusal as one line of ASCII.  It can name a person, so it is not for the log.
+    std::string answer = {};
 };
 
 /// `message` has headers, a body, and CRLF at the end of each line.  Ends soon after a stop.

@@ -14,6 +14,7 @@
 #include "chain/genesis.hpp"
 #include "contract/formats.hpp"
 #include "mail/letters.hpp"
+#include "mail/password.hpp"
 #include "os/whole_file.hpp"
 #include "registers/collection_description.hpp"
 #include "registers/labels.hpp"
@@ -69,27 +70,41 @@ std::vector<Waiting> list_waiting(const Json& answer, const ledger::State& state
 
 MailService::MailService(Settings settings, NodeAccess node)
     : settings_{std::move(settings)}, node_{std::move(node)} {
+    if (!settings_.mistake.empty()) {
+        give_up(settings_.mistake);
+        return;
+    }
+    if (!settings_.password_file_problem.empty()) warn(settings_.password_file_problem);
+    try {
+        keep_password(settings_, node_.home);
+    } catch (const std::system_error& error) {
+        warn(std::string{"The node cannot keep the mail password for its backups: "} +
+             error.what());
+    }
     const auto path = node_.home + "/mail.txt";
     try {
         subscriptions_.emplace(
             os::read_file(path, kSavedBytesMax).value_or(""),
             [path](const std::string& text) { os::write_file(path, text, 0600); });
     } catch (const std::system_error& error) {
-        const api::MailInfo info{.problem =
-                                     "It cannot read its file mail.txt: " + error.code().message() +
-                                     ". Restore or delete the file, and start the node again."};
-        info_.set(std::make_shared<api::MailInfo>(info));
-        node_.log.write("mail_fails", api::mail_advice(info), Json::object(),
-                        logging::Level::warning);
+        give_up("It cannot read its file mail.txt: " + error.code().message() +
+                ". Restore or delete the file, and start the node again.");
         return;
     }
     mailer_.emplace(*subscriptions_, static_cast<MailerHost&>(*this), settings_.hour, node_.log);
     info_.set(std::make_shared<api::MailInfo>(mailer_->info()));
-    worker_.start({"mail", [this](const std::stop_token& stop) { return run_round(stop); },
-                   [this](const std::string& problem) {
-                       node_.log.write("mail_fails", "The node cannot send mail: " + problem,
-                                       Json::object(), logging::Level::warning);
-                   }});
+    worker_.start(
+        {"mail", [this](const std::stop_token& stop) { return run_round(stop); },
+         [this](const std::string& problem) { warn("The node cannot send mail: " + problem); }});
+}
+
+void MailService::warn(const std::string& text) const {
+    node_.log.write("mail_fails", text, Json::object(), logging::Level::warning);
+}
+
+void MailService::give_up(const std::string& problem) {
+    info_.set(std::make_shared<api::MailInfo>(api::MailInfo{.problem = problem}));
+    warn(api::mail_advice(info()));
 }
 
 api::Response MailService::answer(api::WorkerRequest what, const api::Request& request,
@@ -152,11 +167,15 @@ std::expected<std::optional<Letter>, std::string> MailService::write(const Recip
 std::optional<http::SmtpFailure> MailService::send(const std::string& address,
                                                    const Letter& letter) {
     const auto message = write_message(settings_.sender, address, letter, read_local_time().time);
-    return http::send_mail(settings_.server, settings_.sender, address, message, stop_);
+    const auto server = add_password(settings_, node_.home);
+    if (!server) return server.error();
+    return http::send_mail(*server, settings_.sender, address, message, stop_);
 }
 
 std::optional<http::SmtpFailure> MailService::check_server() {
-    return http::check_smtp_server(settings_.server, stop_);
+    const auto server = add_password(settings_, node_.home);
+    if (!server) return server.error();
+    return http::check_smtp_server(*server, stop_);
 }
 
 }  // namespace mail

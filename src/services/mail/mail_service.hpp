@@ -17,8 +17,8 @@ namespace mail {
 /// What the service reads of its node.  The references must outlive the service.
 struct NodeAccess {
     std::string home;
-    std::optional<base::KeyId> key;  // of the node's wallet
-    std::shared_ptr<read_model::ReadModel> lists;
+    std::optional<base::KeyId> key;                // of the node's wallet
+    std::shared_ptr<read_model::ReadModel> lists;  // null only if the settings have a mistake
     const base::Latest<engine::View>& view;
     const base::Latest<api::NodeInfo>& info;
     const logging::Logger& log;
@@ -35,6 +35,9 @@ class MailService final : MailerHost {
     [[nodiscard]] api::MailInfo info() const { return *info_.get(); }
 
   private:
+    void warn(const std::string& text) const;
+    /// Reports why the service does not start.
+    void give_up(const std::string& problem);
     os::Worker::Pause run_round(const std::stop_token& stop);
     std::optional<api::Response> ask_read_model(const base::WalletId& wallet, std::int64_t day);
 
@@ -50,7 +53,7 @@ class MailService final : MailerHost {
     const Settings settings_;
     const NodeAccess node_;
     base::Latest<api::MailInfo> info_;
-    std::optional<Subscriptions> subscriptions_;  // empty if their file cannot be read
+    std::optional<Subscriptions> subscriptions_;  // empty if the service has not started
     std::optional<Mailer> mailer_;                // only the thread uses this and `stop_`
     std::stop_token stop_;
     os::Worker worker_;

@@ -4,11 +4,12 @@ start in another time zone.  The unit tests of src/services/mail have the rules 
 import datetime
 import json
 import signal
+import subprocess
 import urllib.parse
 
 from browser.office import ANNA, INES, IVO, create_office
 from cases import run_tests
-from harness import ENV, FOLDER, Node, fetch, jotchain, wait_for, wait_until_idle
+from harness import ENV, FOLDER, JOTCHAIN, Node, fetch, jotchain, wait_for, wait_until_idle
 from laboratories import register_contract, sign_in
 from mail_server import CERTIFICATE, HOST, PASSWORD, PASSWORD_FILE, MailServer
 from signin import Wallet, call
@@ -138,6 +139,8 @@ def check_the_backup_has_the_addresses() -> None:
     restored = Node("restored")
     restored.cli("restore", FOLDER / "backup", "--old-node-is-gone")
     assert "ivo@example.org" in (restored.home / "mail.txt").read_text()
+    assert (restored.home / "mail.secret").read_text() == PASSWORD
+    assert json.loads((FOLDER / "backup/manifest.json").read_text())["format"] == 4
     assert (node.home / "mail.txt").stat().st_mode & 0o077 == 0
 
 
@@ -191,16 +194,50 @@ def test_tls_is_required_and_verified_except_on_loopback() -> None:
         assert "https://ledger.example.org/office/" in one.take("test@example.org").get_content()
 
 
+def test_exchange_gets_a_domain_and_a_login_that_it_accepts() -> None:
+    exchange = MailServer()
+    exchange.mechanisms = "GSSAPI NTLM LOGIN"
+    send_test(*exchange.options())
+    assert (exchange.logins, exchange.client_name) == (1, "ledger.example.org")
+    exchange.answers = {"AUTH": "refuse"}
+    assert "login. It says: 535 5.7.8" in send_test(*exchange.options(link="https://127.0.0.1:8443"), code=1)
+    assert (exchange.logins, exchange.client_name) == (2, "example.org")
+    exchange.mechanisms = "CRAM-MD5"  # The node tries it, but aiosmtpd lacks it.
+    assert "It says: 504" in send_test(*exchange.options(), code=1)
+    exchange.mechanisms = "XOAUTH2"
+    assert "offers no login with a password" in send_test(*exchange.options(), code=1)
+
+
+def test_mail_never_stops_a_node_and_a_stored_password_needs_no_restart() -> None:
+    def start_with(*options: object, problem: str) -> None:
+        node.kill()
+        node.start("--member", *options, mine=False, environment=TRUST)
+        wait_for("the problem", lambda: problem in node.status().get("mail", {}).get("problem", ""))
+
+    start_with(*server.options(), "--read-model", "off", problem="needs --read-model on")
+    node.cli("config", "check", *server.options(), "--read-model", "off", code=2)
+    (node.home / "mail.secret").unlink()
+    without_file = [FOLDER / "lost" if word == PASSWORD_FILE else word for word in server.options()]
+    start_with(*without_file, problem="jotchain mail password")
+    for password, code in ("", 2), (PASSWORD, 0):
+        assert subprocess.run([JOTCHAIN, "mail", "password", "--home", node.home], input=password + "\r\n", env=ENV,
+                              text=True, capture_output=True, check=False).returncode == code
+    assert (node.home / "mail.secret").stat().st_mode & 0o077 == 0
+    wait_for("the login", lambda: "problem" not in node.status()["mail"])
+    send_test(*without_file, "--home", node.home)
+    server.take("test@example.org")
+
+
 def test_mistakes_of_the_operator_are_explained() -> None:
     assert "no mail server" in send_test(code=2)
     refusal = send_test(*server.options(url="smtp://ledger:hunter2@mail.localhost"), code=2)
-    assert "--mail-password-file" in refusal and "hunter2" not in refusal, refusal
+    assert "jotchain mail password" in refusal and "hunter2" not in refusal, refusal
     assert "--mail-link must be" in send_test(*server.options(link="http://ledger.example.org"), code=2)
     assert "needs --read-model on" in send_test(*server.options(), "--read-model", "off", code=2)
     server.answers = {"test@example.org": "550 No such user"}
-    assert "refused the recipient (SMTP status 550)" in send_test(*server.options(), code=1)
-    server.answers = {"DATA": "554 Spam"}
-    assert "refused the mail (SMTP status 554)" in send_test(*server.options(), code=1)
+    assert "the recipient (SMTP status 550). It says: 550 No such user" in send_test(*server.options(), code=1)
+    server.answers = {"DATA": "554-Spam\r\n554 \x1b[2J"}
+    assert "the mail (SMTP status 554). It says: 554-Spam 554 ?[2J" in send_test(*server.options(), code=1)
     PASSWORD_FILE.write_text("\n")
     assert "names an empty file" in send_test(*server.options(), code=2)
     PASSWORD_FILE.unlink()

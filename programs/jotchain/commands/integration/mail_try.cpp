@@ -2,9 +2,11 @@
 #include "cli/command_line.hpp"
 #include "client/clock.hpp"
 #include "client/errors.hpp"
+#include "client/home_owner.hpp"
 #include "launch/node_options.hpp"
 #include "mail/address.hpp"
 #include "mail/letters.hpp"
+#include "mail/password.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
@@ -23,13 +25,19 @@ void send_test_mail(MailTestOptions& options) {
     if (!settings)
         throw client::UsageError{"The settings name no mail server. Set mail_server, mail_from "
                                  "and mail_link, as `jotchain config example` describes."};
+    if (!settings->mistake.empty()) throw client::UsageError{settings->mistake};
     if (!mail::is_address(recipient))
         throw client::UsageError{"The recipient must be an address such as anna@example.org."};
+    if (!settings->password_file_problem.empty())
+        print_error("warning: " + settings->password_file_problem);
+    const auto server =
+        mail::add_password(*settings, client::ActingAsOwner{options.node.common.home}.home());
+    if (!server) throw client::UsageError{server.error().reason};
     const auto message = mail::write_message(
         settings->sender, recipient, mail::write_test_letter(settings->node_url), client::now());
-    if (const auto failure =
-            http::send_mail(settings->server, settings->sender, recipient, message, {}))
-        throw client::RefusedError{"The test has failed. " + failure->reason};
+    if (const auto failure = http::send_mail(*server, settings->sender, recipient, message, {}))
+        throw client::RefusedError{"The test has failed. " + failure->reason +
+                                   (failure->answer.empty() ? "" : " It says: " + failure->answer)};
     if (options.node.common.json) return print_json(base::Json::object({{"to", recipient}}));
     print("The server has accepted the mail for " + recipient + '.');
 }

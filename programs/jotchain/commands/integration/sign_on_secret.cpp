@@ -1,21 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-#include <unistd.h>
-
-#include <filesystem>
-
 #include "cli/command_line.hpp"
 #include "cli/common_options.hpp"
 #include "client/errors.hpp"
 #include "client/home_owner.hpp"
-#include "client/user_files.hpp"
-#include "jose/secret.hpp"
 #include "oidc/provider_text.hpp"
 #include "oidc/settings.hpp"
 #include "os/whole_file.hpp"
 #include "programs/jotchain/cli/io.hpp"
-#include "store/data_format.hpp"
+#include "programs/jotchain/cli/secret_input.hpp"
 #include "text/saved_text.hpp"
-#include "wallet/passphrase.hpp"
 
 namespace programs {
 
@@ -23,13 +16,7 @@ namespace {
 
 void store_client_secret(const cli::CommonOptions& common) {
     const auto& home = common.home;
-    if (!std::filesystem::is_directory(home))
-        throw client::UsageError{home +
-                                 " does not exist. Choose the node's directory with --home."};
-    store::check_data_format(home);
-    const jose::Secret given{::isatty(STDIN_FILENO) != 0
-                                 ? wallet::passphrase_from_terminal("Client secret: ")
-                                 : client::read_answer().value_or("")};
+    const auto given = ask_for_secret(home, "Client secret: ");
     const auto secret = text::trim_blanks(given.bytes);
     if (!oidc::is_printable(secret))
         throw client::UsageError{"The client secret must be one line of ASCII, and not empty. "

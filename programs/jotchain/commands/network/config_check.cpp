@@ -9,6 +9,7 @@
 #include "cli/setting_problems.hpp"
 #include "cli/setting_texts.hpp"
 #include "cli/settings.hpp"
+#include "client/errors.hpp"
 #include "launch/node_options.hpp"
 #include "node/peers/peer_search.hpp"
 #include "programs/jotchain/cli/exit_code.hpp"
@@ -62,6 +63,8 @@ void print_configuration(const launch::NodeOptions& options, bool has_problems) 
 
 void check_configuration(launch::NodeOptions& options) {
     check_node_options(options);
+    if (const auto& daily = options.node.mail; daily && !daily->mistake.empty())
+        throw client::UsageError{daily->mistake};
     auto problems = cli::find_setting_problems(options.configuration);
     if (!options.sources.only_command_line)
         std::ranges::move(cli::find_mistyped_variables(options.configuration),

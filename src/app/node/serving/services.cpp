@@ -62,21 +62,22 @@ Services::Services(const Options& options, Network& network, std::optional<base:
     services_.push_back(
         {[](const auto&) {}, [backups](auto& info) { info.backups = backups->info(); }});
 
+    std::shared_ptr<read_model::ReadModel> lists;
     if (options.read_model) {
-        const auto lists = std::make_shared<read_model::ReadModel>(
+        lists = std::make_shared<read_model::ReadModel>(
             options.home + "/read_model.db", view.get(), [&log](const std::string& text) {
                 log.write("read_model", text, base::Json::object(), logging::Level::warning);
             });
         lists_ = lists.get();
         services_.push_back({[lists](const auto& next) { lists->follow(next); },
                              [lists](auto& info) { info.read_model = lists->info(); }});
-        if (options.mail) {
-            const auto daily = std::make_shared<mail::MailService>(
-                *options.mail, mail::NodeAccess{options.home, key, lists, view, node_info, log});
-            mail_ = daily.get();
-            services_.push_back(
-                {[](const auto&) {}, [daily](auto& info) { info.mail = daily->info(); }});
-        }
+    }
+    if (options.mail) {
+        const auto daily = std::make_shared<mail::MailService>(
+            *options.mail, mail::NodeAccess{options.home, key, lists, view, node_info, log});
+        mail_ = daily.get();
+        services_.push_back(
+            {[](const auto&) {}, [daily](auto& info) { info.mail = daily->info(); }});
     }
 
     if (options.make_view_observer) {
