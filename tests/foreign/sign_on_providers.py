@@ -135,6 +135,10 @@ def test_keycloak_has_paths_and_nested_roles() -> None:
     assert find_roles("--sign-on-groups-claim", "realm_access.roles", *CLERKS, habits="keycloak") == ["clerk", "reader"]
 
 
+def test_ad_fs_refuses_userinfo_and_leaves_empty_groups_out() -> None:
+    assert find_roles("--sign-on-default-role", "reader", *CLERKS, login="guest", habits="adfs") == ["reader"]
+
+
 def test_dex_replaces_the_refresh_token() -> None:
     assert attempt(habits="dex")["renewed"]
 

@@ -24,7 +24,7 @@ ENDPOINTS = ["discovery", "jwks", "token", "userinfo"]
 
 # What `set` and `scripted` can change.  In the members that edit an answer, None removes a value.
 USUAL_SCRIPT: dict[str, Any] = {
-    "habits": None,  # "entra", "google", "keycloak" or "dex"
+    "habits": None,  # "adfs", "entra", "google", "keycloak" or "dex"
     "return_urls": None,  # None allows each http(s)://127.0.0.1:PORT/ and localhost
     "refresh": "keep",  # "rotate" replaces the token, and ends the session if an old one is used; "none" gives none
     "refreshes_id_token": True,

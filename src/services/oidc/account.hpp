@@ -46,6 +46,8 @@ struct Failure {
     /// next attempt needs it in place of the old one.
     std::string refresh_token = {};
     base::Json claims = {};  // as in Account, if the provider has stated valid ones
+    /// Only with `ended`.  The token of a later login of this person may have replaced this one.
+    bool is_replaced = false;
 };
 
 template <class Value>

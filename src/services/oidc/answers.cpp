@@ -45,8 +45,11 @@ Result<base::Json> read_tokens(const http::HttpReply& reply, bool is_refresh,
     using enum Failure::Kind;
     const auto body = parse_provider_json(reply.body).value_or(base::Json{});
     const auto error = base::loose::text_or_empty(body, "error");
+    // Dex answers like this if its connector no longer finds the person.
+    const bool is_deleted = is_refresh && reply.status == 500 && error == "invalid_request";
     // A proxy or a firewall gives no `error`, and must not end a session.
-    if (is_temporary(reply.status) || (error.empty() && reply.status != 400 && reply.status != 401))
+    if ((is_temporary(reply.status) && !is_deleted) ||
+        (error.empty() && reply.status != 400 && reply.status != 401))
         return read_document(reply, "The provider's token endpoint");
     auto said = error.empty() ? std::to_string(reply.status) : error;
     if (const auto more = base::loose::text_or_empty(body, "error_description"); !more.empty())
@@ -59,9 +62,12 @@ Result<base::Json> read_tokens(const http::HttpReply& reply, bool is_refresh,
         return fail(misconfigured, "The provider has refused this node as its client: " + said +
                                        ". Check sign_on_client_id. If the client secret has "
                                        "expired, store a new one with `jotchain sign-on secret`.");
+    if (!is_refresh)
+        return fail(refused, "The provider has refused the code: " + said + ". Sign in again.");
     // Not only invalid_grant ends a session: Dex says invalid_request, and Entra has more codes.
-    if (is_refresh) return fail(ended, "The provider has ended the session: " + said + '.');
-    return fail(refused, "The provider has refused the code: " + said + ". Sign in again.");
+    Failure failure{ended, "The provider has ended the session: " + said + '.'};
+    failure.is_replaced = error == "invalid_request" && said.contains("already been claimed");
+    return std::unexpected{std::move(failure)};
 }
 
 }  // namespace oidc

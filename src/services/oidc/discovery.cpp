@@ -24,7 +24,9 @@ bool is_listed(const std::vector<std::string>& list, std::string_view wanted) {
 /// Some providers refuse a scope that they do not know.
 std::string choose_scope(const Metadata& metadata, const Settings& settings) {
     if (!settings.scope.empty()) return settings.scope;
+    // Google states `hd` only with the address.
     const bool uses_mail = settings.name_claim == "email" ||
+                           settings.required_claims.contains("hd") ||
                            settings.required_claims.contains("email") ||
                            settings.required_claims.contains("email_verified");
     std::string scope = "openid";
@@ -77,6 +79,9 @@ Result<Metadata> read_metadata(const base::Json& document, const std::string& is
                         fmt::format("The provider's {} is {}, but must be an https:// address.",
                                     name, quote(*url)));
     }
+    // The UserInfo of AD FS has only `sub`, and refuses the access token of an application.
+    if (document.find("access_token_issuer") != nullptr || issuer.ends_with("/adfs"))
+        metadata.userinfo_url.clear();
     metadata.scopes = base::loose::list_texts(document, "scopes_supported");
     const auto methods = base::loose::list_texts(document, "token_endpoint_auth_methods_supported");
     metadata.takes_form = is_listed(methods, "client_secret_post");

@@ -60,12 +60,21 @@ TEST(Discovery, each_vendor_gets_the_parameters_that_give_a_refresh_token) {
                 AllOf(HasSubstr("prompt=select_account"), HasSubstr("auth_time")));
 }
 
+TEST(Discovery, google_is_asked_for_the_address_that_brings_hd) {
+    auto settings = make_settings("https://accounts.google.com");
+    settings.required_claims["hd"] = {"example.org"};
+    EXPECT_THAT(write_login_url(discover("{}", settings.issuer).value(), settings, {}),
+                HasSubstr("scope=openid%20profile%20email&"));
+}
+
 TEST(TokenAnswer, only_a_refusal_by_the_provider_itself_ends_a_session) {
     const auto read = [](int status, const char* body, bool is_refresh = true) {
         return read_tokens({status, "", body}, is_refresh, {"", "to/ken"});
     };
     EXPECT_THAT(read(400, R"({"error":"invalid_grant"})"), FailsWith(ended, "invalid_grant"));
     EXPECT_THAT(read(400, R"({"error":"invalid_request"})"), FailsWith(ended, "invalid_request"));
+    EXPECT_THAT(read(500, R"({"error":"invalid_request"})"), FailsWith(ended, "invalid_request"));
+    EXPECT_THAT(read(500, R"({"error":"server_error"})"), FailsWith(unavailable, "500"));
     EXPECT_THAT(read(400, ""), FailsWith(ended, "400"));
     EXPECT_THAT(read(400, R"({"error":"invalid_grant"})", false), FailsWith(refused, "the code"));
     EXPECT_THAT(read(400, R"({"error":"invalid_client"})"), FailsWith(misconfigured, "secret"));

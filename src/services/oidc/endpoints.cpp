@@ -43,6 +43,12 @@ Result<base::Json> fetch_document(const std::string& url, const std::stop_token&
     return read_document(*reply, "The provider's address " + quote(url));
 }
 
+Result<Metadata> fetch_metadata(const std::string& issuer, const std::stop_token& stop) {
+    const auto document = fetch_document(write_discovery_url(issuer), stop);
+    if (!document) return std::unexpected{document.error()};
+    return read_metadata(*document, issuer);
+}
+
 /// Without the file, the node is a public client, which only PKCE protects.
 Result<std::string> read_client_secret(const std::string& path) {
     try {
@@ -59,12 +65,16 @@ Result<std::string> read_client_secret(const std::string& path) {
 
 Result<Metadata> Endpoints::discover(std::int64_t now, const std::stop_token& stop) {
     if (const std::scoped_lock lock{mutex_}; metadata_.is_current(now)) return metadata_.value;
-    const auto document = fetch_document(write_discovery_url(settings_->issuer), stop);
-    if (!document) return std::unexpected{document.error()};
-    auto metadata = read_metadata(*document, settings_->issuer);
+    auto metadata = fetch_metadata(settings_->issuer, stop);
     const std::scoped_lock lock{mutex_};
     if (metadata) metadata_ = {*metadata, now + kKeepSeconds};
     return metadata;
+}
+
+Result<void> Endpoints::check(const std::stop_token& stop) const {
+    const auto metadata = fetch_metadata(settings_->issuer, stop);
+    if (!metadata) return std::unexpected{metadata.error()};
+    return {};
 }
 
 Result<base::Json> Endpoints::request_tokens(const Metadata& metadata, const Parameters& form,

@@ -21,6 +21,8 @@ class Endpoints {
     explicit Endpoints(std::shared_ptr<const Settings> settings) : settings_{std::move(settings)} {}
 
     Result<Metadata> discover(std::int64_t now, const std::stop_token& stop);
+    /// Fetches the metadata, even if it is remembered.
+    [[nodiscard]] Result<void> check(const std::stop_token& stop) const;
     /// Adds the client's authentication to the form.  Its first member is `grant_type`.
     Result<base::Json> request_tokens(const Metadata& metadata, const Parameters& form,
                                       const std::stop_token& stop);

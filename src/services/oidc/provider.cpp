@@ -155,6 +155,8 @@ Provider::Provider(std::shared_ptr<const Settings> settings)
 
 Provider::~Provider() = default;
 
+Result<void> Provider::check(const std::stop_token& stop) const { return endpoints_->check(stop); }
+
 Result<std::string> Provider::make_login_url(const Login& login, std::int64_t now,
                                              const std::stop_token& stop) {
     const auto metadata = endpoints_->discover(now, stop);

@@ -37,6 +37,9 @@ class Provider {
     Provider(const Provider&) = delete;
     Provider& operator=(const Provider&) = delete;
 
+    /// Finds out whether the provider answers.  Only a login or a refresh tests the client secret.
+    [[nodiscard]] Result<void> check(const std::stop_token& stop) const;
+
     /// Returns the address to which the browser goes.  It needs a request only about once an hour.
     Result<std::string> make_login_url(const Login& login, std::int64_t now,
                                        const std::stop_token& stop = {});

@@ -23,6 +23,12 @@ std::optional<Id> read_account_id(const Json& line, std::string_view name) {
 
 }  // namespace
 
+void Account::set_roles(std::vector<std::string> next) {
+    earlier_roles.insert(roles.begin(), roles.end());
+    roles = std::move(next);
+    for (const auto& role : roles) earlier_roles.erase(role);
+}
+
 Accounts read_accounts(std::string_view text) {
     Accounts accounts;
     for (const auto part : std::views::split(text, '\n')) {
@@ -38,6 +44,8 @@ Accounts read_accounts(std::string_view text) {
                         read_account_id<base::WalletId>(line, "linked"),
                         loose::text_or_empty(line, "new_key")};
         std::ranges::sort(account.roles);
+        for (auto& role : loose::list_texts(line, "earlier_roles"))
+            account.earlier_roles.insert(std::move(role));
         accounts.emplace(*wallet, std::move(account));
     }
     return accounts;
@@ -54,6 +62,8 @@ std::string write_accounts(const Accounts& accounts) {
         if (!account.request.empty()) line.set("request", account.request);
         if (account.linked) line.set("linked", base::text(*account.linked));
         if (!account.new_key.empty()) line.set("new_key", account.new_key);
+        if (const auto& earlier = account.earlier_roles; !earlier.empty())
+            line.set("earlier_roles", Json::Array(earlier.begin(), earlier.end()));
         text += base::write_json(line) + '\n';
     }
     return text;

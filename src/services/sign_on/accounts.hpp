@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the node remembers about people: the file `sign_on.txt`.  It has no secret.  Only the links
-// in it cannot be learnt again from the provider and the chain.
+// and the earlier roles in it cannot be learnt again from the provider and the chain.
 #pragma once
 #include <cstddef>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -24,7 +25,11 @@ struct Account {
     std::string request = {};                   // the wallet token for `staff.add`, while it waits
     std::optional<base::WalletId> linked = {};  // the person's own wallet
     std::string new_key = {};                   // the wallet token of a take-over that waits
+    /// The roles of earlier answers, while the wallet has them.
+    std::set<std::string> earlier_roles = {};
 
+    /// Takes the roles of a new answer.
+    void set_roles(std::vector<std::string> next);
     bool operator==(const Account&) const = default;
 };
 using Accounts = std::map<base::WalletId, Account>;

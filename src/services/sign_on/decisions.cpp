@@ -5,6 +5,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <iterator>
 #include <ranges>
 #include <utility>
 
@@ -50,6 +51,12 @@ bool is_privileged(const ledger::Wallet& wallet) {
 bool is_open_token(const std::string& token, base::Time now) {
     const auto applicant = api::read_applicant(token);
     return applicant && now <= applicant->exp;
+}
+
+Refusal refuse_for_unknown(const base::WalletId& wallet) {
+    return {Reason::second_node,
+            "This node does not know the held wallet " + base::text(wallet) +
+                ". If the node was restored, let the person with that wallet sign in first."};
 }
 
 }  // namespace
@@ -115,14 +122,40 @@ std::optional<Refusal> Decider::find_organisation() {
     return std::nullopt;
 }
 
-/// A node in the mode `confirm` has no such wallet, and is not found.
+bool Decider::holds_active_wallet() const {
+    return std::ranges::any_of(accounts_ | std::views::values, [&](const Account& account) {
+        const auto wallet =
+            account.subject ? ledger::find_wallet(tip_.state, account.wallet) : std::nullopt;
+        return wallet && !wallet->revoked && wallet->is_held();
+    });
+}
+
+const std::map<std::string, base::WalletId>& Decider::list_unknown_wallets() const {
+    if (unknown_wallets_) return *unknown_wallets_;
+    auto& unknown = unknown_wallets_.emplace();
+    for (const auto& record : tip_.state.collection("wallets")) {
+        if (!record.text.contains(R"("held")")) continue;  // this saves parsing most wallets
+        const auto id = base::id_from_text<base::WalletId>(record.key.key).value();
+        if (const auto known = accounts_.find(id);
+            known != accounts_.end() && known->second.subject)
+            continue;
+        if (const auto wallet = ledger::find_wallet(tip_.state, id).value();
+            !wallet.revoked && is_managed(wallet))
+            unknown.emplace(text::fold_for_search(wallet.name), id);
+    }
+    return unknown;
+}
+
 std::optional<Refusal> Decider::find_second_node() const {
     for (const auto& id : organisation_.managers) {
         const auto manager = ledger::find_wallet(tip_.state, id).value();
         if (manager.is_held() && id != node_.manager && !accounts_.contains(id))
             return Refusal{Reason::second_node, "The other wallet is " + base::text(id) + '.'};
     }
-    return std::nullopt;
+    // A node in the mode `confirm` has no such wallet, so only its people show it.  A restored node
+    // does not know all of its own people, so one known person is enough.
+    if (is_manager_ || holds_active_wallet() || list_unknown_wallets().empty()) return std::nullopt;
+    return refuse_for_unknown(list_unknown_wallets().begin()->second);
 }
 
 std::vector<Refusal> Decider::list_obstacles() const {
@@ -142,6 +175,22 @@ std::vector<std::string> Decider::list_ungranted_roles() const {
     return roles;
 }
 
+std::vector<Change> Decider::list_leftover_roles() const {
+    std::vector<Change> changes;
+    for (const auto& [id, account] : accounts_) {
+        auto roles = account.earlier_roles;
+        roles.insert(account.roles.begin(), account.roles.end());
+        std::erase_if(roles, [&](const auto& role) { return managed_roles_.contains(role); });
+        const auto wallet = roles.empty() ? std::nullopt : ledger::find_wallet(tip_.state, id);
+        if (!wallet || wallet->revoked || !is_managed(*wallet)) continue;
+        Change change{Change::Kind::roles, id, wallet->name, true};
+        std::ranges::set_intersection(roles, wallet->listed_roles(),
+                                      std::back_inserter(change.take));
+        if (!change.take.empty()) changes.push_back(std::move(change));
+    }
+    return changes;
+}
+
 std::vector<std::string> Decider::list_warnings() const {
     std::vector<std::string> warnings;
     if (const auto roles = list_ungranted_roles(); !roles.empty())
@@ -149,6 +198,14 @@ std::vector<std::string> Decider::list_warnings() const {
             "Single sign-on cannot give these roles, because {} is not granted them: {}. Correct "
             "the settings, or ask the admins for `jotchain organisation grant`.",
             organisation_.id, fmt::join(roles, ", ")));
+    std::set<std::string> leftover;
+    for (const auto& change : list_leftover_roles())
+        leftover.insert(change.take.begin(), change.take.end());
+    if (!leftover.empty())
+        warnings.push_back(fmt::format(
+            "People still have roles that the settings of single sign-on no longer give: {}. A "
+            "manager sees who they are on the page Single sign-on, and can take the roles there.",
+            fmt::join(leftover, ", ")));
     if (const auto second = is_manager_ ? find_second_node() : std::nullopt)
         warnings.push_back(second->text());
     if (is_manager_ && settings_.confirm)
@@ -224,6 +281,13 @@ Decision Decider::decide_newcomer(const Account& account) const {
     for (auto& obstacle : list_obstacles())
         if (obstacle.reason != Reason::needs_manager) return {std::move(obstacle)};
     const bool has_same_name = is_name_used(account.name);
+    // Two nodes can both have people already.
+    if (has_same_name && !is_manager_) {
+        const auto& unknown = list_unknown_wallets();
+        if (const auto same = unknown.find(text::fold_for_search(account.name));
+            same != unknown.end())
+            return {refuse_for_unknown(same->second)};
+    }
     Change change{.kind = Change::Kind::add,
                   .wallet = account.wallet,
                   .name = account.name,
@@ -271,6 +335,8 @@ std::optional<Refusal> Decider::refuse_link(const Account& account,
 
 std::optional<Change> Decider::revoke_if_unused(const Account& account, base::Time now) const {
     if (obstacle_ || !is_unused(account, now)) return std::nullopt;
+    // The person may use the wallet each day, at the other node.
+    if (!account.subject && !is_manager_ && find_second_node()) return std::nullopt;
     const auto wallet = ledger::find_wallet(tip_.state, account.wallet);
     if (!wallet || wallet->revoked || !is_managed(*wallet)) return std::nullopt;
     return Change{Change::Kind::revoke, wallet->id, wallet->name, !is_automatic()};
@@ -299,6 +365,10 @@ std::vector<Change> Decider::list_waiting(base::Time now) const {
                                .token = account.new_key});
     }
     std::erase_if(changes, [](const Change& change) { return !change.needs_person; });
+    // A manager gets one question at a time about each wallet.
+    for (auto& change : list_leftover_roles())
+        if (std::ranges::count(changes, change.wallet, &Change::wallet) == 0)
+            changes.push_back(std::move(change));
     return changes;
 }
 
@@ -309,6 +379,13 @@ Accounts Decider::tidy_accounts(base::Time now) const {
         if (wallet || !is_open_token(account.request, now)) account.request.clear();
         if (!wallet || !wallet->is_held() || !is_open_token(account.new_key, now))
             account.new_key.clear();
+        const auto lacks = [&](const std::string& role) {
+            return !wallet || !std::ranges::binary_search(wallet->listed_roles(), role);
+        };
+        std::erase_if(account.earlier_roles, lacks);
+        std::erase_if(account.roles, [&](const auto& role) {
+            return !managed_roles_.contains(role) && lacks(role);
+        });
         if (wallet || account.linked || !account.request.empty())
             kept.emplace(id, std::move(account));
     }

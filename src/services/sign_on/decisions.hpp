@@ -8,6 +8,7 @@
 // remembers nothing, so it is safe to repeat after a crash, a reorganisation or a restore.
 #pragma once
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -66,6 +67,8 @@ class Decider {
     /// Returns sentences about mistakes that keep nobody out.
     [[nodiscard]] std::vector<std::string> list_warnings() const;
     [[nodiscard]] std::vector<std::string> list_ungranted_roles() const;
+    /// Returns the changes that take the roles which the settings once gave, and no longer name.
+    [[nodiscard]] std::vector<Change> list_leftover_roles() const;
     /// Empty if the node has no organisation.
     [[nodiscard]] const std::string& organisation() const { return organisation_.id; }
     [[nodiscard]] bool is_human_manager(const base::WalletId& wallet) const;
@@ -89,6 +92,9 @@ class Decider {
   private:
     [[nodiscard]] std::optional<Refusal> find_organisation();
     [[nodiscard]] std::optional<Refusal> find_second_node() const;
+    [[nodiscard]] bool holds_active_wallet() const;
+    /// Returns the active held wallets whose accounts the node has not seen, by their folded names.
+    [[nodiscard]] const std::map<std::string, base::WalletId>& list_unknown_wallets() const;
     [[nodiscard]] bool is_automatic() const { return is_manager_ && !settings_.confirm; }
     [[nodiscard]] bool is_unused(const Account& account, base::Time now) const;
     [[nodiscard]] bool is_managed(const ledger::Wallet& wallet) const;
@@ -108,6 +114,7 @@ class Decider {
     std::optional<Refusal> obstacle_;
     bool is_manager_ = false;
     mutable std::optional<std::set<std::string>> names_;  // folded; read when they are needed
+    mutable std::optional<std::map<std::string, base::WalletId>> unknown_wallets_;
 };
 
 }  // namespace sign_on

@@ -142,6 +142,40 @@ TEST_F(Decisions, a_second_node_admits_nobody) {
     EXPECT_FALSE(decider().find_node_change());
 }
 
+TEST_F(Decisions, in_the_mode_confirm_the_people_of_another_node_show_it) {
+    settings.confirm = true;
+    facts.manager = {};
+    make("bob", decide().change.value());
+    Account newcomer{id("carol"), now, Subject{}, "carol", {"clerk"}, request("carol")};
+    dave.subject.reset();  // another node cannot derive this wallet
+    EXPECT_EQ(decider().decide(newcomer).refusal.value().reason, Reason::second_node);
+    EXPECT_EQ(decider().list_obstacles().at(0).reason, Reason::second_node);
+    EXPECT_THAT(decider().list_waiting(later), IsEmpty());
+    dave.subject = Subject{};  // a restored node can, when dave signs in
+    make("bob", decider().decide(newcomer).change.value());
+
+    // Now this node knows dave, and only the other one knows carol.
+    newcomer.wallet = {base::sha256("another key")};
+    EXPECT_EQ(decider().decide(newcomer).refusal.value().reason, Reason::second_node);
+    apply("bob", on("staff.revoke", "carol"));
+    EXPECT_TRUE(decider().decide(newcomer).waits_for_manager());
+}
+
+TEST_F(Decisions, the_holders_of_a_role_that_the_settings_have_lost_are_reported) {
+    dave.roles = {"clerk", "reviewer"};
+    add_dave();
+    apply("bob", roles("staff.set_roles", "dave", {"officer"}));
+    settings.roles_by_group.erase("b");
+    EXPECT_THAT(decider().list_warnings(), ElementsAre(HasSubstr("no longer give: reviewer.")));
+    dave.set_roles({"clerk"});
+    dave = read_accounts(write_accounts(decider().tidy_accounts(now))).at(dave.wallet);
+    make("bob", decider().list_waiting(now).at(0));
+    EXPECT_THAT(wallet("dave").roles, ElementsAre("clerk", "officer"));
+    dave = decider().tidy_accounts(now).at(dave.wallet);
+    apply("bob", roles("staff.set_roles", "dave", {"reviewer"}));
+    EXPECT_THAT(decider().list_warnings(), IsEmpty());
+}
+
 TEST_F(Decisions, tidying_drops_old_requests_and_finds_wallets_that_the_file_lacks) {
     EXPECT_EQ(decider().tidy_accounts(now), accounts);
     EXPECT_THAT(decider().tidy_accounts(later), IsEmpty());

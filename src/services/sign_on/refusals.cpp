@@ -45,7 +45,7 @@ constexpr auto kReasonRows = std::to_array<ReasonRow>({
     {Reason::unknown, "unknown", false, "The session has ended. Sign in again."},
     {Reason::expired, "expired", false, "The session has expired. Sign in again."},
     {Reason::provider_down, "provider", true,
-     "The last request to the provider of single sign-on has failed."},
+     "A request to the provider of single sign-on has failed."},
     {Reason::ledger, "ledger", true, "The network has refused a change of single sign-on."},
     {Reason::full, "full", true, "Too many people are signed in, or wait for a manager."},
     {Reason::needs_manager, "needs_manager", true,
@@ -56,7 +56,7 @@ constexpr auto kReasonRows = std::to_array<ReasonRow>({
      "disk would take their keys. Run `jotchain backups run`, or download one from the page."},
     {Reason::second_node, "second_node", true,
      "Another node of this organisation seems to offer single sign-on, so a person could get two "
-     "wallets. Offer it on one node only, and revoke the manager's wallet of the other."},
+     "wallets. Offer it on one node only, and revoke the wallets whose keys the other holds."},
     {Reason::suspended, "suspended", true,
      "Nobody can use single sign-on, because the organisation of this node is suspended."},
     {Reason::no_organisation, "no_organisation", true,

@@ -188,8 +188,19 @@ void Service::follow_logout(const api::Request& request) {
     });
 }
 
-std::optional<base::Hash> Service::find_session(api::SignOnRequest what,
-                                                const api::Request& request) const {
+std::vector<ledger::AccessClaims> Service::list_sessions() const {
+    std::vector<ledger::AccessClaims> list;
+    if (parts_ == nullptr) return list;
+    for (const auto& session : parts_->sign_ins.sessions().list(node_.now()))
+        list.push_back({{{}, {"private", "sign"}, session.began, session.ends},
+                        session.id(),
+                        session.wallet,
+                        {session.wallet.hash}});
+    return list;
+}
+
+std::optional<base::WalletId> Service::find_person(api::SignOnRequest what,
+                                                   const api::Request& request) const {
     constexpr std::size_t kBodyBytesMax = 256;
     if (parts_ == nullptr) return std::nullopt;
     const auto& sessions = parts_->sign_ins.sessions();
@@ -199,7 +210,7 @@ std::optional<base::Hash> Service::find_session(api::SignOnRequest what,
         : request.body.size() > kBodyBytesMax
             ? std::nullopt
             : sessions.find_by_secret(loose::text_or_empty(read_request_body(request), "session"));
-    return session ? std::optional{session->hash} : std::nullopt;
+    return session ? std::optional{session->wallet} : std::nullopt;
 }
 
 std::optional<api::Response> Service::open_tickets(api::Request& request) const {

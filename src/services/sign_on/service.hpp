@@ -21,18 +21,20 @@ class Service {
     Service(const Service&) = delete;
     Service& operator=(const Service&) = delete;
 
-    /// Waits for the provider, the disk or the engine.  Requests of one session that wait for the
+    /// Waits for the provider, the disk or the engine.  Requests of one person that wait for the
     /// provider must not run at the same time.  `origins` are those of the node.
     api::Response answer(api::SignOnRequest what, const api::Request& request,
                          std::vector<std::string> origins);
-    /// Ends the sessions whose tokens a successful `POST /v1/logout` has named.  Waits for the
+    /// Ends the sessions that a successful `POST /v1/logout` has named.  Waits for the
     /// disk.
     void follow_logout(const api::Request& request);
 
     // These wait for nothing.
-    /// Returns a value that names the session of the request, if it has one.
-    [[nodiscard]] std::optional<base::Hash> find_session(api::SignOnRequest what,
-                                                         const api::Request& request) const;
+    /// Returns the wallet of the request's session, if it has one.
+    [[nodiscard]] std::optional<base::WalletId> find_person(api::SignOnRequest what,
+                                                            const api::Request& request) const;
+    /// Describes each open session as a token with the id and the end of that session.
+    [[nodiscard]] std::vector<ledger::AccessClaims> list_sessions() const;
     /// Replaces the tickets in a submission by their transactions.  Returns the error if it fails.
     std::optional<api::Response> open_tickets(api::Request& request) const;
     [[nodiscard]] api::SignOnInfo info() const;

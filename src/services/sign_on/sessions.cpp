@@ -16,6 +16,12 @@ namespace sign_on {
 namespace loose = base::loose;
 using base::Json;
 
+void Session::extend(base::Time now) {
+    confirmed = now;
+    if (!refresh_token.empty())
+        ends = {std::min(now.seconds + kIdleSeconds, began.seconds + kAgeSecondsMax)};
+}
+
 Sessions::Sessions(std::filesystem::path folder, const jose::Secret& key)
     : folder_{std::move(folder)}, key_{key} {
     store::create_data_dir(folder_);
@@ -36,6 +42,9 @@ void Sessions::load(const std::filesystem::path& file) {
                     loose::text_or_empty(saved, "refresh_token"),
                     {loose::number_or(saved, "confirmed", 0)},
                     {loose::number_or(saved, "ends", 0)}};
+    // Version 0.4.0 saved no beginning.
+    session.began = {loose::number_or(saved, "began", session.confirmed.seconds)};
+    session.later_token = loose::text_or_empty(saved, "later_token");
     if (const auto id = session.id(); saved.members() != nullptr && file.filename() == id)
         sessions_.emplace(id, std::move(session));
     else
@@ -48,9 +57,11 @@ void Sessions::save(const Session& session) {
         const std::scoped_lock lock{mutex_};
         sessions_.insert_or_assign(session.id(), session);
     }
-    const auto saved = Json::object({{"confirmed", session.confirmed.seconds},
+    const auto saved = Json::object({{"began", session.began.seconds},
+                                     {"confirmed", session.confirmed.seconds},
                                      {"ends", session.ends.seconds},
                                      {"hash", base::hex(session.hash)},
+                                     {"later_token", session.later_token},
                                      {"refresh_token", session.refresh_token},
                                      {"subject", session.subject.hex()},
                                      {"wallet", session.wallet.hex()}});
@@ -75,9 +86,42 @@ bool Sessions::add(const Session& session, base::Time now) {
     return true;
 }
 
-void Sessions::update(const Session& session) {
+void Sessions::update(Session session) {
     const std::scoped_lock lock{disk_mutex_};
-    if (find_by_token(session.id())) save(session);
+    const auto stored = find_by_token(session.id());
+    if (!stored) return;
+    session.later_token = stored->later_token;
+    save(session);
+}
+
+void Sessions::edit_all_of(const Subject& subject, const std::function<bool(Session&)>& edit) {
+    const std::scoped_lock disk_lock{disk_mutex_};
+    std::vector<Session> changed;
+    {
+        const std::scoped_lock lock{mutex_};
+        for (auto& [id, session] : sessions_)
+            if (session.subject == subject && edit(session)) changed.push_back(session);
+    }
+    for (const auto& session : changed) save(session);
+}
+
+void Sessions::note_login(const Subject& subject, const std::string& refresh_token) {
+    if (refresh_token.empty()) return;
+    edit_all_of(subject, [&](Session& session) {
+        session.later_token = refresh_token;
+        return true;
+    });
+}
+
+void Sessions::replace_token(const Subject& subject, const std::string& used,
+                             const std::string& next) {
+    if (used == next) return;
+    edit_all_of(subject, [&](Session& session) {
+        const bool has_it = session.refresh_token == used || session.later_token == used;
+        if (session.refresh_token == used) session.refresh_token = next;
+        if (session.later_token == used) session.later_token = next;
+        return has_it;
+    });
 }
 
 std::vector<std::string> Sessions::remove_if(const std::function<bool(const Session&)>& condition) {
@@ -104,6 +148,14 @@ std::optional<Session> Sessions::find_by_token(std::string_view token_id) const 
     const std::scoped_lock lock{mutex_};
     const auto found = sessions_.find(token_id.substr(0, Session::kIdLength));
     return found == sessions_.end() ? std::nullopt : std::optional{found->second};
+}
+
+std::vector<Session> Sessions::list(base::Time now) const {
+    const std::scoped_lock lock{mutex_};
+    std::vector<Session> open;
+    for (const auto& [id, session] : sessions_)
+        if (now < session.ends) open.push_back(session);
+    return open;
 }
 
 std::int64_t Sessions::count(base::Time now) const {

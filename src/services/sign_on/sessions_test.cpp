@@ -32,4 +32,17 @@ TEST(Sessions, outlast_a_restart_with_the_same_key_and_stay_removed) {
     EXPECT_TRUE(std::filesystem::is_empty(folder.path()));
 }
 
+TEST(Sessions, end_after_seven_days_despite_renewals_and_restarts) {
+    const TemporaryFolder folder;
+    const jose::Secret key{std::string(32, 'a')};
+    auto session = make_session(0);
+    session.began = {50};
+    session.extend({100});
+    EXPECT_EQ(session.ends.seconds, 100 + (12 * 3'600));
+    Sessions{folder.path(), key}.add(session, {100});
+    session = Sessions{folder.path(), key}.list({100}).at(0);
+    session.extend({Session::kAgeSecondsMax});
+    EXPECT_EQ(session.ends.seconds, 50 + (7 * 86'400));
+}
+
 }  // namespace sign_on

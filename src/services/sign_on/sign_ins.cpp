@@ -22,7 +22,6 @@ namespace {
 
 constexpr std::int64_t kRefreshSeconds = 60;  // for which an answer of the provider is reused
 constexpr std::int64_t kRetrySeconds = 5;     // after a refresh has failed
-constexpr std::int64_t kIdleSessionSeconds = std::int64_t{12} * 60 * 60;
 
 bool has_browser_secret(const Json& body) {
     return base::hash_from_hex(loose::text_or_empty(body, "secret")).has_value();
@@ -64,8 +63,7 @@ Result<std::string> choose_origin(const Call& call) {
 
 void note_answer(Session& session, const oidc::Account& claims, base::Time now) {
     if (!claims.refresh_token.empty()) session.refresh_token = claims.refresh_token;
-    session.confirmed = now;
-    if (!session.refresh_token.empty()) session.ends = {now.seconds + kIdleSessionSeconds};
+    session.extend(now);
 }
 
 }  // namespace
@@ -77,21 +75,10 @@ SignIns::SignIns(const NodeAccess& node, Keys& keys, Staff& staff)
       provider_{node.settings},
       sessions_{node.home + "/sign_on.sessions", keys.for_sessions()} {}
 
-Refusal SignIns::report(const oidc::Failure& failure) {
-    using enum oidc::Failure::Kind;
-    if (failure.kind != unavailable && failure.kind != misconfigured)
-        return {Reason::provider, failure.reason};
-    const Refusal refusal{Reason::provider_down, failure.reason};
-    if (const auto last = problem_.get(); !last || last->detail != refusal.detail)
-        node_.log.write("sign_on", refusal.text(), Json::object(), logging::Level::warning);
-    problem_.set(std::make_shared<Refusal>(refusal));
-    return refusal;
-}
-
 /// An account without a role is an answer too: its wallet must lose its roles.
 Result<oidc::Account> SignIns::read_answer(oidc::Result<oidc::Account> answer) {
-    if (!answer && !answer.error().account) return std::unexpected{report(answer.error())};
-    problem_.set(nullptr);
+    if (!answer && !answer.error().account) return std::unexpected{watch_.report(answer.error())};
+    watch_.note_success();
     return answer ? std::move(*answer) : std::move(*answer.error().account);
 }
 
@@ -107,7 +94,7 @@ Result<api::Response> SignIns::begin(const Call& call) {
     const auto login = attempts_.begin({loose::text_or_empty(call.body, "secret"), *origin},
                                        fresh != nullptr && *fresh->boolean(), node_.now());
     const auto url = provider_.make_login_url(login, node_.now().seconds, node_.stop);
-    if (!url) return std::unexpected{report(url.error())};
+    if (!url) return std::unexpected{watch_.report(url.error())};
     return api::json_response(Json::object({{"state", login.state}, {"url", *url}}));
 }
 
@@ -122,7 +109,10 @@ Result<oidc::Account> SignIns::redeem(const Call& call, bool must_be_fresh) {
     if (!must_be_fresh || login->fresh_since)
         account = read_answer(
             provider_.redeem(*login, text("code"), text("iss"), node_.now().seconds, node_.stop));
-    if (!account) attempts_.give_back(login->state);
+    if (account)
+        sessions_.note_login(subject_of(account->issuer, account->id), account->refresh_token);
+    else
+        attempts_.give_back(login->state);
     return account;
 }
 
@@ -149,7 +139,8 @@ Result<api::Response> SignIns::finish(const Call& call) {
                     wallet_of(*keys_.of_person(subject)),
                     {},
                     now,
-                    {now.seconds + (node_.settings->hours * 3'600)}};
+                    {now.seconds + (node_.settings->hours * 3'600)},
+                    now};
     note_answer(session, *claims, now);
     const auto decision = admit(session, &*claims, true);
     const auto who = fmt::format("{} ({}) at {}", base::quote_json(claims->name),
@@ -161,6 +152,14 @@ Result<api::Response> SignIns::finish(const Call& call) {
     if (!sessions_.add(session, now)) return refuse(Reason::full);
     node_.log.write("access", who + " has signed in through the provider, session " + session.id());
     return respond(session, secret, decision, choose_origin(call).value());
+}
+
+oidc::Result<oidc::Account> SignIns::use_token(Session& session) {
+    auto answer = provider_.refresh(session.refresh_token, node_.now().seconds, node_.stop);
+    if (const auto& next = answer ? answer->refresh_token : answer.error().refresh_token;
+        !next.empty())
+        sessions_.replace_token(session.subject, std::exchange(session.refresh_token, next), next);
+    return answer;
 }
 
 Result<std::optional<oidc::Account>> SignIns::refresh(Session& session) {
@@ -175,9 +174,15 @@ Result<std::optional<oidc::Account>> SignIns::refresh(Session& session) {
     if (std::abs(now.seconds - session.asked.seconds) < kRetrySeconds ||
         (now.seconds < paused_until_ && paused_until_ - now.seconds <= kRetrySeconds))
         return std::nullopt;
-    auto answer = provider_.refresh(session.refresh_token, now.seconds, node_.stop);
-    if (!answer && !answer.error().refresh_token.empty())
-        session.refresh_token = answer.error().refresh_token;
+    auto answer = use_token(session);
+    // After any other refusal, a new login must not revive a session that the provider has ended.
+    if (!answer && answer.error().is_replaced) {
+        const auto later = sessions_.find_by_token(session.id()).value_or(session).later_token;
+        if (!later.empty() && later != session.refresh_token) {
+            session.refresh_token = later;
+            answer = use_token(session);
+        }
+    }
     auto claims = read_answer(std::move(answer));
     session.asked = node_.now();
     if (claims) note_answer(session, *claims, now);
@@ -217,7 +222,7 @@ Result<api::Response> SignIns::respond(const Session& session, const std::string
     const base::Time exp{
         std::min(session.confirmed.seconds + ledger::kLoginSecondsMax, session.ends.seconds)};
     if (exp <= now || session.confirmed.seconds > now.seconds + kRefreshSeconds)
-        return std::unexpected{problem() ? *problem() : Refusal{Reason::provider_down}};
+        return std::unexpected{problem().value_or(Refusal{Reason::provider_down})};
     const auto own_part =
         base::hex(base::sha256(fmt::format("{} {}", session.confirmed.seconds, origin)));
     const ledger::AccessClaims claims{{origin, {"private", "sign"}, session.confirmed, exp},

@@ -10,16 +10,16 @@
 #include <optional>
 #include <string>
 
-#include "base/latest.hpp"
 #include "oidc/provider.hpp"
 #include "sign_on/attempts.hpp"
 #include "sign_on/node_access.hpp"
+#include "sign_on/provider_watch.hpp"
 #include "sign_on/sessions.hpp"
 #include "sign_on/staff.hpp"
 
 namespace sign_on {
 
-/// Any thread may call it, but `renew` and `confirm` of one session must not run at the same time:
+/// Any thread may call it, but `renew` and `confirm` of one person must not run at the same time:
 /// a provider may end a session whose refresh token is used twice.
 class SignIns {
   public:
@@ -42,8 +42,7 @@ class SignIns {
     [[nodiscard]] Result<Session> authorise(const api::Caller& caller) const;
     [[nodiscard]] const Sessions& sessions() const { return sessions_; }
     [[nodiscard]] const Attempts& attempts() const { return attempts_; }
-    /// Returns null if the provider has answered the last request.
-    [[nodiscard]] std::shared_ptr<const Refusal> problem() const { return problem_.get(); }
+    [[nodiscard]] std::optional<Refusal> problem() const { return watch_.find_problem(); }
 
   private:
     /// Requires: `is_return` accepts the body.
@@ -51,7 +50,8 @@ class SignIns {
     /// Returns nullopt if the provider was not asked, or has not answered.
     Result<std::optional<oidc::Account>> refresh(Session& session);
     Result<oidc::Account> read_answer(oidc::Result<oidc::Account> answer);
-    Refusal report(const oidc::Failure& failure);
+    /// Uses the session's refresh token, and saves the next one.
+    oidc::Result<oidc::Account> use_token(Session& session);
     Decision admit(const Session& session, const oidc::Account* claims, bool is_sign_in);
     Result<api::Response> respond(const Session& session, const std::string& secret,
                                   const Decision& decision, const std::string& origin);
@@ -64,7 +64,7 @@ class SignIns {
     oidc::Provider provider_;
     Attempts attempts_;
     Sessions sessions_;
-    base::Latest<Refusal> problem_;
+    ProviderWatch watch_{node_, provider_};
     std::atomic<std::int64_t> paused_until_ = 0;  // no refresh begins before this time
 };
 

@@ -115,7 +115,7 @@ Decision Staff::admit(const Subject& subject, const oidc::Account* claims, bool 
     if (time.seconds - account.seen.seconds > kSeenSeconds) account.seen = time;
     if (claims != nullptr) {
         account.name = claims->name;
-        account.roles = claims->roles;
+        account.set_roles(claims->roles);
     }
     const bool has_wallet = ledger::find_wallet(now.view->tip->state, account.wallet).has_value();
     const auto& organisation = now.decider.organisation();
@@ -159,7 +159,7 @@ Result<void> Staff::link(const oidc::Account& claims, const base::WalletId& own)
     if (auto refusal = now.decider.refuse_link(account, own)) return std::unexpected{*refusal};
     account.subject = subject;
     account.name = claims.name;
-    account.roles = claims.roles;
+    account.set_roles(claims.roles);
     account.request.clear();
     account.linked = own;
     save(account);
@@ -275,7 +275,10 @@ os::Worker::Pause Staff::run_round() {
     using std::chrono::milliseconds;
     bool has_more = false;
     if (api::is_current(*node_.view.get(), *node_.info.get())) {
-        if (node_.now() >= next_tidying_) tidy_up();
+        // A role that a manager takes and gives again is no longer one of single sign-on.
+        const auto holders = take_snapshot().decider.list_leftover_roles().size();
+        if (std::exchange(leftover_holders_, holders) > holders || node_.now() >= next_tidying_)
+            tidy_up();
         has_more = make_due_changes();
     }
     update_info();

@@ -3,6 +3,7 @@
 // that `Decider` asks for, with the node's key of a manager.
 #pragma once
 #include <atomic>
+#include <cstddef>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -86,8 +87,9 @@ class Staff {
     base::Latest<LedgerRefusal> last_refusal_;  // of the last change, in the last hour
     std::mutex due_mutex_;
     std::set<base::WalletId> due_;  // that may need a change
-    base::Time next_tidying_;       // only the thread uses this and `next_count_`
+    base::Time next_tidying_;       // only the thread uses this and the next two
     base::Time next_count_;
+    std::size_t leftover_holders_ = 0;
     os::Worker worker_;
 };
 

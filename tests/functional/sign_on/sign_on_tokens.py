@@ -4,9 +4,10 @@ import pathlib
 import time
 
 from cases import run_tests
-from oidc_provider import CLIENT_SECRET
+from harness import wait_for
+from oidc_provider import CLIENT_SECRET, ENDPOINTS
 from samples import READS
-from sign_on import Office, reason_of, skip_time
+from sign_on import Office, Person, reason_of, skip_time
 
 office = Office().make_ready()
 provider = office.provider
@@ -50,16 +51,59 @@ def test_groups_that_entra_leaves_out_end_the_session_and_take_no_role() -> None
     assert office.wallet(erik.id)["roles"] == ["clerk", READS]
 
 
-def test_dex_replaces_each_token_and_ends_a_session_with_its_own_error() -> None:
+def test_dex_keeps_one_token_for_all_browsers_and_ends_a_session_with_its_own_error() -> None:
     with provider.scripted(habits="dex"):
         dora = office.person("dora", "clerks").sign_in()
+        laptop, phone = (Person(office, "dora").sign_in() for _ in range(2))
+        phone.post("end", session=phone.session)
         for _ in range(2):
             skip_time(61)
-            assert dora.renew()[0] == 200
+            for browser in dora, laptop:
+                before = browser.token
+                assert browser.renew()[0] == 200 and browser.token != before
         provider.account("dora", disabled=True)
         skip_time(61)
         answer = dora.renew()
     assert reason_of(answer) == ("session_ended", "provider") and "invalid_request" in answer[1]["detail"]
+    assert not read_problems()
+
+
+def read_problems() -> str:
+    return " ".join(office.node.get("/v1/sign-on", signed_in=True)["problems"])
+
+
+def test_a_new_login_revives_no_session_that_the_provider_has_ended() -> None:
+    old = office.person("rosa", "clerks").sign_in()
+    Person(office, "rosa").sign_in()
+    skip_time(61)
+    before = provider.count("refresh")
+    with provider.scripted(token_answer={"error": "invalid_grant"}):
+        assert reason_of(old.renew()) == ("session_ended", "provider")
+    assert provider.count("refresh") == before + 1
+
+
+def test_the_status_follows_the_provider_while_nobody_signs_in() -> None:
+    with provider.scripted(down=ENDPOINTS):
+        skip_time(61)
+        wait_for("the outage", lambda: "503" in read_problems())
+    skip_time(11)
+    wait_for("the recovery", lambda: not read_problems())
+    with provider.scripted(secret_expired=True):
+        office.person("sven", "clerks").finish()
+    assert "sign-on secret" in read_problems()
+    provider.store_secret(office.node)
+    wait_for("the new secret", lambda: not read_problems())
+
+
+def test_the_operator_sees_and_ends_sessions_whose_tokens_have_expired() -> None:
+    ida, jan = (office.person(login, "clerks").sign_in() for login in ("ida", "jan"))
+    assert [row["name"] for row in ida.get("/v1/sessions")[1]["sessions"]] == ["Ida"]
+    skip_time(601)
+    (line,) = (line for line in office.node.cli("sessions").splitlines() if " Ida " in line)
+    assert "session of single sign-on" in line
+    assert "Revoked 1" in office.node.cli("logout", "--id", line.split()[0])
+    assert "Revoked 1" in office.node.cli("logout", "--of", "Jan")
+    assert reason_of(ida.renew()) == reason_of(jan.renew()) == ("session_ended", "unknown")
 
 
 run_tests()

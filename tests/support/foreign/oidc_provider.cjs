@@ -8,6 +8,7 @@ const { pathToFileURL } = require('url');
 const [clientId, clientSecret] = process.argv.slice(2);
 const PROFILE = ['name', 'preferred_username', 'employee_id', 'oid', 'hd', 'roles', 'groups'];
 const requests = {};
+const lastGrants = {};  // by account; Dex keeps only the refresh token of the last login
 let script = {};
 
 const CURVES = { ES256: 'P-256', ES384: 'P-384', ES512: 'P-521' };
@@ -71,6 +72,7 @@ const editors = {
   discovery({ body }) {
     if (script.habits) delete body.authorization_response_iss_parameter_supported;
     if (has('entra')) body.cloud_instance_name = 'microsoftonline.com';
+    if (has('adfs')) body.access_token_issuer = `${body.issuer}/services/trust`;
     if (has('google')) body.scopes_supported = ['openid', 'email', 'profile'];
     edit(body, script.discovery);
   },
@@ -78,12 +80,16 @@ const editors = {
     if (script.key !== 0) body.keys = [writeJwk(findKey(script.key), 'publicKey')];
     if (has('keycloak')) body.keys = [{ ...writeJwk(findKey('foreign'), 'publicKey'), use: 'enc' }, ...body.keys];
   },
-  token({ body, oidc }) {
+  token(ctx) {
+    const { body, oidc } = ctx;
     const isRefresh = oidc.params?.grant_type === 'refresh_token';
     if (isRefresh) requests.refresh = (requests.refresh ?? 0) + 1;
     if (isRefresh && !script.refreshes_id_token) delete body.id_token;
+    if (!isRefresh && body.refresh_token) lastGrants[oidc.account.accountId] = oidc.entities.Grant.jti;
     if (isRefresh && has('dex') && body.error) {
-      edit(body, { error: 'invalid_request', error_description: 'Refresh token is invalid or has already been claimed.' });
+      ctx.status = ctx.state.isDeleted ? 500 : 400;
+      const claimed = 'Refresh token is invalid or has already been claimed by another client.';
+      edit(body, { error: 'invalid_request', error_description: ctx.state.isDeleted ? null : claimed });
     }
     if (body.id_token) body.id_token = signAgain(body.id_token);
     edit(body, script.token_answer);
@@ -119,6 +125,12 @@ async function interact(provider, ctx) {
 
 const isEnabled = (id) => id in script.accounts && !script.accounts[id].disabled;
 
+function findAccount(ctx, sub, token) {
+  if (has('dex') && token?.kind === 'RefreshToken' && token.grantId !== lastGrants[sub]) return undefined;
+  ctx.state.isDeleted = token && !isEnabled(sub);
+  return ctx.state.isDeleted ? undefined : { accountId: sub, claims: () => ({ sub, ...script.accounts[sub] }) };
+}
+
 function configure({ interactionPolicy }) {
   const policy = interactionPolicy.base();
   policy.get('login').checks.add(new interactionPolicy.Check('disabled', 'The account is disabled.',
@@ -132,8 +144,7 @@ function configure({ interactionPolicy }) {
     jwks: { keys: [writeJwk(keys[0], 'privateKey')] },
     features: { devInteractions: { enabled: false } },
     interactions: { policy, url: (_, { uid }) => `/login/${uid}` },
-    findAccount: (_, sub, token) => (token && !isEnabled(sub) ? undefined
-      : { accountId: sub, claims: () => ({ sub, ...script.accounts[sub] }) }),
+    findAccount,
     expiresWithSession: () => false,
     issueRefreshToken: (_ctx, _client, code) => script.refresh !== 'none' && (has('entra') || code.scopes.has('offline_access')),
     rotateRefreshToken: () => script.refresh === 'rotate' || has('dex'),
@@ -165,6 +176,8 @@ async function answer(provider, ctx, next) {
   while (script.silent.includes(endpoint)) await new Promise((resolve) => { setTimeout(resolve, 50); });
   if (script.down.includes(endpoint)) {
     ctx.status = 503;
+  } else if (endpoint === 'userinfo' && has('adfs')) {
+    ctx.status = 401;
   } else if (endpoint === 'token' && script.secret_expired) {
     ctx.status = 401;
     ctx.body = { error: 'invalid_client', error_description: 'AADSTS7000222: The client secret is expired.\r\nTrace ID: 1' };

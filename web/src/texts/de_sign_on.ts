@@ -144,7 +144,7 @@ const texts: SignOnTexts = {
           "und gibt ihnen die Rollen ihrer Gruppen. Wer den Knoten beherrscht, kann dann als " +
           "Leitung handeln. Um das zu beenden, sperren Sie dieses Wallet.",
         add: "Diese Person erhält ein Wallet, dessen Schlüssel der Knoten verwahrt.",
-        roles: "Die Gruppen dieser Person haben sich geändert.",
+        roles: "Die Gruppen dieser Person haben sich geändert, oder deren Rollen.",
         restore: "Das Wallet war lange ungenutzt, und diese Person hat sich wieder angemeldet.",
         revoke: "Diese Person hat sich lange nicht angemeldet. Sie kann um Rückkehr bitten.",
         take_over:

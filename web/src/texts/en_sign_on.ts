@@ -135,7 +135,7 @@ const texts = {
           "them the roles of their groups. Anyone who controls the node can then act as a " +
           "manager. To end this, revoke that wallet.",
         add: "This person gets a wallet, whose key the node holds.",
-        roles: "The groups of this person have changed.",
+        roles: "The groups of this person have changed, or the roles that they give.",
         restore: "The wallet was long unused, and this person has signed in again.",
         revoke: "This person has not signed in for a long time, and can ask to return.",
         take_over:

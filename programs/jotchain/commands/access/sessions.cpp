@@ -17,7 +17,8 @@ void print_sessions(const cli::CommonOptions& common) {
     for (const auto& session : list_of(answer, "sessions"))
         print(text_of(session, "jti") + "  " + text_of(session, "name") + "  expires in " +
               std::to_string(number_of(session, "expires_in")) +
-              " s  scopes: " + text_of(session, "scope"));
+              " s  scopes: " + text_of(session, "scope") +
+              (session.find("sign_on") ? "  (session of single sign-on)" : ""));
 }
 
 }  // namespace
@@ -26,7 +27,8 @@ void add_sessions(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "sessions",
          .summary = "List the access tokens that a node has issued.",
-         .details = "The operator of the node sees all tokens. Others see those of their wallet.",
+         .details = "The operator of the node sees all tokens, and the sessions of single sign-on, "
+                    "which can get new ones. Others see the tokens of their wallet.",
          .example = "jotchain sessions"});
     auto& options = command.make_options<cli::CommonOptions>();
     add_common_options(command, options, {.node = true, .wallet = true});

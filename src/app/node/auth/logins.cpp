@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/auth/logins.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "api/access/credentials.hpp"
@@ -210,6 +211,10 @@ Response Logins::list_sessions(const Call& call) const {
     for (const auto& token : tokens_.list(call.context.now))
         if (manages_token(call.http.caller, token))
             sessions.push_back(describe_session(token, call));
+    for (const auto& session : call.sign_on_sessions) {
+        sessions.push_back(describe_session(session, call));
+        sessions.back().set("sign_on", true);
+    }
     return login_document(Json::object({{"sessions", std::move(sessions)}}));
 }
 
@@ -224,15 +229,19 @@ Response Logins::log_out(const Call& call) {
         return api::refuse_caller(caller,
                                   "Only the operator of the node, or the wallet itself with the "
                                   "scope `sessions`, can revoke all tokens of a wallet.");
-    const auto count = tokens_.revoke([&](const AccessClaims& token) {
+    const auto is_named = [&](const AccessClaims& token) {
         return manages_token(caller, token) && (owner ? token.wallet == *owner : token.id == id);
-    });
-    if (!owner && count == 0)
+    };
+    // Single sign-on ends its sessions after this answer.
+    const auto count = std::ranges::count_if(tokens_.list(call.context.now), is_named) +
+                       std::ranges::count_if(call.sign_on_sessions, is_named);
+    const bool has_revoked = tokens_.revoke(is_named) > 0;  // also expired ones
+    if (!owner && count == 0 && !has_revoked)
         return api::problem(
             404, "Not Found",
             "There is no token with this id that you may revoke. `jotchain sessions` lists them.");
     end_browser_sessions(call.context.now);
-    return login_document(Json::object({{"revoked", static_cast<std::int64_t>(count)}}));
+    return login_document(Json::object({{"revoked", count}}));
 }
 
 Response Logins::open_browser(const Call& call) {

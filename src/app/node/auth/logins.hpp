@@ -4,6 +4,7 @@
 #include <mutex>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "api/access/browser_sessions.hpp"
 #include "api/access/challenges.hpp"
@@ -26,6 +27,8 @@ class Logins {
         ledger::LoginContext context;
         std::int64_t steady_ms = 0;
         bool is_closed = false;  // the network
+        /// Those that the caller may list and end.  The ids of their tokens begin with theirs.
+        std::vector<ledger::AccessClaims> sign_on_sessions = {};
     };
 
     /// `rate` is the budget of each wallet in units per second; 0 means no limit.

@@ -212,6 +212,20 @@ struct Dispatcher::Impl {
         return sign_on ? sign_on->service().open_tickets(request) : std::nullopt;
     }
 
+    api::Response ask_logins(api::LoginRequest what, const api::Request& request,
+                             const chain::ValidBlock& tip) {
+        const bool is_logout = what == api::LoginRequest::log_out;
+        auto call = login_call(request, tip);
+        if (sign_on && request.caller.has_api_key &&
+            (is_logout || what == api::LoginRequest::sessions))
+            call.sign_on_sessions = sign_on->service().list_sessions();
+        auto response = logins.respond(what, call);
+        log_access(request, response);
+        if (sign_on && is_logout && response.status == 200)
+            sign_on->service().follow_logout(request);
+        return response;
+    }
+
     void ask_sign_on(api::SignOnRequest what, const api::Request& request,
                      const http::Respond& respond) {
         if (sign_on == nullptr)
@@ -279,13 +293,7 @@ struct Dispatcher::Impl {
                 },
                 [&](api::SubmitBatch& batch) { submit_batch(std::move(batch), queue, respond); },
                 [&](api::Query& query) { ask_read_model(request, std::move(query), respond); },
-                [&](api::LoginRequest what) {
-                    auto response = logins.respond(what, login_call(request, *now->tip));
-                    log_access(request, response);
-                    if (sign_on && what == api::LoginRequest::log_out && response.status == 200)
-                        sign_on->service().follow_logout(request);
-                    respond(std::move(response));
-                },
+                [&](api::LoginRequest what) { respond(ask_logins(what, request, *now->tip)); },
                 [&](api::SignOnRequest what) { ask_sign_on(what, request, respond); },
                 [&](api::FunctionRequest& what) { respond(services.describe(what)); },
                 [&](api::WorkerRequest what) { ask_worker(what, request, respond); },

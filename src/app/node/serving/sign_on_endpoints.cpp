@@ -80,12 +80,11 @@ ApiWorker& SignOnEndpoints::choose_worker(api::SignOnRequest what, const api::Ca
 
 void SignOnEndpoints::submit(api::SignOnRequest what, const api::Request& request,
                              std::vector<std::string> origins, ApiWorker::Done done) {
-    // A session counts as a wallet of its own, also while it has no access token.
+    // A session counts as its wallet, also while it has no access token.
     api::Request payer;
     payer.client = request.client;
     payer.caller = request.caller;
-    if (const auto session = service_.find_session(what, request))
-        payer.caller.wallet = base::WalletId{*session};
+    if (const auto person = service_.find_person(what, request)) payer.caller.wallet = person;
     auto task = [this, what, request, origins = std::move(origins)] {
         try {
             return api::answer_if_readable([&] { return service_.answer(what, request, origins); });

@@ -17,7 +17,7 @@ namespace node {
 
 /// Connects single sign-on with the node, and gives it threads of its own.  Strangers, sessions,
 /// signatures and managers each have theirs, so a provider that hangs delays only those who need
-/// it.  All requests of one session to the provider use one thread.  Any thread may call it.
+/// it.  All requests of one person to the provider use one thread.  Any thread may call it.
 class SignOnEndpoints {
   public:
     /// The arguments must outlive this object.  Requires: the options have `sign_on`.
