@@ -5,6 +5,7 @@ The licences name each library whose headers or code are in the program."""
 import json
 import os
 import pathlib
+import platform
 import re
 import runpy
 import shutil
@@ -39,6 +40,22 @@ def verify(folder, code=0):
     return run("bash", "-ec", re.search(r"```bash\n(gpgv .*?)```", guide, re.S)[1], cwd=folder, code=code)
 
 
+def offer_libc(folder: pathlib.Path, versions: dict[str, str]) -> None:
+    """Gives apt a mirror with a version for each suffix of a suite.  So Debian's real updates cannot fail the test."""
+    sources, architecture = "", run("dpkg", "--print-architecture").strip()
+    for suffix, version in versions.items():
+        suite = platform.freedesktop_os_release()["VERSION_CODENAME"] + suffix
+        index = f"main/binary-{architecture}/Packages"
+        (path := folder / "dists" / suite / index).parent.mkdir(parents=True, exist_ok=True)
+        size = path.write_text(f"Package: libc6\nSource: glibc\nVersion: {version}\nArchitecture: {architecture}\n\n")
+        (folder / "dists" / suite / "Release").write_text(
+            f"Codename: {suite}\nSHA256:\n {run('sha256sum', path).split()[0]} {size} {index}\n")
+        sources += f"deb [trusted=yes] file:{folder} {suite} main\n"
+    (folder / "sources.list").write_text(sources)
+    (folder / "apt.conf").write_text(f'Dir::Etc {{sourcelist "{folder}/sources.list"; sourceparts "/dev/null";}};')
+    os.environ["APT_CONFIG"] = str(folder / "apt.conf")
+
+
 def check_licences(text):
     lock = json.loads((ROOT / "web/package-lock.json").read_text())["packages"]
     bundled = [path.removeprefix("node_modules/") for path, about in lock.items() if path and not about.get("dev")]
@@ -60,6 +77,12 @@ def check_release(folder):
     assert "no e-mail address" in release("Anonymous", good, code=2)
     assert "is not an archive of jotchain" in release("maintainer@example.org", good, "--archive", package, code=2)
     archive = find_new_archive()
+    libc = run("dpkg-query", "--show", "--showformat=${source:Version}", "libc-bin")
+    for versions, refusal in (({"": libc, "-security": f"{libc}+1"}, f"libc6 {libc}: Debian has {libc}+1"),
+                              ({"": libc}, "cannot fetch the lists")):
+        offer_libc(folder, versions)
+        assert refusal in release("maintainer@example.org", good, "--archive", archive, code=2)
+    offer_libc(folder, {"": libc, "-security": "2.0"})
     assert release("maintainer@example.org", good, "--archive", archive).splitlines()[-1] == str(good)
     assert "already exists" in release("maintainer@example.org", good, code=2)
 
