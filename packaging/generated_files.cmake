@@ -32,5 +32,5 @@ install(CODE "if(CMAKE_INSTALL_PREFIX STREQUAL /usr)
     file(INSTALL \"${settings}\" DESTINATION /etc/jotchain)
     file(INSTALL \"${CMAKE_CURRENT_LIST_DIR}/jotchain.service\" \"${CMAKE_CURRENT_LIST_DIR}/jotchain-backup.service\"
         \"${CMAKE_CURRENT_LIST_DIR}/jotchain-backup.timer\" \"${CMAKE_CURRENT_LIST_DIR}/jotchain-caddy.service\"
-        DESTINATION /usr/lib/systemd/system)
+        \"${CMAKE_CURRENT_LIST_DIR}/jotchain-prepare.service\" DESTINATION /usr/lib/systemd/system)
 endif()")

@@ -6,11 +6,13 @@
 
 #include "cli/command_line.hpp"
 #include "client/errors.hpp"
+#include "hosting/service_environment.hpp"
 #include "log/notes.hpp"
 #include "os/authorities.hpp"
 #include "programs/jotchain/cli/exit_code.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/version.hpp"
+#include "store/config_location.hpp"
 #include "store/data_format.hpp"
 #include "store/format_0.hpp"
 #include "wallet/openssl_memory.hpp"
@@ -72,13 +74,16 @@ int fail(const std::exception& error, int exit_code) {
     return exit_code;
 }
 
-/// Refuses a data directory of format 0 before the command can touch it.
-void check_home(const cli::Command& command) {
+/// Refuses a data directory of format 0 before the command can touch it.  For that of the
+/// service, it adopts the proxy and the authorities of the units.
+void enter_home(const cli::Command& command) {
     for (const auto& option : command.option_infos()) {
         if (option.name != "--home") continue;
         const auto given = command.given_values(option);
         const auto& home = given.empty() ? option.preset.front() : given.front();
-        if (!home.empty()) store::refuse_format_0(home);
+        if (home.empty()) continue;
+        store::refuse_format_0(home);
+        if (store::is_service_home(home)) hosting::adopt_service_environment();
     }
 }
 
@@ -97,7 +102,7 @@ int run_command_line(int argc, char** argv) {
         add_commands(line);
         const auto* command = line.parse(argc, argv, std::cout);
         if (command == nullptr) return 0;
-        if (command != &line.get("verify")) check_home(*command);  // it seldom needs the directory
+        if (command != &line.get("verify")) enter_home(*command);  // it seldom needs the directory
         command->run();
         return 0;
     } catch (const ExitCode& code) {

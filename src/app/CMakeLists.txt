@@ -8,7 +8,7 @@ jot_module(cli USES base wire text store client LINKS PkgConfig::toml jot_versio
 jot_module(launch
     USES base wire text ledger chain api store wallet log http mail oidc client node backup setup notary cli os
     LINKS Threads::Threads)
-jot_module(hosting USES base text store http client setup cli launch os)
+jot_module(hosting USES base jose text store wallet log http client backup setup cli launch os)
 jot_module(devnet
     USES base jose text templates contract ledger chain lang workbench store wallet log http client tables setup cli
         launch os)

@@ -6,7 +6,7 @@ import re
 import shutil
 import urllib.request
 
-from machines import GATEWAY, PEBBLE_OPTIONS, ROOT_CERTIFICATE, Machine, fetch_https, open_https
+from machines import GATEWAY, HOME, ROOT_CERTIFICATE, Machine, fetch_https, open_https
 
 from harness import jotchain, read_files, wait_for
 from jotchain import Client
@@ -36,12 +36,6 @@ def add_member(key: str) -> None:
     sign_in().submit_and_follow({"action": "create_member", "record": {"number": key, "name": "Zoë"}})
 
 
-def set_timer(delay: str) -> None:
-    """Otherwise the time of day would decide what the first backup contains."""
-    (drop_ins := server.root / "etc/systemd/system/jotchain-backup.timer.d").mkdir(exist_ok=True)
-    (drop_ins / "test.conf").write_text(f"[Timer]\nOnCalendar=\nOnActiveSec={delay}\nAccuracySec=1s\n")
-
-
 def check_refusals() -> None:
     command = "/root/jotchain", "setup", "--domain", DOMAIN
     before = read_files(server.root / "etc")
@@ -68,6 +62,7 @@ def check_link_endings() -> tuple[str, list[str]]:
     server.add_to_dns()
     first = server.set_up(*OPTIONS)
     (code,) = re.findall(r"Code +(\S+)", server.output)
+    assert server.run("stat", "--format=%U", f"{HOME}/wallet.jwe", "/mnt/backups").split() == ["jotchain"] * 2
     assert call_setup(first) == 200 and call_setup(first + "x") == 401
     assert "The setup of this server is not finished." in server.cli("status", code=1)
 
@@ -112,11 +107,13 @@ def check_proxy() -> None:
 def check_repair_and_timer() -> None:
     (server.root / "etc/jotchain/Caddyfile").unlink()
     assert not server.set_up() and "Sign in at" in server.output
-    set_timer("1s")
+    assert server.count_backups() == 1
+    (home / "backup.run").unlink()  # makes the next one due
+    server.set_timer("1s")
     server.power_off()
     server.boot()
-    wait_for("the timer's backup", lambda: "/mnt/backups" in server.run("journalctl", "--unit=jotchain-backup"))
-    assert len(json.loads(server.cli("backups", "list", "--json"))["backups"]) == 1
+    wait_for("the timer's backup", lambda: server.count_backups() == 2)
+    assert len(json.loads(server.cli("backups", "list", "--json"))["backups"]) == 2
     wait_for("the status", lambda: "none has left" not in server.cli("status"))
 
 
@@ -129,7 +126,7 @@ def check_restore(code: str) -> None:
     settings = (server.root / "etc/jotchain/jotchain.toml").read_text()
     server.power_off()
     bare = Machine(DOMAIN)
-    command = "/root/jotchain", "setup", "--domain", DOMAIN, "--restore", "/mnt/backups", *PEBBLE_OPTIONS
+    command = "/root/jotchain", "setup", "--domain", DOMAIN, "--restore", "/mnt/backups"  # as on the sheet
     (bare.root / "root/code").write_text(code)
     output = bare.run(*command, "--code-file", "/root/code", stdin="yes\nyes\nno answer\nyes\n")
     assert "The backup is from 2" in output and "Sign in at" in output and "Attach" not in output, output
@@ -137,13 +134,12 @@ def check_restore(code: str) -> None:
     wait_for("the node to vote", lambda: fetch_https(f"{ORIGIN}/readyz")[0] == 200)
     add_member("M2")
     assert "Zoë" in bare.cli("state", "members", "M1")
-    bare.cli("backups", "run")
-    assert len(json.loads(bare.cli("backups", "list", "--json"))["backups"]) >= 1
+    assert bare.count_backups() >= 1
 
 
 check_refusals()
 start_caddy_of_debian()
-set_timer("1d")
+server.set_timer("1d")
 CODE, SECRETS = check_link_endings()
 check_proxy()
 with (server.root / "etc/jotchain/jotchain.toml").open("a") as file:

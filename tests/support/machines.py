@@ -99,10 +99,11 @@ def fetch_https(url: str, body: bytes | None = None, headers: dict[str, str] | N
 
 
 class Machine:
-    """`root` is its root directory, as the test sees it.  The program under test is /root/jotchain in it."""
+    """`root` is its root directory, as the test sees it.  The program under test is /root/jotchain in it.
+    With `system`, a tar file of releases.systems, it has that system's own /usr and systemd."""
 
-    def __init__(self, domain: str, is_in_dns: bool = True) -> None:
-        self.domain, self.host = domain, Host(NETWORK)
+    def __init__(self, domain: str, is_in_dns: bool = True, system: pathlib.Path | None = None) -> None:
+        self.domain, self.host, self.system = domain, Host(NETWORK), system
         self.root = FOLDER / f"machine_{self.host.line.address}"
         self._create_root()
         if is_in_dns:
@@ -111,17 +112,22 @@ class Machine:
         atexit.register(self.power_off)
 
     def _create_root(self) -> None:
-        for folder in ("usr", "local/bin", "opt", "mnt", "root", "var/log/journal", "etc/ssl/certs",
+        for folder in ("usr", "local/bin", "opt", "mnt", "root", "var/log/journal", "etc/ssl/certs", "etc/default",
                        "etc/systemd/system"):
             (self.root / folder).mkdir(parents=True)
-        for name in "bin", "sbin", "lib", "lib64":
-            (self.root / name).symlink_to(f"usr/{name}")
         files = {"etc/machine-id": uuid.uuid4().hex + "\n",  # without it, systemd would enable all units
-                 "etc/os-release": pathlib.Path("/etc/os-release").read_text(),
-                 "etc/passwd": "root:x:0:0::/root:/bin/sh\n", "etc/group": "root:x:0:\n",
                  "etc/nsswitch.conf": "passwd: files\ngroup: files\nhosts: files\n",  # a minimal system has no more
+                 "etc/resolv.conf": "",
                  "etc/ssl/certs/ca-certificates.crt": root_text,
                  "root/pebble.crt": (FOLDER / "pebble.crt").read_text()}
+        if self.system:
+            subprocess.run(["tar", "-xpf", self.system, "-C", self.root], check=True)
+            shutil.rmtree(self.root / "etc/systemd/system/timers.target.wants")  # such as that of apt
+        else:
+            for name in "bin", "sbin", "lib", "lib64":
+                (self.root / name).symlink_to(f"usr/{name}")
+            files |= {"etc/os-release": pathlib.Path("/etc/os-release").read_text(),
+                      "etc/passwd": "root:x:0:0::/root:/bin/sh\n", "etc/group": "root:x:0:\n"}
         for path, text in files.items():
             (self.root / path).write_text(text)
 
@@ -137,7 +143,8 @@ class Machine:
             self.process = subprocess.Popen(
                 ["sh", "-c", 'echo $$ > "$0" && exec "$@"', cgroup / "cgroup.procs", "systemd-nspawn", "--quiet",
                  "--directory", self.root, "--machine=server", "--register=no", "--keep-unit", "--link-journal=no",
-                 "--resolv-conf=off", "--timezone=off", "--console=read-only", "--bind-ro=/usr",
+                 "--resolv-conf=off", "--timezone=off", "--console=read-only",
+                 *([] if self.system else ["--bind-ro=/usr"]),
                  f"--bind={self.root}/local:/usr/local", f"--bind-ro={HOSTS}:/etc/hosts", f"--bind={DISK}:/mnt",
                  f"--bind-ro={os.path.realpath(JOTCHAIN)}:/root/jotchain", "--boot", "--",
                  "systemd.unit=multi-user.target", *(f"systemd.mask={unit}" for unit in masked)],
@@ -174,15 +181,28 @@ class Machine:
 
     def unpack(self, archive: pathlib.Path) -> str:
         """Returns the path of the program in the machine."""
-        (folder := self.root / "root/archive").mkdir(exist_ok=True)
+        shutil.rmtree(folder := self.root / "root/archive", ignore_errors=True)
+        folder.mkdir()
+        folder.parent.chmod(0o700)  # the user of the node cannot reach an archive in a real home directory
         subprocess.run(["tar", "-xf", archive, "-C", folder, "--strip-components=1"], check=True)
         return "/root/archive/bin/jotchain"
 
-    def set_up(self, *options: object, program: str = "/root/jotchain", stdin: str = "", code: int = 0) -> str:
-        """Runs the command with Pebble and --yes.  Returns the link, if there is one, and keeps all `output`."""
-        self.output = self.run(program, "setup", "--domain", self.domain, "--yes", *PEBBLE_OPTIONS, *options,
+    def set_up(self, *options: object, program: str = "/root/jotchain", stdin: str = "", code: int = 0,
+               https: tuple[str, ...] = PEBBLE_OPTIONS) -> str:
+        """Runs the command with --yes.  Returns the link, if there is one, and keeps all `output`."""
+        self.output = self.run(program, "setup", "--domain", self.domain, "--yes", *https, *options,
                                stdin=stdin, code=code)
         return "".join(re.findall(r"https://\S+/#welcome/setup/\S+", self.output))
+
+    def set_timer(self, delay: str) -> None:
+        """From its next start on, the timer for backups fires once after this delay, whatever the time of day is."""
+        (drop_ins := self.root / "etc/systemd/system/jotchain-backup.timer.d").mkdir(exist_ok=True)
+        (drop_ins / "test.conf").write_text(f"[Timer]\nOnCalendar=\nOnActiveSec={delay}\nAccuracySec=1s\n")
+
+    def count_backups(self) -> int:
+        """Counts those that the unit has made."""
+        self.run("journalctl", "--sync")
+        return self.run("journalctl", "--unit=jotchain-backup").count("Took a backup")
 
     def cli(self, *arguments: object, code: int = 0) -> str:
         return self.run("jotchain", *arguments, "--home", HOME, code=code)

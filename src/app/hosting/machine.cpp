@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "client/errors.hpp"
+#include "hosting/account.hpp"
 #include "hosting/service_files.hpp"
 #include "hosting/systemd.hpp"
 #include "os/file.hpp"
@@ -102,7 +103,7 @@ Machine survey_machine() {
 
     std::vector<std::string> paths{kPassphraseDropIn, kCaddyfile, kAuthorityRootFile,
                                    kDebianCaddyfile};
-    for (const std::string unit : {kNodeUnit, kProxyUnit, kBackupUnit, kBackupTimer})
+    for (const std::string unit : {kPrepareUnit, kNodeUnit, kProxyUnit, kBackupUnit, kBackupTimer})
         paths.insert(paths.end(), {kOwnUnits + unit, kPackagedUnits + unit});
     for (const auto& path : paths)
         if (auto text = os::read_file(path, kSystemFileBytesMax))
@@ -118,6 +119,7 @@ Machine survey_machine() {
         if (is_port_busy(port)) machine.busy_ports.insert(port);
 
     const fs::path home{store::kServiceHome};
+    machine.has_account = has_account();
     machine.has_network = fs::exists(home / store::kGenesisFile) || fs::exists(home / "blocks.log");
     machine.has_wallet = fs::exists(home / "wallet.jwe");
     machine.has_passphrase = fs::exists(kPassphraseFile);

@@ -30,6 +30,7 @@ struct Machine {
     std::set<std::string> enabled_units;
     std::set<int> busy_ports;
 
+    bool has_account = false;
     bool has_network = false;
     bool has_wallet = false;
     bool has_passphrase = false;

@@ -25,14 +25,12 @@ class Planner {
         check_node();
         if (is_restore()) plan_restore();
         // The service must not accept an earlier link, or use a wallet that is half written.
-        if ((needs_link() || needs_wallet()) && machine_.active_units.contains(kNodeUnit))
-            add(stop_unit, "Stop the node. An earlier link ends.", kNodeUnit);
+        if (needs_link() || needs_wallet()) plan_stop("Stop the node. An earlier link ends.");
         if (!machine_.copy_source.empty())
             add(copy_program, "Copy " + machine_.copy_source + " to " + kProgramFolder + '.',
                 machine_.copy_source);
         plan_node();
-        if (request_.uses_caddy) plan_caddy();
-        if (!request_.uses_caddy) plan_own_proxy();
+        plan_https();
         plan_backups();
         return std::move(plan_);
     }
@@ -55,12 +53,17 @@ class Planner {
         plan_.steps.push_back({kind, std::move(description), std::move(target), std::move(text)});
     }
 
+    void plan_stop(std::string description) {
+        if (machine_.active_units.contains(kNodeUnit) && !std::exchange(is_stopped_, true))
+            add(stop_unit, std::move(description), kNodeUnit);
+    }
+
     void check_programs() const {
         if (!machine_.copy_source.empty() && machine_.has_foreign_program_folder)
             throw RefusedError{std::string{kProgramFolder} +
                                " exists, and this command has not made it. Move it away, or run "
                                "the program that is in it."};
-        if (request_.uses_caddy && machine_.caddy.empty())
+        if (request_.uses_caddy && !request_.awaits_https && machine_.caddy.empty())
             throw RefusedError{"Caddy is not installed below /usr or /opt. Install the package "
                                "caddy, or pass --no-caddy if another proxy provides HTTPS."};
         if (request_.needs_restic && !machine_.has_restic)
@@ -128,6 +131,10 @@ class Planner {
             if (machine_.files.contains(kOwnUnits + name) || text_at(kPackagedUnits + name) != text)
                 plan_file(kOwnUnits + name, text);
         plan_file(kPassphraseDropIn, write_passphrase_drop_in());
+        if (!machine_.has_account) {
+            plan_stop("Stop the node.");
+            add(create_account, "Create the user jotchain, and give it the files of the node.");
+        }
         if (needs_wallet())
             add(create_wallet, "Create the wallet of the node in " +
                                    std::string{store::kServiceHome} + ", with the passphrase in " +
@@ -187,6 +194,15 @@ class Planner {
                       " to 127.0.0.1:" + std::to_string(plan_.ports.api) + '.');
     }
 
+    void plan_https() {
+        if (request_.awaits_https)
+            return add(note, "Provide HTTPS as the lost server did. If its backup does not say "
+                             "how, use Caddy and Let's Encrypt, and accept its terms.");
+        if (request_.uses_caddy) plan_caddy();
+        if (!request_.uses_caddy) plan_own_proxy();
+        add(save_https, "Keep these choices for HTTPS in the backups.");
+    }
+
     void plan_backups() {
         const auto& place = request_.backup_place;
         add(request_.needs_sheet || request_.changes_place || is_restore() ? set_backups : note,
@@ -196,11 +212,17 @@ class Planner {
                 (request_.needs_sheet ? " Print the recovery sheet."
                                       : " Your recovery sheet stays valid."));
         add(start_unit, "Start the timer for backups, now and at each boot.", kBackupTimer);
+        if (place.empty()) return;
+        add(run_backup,
+            needs_link() ? "Check that the service can write backups. The first one follows when "
+                           "the network exists."
+                         : "Make a backup through the service.");
     }
 
     const ServerRequest& request_;
     const Machine& machine_;
     Plan plan_;
+    bool is_stopped_ = false;
 };
 
 }  // namespace

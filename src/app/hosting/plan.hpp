@@ -19,11 +19,14 @@ struct Step {
         disable_unit,
         copy_program,
         write_file,
+        create_account,
         create_wallet,
         prepare_link,
         start_unit,
         wait_for_certificate,
+        save_https,
         set_backups,
+        run_backup,
     };
 
     Kind kind;

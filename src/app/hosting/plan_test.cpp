@@ -11,6 +11,8 @@
 
 #include "client/errors.hpp"
 #include "hosting/pending_setup.hpp"
+#include "hosting/saved_https.hpp"
+#include "hosting/service_environment.hpp"
 #include "hosting/service_files.hpp"
 #include "hosting/steps.hpp"
 #include "tests/support/temporary_folder.hpp"
@@ -63,6 +65,7 @@ class ServerPlan : public testing::Test {
         else if (step.kind == Kind::write_file)
             machine.files[step.target] = step.text;
         if (step.kind == Kind::create_wallet) machine.has_wallet = machine.has_passphrase = true;
+        if (step.kind == Kind::create_account) machine.has_account = true;
         if (step.kind == Kind::stop_unit) machine.active_units.erase(step.target);
         if (step.kind == Kind::start_unit) machine.active_units.insert(step.target);
     }
@@ -204,6 +207,49 @@ TEST_F(ServerPlan, restores_first_and_makes_neither_a_wallet_nor_a_link) {
     EXPECT_EQ(make_plan(request, machine).steps.front().kind, Kind::restore);
     EXPECT_TRUE(targets(Kind::create_wallet).empty());
     EXPECT_TRUE(targets(Kind::prepare_link).empty());
+}
+
+TEST_F(ServerPlan, stops_the_node_of_an_earlier_release_for_its_user_and_ends_with_a_backup) {
+    perform_all();
+    machine.has_network = true;
+    EXPECT_TRUE(targets(Kind::stop_unit).empty());
+    EXPECT_TRUE(targets(Kind::run_backup).empty());
+    machine.has_account = false;
+    request.backup_place = "/mnt/backups";
+    const auto steps = make_plan(request, machine).steps;
+    EXPECT_EQ(steps.at(0).kind, Kind::stop_unit);
+    EXPECT_EQ(steps.at(1).kind, Kind::create_account);
+    EXPECT_EQ(steps.back().kind, Kind::run_backup);
+}
+
+TEST_F(ServerPlan, demands_nothing_for_https_before_the_backup_has_said_how) {
+    request.restore_source = "/mnt/backups";
+    request.domain = "ledger.internal";
+    request.awaits_https = true;
+    machine.caddy = "";
+    machine.busy_ports = {80, 443};
+    EXPECT_EQ(refusal(), "none");
+}
+
+TEST(SavedHttps, is_checked_like_the_options) {
+    for (const auto& https : {SavedHttps{}, SavedHttps{kInternalAuthority, "", "root\n", "key\n"}})
+        EXPECT_EQ(parse_saved_https(write_saved_https(https)), https);
+    for (const auto& bad : {write_saved_https({"https://ca/ }"}),
+                            write_saved_https({kLetsEncrypt, "no PEM"}), std::string{"[]"}})
+        EXPECT_THROW(parse_saved_https(bad), client::UsageError) << bad;
+}
+
+TEST(ServiceEnvironment, has_only_the_proxy_and_the_authorities) {
+    using testing::Pair;
+    EXPECT_THAT(
+        parse_connection_variables("# http_proxy=a\nexport HTTP_PROXY=a\nNO_PROXY\nPATH=/a\n"
+                                   "https_proxy=old\n https_proxy = \"http://a:\\$=@b\"\r\n"
+                                   "no_proxy=a,\\\nb\nSSL_CERT_FILE='/my roots'"),
+        ElementsAre(Pair("SSL_CERT_FILE", "/my roots"), Pair("https_proxy", "http://a:$=@b"),
+                    Pair("no_proxy", "a,b")));
+    for (const auto& [name, text] : write_units("jotchain", "caddy"))
+        EXPECT_EQ(text.contains(std::string{"EnvironmentFile=-"} + kEnvironmentFile),
+                  name != kPrepareUnit && name != kBackupTimer);
 }
 
 TEST(ServerRequest, takes_only_texts_that_mean_nothing_in_a_unit_or_a_caddyfile) {

@@ -15,6 +15,7 @@ struct ServerRequest {
     std::string authority;       // empty: that of the last run, or else Let's Encrypt
     std::string authority_root;  // PEM; empty: the system trusts the directory
     bool uses_caddy = true;      // false: the operator has a proxy
+    bool awaits_https = false;   // the three members above will come from the restored files
     std::string backup_place;    // empty: there is none
     bool changes_place = false;  // or the domain, which the sheet names too
     bool needs_sheet = false;    // the operator has no recovery sheet yet

@@ -26,7 +26,8 @@ std::vector<Unit> write_units(const std::string& program, const std::string& cad
     const auto with_program = [&](std::string_view unit) {
         return cli::replace_texts(read_packaged(unit), "=/usr/bin/jotchain ", '=' + program + ' ');
     };
-    std::vector<Unit> units{{kNodeUnit, with_program(kNodeUnit)},
+    std::vector<Unit> units{{kPrepareUnit, with_program(kPrepareUnit)},
+                            {kNodeUnit, with_program(kNodeUnit)},
                             {kBackupUnit, with_program(kBackupUnit)},
                             {kBackupTimer, read_packaged(kBackupTimer)}};
     if (!caddy.empty())
@@ -77,10 +78,13 @@ std::string stamp(std::string_view text) {
            std::string{text};
 }
 
+std::string unstamp(std::string_view text) {
+    return std::string{text.starts_with(kStamp) ? text.substr(text.find('\n') + 1) : text};
+}
+
 Author find_author(std::string_view text) {
     if (!text.contains(kStamp)) return Author::operator_only;
-    return text == stamp(text.substr(text.find('\n') + 1)) ? Author::setup
-                                                           : Author::setup_and_operator;
+    return text == stamp(unstamp(text)) ? Author::setup : Author::setup_and_operator;
 }
 
 }  // namespace hosting

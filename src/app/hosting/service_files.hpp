@@ -8,6 +8,7 @@
 namespace hosting {
 
 inline constexpr const char* kNodeUnit = "jotchain.service";
+inline constexpr const char* kPrepareUnit = "jotchain-prepare.service";
 inline constexpr const char* kProxyUnit = "jotchain-caddy.service";
 inline constexpr const char* kBackupUnit = "jotchain-backup.service";
 inline constexpr const char* kBackupTimer = "jotchain-backup.timer";
@@ -21,8 +22,10 @@ inline constexpr const char* kPassphraseFile = "/etc/jotchain.passphrase";
 inline constexpr const char* kCaddyfile = "/etc/jotchain/Caddyfile";
 inline constexpr const char* kAuthorityRootFile = "/etc/jotchain/acme_root.crt";
 inline constexpr const char* kDebianCaddyfile = "/etc/caddy/Caddyfile";
-inline constexpr const char* kInternalRootFile =
-    "/var/lib/jotchain-caddy/caddy/pki/authorities/local/root.crt";
+inline constexpr const char* kCaddyHome = "/var/lib/jotchain-caddy";
+// These two are below kCaddyHome.
+inline constexpr const char* kInternalRootFile = "/caddy/pki/authorities/local/root.crt";
+inline constexpr const char* kInternalKeyFile = "/caddy/pki/authorities/local/root.key";
 
 struct Unit {
     std::string name;
@@ -46,6 +49,8 @@ bool is_welcome_caddyfile(const std::string& text);
 
 /// Puts a comment with a checksum before the text.
 std::string stamp(std::string_view text);
+/// Removes that comment, if the text has it.
+std::string unstamp(std::string_view text);
 enum class Author { setup, setup_and_operator, operator_only };
 /// Tells from the stamp who has written a file.
 Author find_author(std::string_view text);

@@ -7,12 +7,15 @@
 
 #include <chrono>
 #include <cstddef>
+#include <cstdlib>
 #include <filesystem>
 #include <stdexcept>
 #include <system_error>
 #include <thread>
 
+#include "backup/requested_run.hpp"
 #include "cli/config_file.hpp"
+#include "hosting/service_environment.hpp"
 #include "hosting/service_files.hpp"
 #include "hosting/systemd.hpp"
 #include "http/local_proxy.hpp"
@@ -67,6 +70,10 @@ void copy_program(const std::string& source) {
     fs::remove_all(old);
     std::error_code has_another_program;
     fs::create_symlink(folder / "bin/jotchain", "/usr/local/bin/jotchain", has_another_program);
+    const char* others = std::getenv("PATH");
+    const auto path =
+        (folder / "bin").string() + ':' + (others != nullptr ? others : "/usr/bin:/bin");
+    ::setenv("PATH", path.c_str(), 1);
 }
 
 void write_system_file(const std::string& path, const std::string& text) {
@@ -96,10 +103,17 @@ void wait_for_certificate(const std::string& domain, const Plan& plan, int secon
                 "A and AAAA records "
                 "leads to this machine;\n- the authority can reach the ports 80 and 443 through "
                 "all firewalls;\n- this machine can reach " +
-                plan.authority + ".\n`journalctl -u " + kProxyUnit + "` has the details." +
-                quote_caddy_error()};
+                plan.authority + ", if necessary through the https_proxy in " + kEnvironmentFile +
+                ".\n`journalctl -u " + kProxyUnit + "` has the details." + quote_caddy_error()};
         std::this_thread::sleep_for(std::chrono::milliseconds{250});
     }
+}
+
+void back_up_through_unit() {
+    backup::request_run(store::kServiceHome);
+    run_unit(kBackupUnit);
+    // The timer had started that run before the request.
+    if (backup::is_run_requested(store::kServiceHome)) run_unit(kBackupUnit);
 }
 
 }  // namespace hosting

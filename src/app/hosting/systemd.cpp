@@ -11,6 +11,15 @@
 
 namespace hosting {
 
+namespace {
+
+std::string quote_journal(const std::string& unit) {
+    return "`journalctl -u " + unit + "` ends with:\n  " +
+           cli::join_texts(read_journal(unit, 8), "\n  ");
+}
+
+}  // namespace
+
 std::vector<std::string> systemctl(const std::vector<std::string>& arguments) {
     return launch::run(arguments, "systemctl");
 }
@@ -38,12 +47,18 @@ void enable_and_restart(const std::string& unit) {
     } catch (const std::runtime_error&) {
         // The journal says more than systemctl.
     }
-    throw std::runtime_error{unit + " does not start. `journalctl -u " + unit + "` ends with:\n  " +
-                             cli::join_texts(read_journal(unit, 8), "\n  ")};
+    throw std::runtime_error{unit + " does not start. " + quote_journal(unit)};
+}
+
+void run_unit(const std::string& unit) try {
+    systemctl({"start", unit});
+} catch (const std::runtime_error&) {
+    throw std::runtime_error{unit + " has failed. " + quote_journal(unit)};
 }
 
 std::vector<std::string> read_journal(const std::string& unit, int lines) {
     try {
+        launch::run({"--sync"}, "journalctl");  // the last lines may be on their way
         return launch::run(
             {"--unit=" + unit, "--output=cat", "--quiet", "--lines=" + std::to_string(lines)},
             "journalctl");

@@ -68,8 +68,8 @@ void make_ssh_key(const std::string& home) try {
         .finish();
 } catch (const ProgramError& error) {
     if (!std::string_view{error.what()}.contains("No user exists")) throw;
-    throw RefusedError{"ssh cannot look up the account of the node. Install the package "
-                       "libnss-systemd, and make sure that jotchain.service runs."};
+    throw RefusedError{"ssh cannot look up the account of the node. For the service, "
+                       "`systemctl restart jotchain` creates it."};
 }
 
 /// Before version 0.16, restic takes the login for its REST server only in the URL.

@@ -225,6 +225,13 @@ void set_place(const std::string& home, Place place, std::string_view code) {
         std::filesystem::remove(owner.home() + '/' + kRunFile);
 }
 
+void check_place(const std::string& home) {
+    const client::ActingAsOwner owner{home};
+    const auto place = require_place(owner.home());
+    // restic writes a lock for this.
+    Repository{owner.home(), place, require_key(owner.home()).password}.check(1);
+}
+
 void set_days(const std::string& home, std::int64_t days) {
     const client::ActingAsOwner owner{home};
     auto place = require_place(owner.home());

@@ -23,6 +23,8 @@ namespace backup {
 /// location or domain leaves the saved one.  `code` is that of the present sheet.  It may be empty
 /// if the node has its key (backup_key.hpp).
 void set_place(const std::string& home, Place place, std::string_view code = {});
+/// Throws RefusedError unless this process can read and write the place.
+void check_place(const std::string& home);
 /// Changes only the time after which backups expire.
 void set_days(const std::string& home, std::int64_t days);
 /// The node no longer expects backups.  Those at the place remain.

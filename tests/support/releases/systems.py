@@ -3,6 +3,7 @@ import os
 import pathlib
 import platform
 import shutil
+import tempfile
 
 from releases.packages import ROOT, run, skip
 
@@ -24,17 +25,25 @@ def require_debootstrap() -> None:
         skip("the package sources of this machine do not contain its release of Debian")
 
 
-def unpack_minimal_system(release: str, folder: pathlib.Path, *packages: str) -> None:
-    """Writes the system, with these further packages, to a new folder."""
+def make_minimal_system(release: str, *packages: str) -> pathlib.Path:
+    """Returns a tar file of the system with these further packages.  Only the first call needs the network."""
     kept = WORK / f"{'+'.join([release, *packages])}.tar"
     WORK.mkdir(parents=True, exist_ok=True)
     if not kept.exists():
         site = next(site for site, suite in list_package_sources() if suite == RELEASE)
         included = ",".join([*packages, *(["ca-certificates"] if site.startswith("https") else [])])
-        run("debootstrap", "--variant=minbase", *([f"--include={included}"] if included else []), release, folder, site)
         unfinished = kept.with_suffix(".unfinished")
-        run("tar", "-C", folder, "--exclude=./var/cache/apt/archives/*.deb", "-cf", unfinished, ".")
+        with tempfile.TemporaryDirectory() as temporary:
+            folder = f"{temporary}/root"
+            # A failure must leave no mount in the folder that is then removed.
+            run("unshare", "--mount", "debootstrap", "--variant=minbase",
+                *([f"--include={included}"] if included else []), release, folder, site)
+            run("tar", "-C", folder, "--exclude=./var/cache/apt/archives/*.deb", "-cf", unfinished, ".")
         unfinished.rename(kept)
-        shutil.rmtree(folder)
+    return kept
+
+
+def unpack_minimal_system(release: str, folder: pathlib.Path, *packages: str) -> None:
+    """Writes that system to a new folder."""
     folder.mkdir()
-    run("tar", "-C", folder, "-xpf", kept)
+    run("tar", "-C", folder, "-xpf", make_minimal_system(release, *packages))

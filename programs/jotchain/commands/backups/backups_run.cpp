@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <string>
 
+#include "backup/requested_run.hpp"
 #include "backup/scheduled.hpp"
 #include "cli/common_options.hpp"
 #include "programs/jotchain/cli/exit_code.hpp"
@@ -19,8 +20,9 @@ struct BackupsRunOptions {
 };
 
 void run_backups(const BackupsRunOptions& options) {
-    const auto result = backup::run_backup(
-        options.common.home, {options.if_due, std::chrono::seconds{options.timeout_seconds}});
+    const bool if_due = options.if_due && !backup::take_requested_run(options.common.home);
+    const auto result = backup::run_backup(options.common.home,
+                                           {if_due, std::chrono::seconds{options.timeout_seconds}});
     if (!result) return;
     const auto& [manifest, damaged] = result->backup;
     if (options.common.json)

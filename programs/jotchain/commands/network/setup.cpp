@@ -108,6 +108,7 @@ void add_setup(cli::CommandLine& line) {
     add_sheet_options(command, options.sheet);
     launch::add_node_options(command, options.node);
     command.set_action([&command, &all] {
+        if (all.server.only_prepares) return prepare_service();
         check_setup_options(all.page);
         if (is_given(command, "--domain")) return set_up_server(command, all.server, all.page);
         set_up_network(all.page);

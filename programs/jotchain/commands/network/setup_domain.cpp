@@ -4,6 +4,7 @@
 #include <fcntl.h>
 #include <sys/file.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include <cstdio>
 #include <filesystem>
@@ -28,8 +29,11 @@
 #include "client/home_owner.hpp"
 #include "client/user_files.hpp"
 #include "client/wallets/key_files.hpp"
+#include "hosting/account.hpp"
 #include "hosting/pending_setup.hpp"
 #include "hosting/plan.hpp"
+#include "hosting/saved_https.hpp"
+#include "hosting/service_environment.hpp"
 #include "hosting/service_files.hpp"
 #include "hosting/steps.hpp"
 #include "hosting/systemd.hpp"
@@ -40,7 +44,6 @@
 #include "setup/applying_node.hpp"
 #include "setup/invitation.hpp"
 #include "store/config_location.hpp"
-#include "store/data_dir.hpp"
 #include "store/file_names.hpp"
 #include "templates/catalog.hpp"
 #include "wallet/file.hpp"
@@ -128,12 +131,14 @@ class ServerSetup {
                 hosting::check_authority_root(read_bytes(file, text::kTlsFileLimit), file);
         request_.uses_caddy = !options.no_caddy;
         request_.restore_source = options.restore_source;
+        request_.awaits_https = is_restore() && options.authority.empty() && !options.no_caddy;
         if (is_restore() && !page.invitation.empty())
             throw UsageError{"A restored node has its network already. Leave out --join."};
     }
 
     void run() {
         hosting::require_root_and_systemd();
+        hosting::adopt_service_environment();
         // Two runs would undo the steps of each other.
         const os::File lock{hosting::kOwnUnits, O_RDONLY};
         if (::flock(lock.descriptor(), LOCK_EX | LOCK_NB) != 0)
@@ -224,6 +229,7 @@ class ServerSetup {
         if (is_restore()) {
             print(plan_.steps.front().description);
             restore_node();
+            restore_https();
             choose_place();
             make_plan();
         }
@@ -232,8 +238,8 @@ class ServerSetup {
 
     void perform(const hosting::Step& step) {
         using enum hosting::Step::Kind;
-        const bool takes_time =
-            step.kind == wait_for_certificate || step.target == hosting::kNodeUnit;
+        const bool takes_time = step.kind == wait_for_certificate || step.kind == run_backup ||
+                                step.target == hosting::kNodeUnit;
         if (takes_time) print(step.description);
         if (step.kind == wait_for_certificate)
             print("This can take " + std::to_string(options_.certificate_seconds) + " seconds.");
@@ -244,6 +250,7 @@ class ServerSetup {
             case disable_unit: hosting::systemctl({"disable", "--now", step.target}); return;
             case copy_program: return hosting::copy_program(step.target);
             case write_file: return hosting::write_system_file(step.target, step.text);
+            case create_account: return hosting::prepare_account();
             case create_wallet: return create_node_wallet();
             case prepare_link: return write_link_file();
             case start_unit:
@@ -253,7 +260,9 @@ class ServerSetup {
             case wait_for_certificate:
                 return hosting::wait_for_certificate(step.target, plan_,
                                                      options_.certificate_seconds);
+            case save_https: return hosting::save_https();
             case set_backups: return set_place_of_backups();
+            case run_backup: return hosting::back_up_through_unit();
         }
     }
 
@@ -262,7 +271,6 @@ class ServerSetup {
         const auto passphrase = std::filesystem::exists(file)
                                     ? choose_passphrase(read_passphrase(file), wallet_file_)
                                     : generate_passphrase_file(file);
-        store::create_data_dir(home_);
         const ActingAsOwner owner{home_};
         wallet::create_key_file(owner.home() + "/wallet.jwe", passphrase->bytes,
                                 wallet::kBitsDefault);
@@ -306,6 +314,21 @@ class ServerSetup {
         hosting::install_restored_settings(read_restored_settings());
     }
 
+    /// The options of this command have precedence.
+    void restore_https() {
+        const bool follows_backup = std::exchange(request_.awaits_https, false);
+        const auto saved = hosting::read_saved_https();
+        if (!saved) return;
+        if (follows_backup) {
+            request_.uses_caddy = !saved->authority.empty();
+            request_.authority = saved->authority;
+            if (!request_.uses_caddy) print("The server has left HTTPS to a proxy of your own.");
+        }
+        if (request_.authority != saved->authority) return;
+        if (request_.authority_root.empty()) request_.authority_root = saved->authority_root;
+        hosting::install_internal_root(*saved);
+    }
+
     [[nodiscard]] std::string read_restored_settings() const {
         const ActingAsOwner owner{home_};
         return os::read_file(owner.home() + '/' + backup::kMachineConfigCopy,
@@ -341,8 +364,8 @@ class ServerSetup {
                         "  jotchain setup --domain " +
                         request_.domain + " --backup-to PLACE");
         if (plan_.authority == hosting::kInternalAuthority)
-            print("\nInstall this root certificate on each device that will use the server:\n  " +
-                  std::string{hosting::kInternalRootFile});
+            print("\nEach device that uses the server must trust this root certificate:\n  " +
+                  std::string{hosting::kCaddyHome} + hosting::kInternalRootFile);
         if (is_restore() && !is_only_member_)
             print("\nThe node mines and votes when it has reached the other nodes. If there are "
                   "none, run:\n  jotchain setup --domain " +
@@ -393,7 +416,7 @@ void add_domain_options(cli::Command& command, DomainOptions& options) {
         command
             .add_text("--acme URL|internal", options.authority,
                       "ACME directory that issues the certificate, or Caddy's own authority "
-                      "(default: that of the last run, or Let's Encrypt)")
+                      "(default: that of the last run or of the backup, or Let's Encrypt)")
             .needs(domain);
     command
         .add_text("--acme-root FILE", options.authority_root_file,
@@ -408,6 +431,18 @@ void add_domain_options(cli::Command& command, DomainOptions& options) {
         .excludes(authority);
     command.add_flag("--dry-run", options.is_dry_run, "only show the steps").needs(domain);
     command.add_flag("--yes", options.yes, "perform the steps without asking").needs(domain);
+    command
+        .add_flag("--prepare-service", options.only_prepares,
+                  "only create the user of the service, and give it the node's files; systemd "
+                  "runs this before each start")
+        .excludes(domain);
+}
+
+void prepare_service() {
+    if (::geteuid() != 0 || hosting::read_systemd_version() == 0)
+        throw UsageError{"--prepare-service needs root and a running systemd."};
+    hosting::prepare_account();
+    hosting::refresh_saved_https();
 }
 
 void set_up_server(const cli::Command& command, const DomainOptions& options,

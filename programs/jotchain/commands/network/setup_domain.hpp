@@ -21,9 +21,13 @@ struct DomainOptions {
     bool is_old_node_gone = false;
     bool is_dry_run = false;
     bool yes = false;
+    bool only_prepares = false;
 };
 
 void add_domain_options(cli::Command& command, DomainOptions& options);
+
+/// Does what jotchain-prepare.service is for.
+void prepare_service();
 
 /// Returns when the service runs.  `command` is that of both kinds of options.
 void set_up_server(const cli::Command& command, const DomainOptions& options,

@@ -5,6 +5,7 @@
 #include "cli/common_options.hpp"
 #include "client/errors.hpp"
 #include "client/wallets/key_files.hpp"
+#include "hosting/saved_https.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/wallet/new_wallet.hpp"
 #include "wallet/hsm_signer.hpp"
@@ -43,7 +44,7 @@ void add_passphrase_change_options(cli::Command& command, PassphraseChangeOption
 std::vector<fs::path> find_encrypted_files(const cli::CommonOptions& common) {
     std::vector<fs::path> paths{find_wallet_file(common)};
     if (paths.front().filename() == "wallet.jwe")
-        for (const char* name : {kDataKeysFile, kPreviousKeyFile})
+        for (const char* name : {kDataKeysFile, kPreviousKeyFile, hosting::kSavedHttpsFile})
             paths.push_back(paths.front().parent_path() / name);
     std::erase_if(paths, [](const fs::path& path) {
         return !fs::exists(path) || wallet::is_hsm_wallet(wallet::read_key_file(path));
@@ -70,7 +71,9 @@ void change_passphrase(const PassphraseChangeOptions& options, const std::vector
     std::vector<wallet::Replacement> replacements;
     base::Json::Array changed;
     const auto add = [&](const fs::path& path, const DecryptedFile& file) {
-        const auto type = path.filename() == kDataKeysFile ? wallet::kJwkSetType : wallet::kJwkType;
+        const auto type = path.filename() == kDataKeysFile              ? wallet::kJwkSetType
+                          : path.filename() == hosting::kSavedHttpsFile ? hosting::kSavedHttpsType
+                                                                        : wallet::kJwkType;
         replacements.push_back(
             {path.filename(), file.text,
              wallet::encrypt_keys(file.plaintext.bytes, passphrase->bytes, type)});
