@@ -111,6 +111,7 @@ def restore(bare: Machine, place: str, code: int = 0) -> None:
 
 def check_sftp_and_own_proxy() -> None:
     def accept_key(client: Machine) -> None:
+        assert "authorized_keys" in client.output, client.output
         (files.root / "root/.ssh").mkdir(exist_ok=True)
         (files.root / "root/.ssh/authorized_keys").write_text(re.findall(r"ssh-ed25519 .*", client.output)[0])
 

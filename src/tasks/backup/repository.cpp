@@ -148,10 +148,17 @@ std::string Repository::ask(std::vector<std::string> arguments, const std::strin
 } catch (const ProgramError& error) {
     const std::string message = error.what();
     if (message.contains("wrong password")) throw WrongPasswordError{place_};
-    if (place_.kind() != Place::Kind::sftp || !message.contains("Permission denied (")) throw;
+    const bool is_denied = message.contains("Permission denied (");
+    if (place_.kind() != Place::Kind::sftp ||
+        (!is_denied && !message.contains("unable to start the sftp session")))
+        throw;
+    // restic can end before it has passed on the reason of ssh.
+    const auto cause = is_denied
+                           ? "The server does not accept the key of this node. Add"
+                           : message + "\nIf the server does not know the key of this node, add";
     const auto key = read_own_file(home_, kSshPublicKeyFile).value_or("");
-    throw RefusedError{"The server does not accept the key of this node. Add this line to "
-                       ".ssh/authorized_keys there, and run the command again:\n" +
+    throw RefusedError{cause +
+                       " this line to .ssh/authorized_keys there, and run the command again:\n" +
                        std::string{text::trim_blanks(key)}};
 }
 
